@@ -185,7 +185,7 @@ struct Node::Private {
     std::unique_ptr<RolloutService> rollouts;
     std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
     std::unique_ptr<BackupService> backups; ///< Null without --backup-dir.
-    RepresentationCache representations;
+    RepresentationCache representations{steadyMicroseconds};
     std::unique_ptr<NodeContext> context;
     QByteArray tlsFilesHash; ///< Taken before the last attempt to load them, so that no change is missed.
     bool isStopping = false;

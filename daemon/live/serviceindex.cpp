@@ -305,7 +305,7 @@ bool ServiceIndex::hasReceived(const Record &host) const
 {
     const std::lock_guard lock(m_mutex);
     const RecordPointer known = find(serviceNameOf(host)).find(host.name()).first;
-    return known ? known->version() >= host.version() : host.isTombstone();
+    return known ? known->changedAt >= host.changedAt : host.isTombstone();
 }
 
 /// Under m_mutex.

@@ -101,7 +101,7 @@ public:
     [[nodiscard]] std::vector<RecordPointer> electionOf(QByteArrayView service, QByteArrayView ownHost) const;
     /// Returns a tag that depends only on the names of the services.
     [[nodiscard]] QByteArray namesTag() const;
-    /// Returns whether the commit of this host's record or tombstone has arrived. The Store has it a moment earlier.
+    /// Returns whether the change in this host's record or tombstone has arrived. The Store has it a moment earlier.
     [[nodiscard]] bool hasReceived(const Record &host) const;
 
     void committed(const Commit &commit) override;

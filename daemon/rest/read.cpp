@@ -148,6 +148,30 @@ std::optional<std::chrono::seconds> readSeconds(const QByteArray &digits)
     return fits ? std::min(std::chrono::seconds(number), maxWait) : maxWait;
 }
 
+/// Adds the parameters that choose a view of a service, or of the list of services.
+std::optional<Problem> parseServiceView(const Target &target, Read &read)
+{
+    if (read.path.kind() == ResourceKind::Services && target.value("hosts")) {
+        const auto withHosts = target.flag("hosts");
+        if (!withHosts)
+            return withHosts.error();
+        read.onlyNames = !*withHosts;
+    }
+    if (read.path.kind() != ResourceKind::Service)
+        return std::nullopt;
+    read.since = target.value("since");
+    if (const auto name = target.value("election")) {
+        auto host = read.path.member(*name);
+        if (!host)
+            return Problem{400, "bad-query", "?election must be the name of a host."};
+        read.electionFor = *std::move(host);
+    }
+    const bool isFiltered = read.onlyMaster || read.selection != Selection();
+    if (int(read.since.has_value()) + int(read.electionFor.has_value()) + int(isFiltered) > 1)
+        return Problem{400, "bad-query", "?since and ?election can only be combined with ?alive: leave the rest out."};
+    return std::nullopt;
+}
+
 } // namespace
 
 Result<Read, Problem> Read::of(const ResourcePath &path, const Request &request)
@@ -165,6 +189,8 @@ Result<Read, Problem> Read::of(const ResourcePath &path, const Request &request)
             return master ? alive.error() : master.error();
         read.onlyMaster = *master;
         read.onlyAlive = *alive;
+        if (auto problem = parseServiceView(target, read))
+            return *std::move(problem);
     } else if (const auto tag = target.value("seen")) {
         read.seen = parseRecordTag(*tag);
         if (!read.seen)
@@ -182,6 +208,11 @@ bool Read::mayReadAll() const
 {
     const bool isEverywhere = path.listsPaths(); // Its members are below the other collections.
     return !access || access->rules.allowsAllBelow(isEverywhere ? QByteArrayView("/") : path.text(), Right::Read);
+}
+
+bool Read::isFollower() const
+{
+    return since || (conditions.ifNoneMatch && !conditions.ifMatch && wait > std::chrono::seconds(0));
 }
 
 Members Read::members(const Store &store) const

@@ -33,6 +33,9 @@ struct Read {
     Selection selection{};
     bool onlyMaster = false; ///< Of a Service: only the master.
     bool onlyAlive = false; ///< Of a Service: only live hosts.
+    std::optional<QByteArray> since{}; ///< Of a Service: only the difference from this state.
+    std::optional<ResourcePath> electionFor{}; ///< Of a Service: only what this host needs for an election.
+    bool onlyNames = false; ///< Of Services: without their hosts.
 
     // Of a record:
     /// ?seen=: a version that the client knows. The response must not be older.
@@ -51,6 +54,10 @@ struct Read {
 
     /// Returns whether the client may read all members of the collection.
     [[nodiscard]] bool mayReadAll() const;
+    /// Returns whether it may, and no Selection leaves any of them out.
+    [[nodiscard]] bool isWhole() const { return selection == Selection() && mayReadAll(); }
+    /// Returns whether the client waits for changes, which the refreshes of hosts are not.
+    [[nodiscard]] bool isFollower() const;
     /// Returns the selected members of the collection that the client may read, and their entity tag.
     [[nodiscard]] Members members(const Store &store) const;
 

@@ -35,8 +35,10 @@ SimulatedLive::SimulatedLive(World &world, SimulatedNode &node, Random random, C
     , m_node(node)
     , m_random(random)
     , m_liveness(node.store(), clocks(), reaper(), notedTime)
+    , m_services(node.store(), m_liveness)
     , m_events(QByteArray::number(m_random.next(), 36), static_cast<size_t>(world.bufferedEvents))
-    , m_feed(m_liveness, {&hooks, &m_visible, &m_events})
+    , m_feed(m_liveness, {&m_services, &hooks, &m_visible, &m_events})
+    , m_representations([this] { return m_node.steadyMicroseconds(); })
     , m_reads(m_events, m_state, longPollCallbacks())
     , m_streams(m_events, m_state, streamCallbacks())
 {
@@ -182,7 +184,7 @@ EventStreams::Callbacks SimulatedLive::streamCallbacks()
 Response SimulatedLive::evaluate(const Read &read) const
 {
     return read.path.isRecord() ? getRecord(m_node.store(), read)
-                                : getCollection(m_node.store(), m_liveness, m_representations, read);
+                                : getCollection(m_node.store(), m_services, m_representations, read);
 }
 
 SimulatedLive::Waiting SimulatedLive::wait(Read &&read, std::function<void(Response &&)> answered)

@@ -6,6 +6,7 @@
 #include "live/changefeed.h"
 #include "live/eventbuffer.h"
 #include "live/liveness.h"
+#include "live/serviceindex.h"
 #include "random.h"
 #include "rest/handlers/collectionhandler.h"
 #include "rest/nodecontext.h"
@@ -107,6 +108,7 @@ private:
     SimulatedNode &m_node;
     Random m_random;
     Liveness m_liveness;
+    ServiceIndex m_services;
     EventBuffer m_events;
     Tap m_visible{*this};
     ChangeFeed m_feed;

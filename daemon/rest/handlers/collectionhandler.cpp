@@ -5,6 +5,7 @@
 
 #include "resource/canonicaljson.h"
 #include "rest/handlers/readhandler.h"
+#include "rest/handlers/servicehandler.h"
 
 #include <algorithm>
 #include <limits>
@@ -21,6 +22,9 @@ using Kind = ResourcePath::Kind;
 
 /// A response up to about this size is made at once. So it can be cached, and clients can share it.
 constexpr qsizetype maxWholeBytes = 4 * 1024 * 1024;
+/// The heartbeats in a cached text may be one microsecond old for this many of its bytes.
+constexpr qint64 bytesPerMicrosecond = 5;
+constexpr qsizetype entryOverhead = 512; ///< Bytes of a cached response besides its body.
 
 /// Prints {"NAME": {"hosts": ["HOST", …]}, …} host by host.
 /// Compat(0.2.0): Released consoles and the present one need this indentation, and "{}\n" if there is no service.
@@ -50,10 +54,11 @@ private:
 class MembersSource : public BodySource
 {
 public:
-    MembersSource(ResourcePath collection, RecordQueue members, ShowMember show)
+    MembersSource(ResourcePath collection, RecordQueue members, ShowMember show, MembersFrame frame)
         : m_collection(std::move(collection))
         , m_members(std::move(members))
         , m_show(std::move(show))
+        , m_frame(std::move(frame))
     {
     }
 
@@ -61,6 +66,7 @@ public:
 
     State print(QByteArray &out, qsizetype enough)
     {
+        out.append(std::exchange(m_frame.before, {}));
         while (!m_members.isEmpty()) {
             if (out.size() >= enough)
                 return State::More;
@@ -71,7 +77,9 @@ public:
             }
             out.append(std::exchange(m_isFirst, false) ? '{' : ',').append("\n  \"");
             out.append(m_collection.keyOf(record->pathText())).append("\": ");
-            if (m_show)
+            if (record->isTombstone())
+                out.append("null");
+            else if (m_show)
                 appendIndented(out, m_show(*record));
             else
                 appendIndented(out, record->traits().show ? record->shownBody() : record->body());
@@ -80,6 +88,7 @@ public:
             m_services.finish(out);
         else
             out.append(m_isFirst ? "{}\n" : "\n}\n");
+        out.append(m_frame.after);
         return State::Complete;
     }
 
@@ -87,14 +96,9 @@ private:
     const ResourcePath m_collection;
     RecordQueue m_members;
     const ShowMember m_show;
+    MembersFrame m_frame;
     bool m_isFirst = true;
     ServicesPrinter m_services;
-};
-
-/// The response for a collection, and where the next page begins.
-struct Representation {
-    Response response;
-    QByteArray lastName{}; ///< The last name of a page if another one follows; otherwise empty.
 };
 
 /// Returns the response for some services.
@@ -108,13 +112,6 @@ Response servicesResponse(const Services &found)
     }
     printer.finish(response.body);
     return response;
-}
-
-Representation represent(const ResourcePath &collection, const std::vector<RecordPointer> &records,
-                         QByteArray entityTag, bool more)
-{
-    return {membersResponse(collection, RecordQueue(records), std::move(entityTag)),
-            more ? collection.keyOf(records.back()->pathText()).toByteArray() : QByteArray()};
 }
 
 /// Returns the selected services with the hosts that the client may read.
@@ -135,27 +132,14 @@ Services servicesFor(const Store &store, const Read &read)
     return found;
 }
 
-Representation representAll(const Store &store, const Read &read)
+Response partOfServices(const Store &store, const Read &read)
 {
-    if (read.path.kind() == Kind::Services) {
-        const Services found = servicesFor(store, read);
-        return {servicesResponse(found), found.more ? found.services.back().name : QByteArray()};
-    }
-    const Members found = read.members(store);
-    return represent(read.path, found.records, found.entityTag, found.more);
-}
-
-/// Returns some hosts of a service: the live ones, the master, or both. The tag depends only on these hosts.
-Representation representHosts(const Store &store, const Liveness &liveness, const Read &read)
-{
-    const Selection all
-        = read.onlyMaster ? Selection() : Selection{.prefix = read.selection.prefix, .after = read.selection.after};
-    std::vector<RecordPointer> hosts = liveness.select(
-        store.members(read.path, all).records, {.onlyInService = read.onlyAlive, .onlyMaster = read.onlyMaster});
-    // This comes last: if the client may not read the master, no other host is the master instead.
-    std::erase_if(hosts, [&](const RecordPointer &host) { return !mayRead(read.access, host->pathText()); });
-    const bool more = cutPage(hosts, read.onlyMaster ? -1 : read.selection.limit);
-    return represent(read.path, hosts, selectionTag(read.path, hosts, more), more);
+    const Services found = servicesFor(store, read);
+    auto answer = answerConditions(read.conditions, found.entityTag);
+    Response response = answer ? *std::move(answer) : servicesResponse(found);
+    if (found.more)
+        addNextLink(response, read, found.services.back().name);
+    return response;
 }
 
 /// Returns the query of the next page.
@@ -167,60 +151,65 @@ QByteArray nextQuery(const Read &read, QByteArrayView lastName)
         query += "&prefix=" + selection.prefix.toPercentEncoding();
     if (read.onlyAlive)
         query += "&alive=true";
+    if (read.onlyNames)
+        query += "&hosts=false";
     return query;
 }
 
 Response wholeCollection(const Store &store, RepresentationCache &cache, const Read &read)
 {
     const ResourcePath &path = read.path;
-    QByteArray tag = path.kind() == Kind::Services ? store.servicesTag() : store.membersTag(path);
-    if (auto answer = answerConditions(read.conditions, tag))
-        return *std::move(answer);
-    if (QByteArray body = cache.find(path.text(), tag); !body.isNull())
-        return {.body = std::move(body), .entityTag = std::move(tag)};
-    // The text may be newer than the previous tag, so it has its own.
-    auto [members, membersTag] = store.allMembers(path);
-    Response fresh = membersResponse(path, members, std::move(membersTag));
-    if (!fresh.source)
-        cache.insert(path.text(), fresh.entityTag, fresh.body);
-    return fresh;
-}
-
-Response partOfCollection(const Store &store, const Liveness &liveness, const Read &read)
-{
-    const bool isOfHosts = read.path.kind() == Kind::Service && (read.onlyMaster || read.onlyAlive);
-    Representation page = isOfHosts ? representHosts(store, liveness, read) : representAll(store, read);
-    Response response = std::move(page.response);
-    if (auto answer = answerConditions(read.conditions, response.entityTag))
-        response = *std::move(answer);
-    if (!page.lastName.isEmpty())
-        addNextLink(response, read, page.lastName);
-    return response;
+    const QByteArray tag = path.kind() == Kind::Services ? store.servicesTag() : store.membersTag(path);
+    return cache.answer(read, path.text(), tag, tag, [&] {
+        const auto [members, membersTag] = store.allMembers(path);
+        return RepresentationCache::Printed{membersTag, membersResponse(path, members, membersTag)};
+    });
 }
 
 } // namespace
 
-RepresentationCache::RepresentationCache(qsizetype maxBytes)
-    : m_entries(maxBytes)
+RepresentationCache::RepresentationCache(std::function<qint64()> now, qsizetype maxBytes)
+    : m_now(std::move(now))
+    , m_entries(maxBytes)
 {
 }
 
-QByteArray RepresentationCache::find(const QByteArray &key, const QByteArray &entityTag)
+Response RepresentationCache::answer(const Read &read, const QByteArray &key, const QByteArray &entityTag,
+                                     const QByteArray &version, const std::function<Printed()> &print)
+{
+    if (auto refusal = answerConditions(read.conditions, entityTag))
+        return *std::move(refusal);
+    std::optional<Response> response = find(key, version, read.isFollower());
+    if (!response) {
+        const qint64 now = m_now();
+        Printed printed = print();
+        response = printed.response;
+        if (!response->source) {
+            const std::lock_guard lock(m_mutex);
+            // QCache owns it and deletes entries that are too large.
+            m_entries.insert(key, new Entry{std::move(printed), now}, response->body.size() + entryOverhead);
+        }
+    }
+    // The text may be older or newer than that tag.
+    auto refusal = answerConditions(read.conditions, response->entityTag);
+    return refusal ? *std::move(refusal) : *std::move(response);
+}
+
+std::optional<Response> RepresentationCache::find(const QByteArray &key, const QByteArray &version, bool isFollowed)
 {
     const std::lock_guard lock(m_mutex);
     const Entry *entry = m_entries.object(key);
-    return entry && entry->entityTag == entityTag ? entry->body : QByteArray();
-}
-
-void RepresentationCache::insert(const QByteArray &key, const QByteArray &entityTag, const QByteArray &body)
-{
-    const std::lock_guard lock(m_mutex);
-    // QCache owns it and deletes entries that are too large.
-    m_entries.insert(key, new Entry{entityTag, body}, body.size());
+    if (!entry)
+        return std::nullopt;
+    const auto &[printedVersion, response] = entry->printed;
+    const bool isUsable = printedVersion == version
+        || (isFollowed && firstPart(printedVersion) == firstPart(version)
+            && m_now() - entry->printedAt < response.body.size() / bytesPerMicrosecond);
+    return isUsable ? std::optional(response) : std::nullopt;
 }
 
 Response membersResponse(const ResourcePath &collection, const RecordQueue &members, QByteArray entityTag,
-                         const ShowMember &show)
+                         const ShowMember &show, const MembersFrame &frame)
 {
     Response response{.entityTag = std::move(entityTag)};
     qsizetype size = 0;
@@ -228,7 +217,7 @@ Response membersResponse(const ResourcePath &collection, const RecordQueue &memb
         const RecordPointer record = rest.takeFirst();
         size += record->pathText().size() + (collection.kind() == Kind::Services ? 0 : record->body().size() * 5 / 4);
     }
-    MembersSource source(collection, members, show);
+    MembersSource source(collection, members, show, frame);
     if (size > maxWholeBytes) {
         response.source = [source] { return std::make_unique<MembersSource>(source); };
     } else {
@@ -243,16 +232,28 @@ void addNextLink(Response &response, const Read &read, QByteArrayView lastName)
     response.addField("Link", '<' + read.baseUrl + read.path.text() + nextQuery(read, lastName) + ">; rel=\"next\"");
 }
 
-Response getCollection(const Store &store, const Liveness &liveness, RepresentationCache &cache, const Read &read)
+Response pageResponse(const Read &read, const Members &page)
 {
-    const Selection &selection = read.selection;
-    const bool isService = read.path.kind() == Kind::Service;
-    const bool isWhole = selection.prefix.isEmpty() && selection.after.isEmpty() && selection.limit < 0
-        && !(isService && (read.onlyMaster || read.onlyAlive)) && read.mayReadAll();
-    Response response = isWhole ? wholeCollection(store, cache, read) : partOfCollection(store, liveness, read);
-    if (isService)
-        addSubscriptionsLink(response, read.path, read.baseUrl);
+    auto answer = answerConditions(read.conditions, page.entityTag);
+    Response response
+        = answer ? *std::move(answer) : membersResponse(read.path, RecordQueue(page.records), page.entityTag);
+    if (page.more)
+        addNextLink(response, read, read.path.keyOf(page.records.back()->pathText()));
     return response;
+}
+
+Response getCollection(const Store &store, const ServiceIndex &services, RepresentationCache &cache, const Read &read)
+{
+    std::optional<Response> response = getServiceView(store, services, cache, read);
+    if (!response && read.isWhole())
+        response = wholeCollection(store, cache, read);
+    else if (!response && read.path.kind() == Kind::Services)
+        response = partOfServices(store, read);
+    else if (!response)
+        response = pageResponse(read, read.members(store));
+    if (read.path.kind() == Kind::Service)
+        addSubscriptionsLink(*response, read.path, read.baseUrl);
+    return *std::move(response);
 }
 
 } // namespace nesoi

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "http/response.h"
-#include "live/liveness.h"
+#include "live/serviceindex.h"
 #include "rest/read.h"
 #include "store/store.h"
 
@@ -13,45 +13,69 @@
 
 #include <functional>
 #include <mutex>
+#include <optional>
 
 namespace nesoi
 {
 
-/// Caches the last responses for whole collections, so that the text of a service with 1,000 hosts is created once per
-/// change and not once per request. An entry is valid while the entity tag of its collection stays the same, so nothing
-/// needs to be invalidated. Threads: any.
+/// Caches the last responses for collections, so that the text of a service with 1,000 hosts is created once per change
+/// and not once per request. An entry names the version that it shows, so nothing needs to be invalidated.
+///
+/// In a large service, heartbeats change the text all the time. So a client that follows it gets a text that lacks the
+/// latest heartbeats, but no other change. Its age is at most 0.2 s for each MB, which bounds the time for printing.
+///
+/// Threads: any.
 class RepresentationCache
 {
 public:
-    /// maxBytes: of all responses together. The least recently used ones are removed first. A larger response is not
-    /// stored.
-    explicit RepresentationCache(qsizetype maxBytes = 16 * 1024 * 1024);
+    struct Printed {
+        QByteArray version; ///< Differs if the text does. After mere refreshes of hosts, its firstPart() is the same.
+        Response response;
+    };
 
-    /// Returns null if there is no response with this tag.
-    [[nodiscard]] QByteArray find(const QByteArray &key, const QByteArray &entityTag);
-    void insert(const QByteArray &key, const QByteArray &entityTag, const QByteArray &body);
+    /// now: returns a time in microseconds. maxBytes: of all responses together. The least recently used ones are
+    /// removed first. A larger response is not stored.
+    explicit RepresentationCache(std::function<qint64()> now, qsizetype maxBytes = 16 * 1024 * 1024);
+
+    /// Returns the response to a read, and calls print only if needed. key: names the text. entityTag, version: the
+    /// current ones.
+    [[nodiscard]] Response answer(const Read &read, const QByteArray &key, const QByteArray &entityTag,
+                                  const QByteArray &version, const std::function<Printed()> &print);
 
 private:
     struct Entry {
-        QByteArray entityTag;
-        QByteArray body;
+        Printed printed;
+        qint64 printedAt = 0;
     };
+
+    [[nodiscard]] std::optional<Response> find(const QByteArray &key, const QByteArray &version, bool isFollowed);
+
+    const std::function<qint64()> m_now;
     std::mutex m_mutex;
     QCache<QByteArray, Entry> m_entries;
 };
 
 /// Returns the response to GET of a collection: the applications, the services, the hosts of a service, the tokens.
 /// (Web-hooks: getHooks().)
-[[nodiscard]] Response getCollection(const Store &store, const Liveness &liveness, RepresentationCache &cache,
+[[nodiscard]] Response getCollection(const Store &store, const ServiceIndex &services, RepresentationCache &cache,
                                      const Read &read);
 
 /// Returns the text that clients see of a member.
 using ShowMember = std::function<QByteArray(const Record &)>;
 
-/// Returns the response {"NAME": {the resource}, …} with the names of ResourcePath::keyOf(). A large one is made while
-/// it is sent. show: null for Record::shownBody().
+/// The text around an object of members.
+struct MembersFrame {
+    QByteArray before{};
+    QByteArray after{};
+};
+
+/// Returns the response {"NAME": {the resource}, …} with the names of ResourcePath::keyOf(). A tombstone becomes null.
+/// A large response is made while it is sent. show: null for Record::shownBody().
 [[nodiscard]] Response membersResponse(const ResourcePath &collection, const RecordQueue &members, QByteArray entityTag,
-                                       const ShowMember &show = {});
+                                       const ShowMember &show = {}, const MembersFrame &frame = {});
+
+/// Returns the response to a read of these members, with the link to the next page. Prints nothing for a 304.
+[[nodiscard]] Response pageResponse(const Read &read, const Members &page);
 
 /// Adds the Link to the next page (rel="next"). lastName: of this page's members, as in membersResponse().
 void addNextLink(Response &response, const Read &read, QByteArrayView lastName);

@@ -16,6 +16,21 @@
 namespace nesoi
 {
 
+namespace
+{
+
+/// A client that has asked for a host reads the live hosts next, so the index must have that version, too.
+bool hasSeenVersion(const NodeContext &node, const Read &read)
+{
+    if (!read.isSeen(node.store))
+        return false;
+    const bool isOfHost = read.seen && read.path.kind() == ResourceKind::Host;
+    const RecordPointer host = isOfHost ? node.store.findIncludingTombstone(read.path) : RecordPointer();
+    return !host || node.services.hasReceived(*host);
+}
+
+} // namespace
+
 Response fileResponse(const Record &application)
 {
     const auto stored = storedFile(application.body());
@@ -81,12 +96,12 @@ std::optional<Response> evaluateRead(const NodeContext &node, const Read &read)
 {
     if (read.consul)
         return evaluateConsulQuery(node, *read.consul, read.access);
-    if (!read.isSeen(node.store))
+    if (!hasSeenVersion(node, read))
         return LongPolls::notSeenYet();
     if (read.path.isOfHooks())
         return node.store.holds(read.path) ? std::nullopt : std::optional(getHooks(node.store, read, {}));
     return read.path.isRecord() ? getRecord(node.store, read)
-                                : getCollection(node.store, node.liveness, node.representations, read);
+                                : getCollection(node.store, node.services, node.representations, read);
 }
 
 std::optional<Response> getResource(const ApiCall &call)
@@ -98,7 +113,7 @@ std::optional<Response> getResource(const ApiCall &call)
     read->baseUrl = call.baseUrl();
     read->access = call.access;
     read->isOfFile = call.isOfFile();
-    if (read->wait || !read->isSeen(node.store)) {
+    if (read->wait || !hasSeenVersion(node, *read)) {
         auto response = call.worker.longPolls.begin(call.request.token, *std::move(read), LongPolls::Clock::now());
         call.handling.isLongPoll = !response;
         return response;

@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/handlers/servicehandler.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace nesoi
+{
+
+namespace
+{
+
+using HostScope = ServiceIndex::Scope;
+using PrintedView = RepresentationCache::Printed;
+
+HostScope hostScopeOf(const Read &read)
+{
+    return read.onlyAlive ? HostScope::InService : HostScope::All;
+}
+
+/// Returns a PrintedView::version.
+QByteArray versionOfSummary(const ServiceIndex::Summary &summary)
+{
+    return QByteArray::number(summary.stamp) + '+' + QByteArray::number(summary.refreshes);
+}
+
+/// A tag that heartbeats do not change is weak, because they change the text.
+Response withWeakTag(Response response)
+{
+    if (!response.entityTag.isEmpty())
+        response.entityTag.prepend("W/");
+    return response;
+}
+
+/// Returns those of some hosts that the client may read. If it may not read the master, no other host is the master.
+Members readableAmong(const Read &read, std::vector<RecordPointer> hosts)
+{
+    std::erase_if(hosts, [&](const RecordPointer &host) { return !host || !mayRead(read.access, host->pathText()); });
+    QByteArray tag = selectionTag(read.path, hosts, false);
+    return {.records = std::move(hosts), .entityTag = std::move(tag)};
+}
+
+Response electionResponse(const ServiceIndex &services, const Read &read, const ResourcePath &host)
+{
+    Members hosts = readableAmong(read, services.electionOf(read.path.name(), host.name()));
+    hosts.entityTag = firstPart(hosts.entityTag);
+    return withWeakTag(pageResponse(read, hosts));
+}
+
+Response liveHostsResponse(const ServiceIndex &services, RepresentationCache &cache, const Read &read)
+{
+    const ServiceIndex::Summary now = services.summaryOf(read.path.name(), HostScope::InService);
+    return cache.answer(read, read.path.text() + "?alive", now.entityTag, now.entityTag, [&] {
+        const auto [hosts, summary] = services.inService(read.path.name());
+        return PrintedView{summary.entityTag, membersResponse(read.path, hosts, summary.entityTag)};
+    });
+}
+
+Response liveHostsPage(const ServiceIndex &services, const Read &read)
+{
+    const auto &[prefix, after, limit] = read.selection;
+    Members page;
+    for (RecordQueue rest = services.inService(read.path.name()).first; !rest.isEmpty() && !page.more;) {
+        RecordPointer host = rest.takeFirst();
+        if (host->name().startsWith(prefix) && host->name() > after && mayRead(read.access, host->pathText()))
+            page.records.push_back(std::move(host));
+        page.more = cutPage(page.records, limit);
+    }
+    page.entityTag = selectionTag(read.path, page.records, page.more);
+    return pageResponse(read, page);
+}
+
+PrintedView printDifference(const Read &read, const QByteArray &quotedSince, const ServiceIndex::HostChanges &changes)
+{
+    std::vector<RecordPointer> hosts;
+    for (const ServiceIndex::Host &host : changes.hosts) {
+        if (host.record && (host.isInService || !read.onlyAlive))
+            hosts.push_back(host.record);
+        else if (!changes.isWhole)
+            hosts.emplace_back(Record::create(*read.path.member(host.name), {}, {}, Record::Kind::Tombstone, {}));
+    }
+    const QByteArray state = firstPart(changes.summary.entityTag);
+    QByteArray latest = "null";
+    if (changes.latest) {
+        latest = R"({"host": ")" + changes.latest->name().toByteArray() + R"(", "time": ")"
+            + changes.latest->updatedAt().toUpdatedAt() + "\"}";
+    }
+    const QByteArray head = "{\"state\": " + state + ", \"since\": " + (changes.isWhole ? "null" : quotedSince)
+        + ", \"latest\": " + latest + ", \"hosts\": ";
+    return {versionOfSummary(changes.summary),
+            membersResponse(read.path, RecordQueue(hosts), state, {}, {head, "}\n"})};
+}
+
+/// A state is a hash of the hosts, not a position in a log. So it means the same on each node and after a restart, and
+/// a difference is right for each client that has the earlier state.
+Response differenceResponse(const ServiceIndex &services, RepresentationCache &cache, Read read,
+                            const QByteArray &since)
+{
+    const QByteArray name = read.path.name().toByteArray();
+    const HostScope scope = hostScopeOf(read);
+    const QByteArray quotedSince = '"' + since + '"';
+    const ServiceIndex::Stamp stamp = services.findState(name, scope, quotedSince);
+    const ServiceIndex::Summary now = services.summaryOf(name, scope);
+    const QByteArray key = read.path.text() + (read.onlyAlive ? "?alive&" : "?") + QByteArray::number(stamp);
+    read.conditions.keepFirstParts(); // The client may have the tag of a plain list.
+    return withWeakTag(cache.answer(read, key, firstPart(now.entityTag), versionOfSummary(now), [&] {
+        return printDifference(read, quotedSince, services.hostsSince(name, stamp, scope));
+    }));
+}
+
+bool mayReadSomeHost(const Store &store, const Read &read, const QByteArray &name)
+{
+    const ResourcePath service = *read.path.member(name);
+    if (!read.access || read.access->rules.allowsAllBelow(service.text(), Right::Read))
+        return true;
+    return read.access->rules.allowsSomeBelow(service.text(), Right::Read)
+        && std::ranges::any_of(store.members(service, {}).records,
+                               [&](const RecordPointer &host) { return mayRead(read.access, host->pathText()); });
+}
+
+/// Returns {"NAME": {}, …}.
+Response printServiceNames(const Store &store, const ServiceIndex &services, const Read &read)
+{
+    std::vector<QByteArray> names = services.servicesSince(0).names;
+    std::erase_if(names, [&](const QByteArray &name) {
+        return !name.startsWith(read.selection.prefix) || name <= read.selection.after
+            || !mayReadSomeHost(store, read, name);
+    });
+    Response response;
+    CollectionHash hash;
+    if (cutPage(names, read.selection.limit)) {
+        addNextLink(response, read, names.back());
+        hash.add("/more");
+    }
+    for (const QByteArray &name : names) {
+        response.body += (response.body.isEmpty() ? "{\n  \"" : ",\n  \"") + name + "\": {}";
+        hash.add(name);
+    }
+    response.body += names.empty() ? "{}\n" : "\n}\n";
+    response.entityTag = hash.entityTag();
+    return response;
+}
+
+Response serviceNamesResponse(const Store &store, const ServiceIndex &services, RepresentationCache &cache,
+                              const Read &read)
+{
+    if (!read.isWhole()) {
+        const Response response = printServiceNames(store, services, read);
+        return answerConditions(read.conditions, response.entityTag).value_or(response);
+    }
+    const QByteArray tag = services.namesTag();
+    return cache.answer(read, read.path.text() + "?names", tag, tag, [&] {
+        const Response response = printServiceNames(store, services, read);
+        return PrintedView{response.entityTag, response};
+    });
+}
+
+} // namespace
+
+std::optional<Response> getServiceView(const Store &store, const ServiceIndex &services, RepresentationCache &cache,
+                                       const Read &read)
+{
+    if (read.onlyNames)
+        return serviceNamesResponse(store, services, cache, read);
+    if (read.path.kind() != ResourceKind::Service)
+        return std::nullopt;
+    if (read.electionFor)
+        return electionResponse(services, read, *read.electionFor);
+    if (read.onlyMaster)
+        return pageResponse(read, readableAmong(read, {services.masterOf(read.path.name(), hostScopeOf(read))}));
+    // A state covers all hosts. So a client that may read only some of them gets the plain list.
+    if (read.since && read.isWhole())
+        return differenceResponse(services, cache, read, *read.since);
+    if (read.onlyAlive)
+        return read.isWhole() ? liveHostsResponse(services, cache, read) : liveHostsPage(services, read);
+    return std::nullopt;
+}
+
+} // namespace nesoi
