@@ -3,6 +3,8 @@
 
 #include "live/eventbuffer.h"
 
+#include "live/serviceindex.h"
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
@@ -93,10 +95,10 @@ void EventBuffer::committed(const Commit &commit)
             if (!kind)
                 continue;
             if (revived != commit.revived.end() && *revived == change.after) {
-                add(LiveEvent::Kind::Revived, false, change.after);
+                add(LiveEvent::Kind::Revived, false, change.after, change.before);
                 ++revived;
             } else {
-                add(*kind, *kind == LiveEvent::Kind::Replaced && isRefresh(change), change.after);
+                add(*kind, *kind == LiveEvent::Kind::Replaced && isRefresh(change), change.after, change.before);
             }
         }
         for (const RecordPointer &host : commit.switched) // For clients that follow only hosts.
@@ -113,9 +115,12 @@ void EventBuffer::committed(const Commit &commit)
     }
 }
 
-void EventBuffer::add(LiveEvent::Kind kind, bool isRefresh, const RecordPointer &record)
+void EventBuffer::add(LiveEvent::Kind kind, bool isRefresh, const RecordPointer &record, const RecordPointer &before)
 {
-    m_events.push_back({.number = ++m_last, .kind = kind, .isRefresh = isRefresh, .record = record});
+    const bool concernsRoles = !isRefresh && record->pathKind() == ResourceKind::Host
+        && (mayHaveRole(*record) || (before && mayHaveRole(*before)));
+    m_events.push_back(
+        {.number = ++m_last, .kind = kind, .isRefresh = isRefresh, .record = record, .concernsRoles = concernsRoles});
     m_bytes += record->body().size();
     while (m_events.size() > m_maxEvents || (m_bytes > m_maxBytes && m_events.size() > 1)) {
         m_bytes -= m_events.front().record->body().size();

@@ -25,6 +25,7 @@ struct LiveEvent {
     Kind kind = Kind::Created;
     bool isRefresh = false; ///< Replaced: only `updated_at` has changed.
     RecordPointer record{}; ///< The current record; for Deleted, the tombstone.
+    bool concernsRoles = false; ///< It is no refresh, and the host mayHaveRole() before or after it.
 };
 [[nodiscard]] QByteArrayView toText(LiveEvent::Kind kind); ///< "created", …
 
@@ -62,7 +63,7 @@ private:
         const std::atomic<bool> *wants;
         std::function<void()> wake;
     };
-    void add(LiveEvent::Kind kind, bool isRefresh, const RecordPointer &record);
+    void add(LiveEvent::Kind kind, bool isRefresh, const RecordPointer &record, const RecordPointer &before = {});
 
     const QByteArray m_run;
     const size_t m_maxEvents;

@@ -3,6 +3,7 @@
 
 #include "rest/restapi.h"
 
+#include "live/serviceindex.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/writes/httpwrite.h"
 
@@ -58,7 +59,9 @@ LongPolls::Callbacks RestApi::longPollCallbacks()
             .evaluateWith
             = [this](const Read &read, const auto &states) { return getHooks(m_node.store, read, states); },
             .requestStates = requestStates,
-            .answer = [this](quint64 token, Response &&response) { m_worker.answer(token, std::move(response)); }};
+            .answer = [this](quint64 token, Response &&response) { m_worker.answer(token, std::move(response)); },
+            .hasSeveralMasters
+            = [this](const ResourcePath &service) { return m_node.services.hasSeveralMasters(service.name()); }};
 }
 
 EventStreams::Callbacks RestApi::streamCallbacks()

@@ -3,6 +3,7 @@
 
 #include "rest/streams/longpolls.h"
 
+#include "resource/document.h"
 #include "rest/consul/consulquery.h"
 #include "rest/nodecontext.h"
 
@@ -24,6 +25,18 @@ void forEachAt(const std::set<std::pair<Key, quint64>> &tokens, const Key &key, 
 {
     for (auto place = tokens.lower_bound({key, 0}); place != tokens.end() && place->first == key; ++place)
         visit(place->second);
+}
+
+constexpr const char *masterSuffix = "?master";
+constexpr const char *electionSuffix = "?election";
+
+/// Returns the keys under which concerns() looks for a read.
+std::vector<QByteArray> waitingKeysOf(const Read &read)
+{
+    if (read.electionFor)
+        return {read.path.text() + electionSuffix, read.electionFor->text() + electionSuffix};
+    const bool isOfMaster = read.onlyMaster && read.path.kind() == ResourceKind::Service;
+    return {isOfMaster ? read.path.text() + masterSuffix : read.path.text()};
 }
 
 bool isNotSeenYet(const Response &response)
@@ -194,7 +207,8 @@ void LongPolls::drain()
 const LongPolls::Waiting &LongPolls::add(quint64 token, Waiting &&waiting)
 {
     const ResourcePath &path = waiting.read.path;
-    (waiting.read.consul ? m_byScope : m_byPath).emplace(path.text(), token);
+    for (const QByteArray &key : waitingKeysOf(waiting.read))
+        (waiting.read.consul ? m_byScope : m_byPath).emplace(key, token);
     m_deadlines.emplace(waiting.deadline, token);
     if (path.isOfHooks()) {
         if (m_onHooks.empty())
@@ -209,7 +223,8 @@ const LongPolls::Waiting &LongPolls::add(quint64 token, Waiting &&waiting)
 void LongPolls::remove(All::iterator place)
 {
     const auto &[token, waiting] = *place;
-    (waiting.read.consul ? m_byScope : m_byPath).erase({waiting.read.path.text(), token});
+    for (const QByteArray &key : waitingKeysOf(waiting.read))
+        (waiting.read.consul ? m_byScope : m_byPath).erase({key, token});
     m_onHooks.erase({hooksOf(waiting.read), token});
     m_deadlines.erase({waiting.deadline, token});
     m_waiting.erase(place);
@@ -226,21 +241,30 @@ void LongPolls::setDeadline(All::iterator place, Clock::time_point deadline)
 }
 
 /// Finds the reads that an event concerns: those of the resource and of the collections that contain it. The refresh of
-/// a host is no change for a collection, but it may make this host the master.
+/// a host is no change for a collection, but it may make this host the master instead of another one.
 void LongPolls::concerns(const LiveEvent &event, std::set<quint64> &tokens) const
 {
-    for (const ResourcePath &place : event.record->path().shownAt()) {
-        const bool onlyForMasters = event.isRefresh && !place.isRecord();
-        forEachAt(m_byPath, place.text(), [&](quint64 token) {
-            if (!onlyForMasters || m_waiting.at(token).read.onlyMaster)
-                tokens.insert(token);
-        });
-    }
-    if (event.isRefresh || m_byScope.empty())
+    const auto collect = [&tokens](const auto &reads, const QByteArray &key) {
+        forEachAt(reads, key, [&tokens](quint64 token) { tokens.insert(token); });
+    };
+    const ResourcePath path = event.record->path();
+    if (event.isRefresh) {
+        collect(m_byPath, path.text());
+        if (isMaster(event.record->body()) && m_callbacks.hasSeveralMasters(path.subject()))
+            collect(m_byPath, path.subject().text() + masterSuffix);
         return;
-    const ResourcePath subject = event.record->path().subject();
+    }
+    for (const ResourcePath &place : path.shownAt())
+        collect(m_byPath, place.text());
+    const ResourcePath subject = path.subject();
+    if (path.kind() == ResourceKind::Host)
+        collect(m_byPath, path.text() + electionSuffix);
+    if (event.concernsRoles) {
+        collect(m_byPath, subject.text() + masterSuffix);
+        collect(m_byPath, subject.text() + electionSuffix);
+    }
     for (const ResourcePath &scope : {subject, subject.collection()})
-        forEachAt(m_byScope, scope.text(), [&](quint64 token) { tokens.insert(token); });
+        collect(m_byScope, scope.text());
 }
 
 void LongPolls::recheck(quint64 token, Clock::time_point now)

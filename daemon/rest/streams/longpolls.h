@@ -47,6 +47,8 @@ public:
         /// Requests the delivery states of web-hooks. Their receiver calls receiveStates().
         std::function<void(const HookSelection &)> requestStates;
         std::function<void(quint64 token, Response &&)> answer;
+        /// ServiceIndex::hasSeveralMasters().
+        std::function<bool(const ResourcePath &service)> hasSeveralMasters = [](const ResourcePath &) { return true; };
     };
 
     /// How long a read waits for Read::seen.
@@ -98,7 +100,7 @@ private:
     LiveState &m_state;
     const Callbacks m_callbacks;
     All m_waiting; ///< By token.
-    std::set<std::pair<QByteArray, quint64>> m_byPath; ///< Reads by the text of their path.
+    std::set<std::pair<QByteArray, quint64>> m_byPath; ///< Reads by the text of their path and their view.
     /// The same for the blocking queries of Consul's API. They are apart, so that a refresh need not look at them.
     std::set<std::pair<QByteArray, quint64>> m_byScope;
     std::set<std::pair<Clock::time_point, quint64>> m_deadlines;
