@@ -121,6 +121,7 @@ public:
     ResourceWatch(EventLoop &loop, Nodes &nodes, std::string path, std::function<void(const HttpResponse &)> function);
 
     void setMaxResponse(std::size_t bytes) { m_maxResponse = bytes; }
+    void setPath(const std::string &path) { m_path = path; } ///< For the next request
     void start() { sendRequest(); }
     void stop();
     /// Goes on with the current node, and waits for something else than this version. etag: empty if the resource does

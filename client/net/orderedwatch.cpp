@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "net/orderedwatch.h"
+#include "base/document.h"
 #include "base/output.h"
 #include "base/proxy.h"
 
@@ -43,6 +44,8 @@ OrderedWatch::OrderedWatch(EventLoop &loop, Nodes &nodes, const std::string &pat
     , m_roundTimer(loop, [this] { startRound(); })
     , m_checkTimer(loop, [this] { checkOtherNode(); })
 {
+    if (HostDifferences::existFor(path))
+        m_watch.setPath(m_hosts.emplace().nextPath(path));
 }
 
 void OrderedWatch::setMaxResponse(std::size_t bytes)
@@ -63,7 +66,32 @@ void OrderedWatch::receive(const HttpResponse &response)
         m_function(response);
         return;
     }
-    const MemberVersions members = m_position.versionsIn(response);
+    const ConfigValue body = m_hosts && response.status == 200 ? parseResponse(response.body) : ConfigValue();
+    if (HostDifferences::isDifference(body))
+        receiveDifference(response, body);
+    else
+        receiveState(response, m_position.versionsIn(response), false);
+}
+
+void OrderedWatch::receiveDifference(HttpResponse response, const ConfigValue &difference)
+{
+    if (!m_hosts)
+        return;
+    const bool fits = m_hosts->apply(difference);
+    m_watch.setPath(m_hosts->nextPath(m_path));
+    if (fits) {
+        response.body = m_hosts->printList();
+        receiveState(response, m_hosts->versions(), true);
+        return;
+    }
+    m_watch.resume(std::nullopt);
+    HttpResponse failure;
+    failure.error = "The response does not fit the request. If a proxy caches responses, it must respect their query.";
+    m_function(failure);
+}
+
+void OrderedWatch::receiveState(const HttpResponse &response, const MemberVersions &members, bool hasAllHosts)
+{
     if (m_position.isOlder(members, false) || undoesRemoval(m_nodes.current, response, members)) {
         m_watch.stop();
         m_checkTimer.stop();
@@ -72,7 +100,7 @@ void OrderedWatch::receive(const HttpResponse &response)
     }
     if (!m_checkTimer.isActive())
         m_checkTimer.start({});
-    passOn(m_nodes.current, response, members);
+    passOn(m_nodes.current, response, members, hasAllHosts);
 }
 
 /// A live host can return with its old version. But another node that is cut off or stale has more likely missed its
@@ -82,8 +110,10 @@ bool OrderedWatch::undoesRemoval(std::size_t node, const HttpResponse &response,
     return response.mayBeOutdated() && node != m_lastNode && m_position.hasReturnedMember(members);
 }
 
-void OrderedWatch::passOn(std::size_t node, const HttpResponse &response, const MemberVersions &members)
+void OrderedWatch::passOn(std::size_t node, const HttpResponse &response, const MemberVersions &members,
+                          bool hasAllHosts)
 {
+    m_hasAllHosts = hasAllHosts;
     m_lastNode = node;
     m_position.advance(members);
     m_etag = etagOfState(response);

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "net/hostdifferences.h"
 #include "net/nodes.h"
 #include "net/watchposition.h"
 
@@ -19,6 +20,8 @@ namespace nesoi
 /// After a response that may be older, it asks all nodes in rounds, until one that is neither cut off nor stale has
 /// the known state or a later one. It passes on an older state only if all nodes keep it, and none of them is cut off
 /// or stale.
+///
+/// Of a service it asks for differences, and passes on the whole list.
 class OrderedWatch
 {
 public:
@@ -34,6 +37,8 @@ public:
     void start(const std::string &position);
     /// Returns a line of text that describes the last state that the function has received.
     [[nodiscard]] std::string position() const { return m_position.toText(); }
+    /// Returns whether a node has confirmed that the last state has all hosts, also those that a token could lack.
+    [[nodiscard]] bool hasAllHosts() const { return m_hasAllHosts; }
 
 private:
     /// What the nodes have responded in one round.
@@ -47,9 +52,12 @@ private:
     };
 
     void receive(const HttpResponse &response);
+    void receiveDifference(HttpResponse response, const ConfigValue &difference);
+    void receiveState(const HttpResponse &response, const MemberVersions &members, bool hasAllHosts);
     [[nodiscard]] bool undoesRemoval(std::size_t node, const HttpResponse &response,
                                      const MemberVersions &members) const;
-    void passOn(std::size_t node, const HttpResponse &response, const MemberVersions &members);
+    void passOn(std::size_t node, const HttpResponse &response, const MemberVersions &members,
+                bool hasAllHosts = false);
     void startRound();
     void askNextNode();
     void receiveInRound(std::size_t node, const HttpResponse &response, bool hasSeenNewest);
@@ -64,6 +72,7 @@ private:
     Function m_function;
     std::function<void()> m_blocked;
     WatchPosition m_position;
+    std::optional<HostDifferences> m_hosts; ///< Set if the path has differences
     ResourceWatch m_watch;
     NodeRequest m_request; ///< For rounds and checkOtherNode()
     Timer m_roundTimer;
@@ -75,6 +84,7 @@ private:
     std::optional<std::string> m_etag; ///< Of the last state that was passed on; empty if that was a deletion
     std::optional<Clock::time_point> m_olderSince; ///< Since when all nodes have an older state
     std::string m_message; ///< The last one about the present older state
+    bool m_hasAllHosts = false;
 };
 
 } // namespace nesoi

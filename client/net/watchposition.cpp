@@ -26,6 +26,7 @@ constexpr std::size_t versionSize = 33; ///< "TIME-AUTHOR", each with 16 hexadec
 constexpr std::size_t maxRemovedMembers = 1000;
 constexpr std::time_t secondsPerDay = 86'400;
 constexpr const char *singleName = "-";
+constexpr char latestMark = '!'; ///< Begins the key of latestVersion(), and sorts it before all names.
 
 bool isVersion(std::string_view text)
 {
@@ -52,18 +53,6 @@ std::string versionAt(std::time_t seconds, std::uint64_t microseconds)
     return text.data();
 }
 
-/// Returns the least version that has this `updated_at`, or an empty string if the text is no time.
-std::string versionOfTime(const std::string &updatedAt)
-{
-    std::tm time{};
-    const char *rest = strptime(updatedAt.c_str(), "%Y-%m-%d %H:%M:%S.", &time);
-    const std::string fraction = rest != nullptr ? rest : "";
-    const std::time_t seconds = timegm(&time);
-    if (fraction.size() != 6 || fraction.find_first_not_of("0123456789") != std::string::npos || seconds < 0)
-        return {};
-    return versionAt(seconds, std::stoul(fraction));
-}
-
 std::string versionOfYesterday()
 {
     return versionAt(std::time(nullptr) - secondsPerDay, 0);
@@ -75,6 +64,23 @@ MemberVersions::const_iterator newestMember(const MemberVersions &members)
 }
 
 } // namespace
+
+std::string versionOfTime(const std::string &updatedAt)
+{
+    std::tm time{};
+    const char *rest = strptime(updatedAt.c_str(), "%Y-%m-%d %H:%M:%S.", &time);
+    const std::string fraction = rest != nullptr ? rest : "";
+    const std::time_t seconds = timegm(&time);
+    if (fraction.size() != 6 || fraction.find_first_not_of("0123456789") != std::string::npos || seconds < 0)
+        return {};
+    return versionAt(seconds, std::stoul(fraction));
+}
+
+MemberVersions latestVersion(const std::string &name, const std::string &updatedAt)
+{
+    const std::string version = versionOfTime(updatedAt);
+    return isName(name) && !version.empty() ? MemberVersions{{latestMark + name, version}} : MemberVersions();
+}
 
 std::string newestVersion(const MemberVersions &members)
 {
@@ -134,6 +140,8 @@ bool WatchPosition::isOlder(const MemberVersions &members, bool hasSeenNewest) c
     const bool mayReturn = hasParameter(m_path, "alive"); // A host that is put back in service keeps its version.
     if (!mayReturn && hasReturnedMember(members))
         return true;
+    if (!members.empty() && members.begin()->first.starts_with(latestMark) && members.begin()->second == m_version)
+        return false;
     if (const auto newest = members.find(m_name); newest != members.end())
         return newest->second < m_version;
     // A node that lacks the newest member of a collection may never have had it, and lack other changes, too. But its
@@ -161,10 +169,14 @@ void WatchPosition::advance(const MemberVersions &members)
         m_name = newestMember(members)->first;
         m_version = newestVersion(members);
         m_removed.clear();
+        if (m_name.starts_with(latestMark))
+            m_name.erase(0, 1);
+        if (!members.contains(m_name))
+            m_removed.insert(m_name);
     } else {
         std::erase_if(m_removed, [&](const std::string &name) { return members.contains(name); });
         for (const auto &[name, version] : m_members) {
-            if (!members.contains(name) && m_removed.size() < maxRemovedMembers)
+            if (!members.contains(name) && !name.starts_with(latestMark) && m_removed.size() < maxRemovedMembers)
                 m_removed.insert(name);
         }
     }

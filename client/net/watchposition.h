@@ -16,6 +16,13 @@ namespace nesoi
 /// version is an ETag without quotes, so a later one has a greater text.
 using MemberVersions = std::map<std::string, std::string>;
 
+/// Returns the least version that has this `updated_at`, or an empty string if the text is no time.
+std::string versionOfTime(const std::string &updatedAt);
+
+/// Returns an entry to add to the versions in a collection: the latest version that the node has there. It is no member
+/// itself. It may be a heartbeat that the response lacks, or belong to a member that is deleted or filtered out.
+MemberVersions latestVersion(const std::string &name, const std::string &updatedAt);
+
 /// Returns the greatest version, or an empty string if there is none.
 std::string newestVersion(const MemberVersions &members);
 

@@ -56,7 +56,7 @@ public:
     void advanceTo(Time now);
     /// A node has stored a heartbeat, which has said what self() was at `sentAt`.
     void confirmHeartbeat(Time sentAt, const std::string &updatedAt, Time now);
-    /// A node has listed the live hosts.
+    /// A node has listed the live hosts. It may leave out other standbys, and all candidates after the first two.
     void observe(const std::vector<Host> &hosts, Time sentAt, Time now);
     /// Delays the next step towards the role of the master by `recoveryTime`.
     void holdBack(Time now);

@@ -101,7 +101,8 @@ void MasterElection::checkRights()
 void MasterElection::requestHosts()
 {
     HttpRequest request;
-    request.url = m_service + "?alive=true";
+    // Compat(0.2.0): These nodes ignore `election`, and send all live hosts.
+    request.url = m_service + "?alive=true&election=" + m_rule.self().name;
     request.timeout = responseTime;
     if (!m_etag.empty()) {
         request.fields.push_back("If-None-Match: " + m_etag);

@@ -49,7 +49,7 @@ void TemplateSource::start(std::optional<CacheEntry> cache, bool continues)
 void TemplateSource::startWatch(const std::string &position)
 {
     m_watch.emplace(
-        m_loop, m_nodes, m_path == servicesPath ? m_path : m_path + "?alive=true",
+        m_loop, m_nodes, m_path + (m_path == servicesPath ? "?hosts=false" : "?alive=true"),
         [this](const HttpResponse &response) { receive(response); },
         [this] { fail(Failure, "The nodes that respond have an older version."); });
     m_watch->setMaxResponse(maxBodyBytes);
@@ -74,7 +74,14 @@ void TemplateSource::receiveHosts(const std::string &body)
         return;
     }
     m_receivedHosts = *std::move(hosts);
-    checkRights();
+    if (!m_watch->hasAllHosts()) {
+        checkRights();
+        return;
+    }
+    m_rightsRequest.cancel();
+    m_checkAgain.stop();
+    m_lackedRights = false;
+    accept(m_receivedHosts);
 }
 
 void TemplateSource::receiveServices(const std::string &body)
@@ -82,7 +89,9 @@ void TemplateSource::receiveServices(const std::string &body)
     const ConfigValue services = parseResponse(body);
     std::vector<std::string> names;
     for (const ConfigValue &service : services.children) {
-        if (isName(service.key) && service.find("hosts") != nullptr)
+        // Compat(0.2.0): These nodes also send the hosts.
+        const bool isBare = service.type == ConfigValue::Type::Object && service.children.empty();
+        if (isName(service.key) && (isBare || service.find("hosts") != nullptr))
             names.push_back(service.key);
     }
     std::ranges::sort(names);
