@@ -54,6 +54,7 @@ foreach(case
     Failover
     Fallback
     FileKinds
+    Followers
     Following
     ProcessTree
     Registration
