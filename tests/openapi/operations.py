@@ -288,7 +288,11 @@ class OpenNode(ApiTest):
         self.read_collection("/srv/shop")
         self.assertEqual(list(self.send(200, "GET", "/srv/shop?alive=true&master=true").json()), ["web1"])
         self.assertEqual(len(self.send(200, "GET", "/discovery/prometheus?service=shop&endpoint=metrics").json()), 1)
+        self.assertEqual(self.send(200, "GET", "/srv?hosts=false").json(), {"bank": {}, "shop": {}})
+        self.assertIn("web2", self.send(200, "GET", "/srv/shop?election=web2").json())
+        state = self.send(200, "GET", "/srv/shop?since=0").json()["state"]
         self.delete("/srv/shop/web1")
+        self.assertEqual(self.send(200, "GET", f"/srv/shop?since={state}").json()["hosts"], {"web1": None})
         self.assert_both_refuse("PUT", "/srv/shop/web1", {"name": "web1"}, HOST | {"endpoints": {"http": 80}},
                                 HOST | {"ttl": 0}, HOST | {"reap": 315360001}, HOST | {"master": "yes"})
 
