@@ -70,7 +70,7 @@ def measure_heartbeats(trial: Trial, contender: Build | Peer, total: int, second
     if system.cluster:
         system.cluster.start_instances("jobs")
     fleet = Fleet(trial.sized(total - PROBE.count))
-    if isinstance(system.servers[0], Consul):  # It creates sessions slowly, so a fifth of them have the same rate.
+    if isinstance(contender, Peer):  # Peers register slowly, so a fifth of the instances send at the same rate.
         fleet = Fleet(fleet.count // 5, heartbeats_per_ttl=15)
     workers = [trial.start(system.heartbeats(part)) for part in (fleet, PROBE)]
     is_steady = become_steady(workers, join_limit)
@@ -95,9 +95,7 @@ def measure_heartbeats(trial: Trial, contender: Build | Peer, total: int, second
 
 
 def disk(trial: Trial, contender: Build | Peer) -> Figures:
-    """Keep-alives reach the disk rarely, so they need a longer period."""
-    has_keep_alives = isinstance(contender, Build) and not contender.is_baseline
-    return measure_heartbeats(trial, contender, 1000, 30 if has_keep_alives else 4, 10)
+    return measure_heartbeats(trial, contender, 1000, 10 if isinstance(contender, Build) else 4, 10)
 
 
 def processor_time(trial: Trial, contender: Build | Peer) -> Figures:
@@ -114,7 +112,7 @@ def followers(trial: Trial, contender: Build | Peer) -> Figures:
     elif isinstance(system.servers[0], Consul):
         fill_catalog(system.servers[0], fleet)
     workers = [trial.start(system.heartbeats(part)) for part in (fleet, PROBE)]
-    is_steady = become_steady(workers, 10)
+    is_steady = become_steady(workers, 15)
     early = [worker.take() for worker in workers]
     polls = trial.start(system.followers(count))
     become_steady([polls], 5)
