@@ -5,7 +5,10 @@
 
 #include "config/difference.h"
 
+#include <strings.h>
+
 #include <algorithm>
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -66,6 +69,21 @@ ConfigFormat guessFormat(std::string_view text)
     if (std::ranges::any_of(lines, isSectionLine))
         return ConfigFormat::Ini;
     return first.find('=') == std::string::npos ? ConfigFormat::Text : ConfigFormat::Properties;
+}
+
+bool namesFormat(std::string_view path)
+{
+    return formatOfFileName(path) != ConfigFormat::Text
+        || strcasecmp(std::filesystem::path(path).extension().c_str(), ".txt") == 0;
+}
+
+FormatFit checkFormatFit(ConfigFormat present, std::string_view text)
+{
+    const Result<ConfigValue, SyntaxError> values = parseConfig(present, text);
+    if (!values)
+        return {.error = values.error()};
+    // Almost any text is valid YAML: a single string.
+    return {.fits = present == ConfigFormat::Text || values->type != ConfigValue::Type::String};
 }
 
 } // namespace nesoi

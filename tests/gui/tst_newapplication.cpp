@@ -167,6 +167,10 @@ void NewApplicationTest::unknownExtensionKeepsTheFormatIfItFits()
     QCOMPARE(editorOf(*dialog).fileFormat(), ConfigFormat::Toml);
     QVERIFY(DroppedFile(u"shop.bak"_s, "max: 30\n").dropOn(*dialog));
     QCOMPARE(editorOf(*dialog).fileFormat(), ConfigFormat::Yaml);
+    QVERIFY(DroppedFile(u"shop.conf"_s, "listen 80\n").dropOn(*dialog)); // In YAML, this is a single string.
+    QCOMPARE(editorOf(*dialog).fileFormat(), ConfigFormat::Text);
+    QVERIFY(DroppedFile(u"shop.bak"_s, "max: 30\n").dropOn(*dialog));
+    QCOMPARE(editorOf(*dialog).fileFormat(), ConfigFormat::Text);
     QVERIFY(DroppedFile(u"shop.json"_s, "{}").dropOn(*dialog));
     QCOMPARE(editorOf(*dialog).fileFormat(), ConfigFormat::Json);
 }

@@ -111,8 +111,7 @@ void CreateDialog::setFile(const QString &fileName, const QByteArray &bytes)
     DecodedText decoded = decodeText(asStd(bytes));
     const ConfigFormat named = formatOfFileName(fileName.toStdString());
     const std::optional<ConfigFormat> present = m_document->configuration()->json().fileFormat();
-    const bool fits
-        = present && !fileName.endsWith(".txt"_L1, Qt::CaseInsensitive) && parseConfig(*present, decoded.text);
+    const bool fits = present && !namesFormat(fileName.toStdString()) && checkFormatFit(*present, decoded.text).fits;
     const ConfigFormat format = named != ConfigFormat::Text ? named : fits ? *present : guessFormat(decoded.text);
     const QByteArray document = m_document->isValid() ? m_document->text() : m_untouched;
     m_blank = {};
