@@ -178,9 +178,10 @@ private:
     {
         if (!file.exists() || !hasUnknownExtension(file.path))
             return;
-        file.format = formatOfNewFile(file.path, file.bytes, stored);
+        const NewFileFormat chosen = formatOfNewFile(file.path, file.bytes, stored);
+        file.format = chosen.format;
         file.document = *withConfigFile({}, file.bytes, file.format);
-        if (!describeLostKeys(file.path, file.bytes, stored).empty())
+        if (!chosen.warning.empty())
             warn(file.path
                  + " has no keys in the application's present format, so `config` becomes a plain text. To see the "
                    "error, give the file the extension of that format.");

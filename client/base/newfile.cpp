@@ -5,10 +5,7 @@
 
 #include "config/configfile.h"
 #include "config/encoding.h"
-
-#include <strings.h>
-
-#include <filesystem>
+#include "config/guessformat.h"
 
 namespace nesoi
 {
@@ -25,38 +22,29 @@ bool isBlankText(std::string_view text)
 
 bool hasUnknownExtension(const std::string &file)
 {
-    return !isNamelessFile(file) && formatOfFileName(file) == ConfigFormat::Text
-        && strcasecmp(std::filesystem::path(file).extension().c_str(), ".txt") != 0;
+    return !isNamelessFile(file) && !namesFormat(file);
 }
 
-ConfigFormat formatOfNewFile(const std::string &file, std::string_view bytes, const ConfigValue &current)
+NewFileFormat formatOfNewFile(const std::string &file, std::string_view bytes, const ConfigValue &current)
 {
-    if (!isNamelessFile(file) && !hasUnknownExtension(file))
-        return formatOfFileName(file);
+    if (!isNamelessFile(file) && namesFormat(file))
+        return {formatOfFileName(file)};
     const std::optional<EffectiveFile> present = effectiveFile(current);
     if (isNamelessFile(file))
-        return present ? present->storedFormat : ConfigFormat::Json;
+        return {present ? present->storedFormat : ConfigFormat::Json};
     if (!present)
-        return ConfigFormat::Text;
-    // Almost any text is valid YAML: a single string.
-    const Result<ConfigValue, SyntaxError> values = parseConfig(present->storedFormat, decodeText(bytes).text);
-    return values && values->type != ConfigValue::Type::String ? present->storedFormat : ConfigFormat::Text;
-}
-
-std::string describeLostKeys(const std::string &file, std::string_view bytes, const ConfigValue &current)
-{
-    if (!hasUnknownExtension(file) || memberOf(current, "config").children.empty())
-        return {};
-    const ConfigFormat format = effectiveFile(current)->storedFormat;
-    const Result<ConfigValue, SyntaxError> values = parseConfig(format, decodeText(bytes).text);
-    if (values && values->type != ConfigValue::Type::String)
-        return {};
-    const std::string cause = values
-        ? "has no keys in " + std::string(formatName(format))
-        : "is not valid " + std::string(formatName(format)) + " in line " + std::to_string(values.error().line);
-    return file + ' ' + cause
-        + ", so it counts as plain text, and `config` loses its keys. To keep them, correct "
-          "the file or use --format.";
+        return {ConfigFormat::Text};
+    const FormatFit fit = checkFormatFit(present->storedFormat, decodeText(bytes).text);
+    const ConfigFormat format = fit.fits ? present->storedFormat : ConfigFormat::Text;
+    if (format != ConfigFormat::Text || memberOf(current, "config").children.empty())
+        return {format};
+    const std::string name(formatName(present->storedFormat));
+    const std::string cause
+        = fit.error ? "is not valid " + name + " in line " + std::to_string(fit.error->line) : "has no keys in " + name;
+    return {format,
+            file + ' ' + cause
+                + ", so it counts as plain text, and `config` loses its keys. To keep them, correct the file or use "
+                  "--format."};
 }
 
 bool isEmptyInput(const std::string &file, std::string_view bytes)

@@ -20,13 +20,16 @@ namespace nesoi
 /// Returns whether a file has a name, but no extension that names a format.
 [[nodiscard]] bool hasUnknownExtension(const std::string &file);
 
-/// Returns the format of a file for which the user has named none. A nameless file keeps the application's format. So
-/// does a file with an unknown extension if it is valid in that format.
-[[nodiscard]] ConfigFormat formatOfNewFile(const std::string &file, std::string_view bytes, const ConfigValue &current);
+struct NewFileFormat {
+    ConfigFormat format = ConfigFormat::Text;
+    /// Set if an unknown extension makes a configuration with keys or elements one without any.
+    std::string warning{};
+};
 
-/// Returns a warning if an unknown extension makes a configuration with keys or elements one without any. Otherwise
-/// returns an empty text.
-[[nodiscard]] std::string describeLostKeys(const std::string &file, std::string_view bytes, const ConfigValue &current);
+/// Returns the format of a file for which the user has named none. A nameless file keeps the application's format. So
+/// does a file with an unknown extension if it fits that format.
+[[nodiscard]] NewFileFormat formatOfNewFile(const std::string &file, std::string_view bytes,
+                                            const ConfigValue &current);
 
 /// Returns whether a nameless file has only white space.
 [[nodiscard]] bool isEmptyInput(const std::string &file, std::string_view bytes);

@@ -85,8 +85,9 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
         log(problem->text);
         return Failure;
     }
+    const NewFileFormat chosen = lacksFormat ? formatOfNewFile(file, *body, current) : NewFileFormat();
     if (lacksFormat)
-        format = formatOfNewFile(file, *body, current);
+        format = chosen.format;
     const std::string target = format ? withParameter(path, "format=" + std::string(formatName(*format))) : path;
     AffectedInstances affected(common.nodes, {path});
     const std::optional<std::string> text = requester.write("PUT", target, *body);
@@ -97,7 +98,7 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
                 + "/config " + (isNamelessFile(file) ? "--format FORMAT" : file));
         return requester.exitCode();
     }
-    logWarnings(describeLostKeys(file, *body, current));
+    logWarnings(chosen.warning);
     if (requester.status() != 201)
         affected.logChange(path);
     if (isConfigPath(path)) // Compat(0.1.0): Its `nesoi run` delivers only JSON.

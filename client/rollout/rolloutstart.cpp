@@ -275,8 +275,9 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
         return Failure;
     }
     if (!format) {
-        format = formatOfNewFile(file, *bytes, before);
-        logWarnings(describeLostKeys(file, *bytes, before));
+        const NewFileFormat chosen = formatOfNewFile(file, *bytes, before);
+        format = chosen.format;
+        logWarnings(chosen.warning);
     }
     return rollOutChange(nodes, before, {application, *std::move(bytes), *format, current.etag}, file, options)
         .exitCode;
