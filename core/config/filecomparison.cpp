@@ -57,7 +57,7 @@ public:
         if (!secrets || !m_file)
             return std::string(text());
         if (m_source && (!isText() || secrets->contains(m_source->values)))
-            return secrets->maskedFile(*m_file, m_source->values);
+            return secrets->maskedFile(*m_file, m_source->values, m_source->outline);
         return secrets->maskedFile(text(), nullptr, masking->schemas);
     }
 

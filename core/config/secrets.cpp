@@ -393,15 +393,11 @@ std::string Secrets::maskedFile(std::string_view text, const ConfigValue *values
     return maskedLines(text, values, schemas, nullptr);
 }
 
-std::string Secrets::maskedFile(const ConfigFile &file, const ConfigValue &values) const
+std::string Secrets::maskedFile(const ConfigFile &file, const ConfigValue &values, const SourceEntry &outline) const
 {
     const bool mayShareLines
         = file.format == ConfigFormat::Json || file.format == ConfigFormat::Yaml || file.format == ConfigFormat::Toml;
-    if (mayShareLines && !hasOtherLineBreaks(file.text)) {
-        if (const auto source = parseSource(file.format, file.text))
-            return maskedLines(file.text, &values, {}, &source->outline);
-    }
-    return maskedLines(file.text, &values, {}, nullptr);
+    return maskedLines(file.text, &values, {}, mayShareLines && !hasOtherLineBreaks(file.text) ? &outline : nullptr);
 }
 
 std::string Secrets::maskedLines(std::string_view text, const ConfigValue *values, std::span<const ConfigValue> schemas,

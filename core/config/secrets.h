@@ -56,8 +56,9 @@ public:
     [[nodiscard]] std::string maskedFile(std::string_view text, const ConfigValue *values,
                                          std::span<const ConfigValue> schemas) const;
     /// Does the same for a valid file. In a line with several values, as in compact JSON, it masks only the secret
-    /// ones.
-    [[nodiscard]] std::string maskedFile(const ConfigFile &file, const ConfigValue &values) const;
+    /// ones. values, outline: from parseSource().
+    [[nodiscard]] std::string maskedFile(const ConfigFile &file, const ConfigValue &values,
+                                         const SourceEntry &outline) const;
 
 private:
     /// outline: null if the text is masked only line by line.

@@ -3,6 +3,7 @@
 
 #include "config/filecomparison.h"
 #include "config/format.h"
+#include "config/outline.h"
 #include "config/secrets.h"
 
 #include <QTest>
@@ -48,12 +49,13 @@ QByteArray compare(ConfigFormat format, std::string before, std::string after)
 
 QByteArray maskedFile(ConfigFormat format, const std::string &text)
 {
-    const auto values = parseConfig(format, text);
-    if (!values)
+    const auto source = parseSource(format, text);
+    if (!source)
         return "invalid";
     Secrets secrets;
-    secrets.findInConfig(*values);
-    return QByteArray::fromStdString(secrets.maskedFile({.format = format, .text = text}, *values));
+    secrets.findInConfig(source->values);
+    return QByteArray::fromStdString(
+        secrets.maskedFile({.format = format, .text = text}, source->values, source->outline));
 }
 
 QByteArray maskedText(const std::string &text)

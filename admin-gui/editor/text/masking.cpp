@@ -96,7 +96,7 @@ std::string VersionMasker::maskedFile(const ParsedVersion &version) const
     if (!version.file)
         return {};
     const ConfigValue *values = version.document.find("config");
-    return values ? m_secrets.maskedFile(*version.file, *values)
+    return values ? m_secrets.maskedFile(*version.file, *values, version.outline)
                   : m_secrets.maskedFile(version.file->text, nullptr, m_schemas);
 }
 
