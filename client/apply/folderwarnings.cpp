@@ -29,7 +29,7 @@ FolderWarnings findFolderWarnings(const FolderFile &file, const ConfigValue &sch
     const std::vector<ConfigValue> schemas(schema.type == ConfigValue::Type::Null ? 0 : 1, schema);
     FolderWarnings result;
     std::set<std::pair<FileWarning::Kind, std::string>> named;
-    // Merging can hide a slip: `password: !abc` is null, and so removes the key.
+    // Each source is checked by itself, so that a warning names the file and the line that the user must correct.
     for (const FolderFile &source : file.sources) {
         for (const FileWarning &warning : warningsOfFolderFile(source, schemas)) {
             result.lines.push_back(source.path + ": " + warning.message());

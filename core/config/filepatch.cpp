@@ -6,7 +6,6 @@
 #include "config/encoding.h"
 #include "config/secrets.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
@@ -17,6 +16,15 @@ namespace nesoi
 namespace
 {
 
+/// The names of keys without a value, by the path of their section.
+using Flags = std::multimap<std::string, std::string>;
+
+std::string pathTo(const std::string &parent, const std::string &name)
+{
+    return parent + '\0' + name;
+}
+
+/// It points into the base, so it must not be used after a change of that.
 class PatchCheck
 {
 public:
@@ -37,8 +45,7 @@ public:
                                                  const std::string &dotted) const
     {
         using Type = ConfigValue::Type;
-        const auto found = m_values.find(key);
-        const ConfigValue *old = found == m_values.end() ? nullptr : found->second;
+        const ConfigValue *old = findInBase(key);
         const auto refuse = [&dotted](const char *reason) {
             const std::string shown = abbreviate(maskSecretsInText(dotted.substr(1)));
             return EditError{.key = shown, .detail = '`' + shown + "` " + reason};
@@ -63,8 +70,25 @@ public:
         return std::nullopt;
     }
 
+    /// In INI, a key without a value is a flag, such as MySQL's skip-name-resolve. It removes only a key that has a
+    /// value.
+    void findFlags(const ConfigValue &patch, const std::string &key, Flags &flags) const
+    {
+        for (const ConfigValue &member : patch.children) {
+            const std::string path = pathTo(key, member.key);
+            const ConfigValue *old = findInBase(path);
+            if (member.type == ConfigValue::Type::Null && (!old || old->type == ConfigValue::Type::Null))
+                flags.emplace(key, member.key);
+            findFlags(member, path, flags);
+        }
+    }
+
 private:
-    static std::string pathTo(const std::string &parent, const std::string &name) { return parent + '\0' + name; }
+    [[nodiscard]] const ConfigValue *findInBase(const std::string &key) const
+    {
+        const auto found = m_values.find(key);
+        return found == m_values.end() ? nullptr : found->second;
+    }
 
     void index(const ConfigValue &value, const std::string &key, const std::string &dotted)
     {
@@ -89,27 +113,30 @@ private:
     std::set<std::string> m_repeatedKeys;
 };
 
-/// In INI, a key without a value is a flag, such as MySQL's skip-name-resolve. It removes only a key that has a value.
-void addFlags(ConfigValue &merged, const ConfigValue &before, const ConfigValue &patch)
+/// merged: has none of the flags, because a merge patch has removed them.
+void addFlags(ConfigValue &merged, const std::string &key, const Flags &flags)
 {
-    for (const ConfigValue &member : patch.children) {
-        if (member.type == ConfigValue::Type::Null && before.at(member.key).type == ConfigValue::Type::Null)
-            merged.set(member.key, {});
-        else if (member.type == ConfigValue::Type::Object)
-            addFlags(*std::ranges::find(merged.children, member.key, &ConfigValue::key), before.at(member.key), member);
+    for (ConfigValue &member : merged.children) {
+        if (member.type == ConfigValue::Type::Object)
+            addFlags(member, pathTo(key, member.key), flags);
     }
+    for (auto [flag, end] = flags.equal_range(key); flag != end; ++flag)
+        merged.children.push_back({.key = flag->second});
 }
 
 } // namespace
 
 std::optional<EditError> applyFilePatch(const SourceDocument &base, const SourceDocument &patch)
 {
-    if (auto error = PatchCheck(base, patch).check(patch.values, {}, {}))
+    const PatchCheck check(base, patch);
+    if (auto error = check.check(patch.values, {}, {}))
         return error;
-    const ConfigValue before = base.values;
-    applyMergePatch(base.values, patch.values);
+    Flags flags;
     if (patch.format == ConfigFormat::Ini)
-        addFlags(base.values, before, patch.values);
+        check.findFlags(patch.values, {}, flags);
+    applyMergePatch(base.values, patch.values);
+    if (!flags.empty())
+        addFlags(base.values, {}, flags);
     return std::nullopt;
 }
 

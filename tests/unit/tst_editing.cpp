@@ -165,6 +165,8 @@ void TestEditing::mergesFiles_data()
     add("yaml", "keys", "codes:\n  404: a\n", "codes:\n  500: b\n  '501': c\n",
         "codes:\n  404: a\n  500: b\n  \"501\": c\n");
     add("ini", "flags", "[d]\nold\nport=1\n", "[d]\nold\nport\nnew\n", "[d]\nold\nnew\n");
+    add("ini", "flags in several sections", "[a]\nx=1\ny=1\n[b]\nz=1\n", "[a]\nx\n[b]\nx\nw\n",
+        "[a]\ny=1\n[b]\nz=1\nx\nw\n");
     add("text", "whole", "a\n", "b\n", "b\n");
 }
 
