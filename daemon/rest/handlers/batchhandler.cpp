@@ -155,16 +155,18 @@ std::optional<Problem> checkBatchEntry(const BatchEntry &entry, const TokenPoint
     return missing ? std::optional(forbidden(*access, *missing)) : std::nullopt;
 }
 
-/// Returns the text of the schema that a batch gives an application. Returns an empty text if the stored one stays.
-QByteArrayView newSchemaOf(const ResourcePath &path, const std::vector<BatchEntry> &entries)
+/// Returns the texts of the schemas that a batch gives applications, by the paths of the applications.
+std::map<ResourcePath, QByteArrayView> newSchemasOf(const std::vector<BatchEntry> &entries)
 {
+    std::map<ResourcePath, QByteArrayView> schemas;
     for (const BatchEntry &entry : entries) {
-        if (entry.path.kind() == ResourceKind::Schema && entry.path.subject() == path && entry.method != "GET")
-            return entry.method == "PUT" ? QByteArrayView(entry.body) : QByteArrayView("true");
+        if (entry.path.kind() == ResourceKind::Schema && entry.method != "GET")
+            schemas[entry.path.subject()] = entry.method == "PUT" ? QByteArrayView(entry.body) : QByteArrayView("true");
     }
-    return {};
+    return schemas;
 }
 
+/// newSchema: empty if the stored one stays.
 Result<WriteRequest, Problem> prepareBatchWrite(const ApiCall &call, const BatchEntry &entry, QByteArrayView newSchema)
 {
     using enum WriteRequest::Operation;
@@ -221,6 +223,7 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
     if (!entries)
         return Response::of(entries.error());
     const auto responses = std::make_shared<BatchResponses>(BatchResponses{call.request.reply()});
+    std::map<ResourcePath, QByteArrayView> newSchemas = newSchemasOf(*entries);
     std::map<ResourcePath, Write> writes;
     qint64 textBytes = 0;
     for (const BatchEntry &entry : *entries) {
@@ -237,7 +240,7 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
         } else if (entry.method == "GET") {
             text = printBatchResponse(getRecord(m_node.store, {.path = entry.path, .conditions = entry.conditions}));
             textBytes += text.size();
-        } else if (auto write = prepareBatchWrite(call, entry, newSchemaOf(entry.path, *entries))) {
+        } else if (auto write = prepareBatchWrite(call, entry, newSchemas[entry.path])) {
             textBytes += write->document.text.size();
             writes.emplace(entry.path, Write{*std::move(write), done});
         } else {
