@@ -4,10 +4,10 @@
 #include "config/filecomparison.h"
 
 #include "config/itemchanges.h"
+#include "config/linenumbers.h"
 #include "config/outline.h"
 #include "config/sourcedetails.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -25,16 +25,16 @@ class ComparedFile
 public:
     explicit ComparedFile(const ConfigFile *file)
         : m_file(file)
+        , m_lines(text(), LineIndex::Ends::LineFeeds)
     {
         if (!file)
             return;
         if (auto parsed = parseSource(file->format, file->text))
             m_source = *std::move(parsed);
-        for (std::size_t at = file->text.find('\n'); at != std::string::npos; at = file->text.find('\n', at + 1))
-            m_lineFeeds.push_back(at);
     }
 
     [[nodiscard]] std::string_view text() const { return m_file ? std::string_view(m_file->text) : ""; }
+    [[nodiscard]] const LineIndex &lines() const { return m_lines; }
     /// Returns null if the file is missing or invalid.
     [[nodiscard]] const ConfigValue *values() const { return m_source ? &m_source->values : nullptr; }
     [[nodiscard]] bool isText() const { return m_file && m_file->format == ConfigFormat::Text; }
@@ -44,12 +44,6 @@ public:
     [[nodiscard]] std::vector<SourceDetail> details() const
     {
         return m_source ? findSourceDetails(m_file->format, text(), m_source->outline) : std::vector<SourceDetail>();
-    }
-
-    /// Returns the line of a byte, from 1.
-    [[nodiscard]] std::size_t lineAt(std::size_t offset) const
-    {
-        return static_cast<std::size_t>(std::ranges::lower_bound(m_lineFeeds, offset) - m_lineFeeds.begin()) + 1;
     }
 
     [[nodiscard]] std::string masked(const Secrets *secrets, const FileMasking *masking) const
@@ -63,8 +57,8 @@ public:
 
 private:
     const ConfigFile *m_file;
+    LineIndex m_lines;
     std::optional<ParsedSource> m_source;
-    std::vector<std::size_t> m_lineFeeds;
 };
 
 struct ChangedDetails {
@@ -96,13 +90,13 @@ void keepLinesOfDetails(std::vector<ConfigDifference> &lines, const ChangedDetai
 {
     std::vector<bool> isKept(lines.size());
     for (const bool isOld : {true, false}) {
-        const ComparedFile &file = isOld ? before : after;
-        std::vector<std::size_t> places(file.lineAt(file.text().size()) + 1, lines.size()); // In `lines`, by number
+        const LineIndex &index = (isOld ? before : after).lines();
+        std::vector<std::size_t> places(index.count() + 1, lines.size()); // In `lines`, by number
         for (std::size_t i = 0; i < lines.size(); ++i)
             places[isOld ? lines[i].lineBefore : lines[i].lineAfter] = i;
         for (const SourceDetail &detail : isOld ? details.before : details.after) {
             bool isShown = false;
-            for (std::size_t line = file.lineAt(detail.begin); line <= file.lineAt(detail.end - 1); ++line) {
+            for (std::size_t line = index.lineAt(detail.begin); line <= index.lineAt(detail.end - 1); ++line) {
                 if (places[line] < lines.size())
                     isKept[places[line]] = isShown = true;
             }
@@ -153,7 +147,7 @@ FileComparison compareFiles(const ConfigFile *before, const ConfigFile *after, c
 
     if (!old.hasKeysOrIsMissing() || !next.hasKeysOrIsMissing()) {
         const auto isSecret = [&](const ComparedFile &file) { return file.values() && found.contains(*file.values()); };
-        const bool hasLines = old.lineAt(old.text().size()) > 1 || next.lineAt(next.text().size()) > 1;
+        const bool hasLines = old.lines().count() > 1 || next.lines().count() > 1;
         if (old.isTextOrMissing() && next.isTextOrMissing() && (!hasLines || isSecret(old) || isSecret(next)))
             result.values = findDifferences(old.values(), next.values(), secrets);
         else

@@ -5,6 +5,7 @@
 
 #include "config/encoding.h"
 #include "config/jsonsyntax.h"
+#include "config/linenumbers.h"
 #include "config/parsers.h"
 
 #include <algorithm>
@@ -151,7 +152,7 @@ SyntaxError SyntaxError::at(std::string_view text, size_t offset, std::string ca
 {
     SyntaxError error{.cause = std::move(cause)};
     for (size_t i = 0; i < std::min(offset, text.size()); ++i) {
-        if (text[i] == '\n' || (text[i] == '\r' && text.substr(i, 2) != "\r\n")) {
+        if (isLineEndAt(text, i)) {
             ++error.line;
             error.column = 1;
         } else if (!isUtf8Continuation(text[i])) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "config/jsonscanner.h"
+#include "config/linenumbers.h"
 #include "config/parsers.h"
 
 namespace nesoi

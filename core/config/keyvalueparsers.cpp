@@ -4,6 +4,7 @@
 // The formats with lines of keys and values: properties, env and ini. Their values are never numbers or booleans.
 
 #include "config/encoding.h"
+#include "config/linenumbers.h"
 #include "config/parsers.h"
 
 #include <algorithm>

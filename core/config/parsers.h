@@ -32,25 +32,6 @@ using ParsedConfig = Result<ConfigValue, SyntaxError>;
 /// Returns the first place from this one that is neither white space nor in a comment that begins with #.
 [[nodiscard]] std::size_t skipSpaceAndComments(std::string_view text, std::size_t place);
 
-/// Finds the lines of ascending places in a text, in linear time for all of them. LF, CRLF and CR end a line.
-class LineCounter
-{
-public:
-    /// Returns the line of a byte, from 1. offset: at least that of the previous call.
-    [[nodiscard]] std::size_t lineAt(std::string_view text, std::size_t offset)
-    {
-        for (; m_offset < offset; ++m_offset) {
-            if (text[m_offset] == '\n' || (text[m_offset] == '\r' && text.substr(m_offset, 2) != "\r\n"))
-                ++m_line;
-        }
-        return m_line;
-    }
-
-private:
-    std::size_t m_offset = 0;
-    std::size_t m_line = 1;
-};
-
 [[nodiscard]] inline ConfigValue withLine(ConfigValue value, std::size_t line)
 {
     value.line = line;

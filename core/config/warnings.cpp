@@ -6,6 +6,7 @@
 #include "config/difference.h"
 #include "config/dottedkeys.h"
 #include "config/encoding.h"
+#include "config/linenumbers.h"
 #include "config/parsers.h"
 #include "config/secrets.h"
 
@@ -388,14 +389,9 @@ private:
 
     std::size_t lineAt(std::size_t offset)
     {
-        if (m_lineEnds.empty()) {
-            for (std::size_t i = 0; i < m_text.size(); ++i) {
-                if (m_text[i] == '\n' || (m_text[i] == '\r' && m_text.substr(i, 2) != "\r\n"))
-                    m_lineEnds.push_back(i);
-            }
-            m_lineEnds.push_back(m_text.size());
-        }
-        return std::size_t(std::ranges::lower_bound(m_lineEnds, offset) - m_lineEnds.begin()) + 1;
+        if (!m_lines)
+            m_lines.emplace(m_text, LineIndex::Ends::OfParsers);
+        return m_lines->lineAt(offset);
     }
 
     const ConfigFile &m_file;
@@ -409,7 +405,7 @@ private:
     std::set<const ConfigValue *> m_dottedKeys;
     // Most files need neither of these, so they are filled for the first warning.
     std::optional<Secrets> m_secrets;
-    std::vector<std::size_t> m_lineEnds;
+    std::optional<LineIndex> m_lines;
 };
 
 } // namespace
