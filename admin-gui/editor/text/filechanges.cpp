@@ -4,12 +4,11 @@
 #include "editor/text/filechanges.h"
 
 #include "config/difference.h"
+#include "editor/text/filemap.h"
 #include "resource/canonicaljson.h"
 
 #include <algorithm>
-#include <map>
-#include <set>
-#include <unordered_map>
+#include <array>
 
 namespace nesoi
 {
@@ -18,170 +17,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-
-// The owners of lines that belong to no single change.
-constexpr int noOwner = -1;
-constexpr int layoutOwner = -2; ///< The line is inside of brackets, or it has several changes.
-constexpr int headingOwner = -3; ///< The line opens a new section whose keys are separate changes.
-
-bool isCollection(const ConfigValue &value)
-{
-    return value.type == ConfigValue::Type::Object || value.type == ConfigValue::Type::Array;
-}
-
-/// Knows in which lines the values of a file stand, and to which change each line belongs.
-class FileMap
-{
-public:
-    struct Line {
-        int owner = noOwner;
-        bool hasChangedValue = false; ///< Inside of brackets.
-        size_t valuesEnd = 0; ///< The column after the last scalar.
-        std::string repeatedKey{}; ///< As a label.
-    };
-    /// A value that comes from an alias has no entries.
-    struct Place {
-        std::vector<const SourceEntry *> entries{};
-        bool isInBrackets = false;
-    };
-
-    FileMap(const VersionPair &versions, VersionPair::Side side)
-        : plain(splitLines(versions.configuration(side).plain))
-        , masked(splitLines(versions.configuration(side).masked))
-        , lines(plain.size())
-    {
-        const ParsedVersion &version = versions.version(side);
-        const ConfigValue *values = version.document.find("config");
-        if (!values || plain.empty() || version.file->format == ConfigFormat::Text)
-            return;
-        for (const QByteArrayView &line : splitLines(QByteArrayView(version.file->text)))
-            m_lineBegins.push_back(static_cast<size_t>(line.data() - version.file->text.data()));
-        addPlaces(*values, version.outline, false);
-        if (hasBrackets(values))
-            giveToLayout(values);
-    }
-
-    [[nodiscard]] const Place &placeOf(const ConfigValue *value) const
-    {
-        static const Place none;
-        const auto found = m_places.find(value);
-        return found == m_places.end() ? none : found->second;
-    }
-    [[nodiscard]] bool isRepeated(const ConfigValue *value) const
-    {
-        return placeOf(value).entries.size() > 1 && !isCollection(*value);
-    }
-    [[nodiscard]] bool hasBrackets(const ConfigValue *value) const
-    {
-        return std::ranges::count(placeOf(value).entries, SourceEntry::Form::Flow, &SourceEntry::form) > 0;
-    }
-    /// Returns the lines of the first entry of a value.
-    [[nodiscard]] LineRange rangeOf(const ConfigValue *value) const
-    {
-        return placeOf(value).entries.empty() ? LineRange() : rangeOf(*placeOf(value).entries.front());
-    }
-    /// Returns all lines of a value in order. Those of a table or a section need not be adjacent.
-    [[nodiscard]] std::set<size_t> linesOf(const ConfigValue *value) const
-    {
-        std::set<size_t> found;
-        for (const SourceEntry *entry : placeOf(value).entries)
-            collectLines(*entry, found);
-        return found;
-    }
-    [[nodiscard]] bool hasMaskedOwnLines(const ConfigValue *value) const
-    {
-        return !placeOf(value).isInBrackets
-            && std::ranges::any_of(linesOf(value), [this](size_t line) { return plain[line] != masked[line]; });
-    }
-    [[nodiscard]] bool hasSecretComment(size_t line) const
-    {
-        const QByteArrayView rest = restOf(line);
-        return (rest.contains('#') || rest.contains('/')) && !masked[line].endsWith(rest);
-    }
-
-    void giveToChange(const ConfigValue *value, int change)
-    {
-        for (const size_t index : linesOf(value)) {
-            Line &line = lines[index];
-            if (placeOf(value).isInBrackets)
-                line.hasChangedValue = true;
-            else
-                line.owner = line.owner < 0 ? change : layoutOwner;
-        }
-    }
-    /// Takes the lines of a collection in brackets, except those that have only a comment.
-    void giveToLayout(const ConfigValue *value)
-    {
-        for (const size_t line : linesOf(value)) {
-            const QByteArrayView rest = restOf(line).trimmed();
-            if (lines[line].valuesEnd > 0 || !(rest.startsWith("//") || rest.startsWith('#')))
-                lines[line].owner = layoutOwner;
-        }
-    }
-    void giveToHeading(const ConfigValue *value)
-    {
-        for (const SourceEntry *entry : placeOf(value).entries) {
-            if (entry->form == SourceEntry::Form::Block && entry->keyEnd > entry->begin)
-                lines[lineAt(entry->begin)].owner = headingOwner;
-        }
-    }
-    /// Labels the lines of a key that occurs several times.
-    void markRepeated(const ConfigValue &value, const std::string &key)
-    {
-        for (const SourceEntry *entry : placeOf(&value).entries)
-            lines[lineAt(entry->begin)].repeatedKey = key;
-    }
-
-    Lines plain;
-    Lines masked;
-    std::vector<Line> lines;
-
-private:
-    [[nodiscard]] size_t lineAt(size_t offset) const
-    {
-        return static_cast<size_t>(std::ranges::upper_bound(m_lineBegins, offset) - m_lineBegins.begin()) - 1;
-    }
-    [[nodiscard]] LineRange rangeOf(const SourceEntry &entry) const
-    {
-        const size_t first = lineAt(entry.begin);
-        return {int(first), int(lineAt(std::max(entry.end, entry.begin + 1) - 1) + 1 - first)};
-    }
-    [[nodiscard]] QByteArrayView restOf(size_t line) const
-    {
-        return plain[line].sliced(qsizetype(std::min(lines[line].valuesEnd, size_t(plain[line].size()))));
-    }
-
-    void collectLines(const SourceEntry &entry, std::set<size_t> &found) const
-    {
-        const LineRange range = entry.form == SourceEntry::Form::Implied ? LineRange() : rangeOf(entry);
-        for (int line = range.begin; line < range.end(); ++line)
-            found.insert(size_t(line));
-        for (const SourceEntry &child : entry.children)
-            collectLines(child, found);
-    }
-
-    void addPlaces(const ConfigValue &value, const SourceEntry &entry, bool isInBrackets)
-    {
-        Place &place = m_places[&value];
-        place.entries.push_back(&entry);
-        place.isInBrackets = isInBrackets;
-        const LineRange range = isCollection(value) ? LineRange() : rangeOf(entry);
-        for (auto line = size_t(range.begin); line < size_t(range.end()); ++line)
-            lines[line].valuesEnd = std::max(lines[line].valuesEnd, entry.end - m_lineBegins[line]);
-        const bool isList = value.type == ConfigValue::Type::Array;
-        std::unordered_map<std::string_view, const ConfigValue *> members;
-        for (const ConfigValue &member : value.children)
-            members.emplace(member.key, &member);
-        for (size_t i = 0; i < entry.children.size(); ++i) {
-            const SourceEntry &child = entry.children[i];
-            if (const ConfigValue *part = isList && i < value.children.size() ? &value.children[i] : members[child.key])
-                addPlaces(*part, child, isInBrackets || entry.form == SourceEntry::Form::Flow);
-        }
-    }
-
-    std::vector<size_t> m_lineBegins;
-    std::unordered_map<const ConfigValue *, Place> m_places;
-};
 
 /// The lines of a file in groups: all adjacent lines of a change, or a single other line.
 struct LineGroups {
