@@ -120,7 +120,8 @@ private:
             rules.elements.insert(&keyword);
     }
 
-    /// Returns the target of a JSON pointer without escapes, or null.
+    /// Returns the target of a JSON pointer without escapes, or null. SchemaLinks would not do here: it has no limit
+    /// for its work, and finds more targets than apply, which would cause false warnings.
     const ConfigValue *follow(std::string_view pointer)
     {
         const ConfigValue *value = &m_root;

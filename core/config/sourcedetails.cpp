@@ -44,7 +44,8 @@ bool isOrdinaryNumber(std::string_view text)
         && (whole == number || isDigits(number.substr(whole.size() + 1)));
 }
 
-/// Returns whether YAML 1.1 and 1.2 both read a scalar as the same string.
+/// Returns whether YAML 1.1 and 1.2 both read a scalar as the same string. text: as a valid file spells it, with its
+/// quotes. The writer's isPlainYamlString() gets a value instead, and must also keep the syntax valid.
 bool isOrdinaryYamlString(std::string_view text, bool isInFlow)
 {
     if (text.empty() || hasOddCharacter(text))
