@@ -42,8 +42,9 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
     // The node that has accepted an abort may not have known the last batch.
     const bool isLastBatch = turns.version == next.version && turns.phase == RolloutTurns::Phase::Trying;
     TurnBudget budget(m_maxUnavailable);
-    bool isBatchOpen = now < m_quietUntil;
-    for (size_t i = 0; i < m_hosts.size(); ++i) {
+    m_readHosts = std::min(m_readHosts + WatchedHost::maxFirstReadings, m_hosts.size());
+    bool isBatchOpen = now < m_quietUntil || m_readHosts < m_hosts.size();
+    for (size_t i = 0; i < m_readHosts; ++i) {
         Host &host = m_hosts[i];
         host.read(store, isAlive, m_application);
         host.wasReached = host.wasReached || (isLastBatch && i < turns.count && !host.isSkipped);

@@ -46,6 +46,7 @@ private:
     qint64 m_quietUntil; ///< A host may have got its turn just before the rollback, or return before it is read.
     size_t m_count = 0;
     std::vector<Host> m_hosts;
+    size_t m_readHosts = 0; ///< How many of them an update reads.
 };
 
 } // namespace nesoi

@@ -125,6 +125,13 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
     for (auto watch = m_watches.begin(); watch != m_watches.end();)
         watch = follow(watch->first, watch->second, situation, progress) ? std::next(watch) : m_watches.erase(watch);
     progress.isBusy = !m_watches.empty();
+    qint64 hosts = 0;
+    for (const auto &[path, watch] : m_watches) {
+        for (size_t step = 0; watch.rollout && step < watch.rollout->steps.size(); ++step)
+            hosts += std::ssize(watch.rollout->steps[step]);
+    }
+    if (!progress.needsHorizon)
+        progress.pause = std::clamp(hosts * intervalPerHost, interval, maxInterval);
     return progress;
 }
 

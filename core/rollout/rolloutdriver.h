@@ -41,7 +41,9 @@ struct RolloutMove {
 class RolloutDriver
 {
 public:
-    static constexpr qint64 interval = 100'000; ///< Between two calls of advance() while Progress::isBusy.
+    static constexpr qint64 interval = 100'000; ///< The shortest Progress::pause.
+    static constexpr qint64 maxInterval = 1'000'000; ///< The longest one.
+    static constexpr qint64 intervalPerHost = 50; ///< Each call reads all hosts, so large rollouts get fewer calls.
     static constexpr qint64 maxPause = 2'000'000; ///< After a longer one, another node may have led meanwhile.
     static constexpr qint64 recovery = 5'000'000; ///< The time to receive what has happened in such a pause.
     static constexpr qint64 catchUp = 2'000'000; ///< A new leader promotes no earlier: it may still lack a write.
@@ -56,7 +58,8 @@ public:
     struct Progress {
         std::vector<RolloutMove> moves{};
         bool needsHorizon = false; ///< Call GossipNode::advanceHorizon().
-        bool isBusy = false; ///< Call advance() again after the interval.
+        bool isBusy = false; ///< Call advance() again after the pause.
+        qint64 pause = interval; ///< Counted from Situation::steadyNow.
     };
 
     RolloutDriver(const Store &store, IsHostAlive isAlive);

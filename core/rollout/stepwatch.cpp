@@ -41,7 +41,8 @@ StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAl
                                      qint64 now)
 {
     follow(turns);
-    for (Host &host : m_hosts) {
+    m_readHosts = std::min(m_readHosts + WatchedHost::maxFirstReadings, m_hosts.size());
+    for (Host &host : std::span(m_hosts).first(m_readHosts)) {
         const RecordPointer before = host.record;
         if (!host.hasTurn && !host.takesTurns)
             continue;
@@ -50,7 +51,8 @@ StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAl
     }
     if (std::optional<RolloutHost> failure = failureOfStep())
         return {.failure = std::move(failure)};
-    if (std::ranges::any_of(m_hosts, [&](const Host &host) { return isAwaited(host, now); })) {
+    if (m_readHosts < m_hosts.size()
+        || std::ranges::any_of(m_hosts, [&](const Host &host) { return isAwaited(host, now); })) {
         m_healthySince.reset();
         m_emptySince.reset();
         return {};

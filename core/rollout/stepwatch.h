@@ -82,6 +82,7 @@ private:
     InstanceShare m_maxUnavailable;
     qint64 m_watchedSince;
     std::vector<Host> m_hosts; ///< Of all steps.
+    size_t m_readHosts = 0; ///< How many of them an update reads.
     size_t m_tolerance = 0; ///< How many hosts may have failed, in all steps.
     size_t m_stepBegin = 0; ///< The index of the first host of the current step.
     size_t m_stepEnd = 0;

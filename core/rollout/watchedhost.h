@@ -16,6 +16,10 @@ namespace nesoi
 
 /// What the leader knows about one host in the steps of a rollout.
 struct WatchedHost {
+    /// The first reading of a host parses it. So a watch adds at most this number of hosts in each update, or the
+    /// driver would take its own work for a pause of the node.
+    static constexpr size_t maxFirstReadings = 10'000;
+
     ResourcePath path;
     QByteArray service{}; ///< Its name.
     int step = 1;

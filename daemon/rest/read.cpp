@@ -4,6 +4,7 @@
 #include "rest/read.h"
 
 #include "rest/consul/consulquery.h"
+#include "rest/handlers/rolloutparthandler.h"
 
 #include <QByteArray>
 
@@ -196,6 +197,8 @@ Result<Read, Problem> Read::of(const ResourcePath &path, const Request &request)
         if (!read.seen)
             return Problem{400, "bad-query", "?seen must be the ETag of an application, a host or a web-hook."};
     }
+    if (auto problem = parseRolloutQuery(target, read))
+        return *std::move(problem);
     auto conditions = parseConditions(request);
     if (!conditions)
         return conditions.error();
@@ -240,6 +243,8 @@ bool Read::isUnchanged(const Response &response) const
 {
     if (consul)
         return consul->isUnchanged(response);
+    if (hasOtherRolloutTag(*this, response))
+        return false;
     if (response.status == 304 || (response.status == 404 && !conditions.ifNoneMatch))
         return true;
     if (path.kind() != ResourcePath::Kind::Service || response.status != 200 || !conditions.ifNoneMatch)

@@ -6,8 +6,10 @@
 #include "live/serviceindex.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/writes/httpwrite.h"
+#include "rollout/rolloutservice.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace nesoi
@@ -61,7 +63,8 @@ LongPolls::Callbacks RestApi::longPollCallbacks()
             .requestStates = requestStates,
             .answer = [this](quint64 token, Response &&response) { m_worker.answer(token, std::move(response)); },
             .hasSeveralMasters
-            = [this](const ResourcePath &service) { return m_node.services.hasSeveralMasters(service.name()); }};
+            = [this](const ResourcePath &service) { return m_node.services.hasSeveralMasters(service.name()); },
+            .hostsBetween = std::bind_front(&RolloutParts::hostsBetween, &m_node.rollouts.parts())};
 }
 
 EventStreams::Callbacks RestApi::streamCallbacks()

@@ -54,6 +54,7 @@ RolloutService::RolloutService(const Store &store, Writer &writer, GossipService
     , m_gossip(gossip)
     , m_liveness(liveness)
     , m_driver(store, [&liveness](const ResourcePath &host) { return liveness.isAlive(host); })
+    , m_parts(store)
     , m_statistics{.running = std::ranges::count_if(store.liveRecords(ResourceKind::Rollout), isUnendedRollout)}
 {
 }
@@ -115,17 +116,18 @@ void RolloutService::run(const std::stop_token &stop)
             m_driver.notice(path);
         for (const RecordPointer &record : written)
             logRollout(*record);
-        const bool isBusy = advance();
+        const auto begin = std::chrono::steady_clock::now();
+        const std::optional<qint64> pause = advance();
         lock.lock();
-        if (isBusy)
-            m_call.wait_for(lock, stop, std::chrono::microseconds(RolloutDriver::interval), isCalled);
+        if (pause)
+            m_call.wait_until(lock, stop, begin + std::chrono::microseconds(*pause), isCalled);
         else
             m_call.wait(lock, stop, isCalled);
     }
 }
 
-/// Returns whether it must be called again soon.
-bool RolloutService::advance()
+/// Returns RolloutDriver::Progress::pause if it must be called again.
+std::optional<qint64> RolloutService::advance()
 {
     const std::shared_ptr<const ClusterView> view = m_gossip.view();
     const bool leads = view->isLeadingMajority() && !m_writer.isStopping();
@@ -139,7 +141,7 @@ bool RolloutService::advance()
     // GossipService pushes all records that this node writes. The driver repeats a move that the disk has refused.
     for (RolloutMove &move : progress.moves)
         m_writer.addToBatch([own = std::move(move)](Batch &batch) mutable { std::ignore = own.apply(batch); }, {});
-    return progress.isBusy || isRecovering;
+    return progress.isBusy || isRecovering ? std::optional(progress.pause) : std::nullopt;
 }
 
 } // namespace nesoi

@@ -5,12 +5,14 @@
 
 #include "live/liveness.h"
 #include "rollout/rolloutdriver.h"
+#include "rollout/rolloutparts.h"
 #include "storage/writer.h"
 #include "store/store.h"
 
 #include <array>
 #include <condition_variable>
 #include <mutex>
+#include <optional>
 #include <stop_token>
 #include <thread>
 #include <vector>
@@ -40,15 +42,17 @@ public:
         std::array<quint64, size_t(RolloutState::Promoted) + 1> written{}; ///< By this node, for each RolloutState.
     };
     [[nodiscard]] Statistics statistics() const;
+    [[nodiscard]] const RolloutParts &parts() const { return m_parts; }
 
 private:
     void run(const std::stop_token &stop);
-    [[nodiscard]] bool advance();
+    [[nodiscard]] std::optional<qint64> advance();
 
     Writer &m_writer;
     GossipService &m_gossip;
     Liveness &m_liveness;
     RolloutDriver m_driver;
+    RolloutParts m_parts;
 
     mutable std::mutex m_mutex; ///< Guards what follows.
     std::condition_variable_any m_call;

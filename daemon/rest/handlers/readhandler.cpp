@@ -7,6 +7,7 @@
 #include "rest/consul/consulhandler.h"
 #include "rest/handlers/collectionhandler.h"
 #include "rest/handlers/handlers.h"
+#include "rest/handlers/rolloutparthandler.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
 #include "rollout/rolloutrequests.h"
@@ -98,6 +99,8 @@ std::optional<Response> evaluateRead(const NodeContext &node, const Read &read)
         return evaluateConsulQuery(node, *read.consul, read.access);
     if (!hasSeenVersion(node, read))
         return LongPolls::notSeenYet();
+    if (!read.rolloutHost.isEmpty())
+        return getForRolloutHost(node, read);
     if (read.path.isOfHooks())
         return node.store.holds(read.path) ? std::nullopt : std::optional(getHooks(node.store, read, {}));
     return read.path.isRecord() ? getRecord(node.store, read)

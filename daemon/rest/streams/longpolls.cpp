@@ -115,8 +115,10 @@ void LongPolls::eventsAdded(Clock::time_point now)
             m_position = m_events.last();
         } else if (!added.events.empty()) {
             m_position = added.events.back().number;
-            for (const LiveEvent &event : added.events)
+            for (const LiveEvent &event : added.events) {
                 concerns(event, tokens);
+                m_rolloutWaits.findConcerned(event.record, tokens);
+            }
         } else {
             break;
         }
@@ -210,6 +212,7 @@ const LongPolls::Waiting &LongPolls::add(quint64 token, Waiting &&waiting)
     for (const QByteArray &key : waitingKeysOf(waiting.read))
         (waiting.read.consul ? m_byScope : m_byPath).emplace(key, token);
     m_deadlines.emplace(waiting.deadline, token);
+    m_rolloutWaits.add(token, waiting.read);
     if (path.isOfHooks()) {
         if (m_onHooks.empty())
             m_nextAsking = Clock::now() + askInterval;
@@ -225,6 +228,7 @@ void LongPolls::remove(All::iterator place)
     const auto &[token, waiting] = *place;
     for (const QByteArray &key : waitingKeysOf(waiting.read))
         (waiting.read.consul ? m_byScope : m_byPath).erase({key, token});
+    m_rolloutWaits.remove(token, waiting.read);
     m_onHooks.erase({hooksOf(waiting.read), token});
     m_deadlines.erase({waiting.deadline, token});
     m_waiting.erase(place);

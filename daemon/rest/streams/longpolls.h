@@ -7,6 +7,7 @@
 #include "http/requesthandler.h"
 #include "live/eventbuffer.h"
 #include "rest/read.h"
+#include "rest/streams/rolloutwaits.h"
 
 #include <functional>
 #include <memory>
@@ -49,6 +50,7 @@ public:
         std::function<void(quint64 token, Response &&)> answer;
         /// ServiceIndex::hasSeveralMasters().
         std::function<bool(const ResourcePath &service)> hasSeveralMasters = [](const ResourcePath &) { return true; };
+        RolloutWaits::HostsBetween hostsBetween{};
     };
 
     /// How long a read waits for Read::seen.
@@ -99,6 +101,7 @@ private:
     const EventBuffer &m_events;
     LiveState &m_state;
     const Callbacks m_callbacks;
+    RolloutWaits m_rolloutWaits{m_callbacks.hostsBetween};
     All m_waiting; ///< By token.
     std::set<std::pair<QByteArray, quint64>> m_byPath; ///< Reads by the text of their path and their view.
     /// The same for the blocking queries of Consul's API. They are apart, so that a refresh need not look at them.

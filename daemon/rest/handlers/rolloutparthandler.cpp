@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/handlers/rolloutparthandler.h"
+
+#include "rest/handlers/readhandler.h"
+#include "rest/nodecontext.h"
+#include "rollout/rolloutservice.h"
+#include "store/hash128.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr QByteArrayView rolloutTagHeader = "Nesoi-Rollout-Tag";
+
+/// Returns the same tag on all nodes, without quotes.
+QByteArray tagOfPart(const RolloutPart &part)
+{
+    Hash128 hash;
+    hash.absorb(toByteArray(part.meaning()));
+    return QByteArray::number(hash.low, 16).rightJustified(16, '0');
+}
+
+Response getRolloutPart(const RolloutParts &parts, const Read &read)
+{
+    const auto found = parts.find(read.path, read.rolloutHost);
+    if (!found)
+        return notFound(read.path);
+    const QByteArray tag = '"' + tagOfPart(found->part) + '"';
+    std::optional<Response> answer = answerConditions(read.conditions, tag);
+    Response response
+        = answer ? *std::move(answer) : Response{.body = toByteArray(found->part.print(*found->candidate))};
+    if (response.status != 412)
+        response.entityTag = "W/" + tag; // It is weak, because the text also shows the progress of other hosts.
+    return response;
+}
+
+} // namespace
+
+std::optional<Problem> parseRolloutQuery(const Target &target, Read &read)
+{
+    const bool isOfRollout = read.path.kind() == ResourceKind::Rollout;
+    if (target.query.empty() || (!isOfRollout && read.path.kind() != ResourceKind::Application))
+        return std::nullopt;
+    const char *name = isOfRollout ? "for" : "rollout_for";
+    const std::optional<QByteArray> value = target.value(name);
+    if (!value)
+        return std::nullopt;
+    const auto host = ResourcePath::parse(*value);
+    if (!host || host->kind() != ResourceKind::Host)
+        return Problem{400, "bad-query",
+                       '?' + QByteArray(name) + " must be the path of a host, such as /srv/shop/web1."};
+    read.rolloutHost = host->text();
+    read.rolloutTag = target.value("rollout_tag");
+    return std::nullopt;
+}
+
+Response getForRolloutHost(const NodeContext &node, const Read &read)
+{
+    if (read.path.kind() == ResourceKind::Rollout)
+        return getRolloutPart(node.rollouts.parts(), read);
+    Response response = getRecord(node.store, read);
+    if (const ResourcePath rollout = read.path.part(ResourceKind::Rollout); mayRead(read.access, rollout.text())) {
+        const auto found = node.rollouts.parts().find(rollout, read.rolloutHost);
+        response.addField(rolloutTagHeader, found ? tagOfPart(found->part) : QByteArrayLiteral("none"));
+    }
+    return response;
+}
+
+bool hasOtherRolloutTag(const Read &read, const Response &response)
+{
+    return read.rolloutTag && std::ranges::any_of(response.fields, [&read](const auto &field) {
+               return field.first == rolloutTagHeader && field.second != read.rolloutTag;
+           });
+}
+
+} // namespace nesoi
