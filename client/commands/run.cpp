@@ -51,6 +51,8 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
          .range = {0, 86400}},
         labelsOption(arguments.labels,
                      "Gets the configuration for instances with this\nlabel; see \"Labels and patches\" in run.md"),
+        {"--spread", &arguments.run.spreads,
+         "Prefers one node of --node, chosen by the instance's\nname, so that a fleet uses all nodes evenly"},
     };
 }
 

@@ -10,12 +10,19 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <random>
 #include <utility>
 
 namespace nesoi
 {
 
 using namespace std::chrono_literals;
+
+Clock::duration randomDelay(Clock::duration max)
+{
+    static std::minstd_rand generator(std::random_device{}());
+    return Clock::duration(std::uniform_int_distribution<Clock::rep>(0, max.count())(generator));
+}
 
 EventLoop::EventLoop()
     : m_transfers(curl_multi_init())
@@ -280,6 +287,7 @@ void HttpTransfer::readHead()
     m_response.copies = field("Nesoi-Copies");
     m_response.updatedAt = field("Nesoi-Updated-At");
     m_response.allowsKeepAlives = std::string(field("Preference-Applied")) == "keep-alive";
+    m_response.rolloutTag = field("Nesoi-Rollout-Tag");
     m_response.isCutOff = std::string(field("Nesoi-Cut-Off")) == "true";
     m_response.isStale = std::string(field("Nesoi-Stale")) == "true";
     m_response.lacksHistory = std::string(field("Nesoi-History")) == "incomplete";

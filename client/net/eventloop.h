@@ -24,6 +24,9 @@ namespace nesoi
 
 using Clock = std::chrono::steady_clock;
 
+/// Returns a random time from 0 to `max`. It keeps the clients of a fleet from acting at the same moment.
+[[nodiscard]] Clock::duration randomDelay(Clock::duration max);
+
 class Timer;
 class UploadFile;
 struct HttpResponse;
@@ -118,6 +121,9 @@ struct HttpRequest {
     bool isRepeatable = false; ///< Another node may get this write after a node that is cut off has accepted it.
     /// The command compares with the response. So a stale node counts as failed, and its response is not consumed.
     bool needsCurrentData = false;
+    /// After the first node has failed, the request waits for a random time up to this one. All long polls of a node
+    /// break together.
+    std::chrono::milliseconds maxFailoverDelay{};
 };
 
 struct HttpResponse {
@@ -130,6 +136,7 @@ struct HttpResponse {
     std::string copies; ///< The field Nesoi-Copies
     std::string updatedAt; ///< The field Nesoi-Updated-At
     bool allowsKeepAlives = false; ///< The field Preference-Applied says so.
+    std::string rolloutTag; ///< The header Nesoi-Rollout-Tag
     std::string hint; ///< A sentence that the client adds to a refusal
     std::string localAddress; ///< The address of this machine on the connection
     bool isCutOff = false; ///< The field Nesoi-Cut-Off: the node sees no majority of its cluster.

@@ -20,6 +20,9 @@ namespace
 {
 
 constexpr std::chrono::seconds longPoll = 15s; ///< Short, because only its end shows that a machine was switched off
+constexpr std::chrono::seconds longPollJitter = 5s; ///< A long poll is shorter by less than this.
+constexpr std::chrono::milliseconds pollPhaseJitter = 200ms; ///< After a long poll, whose length is whole seconds
+constexpr std::chrono::seconds reconnectJitter = 1s;
 constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is neither cut off nor stale
 constexpr std::chrono::seconds searchPause = 5s; ///< After a search that has found no such node
 constexpr std::chrono::seconds maxCatchUpTime = 30s;
@@ -106,6 +109,7 @@ NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
     : m_loop(loop)
     , m_nodes(nodes)
     , m_catchUpTimer(loop, [this] { awaitStaleNode(); })
+    , m_failoverTimer(loop, [this] { tryNode(); })
 {
     while (m_transfers.size() < nodes.urls.size())
         m_transfers.emplace_back(loop);
@@ -132,11 +136,13 @@ void NodeRequest::cancel()
 {
     std::ranges::for_each(m_transfers, &HttpTransfer::cancel);
     m_catchUpTimer.stop();
+    m_failoverTimer.stop();
 }
 
 bool NodeRequest::isInFlight() const
 {
-    return m_catchUpTimer.isActive() || std::ranges::any_of(m_transfers, &HttpTransfer::isInFlight);
+    return m_catchUpTimer.isActive() || m_failoverTimer.isActive()
+        || std::ranges::any_of(m_transfers, &HttpTransfer::isInFlight);
 }
 
 void NodeRequest::prepare(HttpRequest request)
@@ -261,7 +267,11 @@ void NodeRequest::skipNode(HttpResponse response)
     if (response.status == 401 && !m_failures.refusal)
         m_failures.refusal = std::move(response);
     ++m_failures.count;
-    proceed(m_choice.skip(isStale));
+    const NodeChoice::Step step = m_choice.skip(isStale);
+    if (step == NodeChoice::Step::Try && m_failures.count == 1 && m_request.maxFailoverDelay > 0ms)
+        m_failoverTimer.start(randomDelay(m_request.maxFailoverDelay));
+    else
+        proceed(step);
 }
 
 /// Sends the request to the stale node once it has caught up, as after a restart. Does not wait for a faulty disk.
@@ -405,6 +415,8 @@ void ResourceWatch::stop()
 {
     m_request.cancel();
     m_timer.stop();
+    if (m_companion)
+        m_companion->observe({});
 }
 
 void ResourceWatch::resume(const std::optional<std::string> &etag)
@@ -415,20 +427,22 @@ void ResourceWatch::resume(const std::optional<std::string> &etag)
     scheduleRequest();
 }
 
-void ResourceWatch::scheduleRequest()
+void ResourceWatch::scheduleRequest(Clock::duration maxJitter)
 {
     // At most one request per second, also if a proxy does not let the node wait.
-    m_timer.start(std::max<Clock::duration>(m_sentAt + 1s - Clock::now(), 0s));
+    m_timer.start(std::max<Clock::duration>(m_sentAt + 1s - Clock::now(), 0s) + randomDelay(maxJitter));
 }
 
 void ResourceWatch::sendRequest()
 {
     HttpRequest request;
-    request.url = m_path;
+    request.url = m_companion ? withParameter(m_path, m_companion->query()) : m_path;
     request.maxResponse = m_maxResponse;
     if (m_hasResponse) { // The first response comes at once, also if the resource does not exist.
-        request.fields.push_back("Prefer: wait=" + std::to_string(longPoll.count()));
-        request.timeout = longPoll + 5s;
+        const auto wait = std::chrono::ceil<std::chrono::seconds>(longPoll - randomDelay(longPollJitter));
+        request.fields.push_back("Prefer: wait=" + std::to_string(wait.count()));
+        request.timeout = wait + 5s;
+        request.maxFailoverDelay = reconnectJitter;
     }
     if (!m_etag.empty())
         request.fields.push_back("If-None-Match: " + m_etag);
@@ -438,11 +452,12 @@ void ResourceWatch::sendRequest()
 
 void ResourceWatch::receive(const HttpResponse &response)
 {
-    scheduleRequest();
     const bool hadVersion = !m_etag.empty();
     const std::string problem = response.status == 200 || response.status == 304 || response.status == 404
         ? std::string()
         : problemOf(response);
+    scheduleRequest(!problem.empty() ? reconnectJitter : response.status == 200 ? 0ms : pollPhaseJitter);
+    m_servesCompanion = m_companion && m_companion->observe(response);
     const bool isNewProblem = problem != std::exchange(m_problem, problem);
     const bool isDeletion = response.status == 404 && (hadVersion || !m_hasResponse);
     if (problem.empty()) {

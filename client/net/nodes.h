@@ -12,6 +12,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -107,6 +108,7 @@ private:
     Failures m_failures;
     std::optional<Clock::time_point> m_catchUpEnd; ///< Set once the request has begun to wait for a stale node
     Timer m_catchUpTimer;
+    Timer m_failoverTimer;
 };
 
 /// Sends a request and waits for the response.
@@ -116,25 +118,37 @@ HttpResponse sendAndWait(EventLoop &loop, Nodes &nodes, HttpRequest request);
 class ResourceWatch
 {
 public:
+    /// Lets the long polls wait for a second thing, which saves a connection.
+    struct Companion {
+        std::function<std::string()> query; ///< Returns parameters for the next request.
+        /// Gets each response, and one with the status 0 when the watch stops. Returns whether it was of use.
+        std::function<bool(const HttpResponse &)> observe;
+    };
+
     /// The function gets the first response and then each one that differs: a new version (200), a deletion (404), or a
     /// problem.
     ResourceWatch(EventLoop &loop, Nodes &nodes, std::string path, std::function<void(const HttpResponse &)> function);
 
     void setMaxResponse(std::size_t bytes) { m_maxResponse = bytes; }
     void setPath(const std::string &path) { m_path = path; } ///< For the next request
+    void setCompanion(Companion companion) { m_companion = std::move(companion); }
     void start() { sendRequest(); }
+    /// Returns whether the last response has told the companion something.
+    [[nodiscard]] bool servesCompanion() const { return m_servesCompanion; }
     void stop();
     /// Goes on with the current node, and waits for something else than this version. etag: empty if the resource does
     /// not exist, nothing if that is unknown.
     void resume(const std::optional<std::string> &etag);
 
 private:
-    void scheduleRequest();
+    void scheduleRequest(Clock::duration maxJitter = {});
     void sendRequest();
     void receive(const HttpResponse &response);
 
     std::string m_path;
     std::function<void(const HttpResponse &)> m_function;
+    std::optional<Companion> m_companion;
+    bool m_servesCompanion = false;
     NodeRequest m_request;
     Timer m_timer;
     std::size_t m_maxResponse = HttpRequest().maxResponse;

@@ -19,6 +19,7 @@ namespace
 constexpr std::chrono::seconds olderVersionDelay{10};
 constexpr std::chrono::seconds roundInterval{2};
 constexpr std::chrono::seconds otherNodeInterval{15};
+constexpr std::chrono::seconds otherNodeIntervalOfFleet{300};
 
 bool showsState(const HttpResponse &response)
 {
@@ -184,7 +185,7 @@ void OrderedWatch::finishRound()
         return;
     }
     const std::string delay = std::to_string(olderVersionDelay.count()) + " s";
-    m_roundTimer.start(roundInterval);
+    m_roundTimer.start(roundInterval - randomDelay(roundInterval / 2));
     if (!m_round.obstacle.empty()) {
         m_olderSince.reset();
         logOnce(m_round.olderNode + " has an older version of " + m_path + ". It is not used while " + m_round.obstacle
@@ -212,7 +213,15 @@ void OrderedWatch::resume()
     m_olderSince.reset();
     m_message.clear();
     m_watch.resume(m_etag);
-    m_checkTimer.start(otherNodeInterval);
+    scheduleCheck();
+}
+
+/// Each check opens a connection, which is too costly for a large fleet. A node that announces rollouts also says when
+/// it is stale, so its instances check rarely.
+void OrderedWatch::scheduleCheck()
+{
+    const std::chrono::seconds interval = m_watch.servesCompanion() ? otherNodeIntervalOfFleet : otherNodeInterval;
+    m_checkTimer.start(interval - randomDelay(interval / 3));
 }
 
 /// Asks one of the other nodes for a later version. A node can be behind without saying so, for example if it is of an
@@ -221,7 +230,7 @@ void OrderedWatch::checkOtherNode()
 {
     if (m_nodes.urls.size() == 1 || !m_position.isSingleResource())
         return;
-    m_checkTimer.start(otherNodeInterval);
+    scheduleCheck();
     do
         m_checkedNode = (m_checkedNode + 1) % m_nodes.urls.size();
     while (m_checkedNode == m_nodes.current);

@@ -11,6 +11,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace nesoi
 {
@@ -33,6 +34,8 @@ public:
                  std::function<void()> blocked = {});
 
     void setMaxResponse(std::size_t bytes);
+    /// See ResourceWatch::Companion.
+    void setCompanion(ResourceWatch::Companion companion) { m_watch.setCompanion(std::move(companion)); }
     /// position: position() of an earlier run; may be empty.
     void start(const std::string &position);
     /// Returns a line of text that describes the last state that the function has received.
@@ -63,6 +66,7 @@ private:
     void receiveInRound(std::size_t node, const HttpResponse &response, bool hasSeenNewest);
     void finishRound();
     void resume();
+    void scheduleCheck();
     void checkOtherNode();
     void logOnce(const std::string &message);
     [[nodiscard]] HttpRequest requestFor(const std::string &path) const;

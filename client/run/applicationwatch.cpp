@@ -35,7 +35,7 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
     })
 {
     if (options.host && options.triesCandidates(application))
-        m_rollout.emplace(loop, nodes, m_path, options, [this] { followRollout(); });
+        m_watch.setCompanion(m_rollout.emplace(loop, nodes, m_path, options, [this] { followRollout(); }).companion());
 }
 
 void ApplicationWatch::start()

@@ -16,7 +16,10 @@
 namespace nesoi
 {
 
-/// Follows the rollout of an application for a CandidateRule, and its turns while the host waits for one.
+/// Follows a host's part of the rollout of an application for a CandidateRule.
+///
+/// The long poll of the application announces when the part has changed. While it does not, as with an old node or
+/// behind a proxy that removes the header, this class has a long poll of its own.
 ///
 /// It logs no failed request, because the watch of the application does that.
 class CandidateWatch
@@ -26,6 +29,8 @@ public:
     CandidateWatch(EventLoop &loop, Nodes &nodes, const std::string &application, const RunOptions &options,
                    std::function<void()> changed);
 
+    /// Returns what the watch of the application needs to announce changes.
+    [[nodiscard]] ResourceWatch::Companion companion();
     void start();
     /// See CandidateRule::skipQueue(). It does not call the function.
     void skipQueue();
@@ -35,22 +40,33 @@ public:
     [[nodiscard]] const SharedOffer &candidate() const { return m_candidate; }
 
 private:
+    [[nodiscard]] bool receiveAnnouncement(const HttpResponse &response);
+    [[nodiscard]] bool hasAnnouncedPart() const;
+    void chooseRequest();
+    void fetch(bool isConditional);
     void receive(const HttpResponse &response);
     void receiveTurns(const HttpResponse &response);
     void followRule();
     void processChange();
     [[nodiscard]] SharedOffer parseCandidate() const;
 
-    EventLoop &m_loop;
-    Nodes &m_nodes;
     std::string m_path; ///< "/app/NAME/rollout"
+    std::string m_host; ///< Its path
     const Instance &m_instance;
     std::function<void()> m_changed;
-    std::optional<ResourceWatch> m_watch;
+    NodeRequest m_request; ///< Reads the part once.
+    ResourceWatch m_watch;
+    bool m_needsWatch = false;
+    bool m_isWatching = false;
+    std::string m_announcedTag; ///< For the next long poll of the application; empty if its node announces nothing
+    bool m_hasAnnouncement = false; ///< It has not been compared with m_etag yet.
+    std::optional<std::string> m_etag; ///< Of the last response; empty if there is no rollout
     ResourceWatch m_turnsWatch;
     bool m_watchesTurns = false;
     Timer m_pause;
     Timer m_ruleTimer;
+    Timer m_refreshTimer;
+    std::optional<Clock::time_point> m_refreshTime; ///< The last CandidateRule::refreshTime()
     CacheEntry m_lastFailure; ///< CandidateRule::lastFailure()
     CandidateRule m_rule;
     std::string m_storedFailure;

@@ -79,7 +79,7 @@ void RolloutReporter::send()
 void RolloutReporter::receive(const HttpResponse &response)
 {
     if (response.status == 0 || isUnavailable(response))
-        m_retry.start(500ms);
+        m_retry.start(250ms + randomDelay(500ms));
     else if (response.status / 100 != 2)
         log("The rollout cannot be told about this instance: " + problemOf(response));
 }

@@ -3,6 +3,7 @@
 
 #include "run/run.h"
 #include "base/output.h"
+#include "net/preferrednode.h"
 #include "process/changesignal.h"
 #include "process/jobcontrol.h"
 #include "process/processtree.h"
@@ -15,9 +16,9 @@
 #include <sys/signalfd.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <csignal>
 #include <functional>
-#include <random>
 #include <tuple>
 #include <utility>
 
@@ -74,6 +75,7 @@ private:
     Nodes m_nodes;
     RunOptions m_options;
     EventLoop m_loop;
+    std::optional<PreferredNode> m_preferredNode;
     ApplicationSet m_applications;
     std::optional<Registration> m_registration;
     std::optional<MasterElection> m_election;
@@ -104,6 +106,9 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
     , m_roleSignal(m_loop, m_tree, m_options.roleSignal, "role", [] {})
     , m_drain(m_loop, [this] { m_tree.terminate(); })
 {
+    // Instances with a short ttl leave a node soon, so they also come back soon.
+    if (m_options.spreads)
+        m_preferredNode.emplace(m_loop, m_nodes, std::min(30s, m_options.host ? 3s * m_options.host->ttl : 30s));
     if (!m_options.host)
         return;
     Registration &registration = m_registration.emplace(m_loop, m_nodes, *m_options.host);
@@ -252,9 +257,7 @@ void Supervisor::processChange()
     } else if (m_restartRule.isRunning() && !m_applications.hasChanged()) {
         applyChange(); // Only versions change, as at the promotion of a candidate.
     } else if (m_restartRule.isRunning() && !m_splay.isActive()) {
-        std::uniform_real_distribution<double> delay(0, m_options.splay);
-        std::random_device device;
-        m_splay.start(toDuration(delay(device)));
+        m_splay.start(randomDelay(toDuration(m_options.splay)));
     } // If the program is being restarted, startProgram() writes the files.
 }
 
@@ -426,6 +429,8 @@ bool Supervisor::writeFiles(bool isStart)
 int run(Nodes nodes, RunOptions options)
 {
     reserveStandardDescriptors();
+    if (options.spreads)
+        spreadOverNodes(nodes.urls, options.host ? options.host->path() : options.instance.host);
     return Supervisor(std::move(nodes), std::move(options)).exec();
 }
 

@@ -45,6 +45,7 @@ struct RunOptions {
     bool elects = false; ///< Whether the host takes part in the election of a master
     std::string roleFile; ///< Empty if there is none
     int roleSignal = 0; ///< 0 if there is none
+    bool spreads = false; ///< Whether the instance has its own order of the nodes
     std::vector<std::string> command;
 
     [[nodiscard]] bool isInTemplate(const Application &application) const

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <string_view>
 #include <utility>
 
 namespace nesoi
@@ -16,15 +15,13 @@ namespace nesoi
 namespace
 {
 
-/// An unknown state counts as a failure, because the good version is the safe one.
-bool countsAsFailure(std::optional<RolloutState> state)
-{
-    return state != RolloutState::Running && state != RolloutState::Promoting && state != RolloutState::Promoted;
-}
+// These limits only prevent an overflow.
+constexpr std::size_t maxBatchesAhead = 1'000'000;
+constexpr CandidateRule::Duration maxReturnDelay = std::chrono::years(10);
 
-CandidateRule::Duration timeoutOfRollout(const ConfigValue &rollout)
+CandidateRule::Duration timeoutOfRollout(const RolloutPart &part)
 {
-    const double seconds = std::strtod(rollout.at("timeout").text.c_str(), nullptr);
+    const double seconds = std::strtod(part.timeout.c_str(), nullptr);
     const std::chrono::duration<double> timeout(seconds > 0 ? std::min(seconds, 1e6) : defaultRolloutTimeout);
     return std::chrono::duration_cast<CandidateRule::Duration>(timeout);
 }
@@ -40,39 +37,44 @@ CandidateRule::CandidateRule(std::string host, std::string lastFailure)
 
 bool CandidateRule::observe(const ConfigValue &rollout, Time now)
 {
-    const std::optional<RolloutState> state = parseRolloutState(rollout.at("state").text);
-    const bool isFailure = countsAsFailure(state);
-    const std::size_t step = std::strtoul(rollout.at("step").text.c_str(), nullptr, 10);
-    Progress progress(rollout.at("version").text, isFailure, isFailure ? 0 : step);
-    if (progress < m_progress) {
+    auto seats = rollout.find("steps") ? std::make_unique<RolloutSeats>(rollout) : nullptr;
+    if (seats)
+        seats->setTurns(m_turns);
+    RolloutPart part = seats ? seats->partOf(m_host) : RolloutPart::parse(rollout);
+    const bool isFailure = part.hasFailed();
+    Progress progress(part.version, isFailure, isFailure ? 0 : part.step);
+    // An earlier step with the same meaning is as good as the known one, and no node would announce its end.
+    if (progress < m_progress && (seats || part.meaning() != m_part.meaning())) {
         observeAbsence(now);
         return false;
     }
     m_progress = std::move(progress);
     m_lossTime.reset();
     m_isLost = false;
-    m_isRunning = state == RolloutState::Running;
-    m_seat = seatIn(rollout);
-    const bool hasOtherBase = std::exchange(m_base, rollout.at("base").text) != rollout.at("base").text;
+    m_hasApplication = seats || rollout.find("application");
+    m_seats = std::move(seats);
+    const bool hasOtherBase = m_part.base != part.base;
+    follow(std::move(part));
 
     if (isFailure && !m_candidate.empty())
         m_lastFailure = version();
-    if (m_candidate == version() && m_seat)
-        m_candidateSeat = *m_seat;
-    const bool isLeftOut = m_candidate == version() && !m_seat; // No leader watches it, or gives it a turn to return.
-    if (hasOtherBase || isLeftOut || (isFailure && rollout.at("now").text == "true"))
+    // No leader watches a host that is left out, or gives it a turn to return.
+    const bool isLeftOut = m_candidate == version() && !m_part.seat;
+    if (hasOtherBase || isLeftOut || (isFailure && m_part.returnsNow))
         dropCandidate();
-    else if (isFailure || m_candidate != version() || (!m_candidateSeat.takesTurns && !mayTry()))
+    else if (isFailure || m_candidate != version() || (!m_candidateSeat.takesTurns && !m_part.mayTry))
         withdraw(now);
     else
         m_returnTime.reset();
+    if (m_part.released > 0)
+        observeTurns({.version = version(), .phase = RolloutTurns::Phase::Returning, .count = m_part.released}, now);
     decide();
     return true;
 }
 
 void CandidateRule::observeAbsence(Time now)
 {
-    if (!m_base.empty() && !m_isLost && !m_lossTime)
+    if (!m_part.base.empty() && !m_isLost && !m_lossTime)
         m_lossTime = now + lossDelay;
 }
 
@@ -81,9 +83,20 @@ void CandidateRule::observeTurns(const RolloutTurns &turns, Time now)
     if (turns.progress() <= m_turns.progress())
         return;
     m_turns = turns;
+    if (m_seats) {
+        m_seats->setTurns(turns);
+        follow(m_seats->partOf(m_host));
+    }
     if (isWithdrawn() && m_turns.isReturning(m_candidate))
         startReturnTimer(now);
     decide();
+}
+
+void CandidateRule::follow(RolloutPart part)
+{
+    m_part = std::move(part);
+    if (m_candidate == m_part.version && m_part.seat)
+        m_candidateSeat = *m_part.seat;
 }
 
 void CandidateRule::advanceTo(Time now)
@@ -92,8 +105,7 @@ void CandidateRule::advanceTo(Time now)
     if (m_lossTime && now >= *m_lossTime) {
         m_lossTime.reset();
         m_isLost = true;
-        m_isRunning = false;
-        m_seat.reset();
+        m_seats.reset();
         withdraw(now);
     }
     if (m_returnTime && now >= *m_returnTime)
@@ -108,19 +120,21 @@ void CandidateRule::skipQueue()
 
 bool CandidateRule::awaitsTurn() const
 {
-    return isWithdrawn() || (m_isRunning && m_candidate.empty() && m_seat && m_seat->takesTurns && !m_seat->isSkipped);
+    if (!m_seats)
+        return isWithdrawn() && (m_isLost || m_candidate != version());
+    return isWithdrawn() || (isRunning() && m_candidate.empty() && m_part.seat && m_part.seat->takesTurns);
 }
 
 std::string CandidateRule::versionToReport() const
 {
-    if (m_isRunning && m_seat && m_seat->takesTurns)
+    if (isRunning() && m_part.seat && m_part.seat->takesTurns)
         return version();
     return isWithdrawn() ? m_candidate : std::string();
 }
 
 std::optional<CandidateRule::Duration> CandidateRule::timeout() const
 {
-    return m_candidateSeat.takesTurns ? std::optional(m_candidateSeat.timeout) : std::nullopt;
+    return m_candidateSeat.takesTurns ? std::optional(m_candidateTimeout) : std::nullopt;
 }
 
 std::optional<CandidateRule::Time> CandidateRule::dueTime() const
@@ -130,56 +144,21 @@ std::optional<CandidateRule::Time> CandidateRule::dueTime() const
     return m_lossTime ? m_lossTime : m_returnTime;
 }
 
-std::optional<CandidateRule::Seat> CandidateRule::seatIn(const ConfigValue &rollout) const
+std::optional<CandidateRule::Time> CandidateRule::refreshTime() const
 {
-    const std::string_view service = std::string_view(m_host).substr(0, m_host.rfind('/') + 1);
-    Seat seat{.timeout = timeoutOfRollout(rollout)};
-    std::size_t step = 0;
-    std::size_t index = 0;
-    std::size_t serviceSize = 0;
-    for (const ConfigValue &hosts : rollout.at("steps").children) {
-        ++step;
-        for (const ConfigValue &host : hosts.children) {
-            const bool isOfService = host.text.starts_with(service);
-            if (host.text == m_host) {
-                seat.step = step;
-                seat.index = index;
-            } else if (isOfService && seat.step == 0) {
-                seat.ahead.push_back(index);
-            }
-            serviceSize += isOfService ? 1 : 0;
-            ++index;
-        }
-    }
-    if (seat.step == 0)
-        return std::nullopt;
-    const auto isThisHost = [this](const ConfigValue &entry) { return entry.at("host").text == m_host; };
-    seat.isSkipped = std::ranges::any_of(rollout.at("skipped").children, isThisHost);
-    const std::optional<InstanceShare> limit = turnLimitOf(rollout);
-    // Compat(0.2.0): This host may have run that release at the start.
-    seat.takesTurns = limit && std::ranges::count(rollout.at("old_clients").children, m_host, &ConfigValue::text) == 0;
-    seat.batchSize = limit.value_or(InstanceShare()).batchOf(serviceSize);
-    return seat;
+    return m_returnTime && !awaitsTurn() ? std::optional(*m_returnTime - refreshMargin) : std::nullopt;
 }
 
-bool CandidateRule::mayTry() const
+bool CandidateRule::isRunning() const
 {
-    const auto &[rollout, isFailure, step] = m_progress;
-    if (isFailure || !m_seat || m_seat->isSkipped)
-        return false;
-    if (!m_seat->takesTurns || m_seat->step < step)
-        return m_seat->step <= step;
-    return m_turns.isTrying(rollout, step) && m_seat->index < m_turns.count
-        && std::ranges::count(m_turns.absent, m_host) == 0;
+    return !m_isLost && parseRolloutState(m_part.state) == RolloutState::Running;
 }
 
 bool CandidateRule::mayReturn() const
 {
-    if (m_turns.isReturning(m_candidate))
-        return m_candidateSeat.index < m_turns.count;
     // A new leader that has missed the rollback of m_candidate includes this host in the next one.
-    return m_turns.hasReturned(m_candidate)
-        || (m_turns.isReturning(version()) && m_seat && m_seat->index < m_turns.count);
+    return m_part.mayReturn || m_turns.hasReturned(m_candidate)
+        || (m_turns.isReturning(m_candidate) && m_candidateSeat.index < m_turns.count);
 }
 
 void CandidateRule::withdraw(Time now)
@@ -193,10 +172,8 @@ void CandidateRule::withdraw(Time now)
 /// All hosts of a service give each batch before them the same time, so they keep their order without a leader.
 void CandidateRule::startReturnTimer(Time now)
 {
-    const Seat &seat = m_candidateSeat;
-    const std::size_t released = m_turns.isReturning(m_candidate) ? m_turns.count : 0;
-    const auto waiting = seat.ahead.end() - std::ranges::lower_bound(seat.ahead, released);
-    m_returnTime = now + (waiting / static_cast<std::ptrdiff_t>(seat.batchSize) + 1) * (seat.timeout + leaderMargin);
+    const auto batches = static_cast<Duration::rep>(std::min(m_candidateSeat.batchesAhead, maxBatchesAhead)) + 1;
+    m_returnTime = now + batches * std::min<Duration>(m_candidateTimeout + leaderMargin, maxReturnDelay / batches);
 }
 
 void CandidateRule::dropCandidate()
@@ -209,9 +186,10 @@ void CandidateRule::decide()
 {
     if (isWithdrawn() && mayReturn())
         dropCandidate();
-    if (m_candidate != version() && mayTry()) {
+    if (m_candidate != version() && !m_isLost && m_hasApplication && m_part.mayTry && m_part.seat) {
         m_candidate = version();
-        m_candidateSeat = *m_seat;
+        m_candidateSeat = *m_part.seat;
+        m_candidateTimeout = timeoutOfRollout(m_part);
         m_returnTime.reset();
     }
 }

@@ -58,8 +58,9 @@ class RelayHandler(http.server.BaseHTTPRequestHandler):
             body = json.dumps(json.loads(body) | {"ttl": 600}).encode()
         tag = None
         with self.server.lock:
-            self.server.counts[self.path] += 1
-            status, text = self.server.responses.get(self.path, (None, b""))
+            path = self.path.partition("?")[0]
+            self.server.counts[path] += 1
+            status, text = self.server.responses.get(path, (None, b""))
             if status is None:
                 conditions = {name: value for name, value in self.headers.items() if name.startswith("If-")}
                 with connect(self.server.node) as node:

@@ -94,26 +94,57 @@ void SimulatedInstance::read()
     if (stored && (!m_application || m_isHealed || supersedes(*stored, *m_application))
         && exchangeRecord(m_application, stored))
         m_stored = {stored->time.toUpdatedAt(), RolloutChecker::numberIn(stored->body())};
-    if (exchangeRecord(m_process.rollout, store.find(rollout)))
-        readRollout(m_process.rollout);
+    const bool hasRolloutChanged = exchangeRecord(m_process.rollout, store.find(rollout));
+    const bool haveTurnsChanged = exchangeRecord(m_process.nodeTurns, store.find(turns));
+    // One node in three sends the whole record, like a node of 0.2.0.
+    if (m_process.rollout && !m_isOld && m_node->number() % 3 != 2) {
+        readPart(hasRolloutChanged || haveTurnsChanged);
+    } else if (const bool hadPart = !std::exchange(m_process.meaning, {}).empty(); hadPart || hasRolloutChanged) {
+        readRollout(m_process.rollout,
+                    m_process.rollout ? *parseStrictJson(asStd(m_process.rollout->body())) : ConfigValue());
+    }
     if (!exchangeRecord(m_process.turns, m_process.rule.awaitsTurn() ? store.find(turns) : RecordPointer())
         || !m_process.turns)
         return;
-    RolloutTurns given = turnsIn(m_process.turns);
-    if (has(Mutant::TryOutOfTurn) && given.phase == RolloutTurns::Phase::Trying)
-        given.count += 100;
-    m_process.rule.observeTurns(given, ruleTime());
+    m_process.rule.observeTurns(givenTurns(m_process.turns), ruleTime());
     if (m_process.rollbackSeenAt)
         m_process.rollbackSeenAt = now();
 }
 
-void SimulatedInstance::readRollout(const RecordPointer &record)
+RolloutTurns SimulatedInstance::givenTurns(const RecordPointer &record) const
+{
+    RolloutTurns given = turnsIn(record);
+    if (has(Mutant::TryOutOfTurn) && given.phase == RolloutTurns::Phase::Trying)
+        given.count += 100;
+    return given;
+}
+
+/// The instance gets its part only if the meaning has changed, or if the rule asks for it.
+void SimulatedInstance::readPart(bool hasChanged)
+{
+    const std::optional<CandidateRule::Time> refreshTime = m_process.rule.refreshTime();
+    const bool refreshes
+        = refreshTime && ruleTime() >= *refreshTime && std::exchange(m_process.refreshTime, refreshTime) != refreshTime;
+    if (!hasChanged && !refreshes && !m_process.meaning.empty())
+        return;
+    RolloutSeats seats(*parseStrictJson(asStd(m_process.rollout->body())));
+    seats.setTurns(givenTurns(m_process.nodeTurns));
+    const RolloutPart part = seats.partOf(asStd(m_host.text()));
+    if (std::exchange(m_process.meaning, part.meaning()) == part.meaning() && !refreshes)
+        return;
+    const std::optional<CandidateRule::Time> due = m_process.rule.dueTime();
+    readRollout(m_process.rollout, *parseStrictJson(part.print("{}")));
+    if (m_process.rollbackSeenAt && part.released > 0 && m_process.rule.dueTime() != due)
+        m_process.rollbackSeenAt = now();
+}
+
+void SimulatedInstance::readRollout(const RecordPointer &record, const ConfigValue &response)
 {
     if (!record) {
         m_process.rule.observeAbsence(ruleTime());
         return;
     }
-    if (!m_process.rule.observe(*parseStrictJson(asStd(record->body())), ruleTime()))
+    if (!m_process.rule.observe(response, ruleTime()))
         return;
     const Rollout &rollout = m_rollouts.rolloutIn(*record);
     m_process.offered = {rollout.version(), RolloutChecker::numberIn(rollout.candidate.text), true};

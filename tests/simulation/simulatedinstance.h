@@ -7,6 +7,7 @@
 #include "instancechecker.h"
 
 #include <optional>
+#include <string>
 
 namespace nesoi::simulation
 {
@@ -38,8 +39,11 @@ private:
     struct Process {
         CandidateRule rule;
         QByteArray trialId{};
-        RecordPointer rollout{}; ///< The last one that a node has sent.
-        RecordPointer turns{}; ///< The same.
+        RecordPointer rollout{}; ///< The last one that the node has had.
+        RecordPointer nodeTurns{}; ///< The same.
+        std::string meaning{}; ///< Of the last part that a node has sent; empty after a whole record.
+        std::optional<CandidateRule::Time> refreshTime{}; ///< The last one at which it has read its part.
+        RecordPointer turns{}; ///< The last one that a node has sent.
         Program offered{}; ///< In the last rollout that the rule has accepted.
         Program candidate{}; ///< Of the rule.
         Program running{};
@@ -54,7 +58,9 @@ private:
 
     void tick();
     void read();
-    void readRollout(const RecordPointer &record);
+    [[nodiscard]] RolloutTurns givenTurns(const RecordPointer &record) const;
+    void readPart(bool hasChanged);
+    void readRollout(const RecordPointer &record, const ConfigValue &response);
     void follow();
     void use(const Program &program);
     void restartProgram();
