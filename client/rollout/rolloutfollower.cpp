@@ -28,6 +28,9 @@ namespace
 constexpr std::chrono::seconds rolloutPoll = 5s; ///< Short, because only its end shows that a machine was switched off
 constexpr std::chrono::milliseconds rolloutRequestInterval = 500ms; ///< Also if a node does not wait
 constexpr std::chrono::seconds batchMargin = 10s; ///< The leader may release a batch this much later than the timeout.
+/// Between two inspections of the hosts, for each of them. Each inspection reads their whole services.
+constexpr std::chrono::milliseconds inspectionPausePerHost = 1ms;
+constexpr std::chrono::milliseconds maxInspectionPause = 30s;
 constexpr std::size_t maxReportLookups = 50; ///< In one inspection of the hosts
 
 bool isRefusedAccess(const HttpResponse &response)
@@ -127,13 +130,13 @@ void RolloutFollower::warn(const RolloutRecord &state)
     }
 }
 
-/// Waits a few seconds for another state than that of the last response.
-HttpResponse RolloutFollower::poll()
+/// Waits for another state than that of the last response.
+HttpResponse RolloutFollower::poll(std::chrono::seconds wait)
 {
     HttpRequest request = commandRequest("GET", m_application + "/rollout");
     request.timeout = 2 * rolloutPoll;
     if (!m_etag.empty())
-        request.fields = {"Prefer: wait=" + std::to_string(rolloutPoll.count()), "If-None-Match: " + m_etag};
+        request.fields = {"Prefer: wait=" + std::to_string(wait.count()), "If-None-Match: " + m_etag};
     HttpResponse response = send(std::move(request));
     if (response.status != 304)
         m_etag = response.status == 200 ? response.etag : std::string();
@@ -183,7 +186,7 @@ std::optional<int> RolloutFollower::awaitEnd()
     for (Clock::time_point sentAt; !m_state.hasEnded();) {
         waitUntil(sentAt + rolloutRequestInterval);
         sentAt = Clock::now();
-        const HttpResponse response = poll();
+        const HttpResponse response = poll(rolloutPoll);
         const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
         if (response.status != 304)
             isKnown = state && state->version == m_state.version;
@@ -259,14 +262,16 @@ void RolloutFollower::awaitRecovery()
         turns = m_turns;
         printPassedSteps();
         // Another node may have promoted it at the same time, and that wins.
-        advanceTo(RolloutRecord::parse(get(m_application + "/rollout").body));
+        advanceTo(RolloutRecord::parse(poll(0s).body));
         const bool isSettled = m_recovery.missing.empty() && (m_recovery.unknown.empty() || m_lacksRights);
         if (isSettled || Clock::now() > lastProgress + m_state.timeout + (awaitsBatches() ? batchMargin : 0s))
             break;
         if (awaitsBatches() && m_turns.isReturning(m_state.version) && m_recovery.missing.size() > 1)
             notify("Healthy instances roll back in batches. To roll all of them back at once: nesoi rollout "
                    + m_application + " --abort --now");
-        waitUntil(Clock::now() + rolloutRequestInterval);
+        const auto hosts = static_cast<int>(m_state.hostsInSteps(m_state.steps.size()));
+        waitUntil(Clock::now()
+                  + std::clamp(hosts * inspectionPausePerHost, rolloutRequestInterval, maxInspectionPause));
     }
 }
 

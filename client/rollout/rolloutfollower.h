@@ -57,7 +57,7 @@ public:
 
 private:
     HttpResponse get(const std::string &path);
-    HttpResponse poll();
+    HttpResponse poll(std::chrono::seconds wait);
     std::optional<int> awaitEnd();
     int giveUp(const HttpResponse &response, bool isReplaced);
     std::optional<RolloutRecord> findInHistory();
