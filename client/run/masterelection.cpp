@@ -146,7 +146,7 @@ void MasterElection::processFailure(const std::string &problem)
 {
     logStatus("This instance cannot follow the election of " + m_service + ": " + problem);
     m_etag.clear();
-    m_requestTimer.start(1s);
+    m_requestTimer.start(500ms + randomDelay(1s));
     m_rule.holdBack(Clock::now());
     update();
 }
