@@ -248,6 +248,8 @@ class OpenNode(ApiTest):
         eventually("the canary has its turn", lambda: self.node.request("GET", f"{path}/turns")[0] == 200)
         tag = self.send(200, "GET", f"{path}/turns").fields["ETag"].strip('"')
         self.read_conditionally(f"{path}/turns?seen={tag}")
+        self.send(200, "GET", f"{path}?for=/srv/shop/web1")
+        self.send(200, "GET", "/app/shop?rollout_for=/srv/shop/web1&rollout_tag=none")
         self.send(200, "POST", f"{path}/abort?now=true")
         self.send(201, "PUT", report, {"stopped": {"/app/shop": version}})
         refusal = {"version": version, "cause": "exit", "detail": "The program exited."}
