@@ -9,7 +9,7 @@
 #include "store/recordfields.h"
 
 #include <algorithm>
-#include <map>
+#include <unordered_set>
 #include <utility>
 
 namespace nesoi
@@ -60,36 +60,12 @@ bool isDue(const ParsedHook &hook, const Checkpoint *last, quint64 state)
     return !isSameRegistration && hook.registration.seen != state;
 }
 
-/// Returns the state of a web-hook's subject, as far as the web-hook is notified of it.
-quint64 stateFor(const ParsedHook &hook, const Store &store, std::span<const RecordPointer> deadHosts)
-{
-    const ResourcePath subject = hook.record.path().subject();
-    return hook.registration.chat ? chatState(store, subject, deadHosts) : subjectState(store, subject, deadHosts);
-}
-
 /// Returns whether a message for people is pending. Then each change is added to it, so that none is unknown.
 bool isCollectingNotes(const ParsedHook &hook, const NotificationQueue &queue)
 {
     const auto queued = queue.state(hook.record.path());
     return queued && (queued->nextTry || queued->isInFlight) && hook.registration.chat;
 }
-
-/// The states of all subjects at one point in time.
-class States
-{
-public:
-    States(const Store &store, const std::vector<RecordPointer> &deadHosts)
-        : m_store(store)
-    {
-        for (const RecordPointer &host : deadHosts)
-            m_dead[host->path().subject()].push_back(host);
-    }
-    quint64 operator[](const ParsedHook &hook) { return stateFor(hook, m_store, m_dead[hook.record.path().subject()]); }
-
-private:
-    const Store &m_store;
-    std::map<ResourcePath, std::vector<RecordPointer>> m_dead; ///< By service.
-};
 
 } // namespace
 
@@ -134,13 +110,14 @@ void Notifier::note(Checkpoint checkpoint, qint64 clusterUs)
 void Notifier::becomeLeader(MonotonicMs now)
 {
     m_isLeading = true;
-    States states(m_store, m_deadHosts());
     for (const RecordPointer &record : m_store.members(ResourcePath::allHooks(), {}).records) {
         const ParsedHook hook(*record);
         const ResourcePath path = record->path();
+        if (hook.registration.refreshes)
+            m_hooksOfRefreshes.insert(path.text());
         const Checkpoint *last = m_checkpoints.find(path);
         const bool isGivenUp = last && last->isGivenUp;
-        const bool mustNotify = isDue(hook, last, states[hook]);
+        const bool mustNotify = isDue(hook, last, stateOf(hook));
         if (!mustNotify && !isGivenUp)
             continue;
         const MonotonicMs pendingMs = last && !last->isAccepted && !(isGivenUp && mustNotify) ? last->pendingMs : 0;
@@ -154,6 +131,7 @@ void Notifier::stepDown()
     m_isLeading = false;
     m_settling.clear();
     m_sent.clear();
+    m_hooksOfRefreshes.clear();
     m_queue.clear();
     for (const HookDelivery &delivery : std::exchange(m_waiting, {}))
         m_queue.ended(delivery.attempt, {}, 0);
@@ -162,18 +140,31 @@ void Notifier::stepDown()
 void Notifier::committed(const Commit &commit, MonotonicMs now)
 {
     const bool mayNotify = m_isLeading && m_store.size().of(ResourceKind::Hook) > 0;
+    std::unordered_set<const Record *> revived;
+    for (const RecordPointer &host : commit.revived)
+        revived.insert(&*host);
     for (const Change &change : commit.changes) {
         if (change.kind == Change::Kind::Stale)
             continue;
+        const bool isRevived = revived.contains(&*change.after);
         if (change.after->pathKind() == Kind::Hook)
             hookChanged(change, now);
-        else if (mayNotify)
-            changed(change, std::ranges::find(commit.revived, change.after) != commit.revived.end(), now);
+        else if (mayNotify && (isRevived || !isRefresh(change) || wantsRefreshesOf(*change.after)))
+            changed(change, isRevived, now);
     }
-    if (!m_isLeading)
+    if (!mayNotify)
         return;
     for (const RecordPointer &host : commit.expired)
         expired(*host, now);
+}
+
+/// Returns whether a web-hook is notified of the heartbeats of a host. It is called for each one, so it must be cheap.
+bool Notifier::wantsRefreshesOf(const Record &host) const
+{
+    const QByteArrayView path = host.pathText();
+    const auto service = QByteArray::fromRawData(path.data(), path.size() - host.name().size());
+    const auto hook = m_hooksOfRefreshes.lower_bound(service);
+    return hook != m_hooksOfRefreshes.end() && hook->startsWith(service);
 }
 
 void Notifier::changed(const Change &change, bool isRevived, MonotonicMs now)
@@ -213,11 +204,14 @@ void Notifier::hookChanged(const Change &change, MonotonicMs now)
 {
     const Record &hook = *change.after;
     const ResourcePath path = hook.path();
+    m_hooksOfRefreshes.erase(path.text());
     if (hook.isTombstone()) {
         m_sent.erase(path);
         m_queue.remove(path); // Its checkpoint stays as long as the tombstone: see forgetDeleted().
     } else if (m_isLeading) {
         const ParsedHook parsed(hook);
+        if (parsed.registration.refreshes)
+            m_hooksOfRefreshes.insert(path.text());
         if (isLive(change.before) && isSentElsewhere(parseHook(change.before->body()), parsed.registration))
             m_queue.remove(path); // Failures of the previous receiver do not count.
         notifyIfDue(parsed, now);
@@ -254,12 +248,16 @@ void Notifier::checkSettled(MonotonicMs now)
 
 std::vector<RecordPointer> Notifier::deadHostsFor(const Record &hook) const
 {
-    return hook.path().subject().kind() == Kind::Service ? m_deadHosts() : std::vector<RecordPointer>();
+    const ResourcePath subject = hook.path().subject();
+    return subject.kind() == Kind::Service ? m_deadHosts(subject) : std::vector<RecordPointer>();
 }
 
+/// Returns the state of a web-hook's subject, as far as the web-hook is notified of it.
 quint64 Notifier::stateOf(const ParsedHook &hook) const
 {
-    return stateFor(hook, m_store, deadHostsFor(hook.record));
+    const ResourcePath subject = hook.record.path().subject();
+    const std::vector<RecordPointer> dead = deadHostsFor(hook.record);
+    return hook.registration.chat ? chatState(m_store, subject, dead) : subjectState(m_store, subject, dead);
 }
 
 ChangeSummary Notifier::unknownChangeFor(const ParsedHook &hook) const
@@ -327,10 +325,9 @@ void Notifier::recordAttempt(const Record &hook, quint64 state, MonotonicMs pend
 
 void Notifier::recordDue(qint64 clusterUs)
 {
-    States states(m_store, m_deadHosts());
     for (const ResourcePath &path : m_queue.ready()) {
         if (const RecordPointer hook = m_store.find(path))
-            recordAttempt(*hook, states[ParsedHook(*hook)], 0, clusterUs);
+            recordAttempt(*hook, stateOf(ParsedHook(*hook)), 0, clusterUs);
     }
 }
 

@@ -13,6 +13,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -47,7 +48,8 @@ struct ParsedHook {
 class Notifier
 {
 public:
-    using DeadHosts = std::function<std::vector<RecordPointer>()>; ///< Returns all dead hosts.
+    /// Returns the dead hosts of a service. Those of other services are ignored.
+    using DeadHosts = std::function<std::vector<RecordPointer>(const ResourcePath &service)>;
 
     /// author: Checkpoint::leader of this process.
     Notifier(NodeId author, const Store &store, DeadHosts deadHosts, NotificationQueue::Settings settings,
@@ -94,6 +96,7 @@ public:
 private:
     void changed(const Change &change, bool isRevived, MonotonicMs now);
     void hookChanged(const Change &change, MonotonicMs now);
+    [[nodiscard]] bool wantsRefreshesOf(const Record &host) const;
     void expired(const Record &host, MonotonicMs now);
     void notifyIfDue(const ParsedHook &hook, MonotonicMs now);
     void notify(const ParsedHook &hook, const ChangeSummary &summary, MonotonicMs now);
@@ -115,6 +118,7 @@ private:
         quint64 recorded = 0; ///< The same for the last checkpoint of recordAttempt().
     };
     std::map<ResourcePath, Sent> m_sent; ///< By web-hook.
+    std::set<QByteArray> m_hooksOfRefreshes; ///< While it leads: the paths of the web-hooks that want refreshes.
     std::vector<HookDelivery> m_waiting; ///< For the disk.
     quint64 m_keptRevision = 0; ///< See kept().
     bool m_isLeading = false;

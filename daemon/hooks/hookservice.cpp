@@ -88,7 +88,8 @@ struct HookService::Private final : QObject, HookCoordinator::Environment {
                  const std::function<void(const HookAttempt &)> &ended);
 
     const HookSetup setup;
-    Notifier notifier{setup.writer.author(), setup.store, [this] { return setup.liveness.dead(); },
+    Notifier notifier{setup.writer.author(), setup.store,
+                      [this](const ResourcePath &service) { return setup.liveness.dead(service); },
                       NotificationQueue::Settings{.maxInFlight = setup.sender.maxInFlight(),
                                                   .maxPerReceiver = HookSender::connectionsPerReceiver()},
                       randomBits};

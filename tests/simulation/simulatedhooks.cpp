@@ -35,7 +35,8 @@ SimulatedHooks::SimulatedHooks(World &world, SimulatedNode &node, Random random,
     , m_node(node)
     , m_random(random)
     , m_notifier(
-          node.author(), node.store(), [this] { return m_node.live().liveness().dead(); }, queueSettings,
+          node.author(), node.store(),
+          [this](const ResourcePath &service) { return m_node.live().liveness().dead(service); }, queueSettings,
           [this] { return m_random.next(); })
     , m_coordinator(*this, m_notifier, withFault(kept.since(0)))
 {

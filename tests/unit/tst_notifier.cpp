@@ -49,7 +49,7 @@ public:
     explicit TestNode(NodeId nodeId, NotificationQueue::Settings settings = {})
         : id(nodeId)
         , notifier(
-              nodeId, store, [this] { return dead; }, settings, [this] { return ++random; })
+              nodeId, store, [this](const ResourcePath &) { return dead; }, settings, [this] { return ++random; })
     {
     }
 

@@ -210,7 +210,7 @@ void addLive(const NodeContext &node, MetricsText &text)
     text.single("nesoi_hosts_with_ttl", "gauge", "Hosts that expire unless they are refreshed.",
                 double(node.liveness.watched()));
     text.single("nesoi_hosts_expired", "gauge", "Hosts that have expired and are not deleted.",
-                double(node.liveness.dead().size()));
+                double(node.liveness.deadCount()));
 }
 
 double uptimeSeconds(const NodeContext &node)

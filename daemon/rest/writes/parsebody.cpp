@@ -27,8 +27,9 @@ DocumentContext hookContext(const NodeContext &node, const ResourcePath &path)
 {
     const RecordPointer current = path.kind() == ResourceKind::Hook ? node.store.find(path) : RecordPointer();
     return {.currentSecret = current ? parseHook(current->body()).secret : QByteArray(),
-            .seen = subjectState(node.store, path.subject(), node.liveness.dead()),
-            .seenByChat = [&node, path] { return chatState(node.store, path.subject(), node.liveness.dead()); }};
+            .seen = subjectState(node.store, path.subject(), node.liveness.dead(path.subject())),
+            .seenByChat
+            = [&node, path] { return chatState(node.store, path.subject(), node.liveness.dead(path.subject())); }};
 }
 
 /// Returns a new secret for a token: 160 random bits.
