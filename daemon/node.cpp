@@ -460,6 +460,8 @@ void Node::Private::makeContext(std::function<void()> leave)
         const auto wake = [worker = worker.get()] { worker->wake(); };
         events.addReader(live->hasReads, wake);
         events.addReader(live->hasStreams, wake);
+        events.addReader(live->readsWantRefreshes, wake, EventBuffer::Refreshes::Included);
+        events.addReader(live->streamsWantRefreshes, wake, EventBuffer::Refreshes::Included);
     }
     context->address = Endpoint{options.address, listener->port()}.toString().toLatin1();
     context->startedAt = std::chrono::steady_clock::now();

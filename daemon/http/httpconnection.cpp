@@ -25,6 +25,7 @@ namespace
 
 constexpr qsizetype inputFree = 4096; ///< Bytes of each request that do not count towards the shared budget.
 constexpr qsizetype outputFree = 4096; ///< Responses up to this size are sent even if the budget is exhausted.
+constexpr qsizetype largeBodyBytes = 64 * 1024; ///< A larger body counts once for all its clients.
 /// Maximum time for one client's pipelined requests before other clients come.
 constexpr auto maxTurn = std::chrono::milliseconds(5);
 constexpr qint64 uploadStep = 256 * 1024; ///< An Upload has the time of a request for each this many bytes.
@@ -114,8 +115,7 @@ void HttpConnection::onEvents(quint32 events)
     const bool isReset = (events & (EPOLLHUP | EPOLLERR)) != 0 && m_state != State::Reading;
     const bool hasLeft = (events & EPOLLRDHUP) != 0 && m_state == State::Streaming;
     if (isReset || hasLeft) {
-        if (m_state != State::Postponed)
-            checkDeadline(Clock::now()); // Counts a slow reader that the kernel has given up first.
+        checkDeadline(Clock::now()); // Counts a slow reader that the kernel has given up first.
         close();
         return;
     }
@@ -220,7 +220,8 @@ qsizetype HttpConnection::consume(QByteArrayView input)
 /// Passes a request to QHttpServer, and calls a function with the Request that it has routed.
 template <typename Receive>
 std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &head, const Target &target,
-                                                             QByteArrayView body, Receive receive, Upload upload)
+                                                             QByteArrayView body, Receive receive, Upload upload,
+                                                             bool listsMustWait)
 {
     const auto handler = [&](const QHttpServerRequest &message, std::optional<size_t> rule) {
         receive(Request{.message = message,
@@ -232,7 +233,9 @@ std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &
                         .client = m_client,
                         .mailbox = m_worker.m_mailbox,
                         .token = m_id,
-                        .isAlone = m_worker.servesOnlyOne()});
+                        .isAlone = m_worker.servesOnlyOne(),
+                        .listsMustWait = listsMustWait,
+                        .isRepeated = m_attempt == Attempt::Repeated});
     };
     return m_worker.m_server->deliver(head, std::cref(handler));
 }
@@ -250,7 +253,7 @@ bool HttpConnection::postpone(const RequestHead &head)
     m_state = State::Postponed;
     m_wasPostponed = true;
     m_unfinished = false;
-    m_deadline = *until;
+    setDeadline(*until);
     m_worker.m_hasPostponed = true;
     return true;
 }
@@ -416,7 +419,12 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
     if (m_isEssential && (m_needsTls != m_channel.isEncrypted() || !allowance(head).isPlainHttp))
         m_worker.m_budget.reserve.addProber(m_client);
 
-    m_startedAt = Clock::now();
+    const auto now = Clock::now();
+    if (m_attempt == Attempt::First)
+        m_startedAt = now;
+    const bool hasBody = head.isChunked || head.contentLength > 0;
+    const QByteArrayView text = hasBody ? QByteArrayView() : QByteArrayView(head.method.data(), head.size);
+    const bool listsMustWait = !hasBody && m_attempt == Attempt::First && !m_worker.hasTimeForList(now);
     m_http10 = head.http10;
     m_closeAfter = !head.keepAlive || isInReserve();
     m_headOnly = head.method == "HEAD";
@@ -428,12 +436,11 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
         m_responder = route(
             head, *target, body,
             [&](const Request &request) {
-                m_worker.m_lentSince.store(request.isAlone ? m_startedAt : Clock::time_point(),
-                                           std::memory_order_relaxed);
+                m_worker.m_lentSince.store(request.isAlone ? now : Clock::time_point(), std::memory_order_relaxed);
                 response = m_worker.m_handler->handle(request, m_handling);
                 m_worker.m_lentSince.store({}, std::memory_order_relaxed);
             },
-            std::move(upload));
+            std::move(upload), listsMustWait);
         if (!m_responder) {
             refuse({431, "head-too-large",
                     "A header may hold at most 100 KiB, all headers together 256 KiB, and the URL 64 KiB."},
@@ -443,13 +450,35 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
     } else { // Qt would route by a path that is decoded differently.
         response = Response::of(target.error());
     }
+    if (!response && listsMustWait && m_handling.isList) {
+        m_responder.reset();
+        m_request = text.toByteArray();
+        m_attempt = Attempt::AfterQueue;
+        m_state = State::Queued;
+        m_worker.m_queues[HttpWorker::ListRequests].push_back(m_id);
+        return false;
+    }
     if (!response) {
+        if (m_handling.isRepeatable && text.size() <= inputFree)
+            m_request = text.toByteArray();
         if (m_handling.isLongPoll || m_worker.m_server->isCrowded())
             m_responder.reset();
         return false;
     }
-    send(*std::move(response));
+    send(*std::move(response), text);
     return m_state == State::Reading;
+}
+
+void HttpConnection::handleQueued()
+{
+    if (m_state != State::Queued)
+        return;
+    const QByteArray request = std::exchange(m_request, QByteArray());
+    watch(EPOLLIN); // A long poll must notice if its client has left meanwhile.
+    if (handleRequest(std::get<RequestHead>(parseRequestHead(request, m_worker.m_budget.limits.maxHead)), {}))
+        resume();
+    else
+        updateInputState();
 }
 
 /// Updates the budget and the deadline after input was consumed.
@@ -458,6 +487,7 @@ void HttpConnection::updateInputState()
     chargeInput();
     if (m_state == State::Lingering) {
         m_input = {};
+        m_request = QByteArray();
         m_chunked.reset();
         chargeInput();
     }
@@ -478,12 +508,15 @@ void HttpConnection::updateInputState()
 /// Returns the received part of an incomplete request.
 QByteArrayView HttpConnection::unfinishedRequest() const
 {
+    if (m_state == State::Queued)
+        return m_request;
     return m_chunked ? m_chunked->head : m_input;
 }
 
 void HttpConnection::chargeInput()
 {
-    qint64 size = m_input.size() + (m_chunked ? m_chunked->head.size() + m_chunked->body.buffered() : 0);
+    qint64 size
+        = m_input.size() + m_request.size() + (m_chunked ? m_chunked->head.size() + m_chunked->body.buffered() : 0);
     if (m_chunked && m_chunked->spool)
         size += std::min(
             {m_chunked->spool->size(), qint64(Spool::memoryBytes), m_worker.m_budget.limits.maxInputBuffered / 2});
@@ -493,7 +526,7 @@ void HttpConnection::chargeInput()
     if (more == 0)
         return;
     const qint64 total = m_worker.m_budget.inputBuffered.fetch_add(more, std::memory_order_relaxed) + more;
-    const bool isUnhandled = m_state == State::Reading || m_state == State::Postponed;
+    const bool isUnhandled = m_state == State::Reading || m_state == State::Postponed || m_state == State::Queued;
     if (more > 0 && total > m_worker.m_budget.limits.maxInputBuffered + extraBytes() && isUnhandled)
         refuse(overloaded("Too many large requests are being received at once: try again in a second."),
                Refusal::InputBudget, unfinishedRequest());
@@ -503,7 +536,7 @@ void HttpConnection::answerLater(Response &&response)
 {
     if (m_state != State::Handling)
         return;
-    send(std::move(response));
+    send(std::move(response), std::exchange(m_request, QByteArray()));
     if (m_state == State::Reading)
         resumeSoon();
 }
@@ -529,13 +562,17 @@ void HttpConnection::resumeSoon()
     watch(EPOLLOUT);
 }
 
-void HttpConnection::send(Response &&response)
+/// request: its text, if it is known and has no body.
+void HttpConnection::send(Response &&response, QByteArrayView request)
 {
     for (auto &field : std::exchange(m_handling.fields, {}))
         response.fields.push_back(std::move(field));
     if (response.source && !m_headOnly)
         beginSource(response);
-    if (!reserveOutput(response)) {
+    const bool canWait = m_handling.isRepeatable && !request.isEmpty() && !response.isStream && !m_worker.m_draining;
+    if (!reserveOutput(response, canWait)) {
+        if (canWait && waitForRoom(response, request))
+            return;
         m_worker.m_metrics.count(Refusal::OutputBudget);
         m_source.reset();
         if (response.isStream) { // Closed, so that no other request uses this token when the handler is informed.
@@ -545,6 +582,7 @@ void HttpConnection::send(Response &&response)
         response = Response::refusal(overloaded("Too many responses are waiting for clients that do not read them: try "
                                                 "again in a second, or ask for less with ?limit=."));
     }
+    m_attempt = Attempt::First;
     response.isStream = response.isStream || m_source;
     m_closeAfter = m_closeAfter || m_worker.m_draining || (m_http10 && response.isStream)
         || (m_headOnly && response.hasBody()); // See ResponseHead.
@@ -572,6 +610,25 @@ void HttpConnection::send(Response &&response)
     } else {
         startSending(head.print(), std::move(body));
     }
+}
+
+/// Queues a request whose response does not fit into the budget. The response is not kept, because that would need the
+/// same memory. Returns false if the request must be refused.
+bool HttpConnection::waitForRoom(const Response &response, QByteArrayView request)
+{
+    const HttpLimits &limits = m_worker.m_budget.limits;
+    const bool isRepeated = m_attempt == Attempt::Repeated;
+    if ((!m_source && response.body.size() > limits.maxOutputBuffered) || (isRepeated && Clock::now() >= m_deadline))
+        return false;
+    if (!isRepeated)
+        setDeadline(limits.requestTimeoutMs);
+    m_source.reset();
+    m_responder.reset();
+    m_request = request.toByteArray();
+    m_attempt = Attempt::Repeated;
+    m_state = State::Queued;
+    m_worker.waitForRoom(m_id, isRepeated);
+    return true;
 }
 
 /// Makes the first part of the body. m_source remains if there are more.
@@ -607,10 +664,8 @@ void HttpConnection::continueSource()
 
 void HttpConnection::resumeSource()
 {
-    if (!m_source || !std::exchange(m_sourceWaits, false) || !m_outgoing.isEmpty())
-        return;
-    setDeadline(m_worker.m_budget.limits.requestTimeoutMs);
-    watch(EPOLLOUT);
+    if (m_source && std::exchange(m_sourceWaits, false) && m_outgoing.isEmpty())
+        queueOutput();
 }
 
 /// Limits how long the kernel retries if the client's machine or network has failed. The default is a quarter of an
@@ -623,28 +678,42 @@ void HttpConnection::setTcpUserTimeout() const
 
 /// Takes the share of a response from the budget, if there is room. This happens before its first byte is sent, so the
 /// threads cannot all take the last room. chargeOutput() corrects the amount later.
-bool HttpConnection::reserveOutput(const Response &response)
+bool HttpConnection::reserveOutput(const Response &response, bool canWait)
 {
     if (!m_source && (response.body.size() <= outputFree || m_headOnly))
         return true;
     HttpBudget &budget = m_worker.m_budget;
     const qint64 size = m_source ? sourceCharge(budget.limits) : response.body.size();
-    // Sources last long, so they leave a quarter to other responses.
-    const qint64 limit
-        = m_source ? budget.limits.maxOutputBuffered / 4 * 3 : budget.limits.maxOutputBuffered + extraBytes();
-    qint64 buffered = budget.outputBuffered.load(std::memory_order_relaxed);
-    while (buffered + size <= limit) {
-        if (budget.outputBuffered.compare_exchange_weak(buffered, buffered + size, std::memory_order_relaxed)) {
-            m_outputCharged += size;
-            return true;
-        }
+    const qint64 whole = budget.limits.maxOutputBuffered;
+    qint64 limit = whole + extraBytes();
+    if (m_source) // Sources last long, so they leave a quarter to other responses. Lists do not begin in that quarter.
+        limit = whole / 4 * 3;
+    else if (m_handling.isList)
+        limit = std::min(whole, whole / 4 * 3 + size);
+    const bool overtakes = canWait && m_handling.isList && m_attempt != Attempt::Repeated && size > largeBodyBytes
+        && !m_worker.m_queues[HttpWorker::Room].empty();
+    if (overtakes)
+        limit = 0;
+    if (size > largeBodyBytes && !m_source && !response.isStream && response.hasBody()) {
+        if (budget.takeSharedOutput(response.body, limit))
+            m_largeBody = response.body;
+        return !m_largeBody.isNull();
     }
-    return false;
+    const bool isTaken = budget.takeOutput(size, limit);
+    m_outputCharged += isTaken ? size : 0;
+    return isTaken;
 }
 
 void HttpConnection::startSending(QByteArray head, QByteArray body)
 {
-    m_outgoing.add(std::move(head), std::move(body));
+    if (body.size() > Outgoing::stepBytes) { // Otherwise the kernel would keep megabytes for each client.
+        const int unsent = Outgoing::stepBytes;
+        setsockopt(descriptor(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent, sizeof unsent);
+    }
+    if (m_largeBody.isNull())
+        m_outgoing.add(std::move(head), std::move(body));
+    else
+        m_outgoing.addLarge(std::move(head), std::move(body));
     m_state = State::Sending;
     setDeadline(m_worker.m_budget.limits.requestTimeoutMs);
     transmit();
@@ -668,8 +737,10 @@ void HttpConnection::transmit()
     const quint32 orLeaves = m_state == State::Streaming ? EPOLLRDHUP : 0U;
     if (outcome == Outgoing::Outcome::Some)
         watch(EPOLLOUT | orLeaves);
-    else if (m_source) // EPOLLOUT: other connections come before the next part.
-        watch(m_sourceWaits ? 0U : EPOLLOUT);
+    else if (m_source && m_sourceWaits)
+        watch(0);
+    else if (m_source || outcome == Outgoing::Outcome::More)
+        queueOutput();
     else if (m_state == State::Streaming)
         watch(orLeaves); // Input waits in the kernel in the meantime.
     else
@@ -678,7 +749,10 @@ void HttpConnection::transmit()
 
 void HttpConnection::chargeOutput()
 {
-    const qint64 more = m_outgoing.left() + (m_source ? sourceCharge(m_worker.m_budget.limits) : 0) - m_outputCharged;
+    if (m_outgoing.isEmpty())
+        releaseLargeBody();
+    const qint64 unshared = m_largeBody.isNull() ? m_outgoing.left() : 0;
+    const qint64 more = unshared + (m_source ? sourceCharge(m_worker.m_budget.limits) : 0) - m_outputCharged;
     if (more == 0)
         return;
     m_outputCharged += more;
@@ -690,8 +764,40 @@ void HttpConnection::chargeOutput()
     close(); // This is the only way to refuse in the middle of a response.
 }
 
+void HttpConnection::releaseLargeBody()
+{
+    if (!m_largeBody.isNull())
+        m_worker.m_budget.releaseSharedOutput(std::exchange(m_largeBody, QByteArray()));
+}
+
+/// Lets the next step of a large response wait for its turn.
+void HttpConnection::queueOutput()
+{
+    watch(m_watched & ~static_cast<quint32>(EPOLLOUT));
+    const bool isList = m_handling.isList || m_source;
+    if (!std::exchange(m_isOutputQueued, true))
+        m_worker.m_queues[isList ? HttpWorker::ListOutput : HttpWorker::ResourceOutput].push_back(m_id);
+}
+
+void HttpConnection::sendQueued()
+{
+    m_isOutputQueued = false;
+    if (m_state != State::Sending)
+        return;
+    setDeadline(m_worker.m_budget.limits.requestTimeoutMs); // The client is not to blame for the time in the queue.
+    continueSending();
+}
+
 /// The client can receive more data.
 void HttpConnection::onWritable()
+{
+    if (m_source || !m_largeBody.isNull())
+        queueOutput();
+    else
+        continueSending();
+}
+
+void HttpConnection::continueSending()
 {
     if (m_source && m_outgoing.isEmpty() && !m_sourceWaits)
         continueSource();
@@ -792,16 +898,26 @@ void HttpConnection::linger()
     watch(EPOLLIN);
 }
 
+/// If the deadline has passed and the client is not to blame, the next setDeadline() plans the next check.
+void HttpConnection::checkIsDue(Clock::time_point now)
+{
+    planCheck(m_deadline > now ? m_deadline : Clock::time_point::max());
+    if (m_deadline > now)
+        return;
+    if (m_state == State::Postponed)
+        resumeIfPostponed();
+    else if (m_state == State::Queued && m_attempt == Attempt::Repeated)
+        handleQueued(); // For the last time.
+    else
+        checkDeadline(now);
+}
+
 void HttpConnection::checkDeadline(Clock::time_point now)
 {
-    if (m_state == State::Postponed) {
-        if (now >= m_deadline || !m_worker.m_handler->isStarting())
-            resumeIfPostponed();
-        return;
-    }
-    const bool waitsForApi = m_state == State::Handling
+    const bool waitsForNode = m_state == State::Handling || m_state == State::Postponed || m_state == State::Queued
+        || (m_state == State::Sending && m_isOutputQueued)
         || ((m_state == State::Streaming || (m_source && m_sourceWaits)) && m_outgoing.isEmpty());
-    if (waitsForApi || now < m_deadline)
+    if (waitsForNode || now < m_deadline)
         return;
     // A connection that has yielded continues when the client can receive data, which never happens if it does not
     // read.
@@ -836,6 +952,8 @@ void HttpConnection::close()
         return;
     m_worker.unwatch(*this);
     m_channel.close();
+    planCheck(Clock::time_point::max());
+    releaseLargeBody();
     m_source.reset();
     m_responder.reset();
     if (m_state == State::Streaming)
@@ -863,7 +981,24 @@ void HttpConnection::setDeadline(int milliseconds)
 {
     if (isInReserve() && m_place != Place::Node)
         milliseconds = std::min(milliseconds, reservedMs);
-    m_deadline = Clock::now() + std::chrono::milliseconds(milliseconds);
+    setDeadline(Clock::now() + std::chrono::milliseconds(milliseconds));
+}
+
+/// Most requests only make the deadline later, which leaves the planned check as it is.
+void HttpConnection::setDeadline(Clock::time_point deadline)
+{
+    m_deadline = deadline;
+    if (deadline < m_checkAt && !isClosed())
+        planCheck(deadline);
+}
+
+/// time: the maximum for no check.
+void HttpConnection::planCheck(Clock::time_point time)
+{
+    m_worker.m_checks.erase({m_checkAt, m_id});
+    m_checkAt = time;
+    if (time != Clock::time_point::max())
+        m_worker.m_checks.emplace(time, m_id);
 }
 
 } // namespace nesoi

@@ -37,7 +37,8 @@ class HttpWorker;
 ///     the unsent rest of one part of a stream or a BodySource.
 ///  3. When a client disconnects, its connection is removed at once, and a later response finds no connection with its
 ///     token. The RequestHandler is informed if it has not finished the response or the stream.
-///  4. During a long poll or a stream, a connection has no buffers except for pipelined requests.
+///  4. During a long poll or a stream, a connection has no buffers except for pipelined requests and the head
+///     of the poll.
 class HttpConnection
 {
 public:
@@ -67,8 +68,11 @@ public:
     /// Refuses a new client, because the node has too many connections.
     void turnAway();
 
-    void checkDeadline(Clock::time_point now);
+    void checkIsDue(Clock::time_point now); ///< Its entry in HttpWorker::m_checks is due.
     void resumeIfPostponed();
+    // Its turn has come in a queue of the worker:
+    void handleQueued();
+    void sendQueued();
 
     /// Closes the connection as soon as no request is in flight, because the node is stopping.
     void drain();
@@ -82,6 +86,7 @@ private:
         Handshaking, ///< The handshake of TLS is not finished.
         Reading, ///< Waiting for a request or the rest of one.
         Postponed, ///< The request stays in the input for now (RequestHandler::postpone()).
+        Queued, ///< The request is in m_request, and waits for its turn or for room for its response.
         Handling, ///< The API is handling the request.
         Sending, ///< The client has not read the whole response yet.
         /// The API sends parts of the response over time. The client may not have read the previous part yet.
@@ -90,6 +95,8 @@ private:
         /// the connection is closed.
         Lingering,
     };
+
+    enum class Attempt : quint8 { First, AfterQueue, Repeated };
 
     void continueHandshake();
     void readInput();
@@ -103,20 +110,23 @@ private:
     void updateInputState();
     template <typename Receive>
     std::unique_ptr<HttpServer::Responder> route(const RequestHead &head, const Target &target, QByteArrayView body,
-                                                 Receive receive, Upload upload = {});
+                                                 Receive receive, Upload upload = {}, bool listsMustWait = false);
     [[nodiscard]] bool postpone(const RequestHead &head);
     [[nodiscard]] Allowance allowance(const RequestHead &head);
     [[nodiscard]] std::optional<Problem> refusal(const RequestHead &head);
     [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body, std::shared_ptr<Spool> spool = {});
-    void send(Response &&response);
+    void send(Response &&response, QByteArrayView request);
+    [[nodiscard]] bool waitForRoom(const Response &response, QByteArrayView request);
     void beginSource(Response &response);
     void continueSource();
     void setTcpUserTimeout() const;
-    [[nodiscard]] bool reserveOutput(const Response &response);
+    [[nodiscard]] bool reserveOutput(const Response &response, bool canWait);
     void startSending(QByteArray head, QByteArray body);
     void sendPart(QByteArray head, QByteArray bytes);
     void transmit();
+    void queueOutput();
     void onWritable();
+    void continueSending();
     void finishAnswer();
     void resume();
     void resumeSoon();
@@ -125,7 +135,11 @@ private:
     [[nodiscard]] QByteArrayView unfinishedRequest() const;
     void chargeInput();
     void chargeOutput();
+    void releaseLargeBody();
     void setDeadline(int milliseconds);
+    void setDeadline(Clock::time_point deadline);
+    void planCheck(Clock::time_point time);
+    void checkDeadline(Clock::time_point now);
     [[nodiscard]] bool isInReserve() const { return m_place != Place::Client && m_place != Place::Refused; }
     [[nodiscard]] qint64 extraBytes() const { return m_isEssential ? Reserve::extraBytes : 0; }
 
@@ -148,12 +162,14 @@ private:
     QByteArray m_input; ///< Input of an unfinished request, or pipelined requests.
     /// An unfinished request with a chunked body or an Upload, decoded as it arrives. m_input is empty meanwhile.
     std::unique_ptr<ChunkedRequest> m_chunked;
-    qint64 m_charged = 0; ///< How much these two use of the shared budget.
+    QByteArray m_request; ///< The head of a request without a body that may be handled again.
+    qint64 m_charged = 0; ///< How much these three use of the shared budget.
     qsizetype m_needed = 0; ///< Number of bytes that are needed before parsing again makes sense.
     Clock::time_point m_startedAt{}; ///< When the request being handled was complete.
     Handling m_handling;
     std::unique_ptr<HttpServer::Responder> m_responder; ///< Null: ResponseHead prints the response.
     quint8 m_method = 0; ///< Index into HttpMetrics::methods.
+    Attempt m_attempt = Attempt::First;
     bool m_isEssential = false; ///< Reserve::isEssential()
     bool m_headOnly = false;
     bool m_http10 = false;
@@ -169,10 +185,13 @@ private:
     Outgoing m_outgoing;
     std::unique_ptr<BodySource> m_source; ///< Makes the rest of the body.
     bool m_sourceWaits = false;
+    bool m_isOutputQueued = false;
+    QByteArray m_largeBody; ///< The body in m_outgoing if it counts as HttpBudget::takeSharedOutput().
     qint64 m_outputCharged = 0;
     qsizetype m_lingered = 0; ///< Bytes that were discarded.
 
     Clock::time_point m_deadline;
+    Clock::time_point m_checkAt = Clock::time_point::max(); ///< Its entry in HttpWorker::m_checks, if any.
 };
 
 } // namespace nesoi

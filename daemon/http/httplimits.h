@@ -20,7 +20,7 @@ struct HttpLimits {
     int maxConnections = 32'768; ///< Beyond: 503. Lowered if the process may not open that many files.
     /// Total bytes of unfinished requests, without the first 4 KiB of each; beyond: 503.
     qint64 maxInputBuffered = 64 * 1024 * 1024;
-    /// Total bytes of responses that clients have not read yet; beyond: 503.
+    /// Total bytes of responses that clients have not read yet; beyond: reads wait, others get 503.
     qint64 maxOutputBuffered = 256 * 1024 * 1024;
 };
 

@@ -26,6 +26,9 @@ constexpr auto checkInterval = std::chrono::milliseconds(500);
 constexpr auto maxSleep = std::chrono::milliseconds(3'600'000); ///< Fits into an int. Then the handler is asked again.
 constexpr auto maxHandshakes = std::chrono::milliseconds(2); ///< Maximum time for handshakes before other clients come.
 constexpr auto longLent = std::chrono::milliseconds(5); ///< A healthy disk never blocks a thread for this long.
+constexpr auto bulkSlice = std::chrono::milliseconds(1);
+constexpr auto maxBulkPause = std::chrono::milliseconds(20); ///< Between two slices, if small requests never cease.
+constexpr auto roomCheckInterval = std::chrono::milliseconds(20); ///< Other workers make room without telling this one.
 
 } // namespace
 
@@ -37,6 +40,36 @@ void HttpBudget::release(Place place)
         reserve.release(place);
 }
 
+bool HttpBudget::takeOutput(qint64 bytes, qint64 limit)
+{
+    qint64 buffered = outputBuffered.load(std::memory_order_relaxed);
+    while (buffered + bytes <= limit) {
+        if (outputBuffered.compare_exchange_weak(buffered, buffered + bytes, std::memory_order_relaxed))
+            return true;
+    }
+    return false;
+}
+
+bool HttpBudget::takeSharedOutput(const QByteArray &body, qint64 limit)
+{
+    const std::pair key(body.constData(), body.size());
+    const std::lock_guard lock(m_sharedMutex);
+    if (!m_sharedBodies.contains(key) && !takeOutput(body.size(), limit))
+        return false;
+    ++m_sharedBodies[key];
+    return true;
+}
+
+void HttpBudget::releaseSharedOutput(const QByteArray &body)
+{
+    const std::lock_guard lock(m_sharedMutex);
+    const auto place = m_sharedBodies.find({body.constData(), body.size()});
+    if (--place->second > 0)
+        return;
+    m_sharedBodies.erase(place);
+    outputBuffered.fetch_sub(body.size(), std::memory_order_relaxed);
+}
+
 HttpWorker::HttpWorker(HttpBudget &budget, HandlerFactory makeHandler)
     : m_budget(budget)
     , m_makeHandler(std::move(makeHandler))
@@ -45,9 +78,10 @@ HttpWorker::HttpWorker(HttpBudget &budget, HandlerFactory makeHandler)
     , m_wakeUp(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK))
     , m_readBuffer(std::make_unique<char[]>(readBufferSize))
 {
-    epoll_event event{.events = EPOLLIN, .data = {.ptr = nullptr}};
+    // Edge-triggered, so that each write is reported once, and the counter need not be read.
+    epoll_event event{.events = EPOLLIN | EPOLLET, .data = {.ptr = nullptr}};
     epoll_ctl(m_epoll, EPOLL_CTL_ADD, m_wakeUp, &event);
-    event.data.ptr = &m_handshakes;
+    event = {.events = EPOLLIN, .data = {.ptr = &m_handshakes}};
     epoll_ctl(m_epoll, EPOLL_CTL_ADD, m_handshakes, &event);
     m_budget.workers.fetch_add(1, std::memory_order_relaxed);
 }
@@ -106,6 +140,11 @@ void HttpWorker::wake()
     if (write(m_wakeUp, &one, sizeof one) < 0) { } // Cannot fail, because the counter never gets near its maximum.
 }
 
+void HttpWorker::afterReading(std::function<void()> done)
+{
+    m_readingWaits.push_back({std::ssize(m_connections) + 2, std::move(done)}); // With m_wakeUp and m_handshakes.
+}
+
 bool HttpWorker::checkLoop()
 {
     const bool isRunning = !m_checkPending.exchange(true) || hangs();
@@ -153,11 +192,14 @@ void HttpWorker::run()
     std::array<epoll_event, 128> events{};
     while (!m_stopping) {
         const int count = epoll_wait(m_epoll, events.data(), int(events.size()), timeoutMs());
+        const bool isBusy = count == std::ssize(events);
         bool woken = false;
+        bool hasHandshakesLeft = false;
+        beginSlice(); // If there is little to do, lists need not be queued.
         for (int i = 0; i < count; ++i) {
             const epoll_event &event = events[static_cast<size_t>(i)];
             if (event.data.ptr == &m_handshakes) {
-                continueHandshakes();
+                hasHandshakesLeft = continueHandshakes();
                 continue;
             }
             auto *connection = static_cast<HttpConnection *>(event.data.ptr);
@@ -166,9 +208,13 @@ void HttpWorker::run()
             else if (!connection->isClosed())
                 connection->onEvents(event.events);
         }
+        m_sliceEnd = {};
+        if (count >= 0 && !hasHandshakesLeft)
+            endReadingWaits(count, !isBusy);
         if (woken)
             takeMessages();
-        handleDeadlines();
+        if (!isBusy || HttpConnection::Clock::now() >= m_nextSlice)
+            doBulkWork();
         reportDisconnects();
         m_closedConnections.clear();
     }
@@ -182,33 +228,85 @@ void HttpWorker::run()
 }
 
 /// Continues handshakes for a limited time, because each takes as long as a hundred requests. The event loop calls this
-/// again for the others.
-void HttpWorker::continueHandshakes()
+/// again for the others. Returns whether there may be others.
+bool HttpWorker::continueHandshakes()
 {
     const auto end = HttpConnection::Clock::now() + maxHandshakes;
     epoll_event event{};
-    while (HttpConnection::Clock::now() < end && epoll_wait(m_handshakes, &event, 1, 0) == 1)
+    while (epoll_wait(m_handshakes, &event, 1, 0) == 1) {
         static_cast<HttpConnection *>(event.data.ptr)->onEvents(event.events);
+        if (HttpConnection::Clock::now() >= end)
+            return true;
+    }
+    return false;
 }
 
 int HttpWorker::timeoutMs() const
 {
+    const auto hasWork = [](const std::deque<quint64> &queue) { return !queue.empty(); };
+    if (!m_readingWaits.empty() || std::any_of(m_queues.begin(), m_queues.begin() + Room, hasWork))
+        return 0;
     auto next = m_handler->nextDeadline();
     if (!m_connections.empty())
-        next = next ? std::min(*next, m_nextCheck) : m_nextCheck;
+        next = std::min(next.value_or(m_nextCheck), m_nextCheck);
+    if (hasWork(m_queues[Room]))
+        next = std::min(next.value_or(m_nextRoomCheck), m_nextRoomCheck);
     if (!next)
         return -1;
     const auto wait = std::chrono::ceil<std::chrono::milliseconds>(*next - HttpConnection::Clock::now()).count();
     return static_cast<int>(std::clamp<qint64>(wait, 0, maxSleep.count()));
 }
 
-void HttpWorker::handleDeadlines()
+void HttpWorker::endReadingWaits(int events, bool hasReadAll)
+{
+    for (ReadingWait &wait : m_readingWaits) {
+        wait.eventsLeft = hasReadAll ? 0 : wait.eventsLeft - events;
+        if (wait.eventsLeft <= 0)
+            wait.done();
+    }
+    std::erase_if(m_readingWaits, [](const ReadingWait &wait) { return wait.eventsLeft <= 0; });
+}
+
+/// Gives each kind of bulk work a slice of its own, so that none can starve another.
+void HttpWorker::doBulkWork()
 {
     const auto now = HttpConnection::Clock::now();
     if (now >= m_nextCheck)
         checkDeadlines(now);
-    if (const auto next = m_handler->nextDeadline(); next && now >= *next)
+    if (const auto next = m_handler->nextDeadline(); next && now >= *next) {
+        beginSlice();
         m_handler->deadlineReached(now);
+    }
+    beginSlice();
+    while (serveNextQueue() && hasTime()) { }
+    m_nextSlice = HttpConnection::Clock::now() + maxBulkPause;
+    m_sliceEnd = {};
+}
+
+void HttpWorker::beginSlice()
+{
+    m_sliceEnd = HttpConnection::Clock::now() + bulkSlice;
+}
+
+/// Gives the first connection of the next queue its turn. Returns false if none waits.
+bool HttpWorker::serveNextQueue()
+{
+    for (size_t i = 0; i < QueueCount; ++i) {
+        m_lastQueue = (m_lastQueue + 1) % QueueCount;
+        std::deque<quint64> &queue = m_queues[m_lastQueue];
+        if (queue.empty() || (m_lastQueue == Room && HttpConnection::Clock::now() < m_nextRoomCheck))
+            continue;
+        const auto found = m_connections.find(queue.front());
+        queue.pop_front();
+        if (found == m_connections.end())
+            return true;
+        if (m_lastQueue == ListRequests || m_lastQueue == Room)
+            found->second->handleQueued();
+        else
+            found->second->sendQueued();
+        return true;
+    }
+    return false;
 }
 
 /// Reports disconnected clients to the handler. Called only when no function of the handler is running.
@@ -223,8 +321,6 @@ void HttpWorker::reportDisconnects()
 
 void HttpWorker::takeMessages()
 {
-    quint64 count = 0;
-    if (read(m_wakeUp, &count, sizeof count) < 0) { } // Spurious.
     m_wakePending.store(false);
     m_checkPending.store(false);
     m_mailbox->runTasks();
@@ -232,19 +328,29 @@ void HttpWorker::takeMessages()
         for (HttpConnection *connection : connections())
             connection->drain();
     }
-    if (m_hasPostponed && !m_handler->isStarting()) {
-        m_hasPostponed = false;
-        for (HttpConnection *connection : connections())
-            connection->resumeIfPostponed();
-    }
+    resumePostponed();
     m_handler->woken();
+}
+
+void HttpWorker::resumePostponed()
+{
+    if (!m_hasPostponed || m_handler->isStarting())
+        return;
+    m_hasPostponed = false;
+    for (HttpConnection *connection : connections())
+        connection->resumeIfPostponed();
 }
 
 void HttpWorker::checkDeadlines(HttpConnection::Clock::time_point now)
 {
+    resumePostponed();
+    beginSlice();
+    while (!m_checks.empty() && m_checks.begin()->first <= now) {
+        if (!hasTime())
+            return;
+        m_connections.at(m_checks.begin()->second)->checkIsDue(now);
+    }
     m_nextCheck = now + checkInterval;
-    for (HttpConnection *connection : connections())
-        connection->checkDeadline(now);
 }
 
 std::vector<HttpConnection *> HttpWorker::connections() const
@@ -260,6 +366,21 @@ std::vector<HttpConnection *> HttpWorker::connections() const
 bool HttpWorker::servesOnlyOne() const
 {
     return m_open.load(std::memory_order_relaxed) == 1 && m_budget.workers.load(std::memory_order_relaxed) > 1;
+}
+
+/// Returns whether a request for a list may be handled without waiting in the queue.
+bool HttpWorker::hasTimeForList(HttpConnection::Clock::time_point now) const
+{
+    return now < m_sliceEnd && m_queues[ListRequests].empty();
+}
+
+/// Queues a request whose response did not fit into the budget. One that was repeated keeps its place.
+void HttpWorker::waitForRoom(quint64 id, bool isRepeated)
+{
+    std::deque<quint64> &queue = m_queues[Room];
+    if (isRepeated || queue.empty())
+        m_nextRoomCheck = HttpConnection::Clock::now() + roomCheckInterval;
+    queue.insert(isRepeated ? queue.begin() : queue.end(), id);
 }
 
 void HttpWorker::watch(HttpConnection &connection, quint32 events, bool first) const

@@ -12,12 +12,18 @@
 
 #include <QByteArray>
 
+#include <array>
 #include <atomic>
+#include <deque>
 #include <functional>
 #include <latch>
+#include <map>
 #include <memory>
+#include <mutex>
+#include <set>
 #include <thread>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -37,11 +43,24 @@ struct HttpBudget {
     std::atomic<qint64> outputBuffered{0};
 
     void release(Place place); ///< Of a connection that no longer needs it.
+    /// Adds bytes to outputBuffered, unless it would exceed the limit.
+    [[nodiscard]] bool takeOutput(qint64 bytes, qint64 limit);
+    /// The same for a body that counts once, however many clients receive it. Keep it until releaseSharedOutput().
+    [[nodiscard]] bool takeSharedOutput(const QByteArray &body, qint64 limit);
+    void releaseSharedOutput(const QByteArray &body);
+
+private:
+    std::mutex m_sharedMutex; ///< Guards what follows.
+    std::map<std::pair<const char *, qsizetype>, int> m_sharedBodies; ///< The number of clients of each.
 };
 
 /// A thread that serves connections. It waits for them with epoll, because Qt's event loop polls every descriptor in
 /// each iteration, which is slow with 10,000 connections. HttpConnection reads the requests, QHttpServer routes them,
 /// and the RequestHandler answers them.
+///
+/// Each turn of its loop serves the small requests that have arrived. Bulk work then gets a short slice of time: the
+/// handler's deadlines, and the queues of lists and large responses. While more requests are ready than one turn takes,
+/// such a slice comes only now and then.
 ///
 /// A worker with a single client also writes that client's data to disk (Request::isAlone). This saves waking two other
 /// threads. If the disk hangs, no other client has to wait: new clients are given to other workers.
@@ -70,6 +89,8 @@ public:
     [[nodiscard]] bool hangs() const;
     /// Makes the worker call the handler's woken() soon.
     void wake();
+    /// Calls a function as soon as the worker has read the requests that have arrived by now.
+    void afterReading(std::function<void()> done);
     /// Returns whether the event loop has run since the last call, and wakes it for the next one. A thread that waits
     /// for the disk (hangs()) counts as running: a restart does not make a disk faster.
     [[nodiscard]] bool checkLoop();
@@ -91,15 +112,35 @@ public:
     /// Ends a stream after all its data, including buffered data. Its connection can then serve the next request.
     void endStream(quint64 token);
     void resumeSource(quint64 token); ///< Reply::resume()
+    /// Returns whether the slice for bulk work lasts.
+    [[nodiscard]] bool hasTime() const { return HttpConnection::Clock::now() < m_sliceEnd; }
 
 private:
     friend class HttpConnection;
     static constexpr size_t readBufferSize = 64 * 1024;
 
+    /// The queues of connections with bulk work. They take turns, and so do the connections in each.
+    enum Queue : quint8 {
+        ListRequests,
+        ResourceOutput, ///< The next step of a large response.
+        ListOutput,
+        Room, ///< Requests whose responses did not fit into the budget.
+        QueueCount
+    };
+    /// A call of afterReading().
+    struct ReadingWait {
+        qint64 eventsLeft = 0; ///< epoll reports ready sockets in turn. So after this many events, each had its turn.
+        std::function<void()> done;
+    };
+
     void run();
     [[nodiscard]] int timeoutMs() const; ///< Time until the next deadline; −1: none.
-    void continueHandshakes();
-    void handleDeadlines();
+    [[nodiscard]] bool continueHandshakes();
+    void endReadingWaits(int events, bool hasReadAll);
+    void doBulkWork();
+    void beginSlice();
+    [[nodiscard]] bool serveNextQueue();
+    void resumePostponed();
     void takeMessages();
     void checkDeadlines(HttpConnection::Clock::time_point now);
     void reportDisconnects();
@@ -108,6 +149,8 @@ private:
 
     // For HttpConnection
     [[nodiscard]] bool servesOnlyOne() const;
+    [[nodiscard]] bool hasTimeForList(HttpConnection::Clock::time_point now) const;
+    void waitForRoom(quint64 id, bool isRepeated);
     void watch(HttpConnection &connection, quint32 events, bool first) const;
     void unwatch(const HttpConnection &connection) const;
     void handshakeEnded(HttpConnection &connection, quint32 events) const;
@@ -138,6 +181,14 @@ private:
     /// Freed when nothing on the stack uses them.
     std::vector<std::unique_ptr<HttpConnection>> m_closedConnections;
     std::vector<quint64> m_disconnected; ///< Tokens that were not yet passed to RequestHandler::clientDisconnected().
+    std::array<std::deque<quint64>, QueueCount> m_queues; ///< Ids; their connections may have been closed.
+    size_t m_lastQueue = 0;
+    HttpConnection::Clock::time_point m_sliceEnd{};
+    HttpConnection::Clock::time_point m_nextSlice{}; ///< Bulk work waits for small requests no longer than this.
+    HttpConnection::Clock::time_point m_nextRoomCheck{};
+    std::vector<ReadingWait> m_readingWaits;
+    /// When to look at the deadline of which connection. The deadline may have become later meanwhile.
+    std::set<std::pair<HttpConnection::Clock::time_point, quint64>> m_checks;
     quint64 m_lastId = 0;
     bool m_hasPostponed = false; ///< A connection may have a postponed request.
     bool m_draining = false;

@@ -61,7 +61,7 @@ bool Listener::listen(const QHostAddress &address, quint16 port)
         return false;
     m_server.pauseAccepting();
     m_notifier = std::make_unique<QSocketNotifier>(m_server.socketDescriptor(), QSocketNotifier::Read);
-    connect(m_notifier.get(), &QSocketNotifier::activated, this, &Listener::acceptAll);
+    connect(m_notifier.get(), &QSocketNotifier::activated, this, [this] { accept(maxAtOnce); });
     return true;
 }
 
@@ -73,10 +73,16 @@ void Listener::close()
         decide(m_waiting.begin()->first, true);
 }
 
-void Listener::acceptAll()
+void Listener::acceptWaiting()
+{
+    if (m_notifier)
+        accept(backlog + 1);
+}
+
+void Listener::accept(int maxCount)
 {
     const auto listening = static_cast<int>(m_server.socketDescriptor());
-    for (int i = 0; i < maxAtOnce; ++i) {
+    for (int i = 0; i < maxCount; ++i) {
         const int descriptor = accept4(listening, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (descriptor >= 0)
             deal(descriptor);

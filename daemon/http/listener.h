@@ -35,6 +35,8 @@ public:
 
     [[nodiscard]] bool listen(const QHostAddress &address, quint16 port);
     void close();
+    /// Gives the connections that wait in the kernel to the workers, as far as there are descriptors.
+    void acceptWaiting();
 
     [[nodiscard]] quint16 port() const { return m_server.serverPort(); }
     [[nodiscard]] QString errorString() const { return m_server.errorString(); } ///< Why listen() failed.
@@ -48,7 +50,7 @@ private:
         bool isProber = false;
     };
 
-    void acceptAll();
+    void accept(int maxCount);
     void pause(int error);
     void deal(int descriptor);
     void wait(int descriptor);

@@ -26,10 +26,20 @@ void Outgoing::add(QByteArray head, QByteArray body, QByteArrayView tail)
     m_tail = tail;
 }
 
+void Outgoing::addLarge(QByteArray head, QByteArray body)
+{
+    add(std::move(head), std::move(body));
+    m_isLarge = true;
+}
+
 Outgoing::Outcome Outgoing::transmit(Channel &channel)
 {
+    const qsizetype end = m_sent + (m_isLarge ? stepBytes : left());
     while (!isEmpty()) {
-        const qsizetype sent = sendOnce(channel);
+        if (m_sent >= end)
+            return Outcome::More;
+        // Not only up to the end: after EAGAIN, OpenSSL needs at least as many bytes as in the last call.
+        const qsizetype sent = sendOnce(channel, m_isLarge ? stepBytes : left());
         if (sent < 0 && errno == EINTR)
             continue;
         if (sent < 0 && errno != EAGAIN)
@@ -44,10 +54,11 @@ Outgoing::Outcome Outgoing::transmit(Channel &channel)
     m_body = QByteArray(); // ThreadSanitizer does not see that the bytes, shared with the store, are let go of.
     m_tail = {};
     m_sent = 0;
+    m_isLarge = false;
     return Outcome::All;
 }
 
-qsizetype Outgoing::sendOnce(Channel &channel) const
+qsizetype Outgoing::sendOnce(Channel &channel, qsizetype maxBytes) const
 {
     std::array<iovec, 3> parts{};
     size_t count = 0;
@@ -55,8 +66,10 @@ qsizetype Outgoing::sendOnce(Channel &channel) const
     for (const QByteArrayView part : {QByteArrayView(m_head), QByteArrayView(m_body), m_tail}) {
         const qsizetype skipped = qMin(skip, part.size());
         skip -= skipped;
-        if (skipped < part.size()) // It is only read: the body stays shared with the store.
-            parts[count++] = {const_cast<char *>(part.data()) + skipped, static_cast<size_t>(part.size() - skipped)};
+        const qsizetype size = qMin(part.size() - skipped, maxBytes);
+        maxBytes -= size;
+        if (size > 0) // It is only read: the body stays shared with the store.
+            parts[count++] = {const_cast<char *>(part.data()) + skipped, static_cast<size_t>(size)};
     }
     return channel.send(std::span(parts).first(count));
 }
@@ -65,7 +78,7 @@ qsizetype Outgoing::sendOnce(Channel &channel) const
 void Outgoing::keepOnlyUnsent()
 {
     const qsizetype bodySent = qMin(m_sent - m_head.size(), m_body.size());
-    if (bodySent <= m_body.size() / 2)
+    if (m_isLarge || bodySent <= m_body.size() / 2)
         return;
     m_body = m_body.sliced(bodySent);
     m_sent -= bodySent;

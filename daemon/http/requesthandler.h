@@ -38,6 +38,10 @@ struct Request {
     const std::shared_ptr<Mailbox> &mailbox; ///< The worker's.
     quint64 token = 0; ///< Identifies the exchange in HttpWorker::answer().
     bool isAlone = false; ///< This worker has no other client, so handle() may wait for the disk.
+    /// The worker has no time for a list (Handling::isList). For a list, handle() must then return nothing and do
+    /// nothing. It is called again when the request has its turn.
+    bool listsMustWait = false;
+    bool isRepeated = false; ///< There was no room for its response (Handling::isRepeatable). It must not wait again.
 
     [[nodiscard]] std::optional<QByteArray> field(QByteArrayView name) const { return findField(message, name); }
     [[nodiscard]] Reply reply() const { return {mailbox, token}; }
@@ -49,6 +53,10 @@ struct Handling {
     HeaderFields fields{}; ///< They are added to the response, whenever it comes.
     /// The response may take minutes. It gets no QHttpServerResponder, which would cost memory all that time.
     bool isLongPoll = false;
+    bool isList = false; ///< The cost of the response grows with the data, so other requests come first.
+    /// If HttpLimits::maxOutputBuffered has no room for the response, it is dropped, and the request is handled again
+    /// later. Otherwise it is refused.
+    bool isRepeatable = false;
 };
 
 /// What a route allows beyond HttpLimits.
@@ -101,7 +109,8 @@ public:
     /// The client of a stream has accepted all data, after HttpWorker::stream() had returned false.
     virtual void writable(quint64 token) { Q_UNUSED(token) }
     /// Returns when to call deadlineReached(), with millisecond precision; nothing: never. It is called in each
-    /// iteration of the event loop, so its result may change at any time.
+    /// iteration of the event loop, so its result may change at any time. This is also the way to do much work: do some
+    /// in deadlineReached() while HttpWorker::hasTime(), and return a time in the past until all is done.
     [[nodiscard]] virtual std::optional<Clock::time_point> nextDeadline() const { return std::nullopt; }
     virtual void deadlineReached(Clock::time_point now) { Q_UNUSED(now) }
     /// Answers all waiting requests and ends all streams, because the node is stopping. New streams must end at once,

@@ -60,9 +60,9 @@ EventBuffer::EventBuffer(QByteArray run, size_t maxEvents, qint64 maxBytes)
 {
 }
 
-void EventBuffer::addReader(const std::atomic<bool> &wants, std::function<void()> wake)
+void EventBuffer::addReader(const std::atomic<bool> &wants, std::function<void()> wake, Refreshes refreshes)
 {
-    m_readers.push_back({&wants, std::move(wake)});
+    m_readers.push_back({&wants, std::move(wake), refreshes});
 }
 
 quint64 EventBuffer::last() const
@@ -71,21 +71,37 @@ quint64 EventBuffer::last() const
     return m_last;
 }
 
-EventBuffer::Events EventBuffer::since(quint64 number, size_t max) const
+EventBuffer::Events EventBuffer::since(quint64 number, size_t max, Refreshes refreshes) const
 {
     const std::lock_guard lock(m_mutex);
-    Events events{.events = {}, .missed = number > m_last || m_last - number > m_events.size()};
-    if (number > m_last)
-        return events;
-    const size_t later = std::min(size_t(m_last - number), m_events.size());
-    const auto first = m_events.end() - std::ptrdiff_t(later);
-    events.events.assign(first, first + std::ptrdiff_t(std::min(later, max)));
-    return events;
+    const bool hasRefreshes = refreshes == Refreshes::Included;
+    const bool missedChanges = number > m_last || number < m_changes.lastDropped;
+    Events found{.events = {},
+                 .missed = missedChanges || (hasRefreshes && number < m_refreshes.lastDropped),
+                 .missedChanges = missedChanges,
+                 .position = m_last};
+    const auto firstIn = [number](const Queue &queue) {
+        return std::ranges::upper_bound(queue.events, number, {}, &LiveEvent::number);
+    };
+    auto change = firstIn(m_changes);
+    auto refresh = hasRefreshes ? firstIn(m_refreshes) : m_refreshes.events.end();
+    while (change != m_changes.events.end() || refresh != m_refreshes.events.end()) {
+        const bool isChangeNext = refresh == m_refreshes.events.end()
+            || (change != m_changes.events.end() && change->number < refresh->number);
+        const LiveEvent &next = isChangeNext ? *change++ : *refresh++;
+        if (found.events.size() == max) {
+            found.position = next.number - 1;
+            break;
+        }
+        found.events.push_back(next);
+    }
+    return found;
 }
 
 void EventBuffer::committed(const Commit &commit)
 {
     bool hasNews = false;
+    bool hasChanges = false;
     {
         const std::lock_guard lock(m_mutex);
         const quint64 before = m_last;
@@ -106,11 +122,12 @@ void EventBuffer::committed(const Commit &commit)
         for (const RecordPointer &record : commit.expired)
             add(LiveEvent::Kind::Expired, false, record);
         hasNews = m_last != before;
+        hasChanges = m_lastChange > before;
     }
     if (!hasNews)
         return;
     for (const Reader &reader : m_readers) {
-        if (*reader.wants)
+        if (*reader.wants && (hasChanges || reader.refreshes == Refreshes::Included))
             reader.wake();
     }
 }
@@ -119,12 +136,16 @@ void EventBuffer::add(LiveEvent::Kind kind, bool isRefresh, const RecordPointer 
 {
     const bool concernsRoles = !isRefresh && record->pathKind() == ResourceKind::Host
         && (mayHaveRole(*record) || (before && mayHaveRole(*before)));
-    m_events.push_back(
+    Queue &queue = isRefresh ? m_refreshes : m_changes;
+    queue.events.push_back(
         {.number = ++m_last, .kind = kind, .isRefresh = isRefresh, .record = record, .concernsRoles = concernsRoles});
-    m_bytes += record->body().size();
-    while (m_events.size() > m_maxEvents || (m_bytes > m_maxBytes && m_events.size() > 1)) {
-        m_bytes -= m_events.front().record->body().size();
-        m_events.pop_front();
+    queue.bytes += record->body().size();
+    if (!isRefresh)
+        m_lastChange = m_last;
+    while (queue.events.size() > m_maxEvents || (queue.bytes > m_maxBytes && queue.events.size() > 1)) {
+        queue.bytes -= queue.events.front().record->body().size();
+        queue.lastDropped = queue.events.front().number;
+        queue.events.pop_front();
     }
 }
 

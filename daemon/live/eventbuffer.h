@@ -32,6 +32,9 @@ struct LiveEvent {
 /// The last changes that became visible on this node, for clients that wait for them. Their number and the size of
 /// their texts are limited. A client that is further behind has missed some, and must read the resources again.
 ///
+/// Refreshes of hosts are kept apart, with the same limits. There can be very many, and few clients want them. So they
+/// neither displace other events, nor cost the other clients anything.
+///
 /// Invisible changes (a tombstone where nothing existed) are left out. If a write brings a dead host back, this is one
 /// event, Revived.
 ///
@@ -42,9 +45,12 @@ public:
     /// run: a unique name for this run of this node. Event ids begin with it.
     explicit EventBuffer(QByteArray run, size_t maxEvents = 16'384, qint64 maxBytes = 32 * 1024 * 1024);
 
+    enum class Refreshes : bool { LeftOut, Included };
+
     /// Adds a function that is called after events were added, if `wants` is true. It is called on the thread that
     /// wrote and must not block. Call this before the first commit.
-    void addReader(const std::atomic<bool> &wants, std::function<void()> wake);
+    void addReader(const std::atomic<bool> &wants, std::function<void()> wake,
+                   Refreshes refreshes = Refreshes::LeftOut);
 
     [[nodiscard]] const QByteArray &run() const { return m_run; }
     [[nodiscard]] quint64 last() const; ///< The number of the last event; 0: there was none.
@@ -52,9 +58,11 @@ public:
     struct Events {
         std::vector<LiveEvent> events; ///< In order.
         bool missed = false; ///< Some earlier events are no longer in the buffer.
+        bool missedChanges = false; ///< Not all of those were refreshes.
+        quint64 position = 0; ///< The number to continue after.
     };
     /// Returns the events after this number, at most max. If there was no event with this number yet, all were missed.
-    [[nodiscard]] Events since(quint64 number, size_t max = 1024) const;
+    [[nodiscard]] Events since(quint64 number, size_t max = 1024, Refreshes refreshes = Refreshes::Included) const;
 
     void committed(const Commit &commit) override;
 
@@ -62,6 +70,12 @@ private:
     struct Reader {
         const std::atomic<bool> *wants;
         std::function<void()> wake;
+        Refreshes refreshes;
+    };
+    struct Queue {
+        std::deque<LiveEvent> events;
+        qint64 bytes = 0;
+        quint64 lastDropped = 0; ///< The number of that event.
     };
     void add(LiveEvent::Kind kind, bool isRefresh, const RecordPointer &record, const RecordPointer &before = {});
 
@@ -70,9 +84,10 @@ private:
     const qint64 m_maxBytes;
     std::vector<Reader> m_readers;
     mutable std::mutex m_mutex; ///< Guards what follows.
-    std::deque<LiveEvent> m_events;
+    Queue m_changes;
+    Queue m_refreshes;
     quint64 m_last = 0;
-    qint64 m_bytes = 0;
+    quint64 m_lastChange = 0;
 };
 
 } // namespace nesoi

@@ -52,6 +52,8 @@ class WriteEntrance; // NOLINT(cppcoreguidelines-virtual-class-destructor): It i
 struct LiveState {
     std::atomic<bool> hasReads{false};
     std::atomic<bool> hasStreams{false};
+    std::atomic<bool> readsWantRefreshes{false};
+    std::atomic<bool> streamsWantRefreshes{false};
     std::atomic<qint64> waitingReads{0};
     std::atomic<qint64> streams{0};
     Counter eventsSent; ///< Counted for each stream.

@@ -29,6 +29,14 @@ bool isFromWebHook(const Request &request)
     return !request.head.isReading() && !request.field("webhook-id").value_or(QByteArray()).isEmpty();
 }
 
+bool isList(const RouteMatch &match)
+{
+    const Route::Handler handler = match.route->handler;
+    if (match.resource)
+        return !match.resource->isRecord();
+    return handler == getPrometheusTargets || handler == getHistory || handler == getSearch;
+}
+
 Response hookLoop()
 {
     return Response::of(
@@ -64,13 +72,15 @@ LongPolls::Callbacks RestApi::longPollCallbacks()
             .answer = [this](quint64 token, Response &&response) { m_worker.answer(token, std::move(response)); },
             .hasSeveralMasters
             = [this](const ResourcePath &service) { return m_node.services.hasSeveralMasters(service.name()); },
-            .hostsBetween = std::bind_front(&RolloutParts::hostsBetween, &m_node.rollouts.parts())};
+            .hostsBetween = std::bind_front(&RolloutParts::hostsBetween, &m_node.rollouts.parts()),
+            .hasTime = [this] { return m_worker.hasTime(); }};
 }
 
 EventStreams::Callbacks RestApi::streamCallbacks()
 {
     return {.stream = [this](quint64 token, const QByteArray &bytes) { return m_worker.stream(token, bytes); },
-            .endStream = [this](quint64 token) { m_worker.endStream(token); }};
+            .endStream = [this](quint64 token) { m_worker.endStream(token); },
+            .hasTime = [this] { return m_worker.hasTime(); }};
 }
 
 /// Returns whether the node lacks the cluster's data, and the request needs it. Tokens are data, too.
@@ -131,10 +141,18 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
         return hookLoop();
     if (!request.rule || !match.route)
         return respondWithoutRoute(request, match);
+    if (match.route->method == Route::Method::Get) {
+        handling.isList = isList(match);
+        handling.isRepeatable = match.route->handler != getExport;
+    }
+    if (handling.isList && request.listsMustWait)
+        return std::nullopt;
     auto response = match.route->handler({m_node, m_context, request, request.target, match.resource, *access, handling,
                                           match.consulQuery ? &*match.consulQuery : nullptr});
     if (handling.isLongPoll) // The duration of a wait says nothing about the node's speed.
         handling.route = waitingLabel;
+    if (handling.isLongPoll && request.isRepeated)
+        m_waiting.shortenWait(request.token, Clock::now());
     return response;
 }
 
@@ -211,8 +229,12 @@ void RestApi::deadlineReached(Clock::time_point now)
         m_waiting.endOutdated(isCurrent);
         m_streams.endOutdated(isCurrent);
     }
+    m_areStreamsFirst = !m_areStreamsFirst; // The first may use up the time.
+    if (m_areStreamsFirst)
+        m_streams.deadlineReached(now);
     m_waiting.deadlineReached(now);
-    m_streams.deadlineReached(now);
+    if (!m_areStreamsFirst)
+        m_streams.deadlineReached(now);
 }
 
 void RestApi::drain()

@@ -59,6 +59,7 @@ private:
     AccessControl m_access;
     Clock::time_point m_nextAccessCheck{}; ///< When to look for clients whose tokens have changed.
     bool m_wasStale = false; ///< HttpBudget::isStale at the last woken().
+    bool m_areStreamsFirst = false; ///< At the last deadlineReached().
     CrossOrigin m_crossOrigin;
     Transfers m_transfers;
     RequestBatches m_batches{m_node, m_worker};

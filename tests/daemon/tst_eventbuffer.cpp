@@ -191,6 +191,32 @@ private Q_SLOTS:
         QCOMPARE(woken, 1);
     }
 
+    void refreshesNeitherDisplaceChangesNorWakeOtherReaders()
+    {
+        using enum EventBuffer::Refreshes;
+        EventBuffer buffer("run", 2);
+        const std::atomic<bool> wants = true;
+        int woken = 0;
+        int wokenByAll = 0;
+        buffer.addReader(wants, [&] { ++woken; });
+        buffer.addReader(
+            wants, [&] { ++wokenByAll; }, Included);
+        const RecordPointer host = record("/srv/dm/one", 1);
+        buffer.committed(commitOf({host}));
+        for (int i = 0; i < 5; ++i)
+            buffer.committed({.changes = {{Change::Kind::Replaced, host, host}}});
+        QCOMPARE(woken, 1);
+        QCOMPARE(wokenByAll, 6);
+        const EventBuffer::Events changes = buffer.since(0, 10, LeftOut);
+        QCOMPARE(kinds(changes), QByteArray("created"));
+        QVERIFY(!changes.missed);
+        QCOMPARE(changes.position, quint64(6));
+        const EventBuffer::Events all = buffer.since(0, 2, Included);
+        QCOMPARE(kinds(all), QByteArray("created replaced(refresh)"));
+        QVERIFY(all.missed && !all.missedChanges);
+        QCOMPARE(all.position, quint64(5));
+    }
+
     void aReaderFindsWhatItIsWokenFor()
     {
         EventBuffer buffer("run");

@@ -17,6 +17,7 @@ namespace
 {
 
 constexpr VirtualTime mutantDelay = 3 * second; // Delay of late actions.
+constexpr double chanceOfTime = 0.9; // That the worker's slice lasts for another step.
 
 /// Returns the event that clients see, or nothing if the change is not visible.
 std::optional<LiveEvent::Kind> kindOf(const Change &change)
@@ -44,6 +45,9 @@ SimulatedLive::SimulatedLive(World &world, SimulatedNode &node, Random random, C
 {
     m_events.addReader(m_state.hasReads, [this] { wake(); });
     m_events.addReader(m_state.hasStreams, [this] { wake(); });
+    for (const std::atomic<bool> *wants : {&m_state.readsWantRefreshes, &m_state.streamsWantRefreshes})
+        m_events.addReader(
+            *wants, [this] { wake(); }, EventBuffer::Refreshes::Included);
 }
 
 void SimulatedLive::start()
@@ -164,7 +168,8 @@ LongPolls::Callbacks SimulatedLive::longPollCallbacks()
                 [this](quint64 token, Response &&response) {
                     if (const auto waiting = m_waiting.extract(token); !waiting.empty())
                         waiting.mapped()(std::move(response));
-                }};
+                },
+            .hasTime = [this] { return m_random.chance(chanceOfTime); }};
 }
 
 EventStreams::Callbacks SimulatedLive::streamCallbacks()
@@ -178,7 +183,8 @@ EventStreams::Callbacks SimulatedLive::streamCallbacks()
                 [this](quint64 token) {
                     if (const auto open = m_open.extract(token); !open.empty())
                         open.mapped().ended();
-                }};
+                },
+            .hasTime = [this] { return m_random.chance(chanceOfTime); }};
 }
 
 Response SimulatedLive::evaluate(const Read &read) const

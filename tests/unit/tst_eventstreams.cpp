@@ -33,11 +33,13 @@ public:
                         if (m_unread.contains(token))
                             ++overruns;
                         sent[token].append(bytes);
+                        --sendsLeft;
                         if (slow.contains(token))
                             m_unread.insert(token);
                         return !slow.contains(token);
                     },
-                .endStream = [this](quint64 token) { ended.insert(token); }};
+                .endStream = [this](quint64 token) { ended.insert(token); },
+                .hasTime = [this] { return sendsLeft > 0; }};
     }
 
     /// The client reads everything.
@@ -52,6 +54,7 @@ public:
     std::map<quint64, QByteArrayList> sent;
     std::set<quint64> slow;
     std::set<quint64> ended;
+    int sendsLeft = 1'000'000; ///< Then there is no more time.
     int overruns = 0; ///< Number of times that something was sent to a blocked client.
 
 private:
@@ -80,6 +83,8 @@ private Q_SLOTS:
     void aClientThatReadsAgainContinues();
     void aClientThatReadsAgainTooLateIsReset();
     void aWorkerThatWasBusyForTooLongResetsItsStreams();
+    void sendingContinuesWhenThereIsTime();
+    void manyRefreshesResetOnlyStreamsThatWantThem();
     void aSilentStreamIsKeptAlive();
     void anEventPutsTheKeepAliveOff();
     void blockedClientsReceiveNoKeepAlive();
@@ -279,6 +284,38 @@ void EventStreamsTest::aWorkerThatWasBusyForTooLongResetsItsStreams()
         m_events->committed({.changes = {{Change::Kind::Created, {}, record}}});
     m_streams->eventsAdded(m_now);
     QCOMPARE(m_transport->all(1), QByteArray("id: run-301\nevent: reset\ndata: {}\n\n"));
+}
+
+void EventStreamsTest::sendingContinuesWhenThereIsTime()
+{
+    for (quint64 token = 1; token <= 10; ++token)
+        begin(token);
+    m_transport->sendsLeft = 3;
+    change(2);
+    QCOMPARE(m_transport->sent.size(), 3u);
+    m_transport->sendsLeft = 1000;
+    QVERIFY(begin(11).body.contains("id: run-2\n"));
+    change();
+    for (quint64 token = 1; token <= 11; ++token)
+        QCOMPARE(m_transport->all(token).count("event: created"), token == 11 ? 1 : 3);
+}
+
+void EventStreamsTest::manyRefreshesResetOnlyStreamsThatWantThem()
+{
+    begin(1);
+    QVERIFY(!m_state->streamsWantRefreshes);
+    begin(2, "?refreshes=true");
+    QVERIFY(m_state->streamsWantRefreshes);
+    const RecordPointer host(Record::create(*ResourcePath::parse("/srv/s/h"), {}, {}, Record::Kind::Value, "{}\n"));
+    m_events->committed({.changes = {{Change::Kind::Created, {}, host}}});
+    m_events->committed({.changes = {bufferSize * 2, {Change::Kind::Replaced, host, host}}});
+    m_streams->eventsAdded(m_now);
+    pass();
+    QCOMPARE(m_transport->all(1).count("event: "), 1);
+    QVERIFY(m_transport->all(1).startsWith("id: run-1\nevent: created\n"));
+    QCOMPARE(m_transport->all(2), QByteArray("id: run-601\nevent: reset\ndata: {}\n\n"));
+    QVERIFY(!begin(3, {}, id(1)).body.contains("reset"));
+    QVERIFY(begin(4, "?refreshes=true", id(1)).body.contains("reset"));
 }
 
 void EventStreamsTest::aSilentStreamIsKeptAlive()

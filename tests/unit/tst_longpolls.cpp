@@ -45,6 +45,12 @@ private Q_SLOTS:
     void readsEndInTheOrderOfTheirTimes();
     void aClientThatHasGoneIsForgotten();
     void itIsWokenOnlyWhileClientsWait();
+    void pathsTakeTurnsWhileThereIsTime();
+    void aChangeDuringAPassIsNotMissed();
+    void aReadThatBeginsDuringAPassGetsNoOlderResponse();
+    void manyChangesCostOneLook();
+    void refreshesConcernOnlyTheirHostAndMasters();
+    void tokensAreCheckedOnceForAllTheirReads();
 
     void hooksAreAskedAboutOnceASecond();
     void manyWhoWaitForTheSameHooksAskOnce();
@@ -80,6 +86,7 @@ private:
     std::unique_ptr<LongPolls> m_reads;
     std::map<QByteArray, int> m_numbers; ///< By path.
     int m_looks = 0;
+    size_t m_maxAnswers = 0; ///< There is time until there are this many.
     std::function<void()> m_atLook;
     std::vector<QByteArray> m_asked;
     std::map<quint64, Response> m_answers;
@@ -93,6 +100,7 @@ void LongPollsTest::init()
     m_state = std::make_unique<LiveState>();
     m_numbers.clear();
     m_looks = 0;
+    m_maxAnswers = 1000;
     m_atLook = {};
     m_asked.clear();
     m_answers.clear();
@@ -120,7 +128,8 @@ void LongPollsTest::init()
                 [this](quint64 token, Response &&response) {
                     m_order.push_back(token);
                     m_answers.emplace(token, std::move(response));
-                }});
+                },
+            .hasTime = [this] { return m_order.size() < m_maxAnswers; }});
 }
 
 Response LongPollsTest::evaluate(const Read &read) const
@@ -323,6 +332,103 @@ void LongPollsTest::itIsWokenOnlyWhileClientsWait()
     QVERIFY(m_state->hasReads);
     m_reads->clientDisconnected(2);
     QVERIFY(!m_state->hasReads);
+}
+
+void LongPollsTest::pathsTakeTurnsWhileThereIsTime()
+{
+    for (quint64 token = 1; token <= 100; ++token)
+        QVERIFY(!begin(token, "/app/popular"));
+    QVERIFY(!begin(101, "/app/rare"));
+    const int before = m_looks;
+    m_maxAnswers = 10;
+    change("/app/popular");
+    QCOMPARE(m_order.size(), 10u);
+    QVERIFY(*m_reads->nextDeadline() <= m_now);
+    m_maxAnswers = 12;
+    change("/app/rare");
+    QVERIFY(m_answers.contains(101));
+    m_maxAnswers = 1000;
+    pass(0ms);
+    QCOMPARE(m_answers.size(), 101u);
+    QCOMPARE(m_looks, before + 2);
+}
+
+void LongPollsTest::aChangeDuringAPassIsNotMissed()
+{
+    QVERIFY(!begin(1, "/srv/s"));
+    QVERIFY(!begin(2, "/srv/s"));
+    m_atLook = [this] {
+        ++m_numbers["/srv/s"];
+        m_maxAnswers = 0;
+    };
+    change("/srv/s/h"); // The first read finds nothing new.
+    change("/srv/s/h");
+    QVERIFY(m_answers.empty());
+    m_maxAnswers = 1000;
+    pass(0ms);
+    QCOMPARE(m_answers.size(), 2u);
+}
+
+void LongPollsTest::aReadThatBeginsDuringAPassGetsNoOlderResponse()
+{
+    QVERIFY(!begin(1, "/app/a"));
+    QVERIFY(!begin(2, "/app/a"));
+    m_maxAnswers = 1;
+    change("/app/a");
+    m_numbers["/app/a"] = 0;
+    QVERIFY(!begin(3, "/app/a"));
+    m_maxAnswers = 1000;
+    pass(0ms);
+    QCOMPARE(m_order, (std::vector<quint64>{1, 2}));
+}
+
+void LongPollsTest::manyChangesCostOneLook()
+{
+    QVERIFY(!begin(1, "/srv/s"));
+    const int before = m_looks;
+    m_maxAnswers = 0;
+    for (size_t i = 0; i < bufferSize; ++i)
+        change("/srv/s/h");
+    m_maxAnswers = 1000;
+    pass(0ms);
+    QCOMPARE(m_looks, before + 1);
+}
+
+void LongPollsTest::refreshesConcernOnlyTheirHostAndMasters()
+{
+    const auto looksAfter = [this](size_t refreshes, QByteArrayView host, const QByteArray &text = "{}\n") {
+        const int before = m_looks;
+        const RecordPointer record(Record::create(*ResourcePath::parse(host), {}, {}, Record::Kind::Value, text));
+        m_events->committed({.changes = {refreshes, {Change::Kind::Replaced, record, record}}});
+        m_reads->eventsAdded(m_now);
+        return m_looks - before;
+    };
+    QVERIFY(!begin(1, "/srv/s"));
+    QVERIFY(!m_state->readsWantRefreshes);
+    QCOMPARE(looksAfter(bufferSize * 2, "/srv/s/h"), 0);
+    QVERIFY(!begin(2, "/srv/s/h"));
+    Read master{.path = *ResourcePath::parse("/srv/s"), .onlyMaster = true, .wait = 10s};
+    master.conditions.ifNoneMatch = EntityTagList::parse("\"0\"");
+    QVERIFY(!m_reads->begin(3, std::move(master), m_now));
+    QVERIFY(m_state->readsWantRefreshes);
+    QCOMPARE(looksAfter(1, "/srv/s/other"), 0);
+    QCOMPARE(looksAfter(1, "/srv/s/h"), 1);
+    QCOMPARE(looksAfter(1, "/srv/s/other", "{\n  \"master\": true\n}\n"), 1);
+    QCOMPARE(looksAfter(bufferSize * 2, "/srv/t/h"), 2); // Some were missed.
+    m_reads->clientDisconnected(2);
+    m_reads->clientDisconnected(3);
+    QVERIFY(!m_state->readsWantRefreshes);
+}
+
+void LongPollsTest::tokensAreCheckedOnceForAllTheirReads()
+{
+    for (quint64 token = 1; token <= 100; ++token)
+        QVERIFY(!begin(token, "/app/a"));
+    int checks = 0;
+    m_reads->endOutdated([&checks](const TokenPointer &) { return ++checks > 0; });
+    QCOMPARE(checks, 1);
+    m_reads->endOutdated([](const TokenPointer &) { return false; });
+    QCOMPARE(m_answers.size(), 100u);
 }
 
 void LongPollsTest::hooksAreAskedAboutOnceASecond()

@@ -31,6 +31,7 @@ private Q_SLOTS:
     void sendsWhatIsLeftInOrder_data();
     void sendsWhatIsLeftInOrder();
     void holdsAtMostTwiceWhatIsLeft();
+    void sendsALargeBodyInStepsWithoutACopy();
     void saysThatTheConnectionIsGone();
 
 private:
@@ -135,6 +136,25 @@ void TestOutgoing::holdsAtMostTwiceWhatIsLeft()
         QVERIFY(!receive().isEmpty());
     QVERIFY(!outgoing.isEmpty());
     QVERIFY(body.isDetached()); // It has freed the whole body and kept a smaller copy.
+}
+
+void TestOutgoing::sendsALargeBodyInStepsWithoutACopy()
+{
+    const int room = 4 * Outgoing::stepBytes; // The system may allow less.
+    setsockopt(m_ends[0], SOL_SOCKET, SO_SNDBUF, &room, sizeof room);
+    const QByteArray body = QByteArray("0123456").repeated(500'000);
+    Outgoing outgoing;
+    outgoing.addLarge("head", body);
+    QByteArray received;
+    while (!outgoing.isEmpty()) {
+        QVERIFY(!body.isDetached());
+        const qsizetype left = outgoing.left();
+        QVERIFY(outgoing.transmit(*m_channel) != Outgoing::Outcome::Failed);
+        QVERIFY(left - outgoing.left() < 2 * Outgoing::stepBytes);
+        received += receive();
+    }
+    QVERIFY(body.isDetached());
+    QVERIFY(received == "head" + body);
 }
 
 void TestOutgoing::saysThatTheConnectionIsGone()

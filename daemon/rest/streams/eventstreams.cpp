@@ -21,6 +21,11 @@ namespace
 /// Minimum time between two searches for silent streams.
 constexpr auto keepAliveCheck = std::chrono::seconds(1);
 
+EventBuffer::Refreshes refreshesIf(bool areWanted)
+{
+    return areWanted ? EventBuffer::Refreshes::Included : EventBuffer::Refreshes::LeftOut;
+}
+
 } // namespace
 
 EventStreams::EventStreams(const EventBuffer &events, LiveState &state, Callbacks callbacks)
@@ -45,13 +50,16 @@ Response EventStreams::begin(quint64 token, Subscription &&subscription, Clock::
         m_position = m_events.last();
         m_nextKeepAlive = now + keepAliveInterval;
     }
-    eventsAdded(now); // An id of another worker may be newer than this worker's position.
-    quint64 position = m_position;
+    if (subscription.filter.refreshes)
+        m_state.streamsWantRefreshes = true;
+    quint64 position = m_events.last(); // It may be later than m_position.
+    m_hasEvents = m_hasEvents || position > m_position;
     bool isReset = false;
     if (!subscription.lastEventId.isEmpty()) {
         const auto resumed = eventNumber(m_events, subscription.lastEventId);
-        isReset = !resumed || *resumed > m_position || m_events.since(*resumed, 1).missed;
-        position = isReset ? m_position : *resumed;
+        isReset = !resumed || *resumed > position
+            || m_events.since(*resumed, 0, refreshesIf(subscription.filter.refreshes)).missed;
+        position = isReset ? position : *resumed;
     }
     Response response = head();
     // The reset comes first. Otherwise a client that loses the connection after an id would assume that it has received
@@ -63,13 +71,13 @@ Response EventStreams::begin(quint64 token, Subscription &&subscription, Clock::
     response.body += "retry: 2000\n" + positionText(eventId(m_events, position));
     response.isStream = !m_isDraining;
     if (m_isDraining) {
-        m_state.hasStreams = false;
+        publishState();
         return response;
     }
     const auto group = join(std::move(subscription.filter), subscription.baseUrl);
     m_streams.emplace(token, Stream{.group = group, .position = position, .lastSent = now});
     m_behind.insert(token); // Even if it misses no events. It joins its group when it is processed next.
-    m_state.streams = std::ssize(m_streams);
+    publishState();
     return response;
 }
 
@@ -79,6 +87,7 @@ EventStreams::SubscriberGroups::iterator EventStreams::join(EventFilter &&filter
     if (isNew) {
         for (const QByteArray &path : place->first.first.paths)
             m_byPath[path].insert(&*place);
+        m_groupsWithRefreshes += place->first.first.refreshes ? 1 : 0;
     }
     ++place->second.streams;
     return place;
@@ -100,27 +109,60 @@ void EventStreams::clientDisconnected(quint64 token)
             if (place->second.empty())
                 m_byPath.erase(place);
         }
-        m_addressed.erase(&*group);
+        m_groupsWithRefreshes -= group->first.first.refreshes ? 1 : 0;
         m_groups.erase(group);
     }
+    publishState();
+}
+
+void EventStreams::publishState()
+{
     m_state.streams = std::ssize(m_streams);
     m_state.hasStreams = !m_streams.empty();
+    m_state.streamsWantRefreshes = m_groupsWithRefreshes > 0;
+    m_hasEvents = m_hasEvents && !m_streams.empty();
 }
 
 void EventStreams::eventsAdded(Clock::time_point now)
 {
-    while (!m_streams.empty()) {
-        const EventBuffer::Events added = m_events.since(m_position, maxChunk);
-        if (added.missed) {
-            resetAll(now);
-        } else if (!added.events.empty()) {
-            for (const LiveEvent &event : added.events)
-                addToChunks(event);
-            m_position = added.events.back().number;
-            sendChunks(now);
-        } else {
-            return;
-        }
+    m_hasEvents = !m_streams.empty();
+    while (finishRound(now) && m_hasEvents && m_callbacks.hasTime())
+        planEvents();
+}
+
+/// Continues the present round. Returns whether it has ended.
+bool EventStreams::finishRound(Clock::time_point now)
+{
+    while (!m_round.empty() && m_callbacks.hasTime()) {
+        const Delivery delivery = std::move(m_round.front());
+        m_round.pop_front();
+        const auto stream = m_streams.find(delivery.token);
+        if (stream == m_streams.end())
+            continue;
+        if (delivery.bytes.isNull() && m_behind.contains(delivery.token))
+            sendNext(delivery.token, now);
+        else if (!delivery.bytes.isNull() && stream->second.group->second.tokens.contains(delivery.token))
+            send(delivery.token, delivery.bytes, now);
+    }
+    return m_round.empty();
+}
+
+/// Begins a round with the next events for the clients that are in their groups.
+void EventStreams::planEvents()
+{
+    const EventBuffer::Events added = m_events.since(m_position, maxChunk, refreshesIf(m_groupsWithRefreshes > 0));
+    if (added.missed) // This worker was busy for too long.
+        leaveGroups(!added.missedChanges);
+    m_position = added.missedChanges ? m_events.last() : added.position;
+    m_hasEvents = added.events.size() == maxChunk;
+    for (const LiveEvent &event : added.events)
+        addToChunks(event);
+    for (SubscriberGroups::value_type *entry : std::exchange(m_addressed, {})) {
+        SubscriberGroup &group = entry->second;
+        const QByteArray chunk = std::exchange(group.chunk, {});
+        m_state.eventsSent.add(std::exchange(group.events, 0) * group.tokens.size());
+        for (const quint64 token : group.tokens)
+            m_round.push_back({token, chunk});
     }
 }
 
@@ -147,32 +189,18 @@ void EventStreams::addToChunks(const LiveEvent &event)
     }
 }
 
-void EventStreams::sendChunks(Clock::time_point now)
+/// Treats clients as being behind, because the buffer no longer contains their next events. They will be reset.
+void EventStreams::leaveGroups(bool onlyWithRefreshes)
 {
-    while (!m_addressed.empty()) {
-        SubscriberGroup &group = (*m_addressed.begin())->second;
-        m_addressed.erase(m_addressed.begin());
-        const QByteArray chunk = std::exchange(group.chunk, {});
-        const std::vector<quint64> tokens(group.tokens.begin(), group.tokens.end());
-        m_state.eventsSent.add(std::exchange(group.events, 0) * tokens.size());
-        for (const quint64 token : tokens)
-            send(token, chunk, now);
+    for (auto &[key, group] : m_groups) {
+        if (onlyWithRefreshes && !key.first.refreshes)
+            continue;
+        for (const quint64 token : std::exchange(group.tokens, {})) {
+            m_streams.at(token).position = m_position;
+            m_behind.insert(token);
+            m_round.push_back({token});
+        }
     }
-}
-
-/// Resets all streams, because the buffer no longer contains the next events. This worker was busy for too long.
-void EventStreams::resetAll(Clock::time_point now)
-{
-    m_position = m_events.last();
-    std::vector<quint64> tokens;
-    for (const auto &[token, stream] : m_streams) {
-        if (stream.group->second.tokens.contains(token))
-            tokens.push_back(token);
-    }
-    m_state.resets.add(tokens.size());
-    const QByteArray text = resetText(eventId(m_events, m_position));
-    for (const quint64 token : tokens)
-        send(token, text, now);
 }
 
 /// Sends data to a client that is in its group or has received everything up to its position.
@@ -201,7 +229,8 @@ void EventStreams::writable(quint64 token, Clock::time_point now)
         return;
     place->second.isBlocked = false;
     m_behind.insert(token);
-    sendNext(token, now);
+    if (m_round.empty() && m_callbacks.hasTime())
+        sendNext(token, now);
 }
 
 /// Sends the next chunk to a client that is behind. If it has caught up, it joins its group.
@@ -211,72 +240,71 @@ void EventStreams::sendNext(quint64 token, Clock::time_point now)
     const QByteArray chunk = nextFor(stream);
     if (!chunk.isEmpty()) {
         send(token, chunk, now);
-        return;
+    } else if (stream.position == m_position) {
+        m_behind.erase(token);
+        stream.group->second.tokens.insert(token);
+    } else if (stream.position > m_position) {
+        m_hasEvents = true; // It waits for its group.
     }
-    m_behind.erase(token);
-    stream.group->second.tokens.insert(token);
 }
 
-/// Returns the next chunk for a stream that is behind and advances its position. Returns an empty one if the stream has
-/// caught up.
+/// Returns the next chunk for a stream that is behind, and advances its position. It may be empty.
 QByteArray EventStreams::nextFor(Stream &stream)
 {
+    if (stream.position >= m_position)
+        return {};
     const auto &[filter, baseUrl] = stream.group->first;
+    const EventBuffer::Events added = m_events.since(stream.position, maxChunk, refreshesIf(filter.refreshes));
+    if (added.missed) {
+        stream.position = m_events.last();
+        m_state.resets.add();
+        return resetText(eventId(m_events, stream.position));
+    }
+    stream.position = std::min(added.position, m_position); // It receives later events together with its group.
     QByteArray chunk;
-    while (chunk.isEmpty() && stream.position < m_position) {
-        const EventBuffer::Events added = m_events.since(stream.position, maxChunk);
-        if (added.missed || added.events.empty()) {
-            stream.position = m_position;
-            m_state.resets.add();
-            return resetText(eventId(m_events, m_position));
-        }
-        for (const LiveEvent &event : added.events) {
-            if (event.number > m_position) // It receives these together with its group.
-                break;
-            stream.position = event.number;
-            if (!filter.wants(event))
-                continue;
-            chunk += eventText(eventId(m_events, event.number), event, baseUrl);
-            m_state.eventsSent.add();
-        }
+    for (const LiveEvent &event : added.events) {
+        if (event.number > m_position || !filter.wants(event))
+            continue;
+        chunk += eventText(eventId(m_events, event.number), event, baseUrl);
+        m_state.eventsSent.add();
     }
     return chunk;
 }
 
 std::optional<EventStreams::Clock::time_point> EventStreams::nextDeadline() const
 {
-    if (!m_behind.empty())
+    if (m_hasEvents || !m_round.empty() || !m_behind.empty())
         return Clock::time_point(); // Immediately.
     return m_streams.empty() ? std::nullopt : std::optional(m_nextKeepAlive);
 }
 
 void EventStreams::deadlineReached(Clock::time_point now)
 {
-    const std::vector<quint64> behind(m_behind.begin(), m_behind.end());
-    for (const quint64 token : behind) {
-        if (m_behind.contains(token))
-            sendNext(token, now);
+    while (finishRound(now) && m_callbacks.hasTime()) {
+        const bool mustKeepAlive = !m_streams.empty() && m_nextKeepAlive <= now;
+        if (!m_hasEvents && m_behind.empty() && !mustKeepAlive)
+            return;
+        planEvents();
+        if (mustKeepAlive)
+            planKeepAlives(now);
+        for (const quint64 token : m_behind)
+            m_round.push_back({token});
     }
-    if (!m_streams.empty() && m_nextKeepAlive <= now)
-        keepAlive(now);
 }
 
-void EventStreams::keepAlive(Clock::time_point now)
+void EventStreams::planKeepAlives(Clock::time_point now)
 {
-    std::vector<quint64> silent;
+    const QByteArray text = positionText(eventId(m_events, m_position));
     auto next = now + keepAliveInterval;
     for (const auto &[token, stream] : m_streams) {
         if (stream.isBlocked || m_behind.contains(token))
             continue;
         if (stream.lastSent + keepAliveInterval <= now)
-            silent.push_back(token);
+            m_round.push_back({token, text});
         else
             next = std::min(next, stream.lastSent + keepAliveInterval);
     }
     m_nextKeepAlive = std::max(next, now + keepAliveCheck);
-    const QByteArray text = positionText(eventId(m_events, m_position));
-    for (const quint64 token : silent)
-        send(token, text, now);
 }
 
 void EventStreams::endOutdated(const std::function<bool(const TokenPointer &)> &isCurrent)

@@ -10,6 +10,7 @@
 #include <QByteArray>
 #include <QByteArrayView>
 
+#include <deque>
 #include <functional>
 #include <map>
 #include <optional>
@@ -28,9 +29,11 @@ struct LiveState;
 /// speed until it has caught up. If the buffer no longer contains what it needs, it receives `reset`. So at most one
 /// chunk per client is in memory.
 ///
+/// The work is done in rounds, and only while Callbacks::hasTime(). A round takes some events and plans what to send.
+///
 /// Invariants:
-///  1. A client in a group has received everything that it wants up to m_position, a slower client everything up to its
-///     own position.
+///  1. Between two rounds, a client in a group has received everything that it wants up to m_position. Any other client
+///     has received everything up to its own position.
 ///  2. Nothing is sent to a blocked client.
 ///
 /// Threads: the worker's.
@@ -45,6 +48,7 @@ public:
     struct Callbacks {
         std::function<bool(quint64 token, const QByteArray &bytes)> stream;
         std::function<void(quint64 token)> endStream;
+        std::function<bool()> hasTime = [] { return true; };
     };
 
     EventStreams(const EventBuffer &events, LiveState &state, Callbacks callbacks);
@@ -73,7 +77,7 @@ public:
 private:
     struct SubscriberGroup {
         std::set<quint64> tokens; ///< Tokens of the clients that are up to date.
-        QByteArray chunk{}; ///< During eventsAdded(): the data to send,
+        QByteArray chunk{}; ///< While a round is planned: the data to send,
         quint64 events = 0; ///< the number of events in it,
         quint64 last = 0; ///< and the number of the last one.
         int streams = 0; ///< Includes clients that are behind.
@@ -82,21 +86,28 @@ private:
 
     struct Stream {
         SubscriberGroups::iterator group;
-        quint64 position = 0; ///< Number of its last event while it is behind.
+        quint64 position = 0; ///< Number of its last event while it is not in its group.
         bool isBlocked = false;
         Clock::time_point lastSent;
+    };
+    /// A step of a round.
+    struct Delivery {
+        quint64 token = 0;
+        QByteArray bytes{}; ///< For a client in its group. Null: the client is behind, and gets its next chunk.
     };
     /// The text of one event by base URL.
     using Texts = std::map<QByteArray, QByteArray>;
 
     [[nodiscard]] SubscriberGroups::iterator join(EventFilter &&filter, const QByteArray &baseUrl);
+    void publishState();
+    [[nodiscard]] bool finishRound(Clock::time_point now);
+    void planEvents();
     void addToChunks(const LiveEvent &event);
-    void sendChunks(Clock::time_point now);
-    void resetAll(Clock::time_point now);
+    void leaveGroups(bool onlyWithRefreshes);
     void send(quint64 token, const QByteArray &bytes, Clock::time_point now);
     void sendNext(quint64 token, Clock::time_point now);
     [[nodiscard]] QByteArray nextFor(Stream &stream);
-    void keepAlive(Clock::time_point now);
+    void planKeepAlives(Clock::time_point now);
     void endStreams(const std::function<bool(const Stream &)> &isChosen);
 
     const EventBuffer &m_events;
@@ -106,10 +117,13 @@ private:
     SubscriberGroups m_groups;
     /// Groups by the paths of their filters.
     std::unordered_map<QByteArray, std::set<SubscriberGroups::value_type *>> m_byPath;
-    std::set<SubscriberGroups::value_type *> m_addressed; ///< During eventsAdded(): groups with data to send.
-    std::set<quint64> m_behind; ///< Clients that are behind and not blocked.
+    std::set<SubscriberGroups::value_type *> m_addressed; ///< While a round is planned: groups with data to send.
+    std::set<quint64> m_behind; ///< Clients that are neither in their groups nor blocked.
+    std::deque<Delivery> m_round; ///< What is left of it.
     quint64 m_position = 0; ///< Number of the last event that was processed, while there are streams.
     Clock::time_point m_nextKeepAlive{}; ///< No stream needs a keep-alive earlier.
+    bool m_hasEvents = false; ///< There may be events after m_position.
+    int m_groupsWithRefreshes = 0;
     bool m_isDraining = false;
 };
 

@@ -7,7 +7,7 @@
 #include "rest/consul/consulquery.h"
 #include "rest/nodecontext.h"
 
-#include <limits>
+#include <algorithm>
 
 namespace nesoi
 {
@@ -19,6 +19,7 @@ constexpr auto askInterval = std::chrono::seconds(1);
 // These pauses limit the load on the leader, however many reads wait for however many hooks:
 constexpr auto askPause = std::chrono::milliseconds(1); ///< for each request;
 constexpr auto statePause = std::chrono::microseconds(100); ///< for each state in the response.
+constexpr size_t eventsPerStep = 128;
 
 template <typename Key, typename Visit>
 void forEachAt(const std::set<std::pair<Key, quint64>> &tokens, const Key &key, Visit visit)
@@ -27,21 +28,21 @@ void forEachAt(const std::set<std::pair<Key, quint64>> &tokens, const Key &key, 
         visit(place->second);
 }
 
-constexpr const char *masterSuffix = "?master";
-constexpr const char *electionSuffix = "?election";
-
-/// Returns the keys under which concerns() looks for a read.
-std::vector<QByteArray> waitingKeysOf(const Read &read)
-{
-    if (read.electionFor)
-        return {read.path.text() + electionSuffix, read.electionFor->text() + electionSuffix};
-    const bool isOfMaster = read.onlyMaster && read.path.kind() == ResourceKind::Service;
-    return {isOfMaster ? read.path.text() + masterSuffix : read.path.text()};
-}
-
 bool isNotSeenYet(const Response &response)
 {
     return response.status == 503;
+}
+
+bool isOfMaster(const Read &read)
+{
+    return read.onlyMaster && read.path.kind() == ResourceKind::Service;
+}
+
+/// Returns whether the refresh of a host can end a wait. It is no change for a collection, but it may make this host
+/// the master.
+bool followsRefreshes(const Read &read)
+{
+    return !read.consul && (read.path.kind() == ResourceKind::Host || isOfMaster(read));
 }
 
 /// Adds the field that confirms the client's preference.
@@ -83,13 +84,15 @@ std::optional<Response> LongPolls::begin(quint64 token, Read &&read, Clock::time
         m_state.hasReads = true;
         m_position = m_events.last();
     }
+    if (followsRefreshes(read))
+        m_state.readsWantRefreshes = true;
     const auto wait = read.consul ? read.consul->wait : read.wait.value_or(std::chrono::seconds(0));
     const auto end = m_isDraining ? now : now + wait;
     auto response = m_callbacks.evaluate(read);
     const bool isUnseen = response && isNotSeenYet(*response);
     const auto deadline = isUnseen && !m_isDraining ? now + maxUnseen : end;
     if (response && (now >= deadline || (!isUnseen && !read.isUnchanged(*response)))) {
-        m_state.hasReads = !m_waiting.empty();
+        publishState();
         return granted(read, *std::move(response));
     }
     const auto &waiting = add(token, {std::move(read), deadline, end});
@@ -106,26 +109,9 @@ void LongPolls::clientDisconnected(quint64 token)
 
 void LongPolls::eventsAdded(Clock::time_point now)
 {
-    while (!m_waiting.empty()) {
-        const EventBuffer::Events added = m_events.since(m_position);
-        std::set<quint64> tokens;
-        if (added.missed) {
-            for (const auto &[token, waiting] : m_waiting)
-                tokens.insert(token);
-            m_position = m_events.last();
-        } else if (!added.events.empty()) {
-            m_position = added.events.back().number;
-            for (const LiveEvent &event : added.events) {
-                concerns(event, tokens);
-                m_rolloutWaits.findConcerned(event.record, tokens);
-            }
-        } else {
-            break;
-        }
-        for (const quint64 token : tokens)
-            recheck(token, now);
-        m_lastEvaluation.reset();
-    }
+    m_hasEvents = !m_waiting.empty();
+    while (hasWork() && m_callbacks.hasTime())
+        step(now);
 }
 
 void LongPolls::receiveStates(const HookSelection &hooks, const ShownHookStates &states, Clock::time_point now)
@@ -133,21 +119,23 @@ void LongPolls::receiveStates(const HookSelection &hooks, const ShownHookStates 
     m_asked.erase(hooks);
     m_nextAsking += statePause * states.size();
     std::set<quint64> tokens;
+    std::optional<Evaluation> last;
     forEachAt(m_onHooks, hooks, [&](quint64 token) { tokens.insert(token); });
     for (const quint64 token : tokens) {
         const auto place = m_waiting.find(token);
         if (place == m_waiting.end())
             continue;
         const Read &read = place->second.read;
-        if (!m_lastEvaluation || m_lastEvaluation->read != read)
-            m_lastEvaluation = {read, m_callbacks.evaluateWith(read, states)};
-        answerOrWait(place, Response(m_lastEvaluation->response), now);
+        if (!last || last->read != read)
+            last = {read, m_callbacks.evaluateWith(read, states)};
+        answerOrWait(place, Response(last->response), now);
     }
-    m_lastEvaluation.reset();
 }
 
 std::optional<LongPolls::Clock::time_point> LongPolls::nextDeadline() const
 {
+    if (hasWork())
+        return Clock::time_point(); // Immediately.
     std::optional<Clock::time_point> next;
     if (!m_deadlines.empty())
         next = m_deadlines.begin()->first;
@@ -158,34 +146,43 @@ std::optional<LongPolls::Clock::time_point> LongPolls::nextDeadline() const
 
 void LongPolls::deadlineReached(Clock::time_point now)
 {
-    while (!m_deadlines.empty() && m_deadlines.begin()->first <= now)
-        timeIsUp(m_deadlines.begin()->second, now);
+    const auto isDue = [&] { return !m_deadlines.empty() && m_deadlines.begin()->first <= now; };
+    while ((hasWork() || isDue()) && m_callbacks.hasTime()) {
+        step(now);
+        if (isDue())
+            timeIsUp(m_deadlines.begin()->second, now);
+    }
     if (!m_onHooks.empty() && m_nextAsking <= now)
         askAboutAll(now);
 }
 
 void LongPolls::endWait(quint64 token, Clock::time_point now)
 {
+    shortenWait(token, now);
+    if (m_waiting.contains(token) && m_callbacks.hasTime())
+        timeIsUp(token, now);
+}
+
+void LongPolls::shortenWait(quint64 token, Clock::time_point now)
+{
     const auto place = m_waiting.find(token);
     if (place == m_waiting.end())
         return;
     place->second.end = now;
     setDeadline(place, now);
-    timeIsUp(token, now);
 }
 
 void LongPolls::endAllWaits(Clock::time_point now)
 {
-    std::vector<quint64> tokens;
-    tokens.reserve(m_waiting.size());
     for (const auto &[token, waiting] : m_waiting)
-        tokens.push_back(token);
-    for (const quint64 token : tokens)
-        endWait(token, now);
+        shortenWait(token, now);
+    deadlineReached(now);
 }
 
 void LongPolls::endOutdated(const std::function<bool(const TokenPointer &)> &isCurrent)
 {
+    if (std::ranges::all_of(m_accesses, [&](const auto &access) { return isCurrent(access.first); }))
+        return;
     std::vector<quint64> tokens;
     for (const auto &[token, waiting] : m_waiting) {
         if (!isCurrent(waiting.read.access))
@@ -203,14 +200,31 @@ void LongPolls::endOutdated(const std::function<bool(const TokenPointer &)> &isC
 void LongPolls::drain()
 {
     m_isDraining = true;
-    deadlineReached(m_deadlines.empty() ? Clock::time_point::min() : m_deadlines.rbegin()->first);
+    while (!m_deadlines.empty())
+        timeIsUp(m_deadlines.begin()->second, m_deadlines.begin()->first);
+}
+
+/// Returns what can change the response to a read.
+std::vector<LongPolls::Subject> LongPolls::subjectsOf(const Read &read)
+{
+    if (read.consul)
+        return {{Topic::Consul, read.path.text()}};
+    if (read.electionFor)
+        return {{Topic::Roles, read.path.text()}, {Topic::Changes, read.electionFor->text()}};
+    std::vector<Subject> subjects{{isOfMaster(read) ? Topic::Roles : Topic::Changes, read.path.text()}};
+    if (followsRefreshes(read))
+        subjects.emplace_back(Topic::Refreshes, read.path.text());
+    return subjects;
 }
 
 const LongPolls::Waiting &LongPolls::add(quint64 token, Waiting &&waiting)
 {
     const ResourcePath &path = waiting.read.path;
-    for (const QByteArray &key : waitingKeysOf(waiting.read))
-        (waiting.read.consul ? m_byScope : m_byPath).emplace(key, token);
+    waiting.number = ++m_lastNumber;
+    for (Subject &subject : subjectsOf(waiting.read))
+        m_readers[std::move(subject)].tokens.emplace(waiting.number, token);
+    m_readsOfRefreshes += followsRefreshes(waiting.read) ? 1 : 0;
+    ++m_accesses[waiting.read.access];
     m_deadlines.emplace(waiting.deadline, token);
     m_rolloutWaits.add(token, waiting.read);
     if (path.isOfHooks()) {
@@ -219,21 +233,35 @@ const LongPolls::Waiting &LongPolls::add(quint64 token, Waiting &&waiting)
         m_onHooks.emplace(hooksOf(waiting.read), token);
     }
     const auto place = m_waiting.emplace(token, std::move(waiting)).first;
-    m_state.waitingReads = std::ssize(m_waiting);
+    publishState();
     return place->second;
 }
 
 void LongPolls::remove(All::iterator place)
 {
     const auto &[token, waiting] = *place;
-    for (const QByteArray &key : waitingKeysOf(waiting.read))
-        (waiting.read.consul ? m_byScope : m_byPath).erase({key, token});
+    for (const Subject &subject : subjectsOf(waiting.read)) {
+        const auto readers = m_readers.find(subject);
+        readers->second.tokens.erase(waiting.number);
+        if (readers->second.tokens.empty() && readers->second.passEnd == 0)
+            m_readers.erase(readers);
+    }
+    m_readsOfRefreshes -= followsRefreshes(waiting.read) ? 1 : 0;
+    if (--m_accesses[waiting.read.access] == 0)
+        m_accesses.erase(waiting.read.access);
     m_rolloutWaits.remove(token, waiting.read);
+    m_woken.erase(token);
     m_onHooks.erase({hooksOf(waiting.read), token});
     m_deadlines.erase({waiting.deadline, token});
     m_waiting.erase(place);
+    publishState();
+}
+
+void LongPolls::publishState()
+{
     m_state.waitingReads = std::ssize(m_waiting);
     m_state.hasReads = !m_waiting.empty();
+    m_state.readsWantRefreshes = m_readsOfRefreshes > 0;
 }
 
 void LongPolls::setDeadline(All::iterator place, Clock::time_point deadline)
@@ -244,48 +272,110 @@ void LongPolls::setDeadline(All::iterator place, Clock::time_point deadline)
     m_deadlines.emplace(deadline, token);
 }
 
-/// Finds the reads that an event concerns: those of the resource and of the collections that contain it. The refresh of
-/// a host is no change for a collection, but it may make this host the master instead of another one.
-void LongPolls::concerns(const LiveEvent &event, std::set<quint64> &tokens) const
+void LongPolls::step(Clock::time_point now)
 {
-    const auto collect = [&tokens](const auto &reads, const QByteArray &key) {
-        forEachAt(reads, key, [&tokens](quint64 token) { tokens.insert(token); });
-    };
-    const ResourcePath path = event.record->path();
-    if (event.isRefresh) {
-        collect(m_byPath, path.text());
-        if (isMaster(event.record->body()) && m_callbacks.hasSeveralMasters(path.subject()))
-            collect(m_byPath, path.subject().text() + masterSuffix);
-        return;
+    if (m_hasEvents)
+        takeEvents();
+    if (!m_passes.empty())
+        continuePass(now);
+    if (!m_woken.empty()) {
+        std::unique_ptr<Evaluation> unshared;
+        recheck(m_woken.extract(m_woken.begin()).value(), unshared, now);
     }
-    for (const ResourcePath &place : path.shownAt())
-        collect(m_byPath, place.text());
-    const ResourcePath subject = path.subject();
-    if (path.kind() == ResourceKind::Host)
-        collect(m_byPath, path.text() + electionSuffix);
-    if (event.concernsRoles) {
-        collect(m_byPath, subject.text() + masterSuffix);
-        collect(m_byPath, subject.text() + electionSuffix);
-    }
-    for (const ResourcePath &scope : {subject, subject.collection()})
-        collect(m_byScope, scope.text());
 }
 
-void LongPolls::recheck(quint64 token, Clock::time_point now)
+void LongPolls::takeEvents()
+{
+    using enum EventBuffer::Refreshes;
+    const EventBuffer::Events added
+        = m_events.since(m_position, eventsPerStep, m_readsOfRefreshes > 0 ? Included : LeftOut);
+    m_position = added.missedChanges ? m_events.last() : added.position;
+    m_hasEvents = added.events.size() == eventsPerStep;
+    if (added.missed) {
+        const auto first = added.missedChanges ? m_readers.begin() : m_readers.lower_bound({Topic::Refreshes, {}});
+        const auto last = added.missedChanges ? m_readers.end() : m_readers.lower_bound({Topic::Consul, {}});
+        for (auto readers = first; readers != last; ++readers)
+            wake(readers);
+    }
+    for (const LiveEvent &event : added.events)
+        concerns(event);
+}
+
+/// Wakes the reads that an event concerns: those of the resource and of the collections that contain it.
+void LongPolls::concerns(const LiveEvent &event)
+{
+    if (event.isRefresh) {
+        wake(Topic::Refreshes, event.record->pathText());
+        if (isMaster(event.record->body()) && m_callbacks.hasSeveralMasters(event.record->path().subject()))
+            wake(Topic::Refreshes, event.record->path().subject().text());
+        return;
+    }
+    m_rolloutWaits.findConcerned(event.record, m_woken);
+    const ResourcePath path = event.record->path();
+    for (const ResourcePath &place : path.shownAt())
+        wake(Topic::Changes, place.text());
+    if (event.concernsRoles)
+        wake(Topic::Roles, path.subject().text());
+    if (m_readers.empty() || m_readers.rbegin()->first.first != Topic::Consul)
+        return;
+    const ResourcePath subject = path.subject();
+    for (const ResourcePath &scope : {subject, subject.collection()})
+        wake(Topic::Consul, scope.text());
+}
+
+void LongPolls::wake(Topic topic, QByteArrayView path)
+{
+    const auto readers = m_readers.find({topic, QByteArray::fromRawData(path.data(), path.size())});
+    if (readers != m_readers.end())
+        wake(readers);
+}
+
+void LongPolls::wake(ReadersBySubject::iterator readers)
+{
+    Readers &woken = readers->second;
+    if (woken.passEnd == 0)
+        m_passes.push_back(readers);
+    if (woken.passed == 0)
+        woken.passEnd = m_lastNumber;
+    else
+        woken.needsAnotherPass = true;
+}
+
+/// Evaluates the next read of the pass whose turn it is.
+void LongPolls::continuePass(Clock::time_point now)
+{
+    const ReadersBySubject::iterator place = m_passes.front();
+    m_passes.pop_front();
+    Readers &readers = place->second;
+    const auto next = readers.tokens.upper_bound(readers.passed);
+    if (next != readers.tokens.end() && next->first <= readers.passEnd) {
+        readers.passed = next->first;
+        m_passes.push_back(place);
+        recheck(next->second, readers.evaluation, now);
+        return;
+    }
+    readers.passed = 0;
+    readers.passEnd = 0;
+    readers.evaluation.reset();
+    if (readers.tokens.empty())
+        m_readers.erase(place);
+    else if (std::exchange(readers.needsAnotherPass, false))
+        wake(place);
+}
+
+void LongPolls::recheck(quint64 token, std::unique_ptr<Evaluation> &last, Clock::time_point now)
 {
     const auto place = m_waiting.find(token);
-    if (place == m_waiting.end())
-        return;
     const Read &read = place->second.read;
-    if (!m_lastEvaluation || m_lastEvaluation->read != read) {
+    if (!last || last->read != read) {
         auto response = m_callbacks.evaluate(read);
         if (!response) {
             requestStates(hooksOf(read));
             return;
         }
-        m_lastEvaluation = {read, *std::move(response)};
+        last = std::make_unique<Evaluation>(Evaluation{read, *std::move(response)});
     }
-    answerOrWait(place, Response(m_lastEvaluation->response), now);
+    answerOrWait(place, Response(last->response), now);
 }
 
 /// Answers the read, unless the response is not new and there is time left.

@@ -9,11 +9,14 @@
 #include "rest/read.h"
 #include "rest/streams/rolloutwaits.h"
 
+#include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <set>
 #include <unordered_map>
 #include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -26,6 +29,9 @@ struct LiveState;
 /// The long polls of a worker's clients: reads that wait for a change (Prefer: wait), or for a version that this node
 /// has not received yet (Read::seen). A read is evaluated again after each change that may concern it. It is answered
 /// if the response is new for its client, or when its time is over.
+///
+/// An event only marks the paths that it concerns, however many reads wait there. These paths then take turns, a read
+/// at a time, while Callbacks::hasTime(). So the many followers of one service do not hold up those of another.
 ///
 /// Only the leader knows the delivery states of web-hooks, and it does not announce changes. So it is asked again once
 /// a second, or less often if there are very many.
@@ -51,6 +57,8 @@ public:
         /// ServiceIndex::hasSeveralMasters().
         std::function<bool(const ResourcePath &service)> hasSeveralMasters = [](const ResourcePath &) { return true; };
         RolloutWaits::HostsBetween hostsBetween{};
+        /// If it returns false, work stops, and nextDeadline() asks to continue.
+        std::function<bool()> hasTime = [] { return true; };
     };
 
     /// How long a read waits for Read::seen.
@@ -70,7 +78,8 @@ public:
     void receiveStates(const HookSelection &hooks, const ShownHookStates &states, Clock::time_point now);
     [[nodiscard]] std::optional<Clock::time_point> nextDeadline() const;
     void deadlineReached(Clock::time_point now);
-    void endWait(quint64 token, Clock::time_point now); ///< Answers a waiting read now.
+    void endWait(quint64 token, Clock::time_point now); ///< Answers a waiting read as soon as there is time.
+    void shortenWait(quint64 token, Clock::time_point now); ///< The same, but not before deadlineReached().
     void endAllWaits(Clock::time_point now);
     /// Refuses the reads of clients whose tokens are not current any more.
     void endOutdated(const std::function<bool(const TokenPointer &)> &isCurrent);
@@ -79,20 +88,54 @@ public:
     void drain();
 
 private:
+    enum class Topic : quint8 {
+        Changes, ///< Of the resource or the members of the collection at a path, without refreshes.
+        Roles, ///< Changes of the service at a path that are LiveEvent::concernsRoles.
+        Refreshes, ///< Of the host at a path, or of the masters of the service.
+        Consul, ///< Changes in the scope of a blocking query.
+    };
+    using Subject = std::pair<Topic, QByteArray>; ///< With the text of a path.
+
+    /// The last evaluation. Often many clients wait for the same response.
+    struct Evaluation {
+        Read read;
+        Response response;
+    };
+
+    /// The reads that wait for a Subject. A pass evaluates those that began before it, so none gets a response that is
+    /// older than its request.
+    struct Readers {
+        std::map<quint64, quint64> tokens; ///< By Waiting::number.
+        quint64 passed = 0; ///< The number of the last read that this pass has evaluated.
+        quint64 passEnd = 0; ///< The number of its last read; 0: there is no pass.
+        bool needsAnotherPass = false;
+        std::unique_ptr<Evaluation> evaluation; ///< During a pass.
+    };
+    using ReadersBySubject = std::map<Subject, Readers>;
+
     struct Waiting {
         Read read;
         Clock::time_point deadline; ///< Earlier than `end` while the node lacks Read::seen.
         Clock::time_point end; ///< The end of the time that the client prefers.
         /// The response when the time is over. Only for reads that need delivery states.
         std::unique_ptr<Response> unchanged{};
+        quint64 number = 0; ///< Counts the reads in the order of their beginning.
     };
     using All = std::unordered_map<quint64, Waiting>;
 
+    [[nodiscard]] static std::vector<Subject> subjectsOf(const Read &read);
     const Waiting &add(quint64 token, Waiting &&waiting);
     void remove(All::iterator place);
     void setDeadline(All::iterator place, Clock::time_point deadline);
-    void concerns(const LiveEvent &event, std::set<quint64> &tokens) const;
-    void recheck(quint64 token, Clock::time_point now);
+    void publishState();
+    [[nodiscard]] bool hasWork() const { return m_hasEvents || !m_passes.empty() || !m_woken.empty(); }
+    void step(Clock::time_point now);
+    void takeEvents();
+    void concerns(const LiveEvent &event);
+    void wake(Topic topic, QByteArrayView path);
+    void wake(ReadersBySubject::iterator readers);
+    void continuePass(Clock::time_point now);
+    void recheck(quint64 token, std::unique_ptr<Evaluation> &last, Clock::time_point now);
     void answerOrWait(All::iterator place, Response &&response, Clock::time_point now);
     void timeIsUp(quint64 token, Clock::time_point now);
     void askAboutAll(Clock::time_point now);
@@ -103,24 +146,21 @@ private:
     const Callbacks m_callbacks;
     RolloutWaits m_rolloutWaits{m_callbacks.hostsBetween};
     All m_waiting; ///< By token.
-    std::set<std::pair<QByteArray, quint64>> m_byPath; ///< Reads by the text of their path and their view.
-    /// The same for the blocking queries of Consul's API. They are apart, so that a refresh need not look at them.
-    std::set<std::pair<QByteArray, quint64>> m_byScope;
+    quint64 m_lastNumber = 0;
+    ReadersBySubject m_readers; ///< An entry without reads stays until its pass has ended.
+    std::deque<ReadersBySubject::iterator> m_passes; ///< In the order of their turns.
+    std::set<quint64> m_woken; ///< Tokens of the reads that m_rolloutWaits has found. They need no pass.
+    std::map<TokenPointer, int> m_accesses; ///< How many reads there are with each.
     std::set<std::pair<Clock::time_point, quint64>> m_deadlines;
     quint64 m_position = 0; ///< Number of the last event that was processed, while there are reads.
+    bool m_hasEvents = false; ///< There may be later ones.
+    int m_readsOfRefreshes = 0;
     bool m_isDraining = false;
 
     /// Reads that need delivery states, by the hooks that they need.
     std::set<std::pair<HookSelection, quint64>> m_onHooks;
     std::set<HookSelection> m_asked; ///< Requests in flight.
     Clock::time_point m_nextAsking{}; ///< When to request states again, while reads need them.
-
-    /// The last evaluation. Often many clients wait for the same response.
-    struct Evaluation {
-        Read read;
-        Response response;
-    };
-    std::optional<Evaluation> m_lastEvaluation; ///< During eventsAdded() and receiveStates() only.
 };
 
 } // namespace nesoi
