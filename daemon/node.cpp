@@ -20,6 +20,7 @@
 #include "http/httpworker.h"
 #include "http/listener.h"
 #include "http/textfile.h"
+#include "live/arrivalhorizon.h"
 #include "live/changefeed.h"
 #include "live/eventbuffer.h"
 #include "live/expirythread.h"
@@ -149,6 +150,7 @@ struct Node::Private {
     [[nodiscard]] std::optional<QString> listenForDns();
     [[nodiscard]] std::optional<QString> open();
     void join();
+    [[nodiscard]] std::vector<ArrivalHorizon::Queue> heartbeatQueues();
     [[nodiscard]] Liveness::Clocks livenessClocks() const;
     [[nodiscard]] NetworkAddress advertised() const;
     [[nodiscard]] QByteArray scheme() const { return options.tlsCertificate.isEmpty() ? "http" : "https"; }
@@ -164,7 +166,9 @@ struct Node::Private {
     ClusterClock clock;
     Store store;
     ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
+    QObject mainThread; ///< Takes calls from other threads.
     HttpBudget budget;
+    std::unique_ptr<ArrivalHorizon> arrivals; ///< Outlives the threads that its marker passes.
     std::vector<std::unique_ptr<HttpWorker>> workers;
     std::unique_ptr<Listener> listener;
     std::unique_ptr<UdpTransport> transport; ///< Until GossipService takes it.
@@ -345,6 +349,7 @@ void Node::Private::join()
     writes = std::make_unique<WriteEntrance>(store, *schemaChecker, gossip->writes(), *writer);
     compare = std::make_unique<CompareServer>(options.cluster, store);
     history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security, *writer);
+    arrivals = std::make_unique<ArrivalHorizon>(steadyMicroseconds, heartbeatQueues());
     liveness = std::make_unique<Liveness>(
         store, livenessClocks(),
         Liveness::Reaper{.isLeader = [this] { return gossip->view()->isLeading(); },
@@ -373,13 +378,44 @@ void Node::Private::join()
     rollouts = std::make_unique<RolloutService>(store, *writer, *gossip, *liveness);
 }
 
+/// Returns the queues that a heartbeat passes on this node, in that order.
+std::vector<ArrivalHorizon::Queue> Node::Private::heartbeatQueues()
+{
+    using Done = std::function<void()>;
+    std::vector<ArrivalHorizon::Queue> queues;
+    queues.emplace_back([this](const Done &done) {
+        const auto accept = [this, done] {
+            listener->acceptWaiting();
+            done();
+        };
+        QMetaObject::invokeMethod(&mainThread, accept, Qt::QueuedConnection);
+    });
+    for (const auto &worker : workers) // A Mailbox may outlive its worker.
+        queues.emplace_back([mailbox = worker->mailbox(), to = worker.get()](const Done &done) {
+            mailbox->post([to, done] { to->afterReading(done); });
+        });
+    queues.emplace_back([this](const Done &done) { gossip->writes().afterPendingWrites(done); });
+    // Twice, because a merge joins the first batch of all the writes that wait.
+    queues.insert(queues.end(), 2, [this](const Done &done) { writer->merge({}, [done](bool) { done(); }); });
+    return queues;
+}
+
 Liveness::Clocks Node::Private::livenessClocks() const
 {
+    const auto horizon = [this] {
+        ExpiryHorizon both = gossip->view()->horizon;
+        both.untilUs = std::min(both.untilUs, arrivals->untilUs());
+        return both;
+    };
+    const auto advanceHorizon = [this] {
+        gossip->advanceHorizon();
+        arrivals->advance();
+    };
     return {.cluster = [this] { return clock.now(); },
             .steady = steadyMicroseconds,
             .upSince = [this] { return gossip->view()->upSince * 1000; },
-            .horizon = [this] { return gossip->view()->horizon; },
-            .advanceHorizon = [this] { gossip->advanceHorizon(); }};
+            .horizon = horizon,
+            .advanceHorizon = advanceHorizon};
 }
 
 std::optional<QString> Node::Private::listenForDns()

@@ -77,10 +77,29 @@ std::optional<WriteOutcome> WriteService::submit(WriteRequest &&request, Writer:
     }
     post([this, request = std::move(request)]() mutable {
         WriteListener *listener = request.listener;
-        m_coordinator.write(std::move(request),
-                            [this, listener](WriteOutcome &&outcome) { finished(listener, std::move(outcome)); });
+        ++m_writesOfEpoch[m_epoch % 2];
+        m_coordinator.write(std::move(request), [this, listener, epoch = m_epoch](WriteOutcome &&outcome) {
+            finished(listener, std::move(outcome));
+            --m_writesOfEpoch[epoch % 2];
+            checkPreviousEpoch();
+        });
     });
     return std::nullopt;
+}
+
+void WriteService::afterPendingWrites(std::function<void()> done)
+{
+    post([this, done = std::move(done)] {
+        ++m_epoch;
+        m_afterPrevious = done;
+        checkPreviousEpoch();
+    });
+}
+
+void WriteService::checkPreviousEpoch()
+{
+    if (m_afterPrevious && m_writesOfEpoch[(m_epoch + 1) % 2] == 0)
+        std::exchange(m_afterPrevious, {})();
 }
 
 void WriteService::finished(WriteListener *listener, WriteOutcome &&outcome)

@@ -10,6 +10,7 @@
 #include <QObject>
 #include <QTimer>
 
+#include <array>
 #include <atomic>
 #include <functional>
 #include <memory>
@@ -43,6 +44,8 @@ public:
 
     /// Handles POST /cluster/writes. respond: called once; with nothing if the request is not valid.
     void respondToPeer(const QByteArray &request, std::function<void(const std::optional<QByteArray> &)> respond);
+    /// Calls a function when the writes that wait for other nodes now have their outcomes. One call at a time.
+    void afterPendingWrites(std::function<void()> done);
     /// Afterwards no WriteListener is called.
     void forgetListeners();
 
@@ -73,6 +76,7 @@ private:
     void post(std::function<void()> &&task);
     void runTasks();
     void count(DecidedBy decidedBy);
+    void checkPreviousEpoch();
     void finished(WriteListener *listener, WriteOutcome &&outcome);
 
     const Setup m_setup;
@@ -81,6 +85,10 @@ private:
     QTimer *m_tick;
     std::vector<RecordPointer> m_toPush;
     std::vector<WriteReply> m_replies;
+    // For afterPendingWrites():
+    quint64 m_epoch = 0; ///< Counts its calls.
+    std::array<qint64, 2> m_writesOfEpoch{}; ///< In flight, of this epoch and the previous one, by its lowest bit.
+    std::function<void()> m_afterPrevious;
 
     std::atomic<qint64> m_pending{0}; ///< Writes that were posted and have no outcome yet.
     std::atomic<bool> m_hasTurns{false}; ///< WriteCoordinator::hasTurns().
