@@ -235,7 +235,8 @@ std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &
                         .token = m_id,
                         .isAlone = m_worker.servesOnlyOne(),
                         .listsMustWait = listsMustWait,
-                        .isRepeated = m_attempt == Attempt::Repeated});
+                        .isRepeated = m_attempt == Attempt::Repeated,
+                        .arrivedAt = m_startedAt});
     };
     return m_worker.m_server->deliver(head, std::cref(handler));
 }

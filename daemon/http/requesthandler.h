@@ -42,6 +42,7 @@ struct Request {
     /// nothing. It is called again when the request has its turn.
     bool listsMustWait = false;
     bool isRepeated = false; ///< There was no room for its response (Handling::isRepeatable). It must not wait again.
+    std::chrono::steady_clock::time_point arrivedAt{}; ///< When it was complete, before any time in a queue.
 
     [[nodiscard]] std::optional<QByteArray> field(QByteArrayView name) const { return findField(message, name); }
     [[nodiscard]] Reply reply() const { return {mailbox, token}; }

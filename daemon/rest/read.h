@@ -47,6 +47,8 @@ struct Read {
     Precondition conditions{};
     QByteArray baseUrl{}; ///< The beginning of links: ApiCall::baseUrl().
     std::optional<std::chrono::seconds> wait{}; ///< Prefer: wait.
+    /// By the steady clock, unless it may wait. A text that was printed after this time is new enough.
+    std::optional<qint64> arrivedAtUs{};
     TokenPointer access{}; ///< The client's token. Members of a collection that it may not read are left out.
     /// If set, this is a blocking query of Consul's API, and only `path` and `access` count besides it.
     std::shared_ptr<const ConsulQuery> consul{};

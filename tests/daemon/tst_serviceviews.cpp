@@ -174,6 +174,7 @@ private Q_SLOTS:
     void aStateIsValidAfterARestart();
     void theIndexNamesTheServicesThatHaveChanged();
     void followersShareATextUntilAHostChanges();
+    void readsThatHaveQueuedShareAText();
     void heartbeatsEvaluateNoLongPoll();
     void anElectionShowsTheOwnHostAndThoseWithARole();
     void standbysDoNotConcernAnElection();
@@ -315,6 +316,17 @@ void TestServiceViews::followersShareATextUntilAHostChanges()
         registry.put("b");
         QCOMPARE(namesOf(objectOf(registry.get(follower))), u"a b"_s);
     }
+}
+
+void TestServiceViews::readsThatHaveQueuedShareAText()
+{
+    Registry registry;
+    const Read early{.path = pathOf("/srv/s"), .arrivedAtUs = registry.time};
+    registry.put("a");
+    const Response first = registry.get(early);
+    registry.put("b");
+    QVERIFY(registry.get(early).body.isSharedWith(first.body));
+    QVERIFY(registry.get({.path = early.path, .arrivedAtUs = registry.time}).entityTag != first.entityTag);
 }
 
 void TestServiceViews::heartbeatsEvaluateNoLongPoll()

@@ -179,7 +179,7 @@ Response RepresentationCache::answer(const Read &read, const QByteArray &key, co
 {
     if (auto refusal = answerConditions(read.conditions, entityTag))
         return *std::move(refusal);
-    std::optional<Response> response = find(key, version, read.isFollower());
+    std::optional<Response> response = find(key, version, read);
     if (!response) {
         const qint64 now = m_now();
         Printed printed = print();
@@ -195,15 +195,15 @@ Response RepresentationCache::answer(const Read &read, const QByteArray &key, co
     return refusal ? *std::move(refusal) : *std::move(response);
 }
 
-std::optional<Response> RepresentationCache::find(const QByteArray &key, const QByteArray &version, bool isFollowed)
+std::optional<Response> RepresentationCache::find(const QByteArray &key, const QByteArray &version, const Read &read)
 {
     const std::lock_guard lock(m_mutex);
     const Entry *entry = m_entries.object(key);
     if (!entry)
         return std::nullopt;
     const auto &[printedVersion, response] = entry->printed;
-    const bool isUsable = printedVersion == version
-        || (isFollowed && firstPart(printedVersion) == firstPart(version)
+    const bool isUsable = printedVersion == version || (read.arrivedAtUs && entry->printedAt > *read.arrivedAtUs)
+        || (read.isFollower() && firstPart(printedVersion) == firstPart(version)
             && m_now() - entry->printedAt < response.body.size() / bytesPerMicrosecond);
     return isUsable ? std::optional(response) : std::nullopt;
 }

@@ -48,7 +48,7 @@ private:
         qint64 printedAt = 0;
     };
 
-    [[nodiscard]] std::optional<Response> find(const QByteArray &key, const QByteArray &version, bool isFollowed);
+    [[nodiscard]] std::optional<Response> find(const QByteArray &key, const QByteArray &version, const Read &read);
 
     const std::function<qint64()> m_now;
     std::mutex m_mutex;

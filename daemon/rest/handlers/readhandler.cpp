@@ -121,6 +121,7 @@ std::optional<Response> getResource(const ApiCall &call)
         call.handling.isLongPoll = !response;
         return response;
     }
+    read->arrivedAtUs = std::chrono::ceil<std::chrono::microseconds>(call.request.arrivedAt.time_since_epoch()).count();
     auto response = evaluateRead(node, *read);
     if (!response) {
         node.hooks.states(hooksOf(*read), call.request.reply().then([&node, asked = *read](const auto &states) {
