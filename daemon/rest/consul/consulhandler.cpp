@@ -6,6 +6,7 @@
 #include "clocks.h"
 #include "config/jsonsyntax.h"
 #include "gossip/gossipservice.h"
+#include "logging.h"
 #include "resource/canonicaljson.h"
 #include "rest/consul/consulcache.h"
 #include "rest/consul/consulcatalog.h"
@@ -14,6 +15,7 @@
 #include "store/hash128.h"
 
 #include <algorithm>
+#include <atomic>
 #include <memory>
 #include <utility>
 
@@ -138,6 +140,14 @@ QByteArray nativeWayToWrite(const QByteArray &path)
     return "turn off the registration in this client, and register the host with PUT /srv/NAME/HOST or `nesoi run`.";
 }
 
+bool isTimeToLogConsulWrite()
+{
+    static std::atomic<qint64> nextAt{0};
+    const qint64 now = monotonicMilliseconds();
+    qint64 due = nextAt.load();
+    return now >= due && nextAt.compare_exchange_strong(due, now + 60'000);
+}
+
 } // namespace
 
 Response evaluateConsulQuery(const NodeContext &node, const ConsulQuery &query, const TokenPointer &access)
@@ -178,9 +188,13 @@ std::optional<Response> getConsul(const ApiCall &call)
 
 std::optional<Response> refuseConsulWrite(const ApiCall &call)
 {
-    return Response::of(
-        {400, "consul-read-only",
-         "Nesoi supports only the read requests of Consul's API: " + nativeWayToWrite(call.target.path)});
+    const QByteArray advice
+        = "Nesoi supports only the read requests of Consul's API: " + nativeWayToWrite(call.target.path);
+    // Some clients ignore the status, so the log is the only place that tells why their service is not listed.
+    if (isTimeToLogConsulWrite())
+        qCWarning(lcHttp, "Refused a write to %s from %s. %s This is logged at most once a minute.",
+                  call.target.path.left(128).constData(), call.request.client.constData(), advice.constData());
+    return Response::of({400, "consul-read-only", advice});
 }
 
 } // namespace nesoi
