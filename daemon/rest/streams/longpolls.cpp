@@ -97,7 +97,7 @@ std::optional<Response> LongPolls::begin(quint64 token, Read &&read, Clock::time
     }
     const auto &waiting = add(token, {std::move(read), deadline, end});
     if (!response)
-        requestStates(hooksOf(waiting.read));
+        prepare(waiting.read);
     return std::nullopt;
 }
 
@@ -207,8 +207,8 @@ void LongPolls::drain()
 /// Returns what can change the response to a read.
 std::vector<LongPolls::Subject> LongPolls::subjectsOf(const Read &read)
 {
-    if (read.consul)
-        return {{Topic::Consul, read.path.text()}};
+    if (read.consul) // Its client may spell the name of a service in any case.
+        return {{Topic::Consul, read.path.text().toLower()}};
     if (read.electionFor)
         return {{Topic::Roles, read.path.text()}, {Topic::Changes, read.electionFor->text()}};
     std::vector<Subject> subjects{{isOfMaster(read) ? Topic::Roles : Topic::Changes, read.path.text()}};
@@ -320,7 +320,7 @@ void LongPolls::concerns(const LiveEvent &event)
         return;
     const ResourcePath subject = path.subject();
     for (const ResourcePath &scope : {subject, subject.collection()})
-        wake(Topic::Consul, scope.text());
+        wake(Topic::Consul, scope.text().toLower());
 }
 
 void LongPolls::wake(Topic topic, QByteArrayView path)
@@ -370,7 +370,7 @@ void LongPolls::recheck(quint64 token, std::unique_ptr<Evaluation> &last, Clock:
     if (!last || last->read != read) {
         auto response = m_callbacks.evaluate(read);
         if (!response) {
-            requestStates(hooksOf(read));
+            prepare(read);
             return;
         }
         last = std::make_unique<Evaluation>(Evaluation{read, *std::move(response)});
@@ -404,10 +404,19 @@ void LongPolls::timeIsUp(quint64 token, Clock::time_point now)
         answerOrWait(place, std::move(*waiting.unchanged), now);
     } else if (auto response = m_callbacks.evaluate(waiting.read)) {
         answerOrWait(place, *std::move(response), now);
-    } else { // It is answered as soon as the leader has sent the delivery states.
-        requestStates(hooksOf(waiting.read));
+    } else { // It is answered as soon as the leader has sent the delivery states, or the work is finished.
+        prepare(waiting.read);
         m_deadlines.erase({waiting.deadline, token});
     }
+}
+
+/// Gets what Callbacks::evaluate() lacks for a read. A query of Consul's API only needs another turn.
+void LongPolls::prepare(const Read &read)
+{
+    if (read.consul)
+        wake(m_readers.find(subjectsOf(read).front()));
+    else
+        requestStates(hooksOf(read));
 }
 
 void LongPolls::askAboutAll(Clock::time_point now)

@@ -47,7 +47,7 @@ public:
     /// Functions of the RestApi.
     struct Callbacks {
         /// Returns the current response, which may be notSeenYet(). Returns nothing if delivery states are needed first
-        /// (requestStates()).
+        /// (requestStates()), or if a query of Consul's API needs another call.
         std::function<std::optional<Response>(const Read &)> evaluate;
         /// Returns the response with these states.
         std::function<Response(const Read &, const ShownHookStates &)> evaluateWith;
@@ -138,6 +138,7 @@ private:
     void recheck(quint64 token, std::unique_ptr<Evaluation> &last, Clock::time_point now);
     void answerOrWait(All::iterator place, Response &&response, Clock::time_point now);
     void timeIsUp(quint64 token, Clock::time_point now);
+    void prepare(const Read &read);
     void askAboutAll(Clock::time_point now);
     void requestStates(const HookSelection &hooks);
 
