@@ -8,6 +8,7 @@
 #include "cgrouplimits.h"
 #include "clocks.h"
 #include "discovery/dnsserver.h"
+#include "discovery/hosttable.h"
 #include "gossip/changecounter.h"
 #include "gossip/clusterlogger.h"
 #include "gossip/compareserver.h"
@@ -29,6 +30,7 @@
 #include "rest/access/tokenindex.h"
 #include "rest/consul/consulcache.h"
 #include "rest/handlers/collectionhandler.h"
+#include "rest/handlers/prometheustargets.h"
 #include "rest/nodecontext.h"
 #include "rest/restapi.h"
 #include "rest/routes.h"
@@ -155,6 +157,7 @@ struct Node::Private {
     [[nodiscard]] NetworkAddress advertised() const;
     [[nodiscard]] QByteArray scheme() const { return options.tlsCertificate.isEmpty() ? "http" : "https"; }
     void makeWorkers();
+    void makeViews();
     void makeBackups();
     void makeContext(std::function<void()> leave);
 
@@ -182,7 +185,9 @@ struct Node::Private {
     std::unique_ptr<Liveness> liveness;
     std::unique_ptr<ServiceIndex> services;
     std::unique_ptr<HookService> hooks;
-    ConsulCache consul;
+    std::unique_ptr<ConsulCache> consul;
+    std::unique_ptr<HostTables<PrometheusHost>> prometheus;
+    QTimer unusedViews;
     EventBuffer events{QByteArray::number(QRandomGenerator::system()->generate64(), 36)};
     std::unique_ptr<ChangeFeed> feed;
     std::unique_ptr<ExpiryThread> expiry;
@@ -238,6 +243,7 @@ Result<quint16, QString> Node::start()
     }
     connect(d->hooks.get(), &HookService::stopped, d->gossip.get(), &GossipService::leave);
     connect(d->gossip.get(), &GossipService::leadingChanged, this, [this] { d->rollouts->wake(); });
+    d->makeViews();
     d->makeBackups();
     d->makeContext([this] { QMetaObject::invokeMethod(this, &Node::stop, Qt::QueuedConnection); });
 
@@ -279,6 +285,17 @@ void Node::Private::makeWorkers()
         those.push_back(workers.back().get());
     }
     listener = std::make_unique<Listener>(budget, std::move(those));
+}
+
+void Node::Private::makeViews()
+{
+    consul = std::make_unique<ConsulCache>(store, *services);
+    prometheus = std::make_unique<HostTables<PrometheusHost>>(store, *services);
+    unusedViews.callOnTimeout([this] {
+        consul->dropUnused();
+        prometheus->dropUnused();
+    });
+    unusedViews.start(unusedViewInterval);
 }
 
 void Node::Private::makeBackups()
@@ -372,8 +389,7 @@ void Node::Private::join()
                              .policy = hookPolicy,
                              .maxConnections = affordableHookConnections(budget.limits.maxConnections + dnsClients)}});
     services = std::make_unique<ServiceIndex>(store, *liveness);
-    feed = std::make_unique<ChangeFeed>(*liveness,
-                                        std::vector<CommitListener *>{services.get(), hooks.get(), &consul, &events});
+    feed = std::make_unique<ChangeFeed>(*liveness, std::vector<CommitListener *>{services.get(), hooks.get(), &events});
     expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
     rollouts = std::make_unique<RolloutService>(store, *writer, *gossip, *liveness);
 }
@@ -487,7 +503,8 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .acceptsKeepAlives = options.acceptsKeepAlives,
                                                         .changes = &changes,
                                                         .schemaChecker = schemaChecker.get(),
-                                                        .consul = &consul,
+                                                        .consul = consul.get(),
+                                                        .prometheus = prometheus.get(),
                                                         .backups = backups.get(),
                                                         .dns = dns.get()});
     for (const auto &worker : workers) {

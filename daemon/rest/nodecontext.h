@@ -31,13 +31,16 @@ namespace nesoi
 
 class BackupService;
 class CompareServer;
-class ConsulCache; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
+class ConsulCache;
 class DnsServer;
 class EndpointPolicy;
 class GossipService;
 class HistoryService;
 class HookService;
+template <typename Value>
+class HostTables;
 class PeerSecurity;
+struct PrometheusHost;
 class RepresentationCache;
 class RolloutService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class SchemaChecker;
@@ -91,6 +94,7 @@ struct NodeContext {
     const ChangeCounter *changes = nullptr; ///< Compat(preview): For `behind` and its metrics.
     SchemaChecker *schemaChecker = nullptr;
     ConsulCache *consul = nullptr;
+    HostTables<PrometheusHost> *prometheus = nullptr;
     const BackupService *backups = nullptr; ///< Null without --backup-dir.
     const DnsServer *dns = nullptr; ///< Null without --dns-port.
     std::vector<const HttpWorker *> workers{};

@@ -121,6 +121,42 @@ class OpenNode(OneNodeTest):
                          {"Node": entry["Node"], "Services": {"shop:web1": entry["Service"]}})
         self.assertIsNone(self.read("catalog/node/web2"))
 
+    def test_https_endpoint_is_secure_for_spring(self):
+        for attributes, expected in (({}, {"secure": "true"}), ({"meta": {"a": 1}}, {"a": "1", "secure": "true"}),
+                                     ({"meta": {"secure": False}}, {"secure": "false"})):
+            self.node.put("/srv/shop/web1", {"endpoints": {"http": "https://a.example/"}, **attributes})
+            self.assertEqual(self.read("health/service/shop")[0]["Service"]["Meta"], expected)
+
+    def test_service_is_found_in_any_case(self):
+        waiting, = self.block("catalog/service/SHOP")
+        self.node.put("/srv/shop/lower", host_at(1))
+        self.assertEqual(json.loads(waiting.result()[2])[0]["ServiceID"], "shop:lower")
+        self.node.put("/srv/Shop/upper", host_at(1))
+        for name, host in ("shop", "lower"), ("Shop", "upper"), ("SHOP", "lower"):
+            self.assertEqual([check["Node"] for check in self.read(f"health/checks/{name}")], [host])
+
+    def test_invalid_name_has_no_instances_and_unknown_parameter_is_ignored(self):
+        self.node.put("/srv/shop/web1", host_at(1))
+        for path in "health/service/shop/web1", "catalog/service/a%20b", "health/checks/a:b":
+            self.assertEqual(self.read(path), [])
+        self.assertEqual(self.instances("?merge-central-config&other=1"), ["web1"])
+
+    def test_refused_writes_are_logged_once_a_minute(self):
+        for _ in range(3):
+            self.assertEqual(self.ask("/v1/agent/service/register?token=hidden", "PUT")[0], 400)
+        log = (self.folder / f"{self.node.port}.log").read_text()
+        self.assertEqual(len(re.findall(r"Refused a write to /v1/agent/service/register from .*nesoi run", log)), 1)
+        self.assertNotIn("hidden", log)
+
+    def test_other_key_of_the_application_does_not_end_a_blocking_query(self):
+        self.node.put("/app/shop", {"config": {"db": {"a": 1}, "b": 1}})
+        paths = ("kv/config/shop/db/a", "kv/config/shop/db/?recurse")
+        waiting = self.block(*paths)
+        for b in range(2, 5):
+            self.node.put("/app/shop", {"config": {"db": {"a": 1}, "b": b}})
+        self.node.put("/app/shop", {"config": {"db": {"a": 2}}})
+        self.assertEqual([json.loads(future.result()[2])[0]["Value"] for future in waiting], ["Mg=="] * 2)
+
     def test_endpoint_needs_a_port(self):
         self.node.put("/srv/shop/none", {"endpoints": {"http": "db.example"}})
         self.node.put("/srv/shop/other", {"endpoints": {"a": "db.example", "b": "db.example:5432", "c": "x:1"}})
@@ -219,8 +255,10 @@ class OpenNode(OneNodeTest):
         waiting = self.block(*paths)
         self.node.put("/app/shop", {"config": {"a": 1}})
         self.assertEqual([future.result()[0] for future in waiting], [200] * 3)
+        modified = self.read(paths[0])[0]["ModifyIndex"]  # Some clients send it as their index.
+        self.assertEqual(self.index_of(f"{paths[0]}?index={modified}&wait=1ms"), modified)
         index = self.index_of(paths[0])
-        self.assertEqual(self.read(paths[0])[0]["ModifyIndex"], index)
+        self.assertGreaterEqual(index, modified)
         waiting, = self.block(paths[0])
         self.node.request("DELETE", "/app/shop")
         status, fields, _ = waiting.result()
@@ -257,13 +295,53 @@ class OpenNode(OneNodeTest):
             "PUT agent/service/maintenance/a": "/srv/NAME/HOST/maintenance", "GET catalog/nodes?filter=a": "?tag",
             "GET catalog/nodes?node-meta=a:b": "?tag", "GET catalog/nodes?dc=dc2": "dc1", "GET kv/": "?keys",
             "GET catalog/nodes?peer=b": "leave it out", "GET catalog/nodes?index=x": "X-Consul-Index",
-            "GET catalog/nodes?wait=5": "30s", "GET health/state/well": "passing", "GET health/service/a/b": "name",
+            "GET catalog/nodes?wait=5": "30s", "GET health/state/well": "passing", "GET health/service/": "name",
             "GET health/service/a?passing=perhaps": "true or false", "GET health%2Fstate/any": "slash",
         }.items():
             method, path = request.split()
             status, _, body = self.ask(f"/v1/{path}", method)
             self.assertEqual(status, 400, request)
             self.assertIn(advice, json.loads(body)["detail"], request)
+
+
+class ManyHosts(OneNodeTest):
+    """The lists span many chunks of a table, and the large ones are sent in parts."""
+
+    PATHS = ["health/state/any", "health/service/big?passing", "catalog/service/big?tag=t1", "catalog/services",
+             "catalog/nodes", "catalog/node/h7", "health/node/h7", "health/state/any?pretty"]
+
+    def import_hosts(self, hosts: dict[str, dict]) -> None:
+        resources = {path: {"name": path.rpartition("/")[2], **host} for path, host in hosts.items()}
+        status, _, body = self.ask("/import", "POST", json.dumps({"nesoi_export": 1, "resources": resources}).encode())
+        self.assertEqual(status, 200, body)
+
+    def read_all(self) -> list:
+        responses = [self.ask(f"/v1/{path}") for path in self.PATHS] + [self.ask("/discovery/prometheus?endpoint=http")]
+        return [(status, fields["X-Consul-Index"], body) for status, fields, body in responses]
+
+    def test_updated_lists_are_like_new_ones(self):
+        self.node = self.start_node()
+        hosts = {f"/srv/big/h{number}": host_at(1 + number, tags=[f"t{number % 3}"]) for number in range(5000)}
+        hosts |= {f"/srv/s{number}/h7": host_at(1) for number in range(600)}
+        self.import_hosts(hosts)
+        before = self.read_all()
+        self.assertEqual([len(json.loads(body)) for _, _, body in before],
+                         [5600, 5000, 1667, 601, 5000, 2, 601, 5600, 5600])
+
+        waiting = self.block("catalog/services", "health/service/big?passing")
+        self.import_hosts({f"/srv/big/h{number}": host_at(9, tags=["t1"]) for number in range(2000, 5200)})
+        for path in "/srv/big/h7", "/srv/big/h0", "/srv/s0/h7":
+            self.assertEqual(self.node.request("DELETE", path)[0], 204)
+        self.assertEqual(self.node.request("PUT", "/srv/big/h1/maintenance")[0], 201)
+        self.assertNotIn("s0", json.loads(waiting[0].result()[2]))
+        self.assertEqual(waiting[1].result()[0], 200)
+        updated = self.read_all()
+        self.assertEqual([len(json.loads(body)) for _, _, body in updated],
+                         [5796, 5197, 3865, 600, 5198, 2, 599, 5796, 5797])
+        self.assertTrue(all(old != new for old, new in zip(before, updated)))
+        self.node.kill()
+        self.node.start()
+        self.assertTrue(self.read_all() == updated)  # assertEqual() would print megabytes.
 
 
 class NodesWithKey(OneNodeTest):

@@ -8,71 +8,45 @@
 namespace nesoi
 {
 
-/// A commit arrives a moment after the Store has changed. So the Store is asked, too, as far as this is quick.
-QByteArray ConsulCache::stateOf(const Store &store, const ResourcePath &scope) const
+ConsulCache::ConsulCache(const Store &store, const ServiceIndex &index)
+    : m_store(store)
+    , m_index(index)
+    , m_instances(store, index)
 {
-    switch (scope.kind()) {
-    case ResourceKind::Services:
-        return store.servicesTag() + QByteArray::number(m_allChanges.load());
-    case ResourceKind::Service:
-        return QByteArray::number(store.changesOf(scope)) + ' '
-            + QByteArray::number(m_changes[qHash(scope) % m_changes.size()].load());
-    case ResourceKind::Applications:
-        return store.membersTag(scope);
-    default:
-        return QByteArray::number(store.changesOf(scope));
-    }
 }
 
-std::optional<ConsulCache::Entry> ConsulCache::find(const QByteArray &key, const QByteArray &state)
+QByteArray ConsulCache::findService(const QByteArray &name) const
+{
+    const QByteArray other = m_index.stampOf(name) == 0 ? m_store.matchService(name).service : QByteArray();
+    return other.isEmpty() ? name : other;
+}
+
+ConsulCache::Entry ConsulCache::find(const QByteArray &key)
 {
     const std::lock_guard lock(m_mutex);
+    m_isUsed = true;
     const Entry *entry = m_entries.object(key);
-    return entry && entry->state == state ? std::optional(*entry) : std::nullopt;
+    return entry ? *entry : Entry();
 }
 
 void ConsulCache::insert(const QByteArray &key, const Entry &entry)
 {
-    constexpr qsizetype overhead = 256;
+    constexpr qsizetype overhead = 512;
+    constexpr qsizetype digestOverhead = 96;
+    qsizetype bytes = overhead + key.size() + entry.answer.body.size();
+    for (const Digest &digest : entry.digests)
+        bytes += digestOverhead + (digest.services.isEmpty() ? 0 : digest.bytes);
     const std::lock_guard lock(m_mutex);
     // The largest responses must stay, too: they take longest to make.
-    const qsizetype cost = std::min(key.size() + entry.answer.body.size() + overhead, m_entries.maxCost() / 2);
-    m_entries.insert(key, new Entry(entry), cost); // QCache owns it.
+    m_entries.insert(key, new Entry(entry), std::min(bytes, m_entries.maxCost() / 2)); // QCache owns it.
 }
 
-std::optional<ConsulInstance> ConsulCache::instanceOf(const Record &host)
+void ConsulCache::dropUnused()
 {
-    constexpr qsizetype overhead = 1024;
-    constexpr qsizetype bytesAroundTag = 64;
-    std::unique_lock lock(m_mutex);
-    if (const auto *known = m_hosts.find(host))
-        return *known;
-    lock.unlock();
-    auto instance = consulInstanceOf(host);
-    const qsizetype cost = overhead + host.body().size() + (instance ? instance->tags.size() * bytesAroundTag : 0);
-    lock.lock();
-    m_hosts.insert(host, instance, cost);
-    return instance;
-}
-
-void ConsulCache::committed(const Commit &commit)
-{
-    for (const Change &change : commit.changes) {
-        if (!isRefresh(change))
-            countChange(*change.after);
-    }
-    for (const RecordPointer &host : commit.expired)
-        countChange(*host);
-    for (const RecordPointer &host : commit.revived)
-        countChange(*host);
-}
-
-void ConsulCache::countChange(const Record &record)
-{
-    if (record.pathKind() != ResourceKind::Host && record.pathKind() != ResourceKind::Maintenance)
-        return;
-    ++m_changes[qHash(record.path().subject()) % m_changes.size()];
-    ++m_allChanges;
+    m_instances.dropUnused();
+    const std::lock_guard lock(m_mutex);
+    if (!std::exchange(m_isUsed, false))
+        m_entries.clear();
 }
 
 } // namespace nesoi

@@ -3,58 +3,64 @@
 
 #pragma once
 
-#include "discovery/hostcache.h"
+#include "discovery/hosttable.h"
+#include "live/serviceindex.h"
 #include "rest/consul/consulinstance.h"
 #include "rest/consul/consulquery.h"
-#include "storage/writer.h"
 #include "store/store.h"
 
 #include <QByteArray>
 #include <QCache>
+#include <QHash>
+#include <QList>
 
-#include <array>
-#include <atomic>
 #include <mutex>
-#include <optional>
+#include <utility>
 
 namespace nesoi
 {
 
-/// The last responses of the view of Consul's API. A response is made once for each change of its data, however many
-/// clients ask or wait. A refresh of a host is no change.
-///
-/// It must receive a commit before the EventBuffer does. Otherwise a blocking query would find the old response.
+/// What the view of Consul's API keeps between requests: the parsed hosts, and the last responses or their parts. So a
+/// response is made once for each change of its data, however many clients ask or wait. If the responses need more room
+/// than they have, some are printed again, but no host is parsed again.
 ///
 /// Threads: any.
-class ConsulCache final : public CommitListener
+class ConsulCache
 {
 public:
+    /// What a query finds in one chunk of a HostTable.
+    struct Digest {
+        quint64 hash = 0; ///< A sum, so that it does not matter where the chunks of a node end.
+        qsizetype bytes = 0; ///< Estimated size of the text.
+        /// For the list of services: each service with its tags, in order.
+        QList<std::pair<QByteArray, QByteArrayList>> services{};
+    };
     struct Entry {
-        QByteArray state; ///< stateOf() before the answer was made.
-        ConsulAnswer answer;
-        quint32 hash = 0; ///< For nextConsulIndex().
+        QByteArray state{}; ///< Identifies the data from which the answer was made. Empty if there is no answer.
+        ConsulAnswer answer{}; ///< Without a source, which would keep old hosts in memory.
+        quint64 sum = 0; ///< Of the hashes of the digests, when the answer was made.
+        QHash<quint64, Digest> digests{}; ///< By the id of the chunk.
     };
 
-    /// Returns a text that differs after each change in a ConsulQuery::scope. Takes constant time.
-    [[nodiscard]] QByteArray stateOf(const Store &store, const ResourcePath &scope) const;
-    [[nodiscard]] std::optional<Entry> find(const QByteArray &key, const QByteArray &state);
+    ConsulCache(const Store &store, const ServiceIndex &index);
+
+    /// Returns the service that a client means: the one with this name, or else one that differs only in case.
+    [[nodiscard]] QByteArray findService(const QByteArray &name) const;
+    [[nodiscard]] HostTables<ConsulInstance> &instances() { return m_instances; }
+
+    [[nodiscard]] Entry find(const QByteArray &key); ///< Returns an empty one if there is none.
     /// Removes the least recently used entries if there is no room.
     void insert(const QByteArray &key, const Entry &entry);
-    /// Like consulInstanceOf(), but parses each version of a host only once. After a change of one host, a list needs
-    /// all others again.
-    [[nodiscard]] std::optional<ConsulInstance> instanceOf(const Record &host);
-
-    void committed(const Commit &commit) override;
+    /// Frees the tables that were not read since the last call, and the responses if none was.
+    void dropUnused();
 
 private:
-    void countChange(const Record &record);
-
-    // The Store does not know which hosts have expired, so their changes are counted here.
-    std::atomic<quint64> m_allChanges{0};
-    std::array<std::atomic<quint64>, 1024> m_changes{}; ///< By the hash of a service's path.
+    const Store &m_store;
+    const ServiceIndex &m_index;
+    HostTables<ConsulInstance> m_instances;
     std::mutex m_mutex; ///< Guards what follows.
     QCache<QByteArray, Entry> m_entries{64 * 1024 * 1024};
-    HostCache<std::optional<ConsulInstance>> m_hosts{64 * 1024 * 1024};
+    bool m_isUsed = false;
 };
 
 } // namespace nesoi

@@ -3,14 +3,18 @@
 
 #pragma once
 
+#include "rest/access/tokenindex.h"
+#include "rest/consul/consulcache.h"
 #include "rest/consul/consulquery.h"
-#include "rest/nodecontext.h"
+
+#include <optional>
 
 namespace nesoi
 {
 
-/// Returns the response to a query of Consul's catalog or health, from the hosts that the client may read.
-[[nodiscard]] ConsulAnswer readConsulCatalog(const NodeContext &node, const ConsulQuery &query,
-                                             const TokenPointer &access);
+/// Returns the response to a query of Consul's catalog or health, from the hosts that the client may read. Returns
+/// nothing if that needs more than a moment: then the next call continues the work.
+[[nodiscard]] std::optional<ConsulAnswer> readConsulCatalog(ConsulCache &cache, const ConsulQuery &query,
+                                                            const TokenPointer &access);
 
 } // namespace nesoi

@@ -4,7 +4,7 @@
 #include "rest/consul/consulhandler.h"
 
 #include "clocks.h"
-#include "config/jsonsyntax.h"
+#include "discovery/consulservice.h"
 #include "gossip/gossipservice.h"
 #include "logging.h"
 #include "resource/canonicaljson.h"
@@ -47,23 +47,17 @@ private:
     qsizetype m_position = 0;
 };
 
-bool isRawValue(const ConsulQuery &query)
+quint64 consulIndexOf(const ConsulQuery &query, const ConsulAnswer &answer)
 {
-    return query.endpoint == ConsulQuery::Endpoint::Keys && query.keyForm == ConsulQuery::KeyForm::Raw;
-}
-
-ConsulCache::Entry finishConsulAnswer(const ConsulQuery &query, ConsulAnswer answer, QByteArray state = {})
-{
+    if (answer.modifyIndex > 0 && query.index == answer.modifyIndex) // Some clients send it as their index.
+        return query.index;
     // Spring ignores a change if another prefix has the same index. So equal bodies of two queries get different ones.
     Hash128 hash;
     hash.absorb(query.argument);
-    hash.absorb(answer.body);
-    if (query.isPretty && answer.status == 200 && !isRawValue(query))
-        answer.body = toByteArray(indentJson(asStd(answer.body), 0)) + '\n';
-    answer.body.squeeze();
-    // Some clients send the ModifyIndex of a single key as their index.
-    const auto low = quint32(answer.modifyIndex > 0 ? answer.modifyIndex : hash.low);
-    return {std::move(state), std::move(answer), low};
+    hash.absorb(answer.hash);
+    const auto low = quint32(hash.low);
+    const bool isKnown = query.index > 0 && nextConsulIndex(query.index, low) == query.index;
+    return isKnown ? query.index : nextConsulIndex(std::max(query.index, answer.modifyIndex), low);
 }
 
 /// A stale node looks like a server of Consul that has lost contact with the leader.
@@ -72,23 +66,20 @@ NodeId consulLeader(const ClusterView &cluster)
     return cluster.isStale() ? NodeId() : cluster.leader;
 }
 
-Response consulResponse(const ClusterView &cluster, const ConsulQuery &query, const ConsulCache::Entry &entry)
+Response consulResponse(const ClusterView &cluster, const ConsulQuery &query, const ConsulAnswer &answer)
 {
-    constexpr qsizetype maxUnsplitBytes = 4 * 1024 * 1024;
-    const ConsulAnswer &answer = entry.answer;
     if (answer.status == 400)
         return {answer.status, "application/problem+json", answer.body};
-    Response response{.status = answer.status};
-    if (answer.body.size() > maxUnsplitBytes)
+    Response response{.status = answer.status, .source = answer.source};
+    if (answer.body.size() > maxWholeConsulBytes)
         response.source = [body = answer.body] { return std::make_unique<SharedTextSource>(body); };
     else
         response.body = answer.body;
-    const quint64 index = nextConsulIndex(std::max(query.index, answer.modifyIndex), entry.hash);
-    response.addField("X-Consul-Index", QByteArray::number(index));
+    response.addField("X-Consul-Index", QByteArray::number(consulIndexOf(query, answer)));
     response.addField("X-Consul-KnownLeader", consulLeader(cluster) == NodeId() ? "false" : "true");
     response.addField("X-Consul-LastContact",
                       QByteArray::number(cluster.staleSince ? monotonicMilliseconds() - *cluster.staleSince + 1 : 0));
-    if (isRawValue(query) || answer.status == 404) {
+    if (query.isOfRawValue() || answer.status == 404) {
         response.contentType = "text/plain";
         // A value may be HTML or JavaScript. No browser may run it with the rights of this origin.
         response.addField("X-Content-Type-Options", "nosniff");
@@ -148,23 +139,30 @@ bool isTimeToLogConsulWrite()
     return now >= due && nextAt.compare_exchange_strong(due, now + 60'000);
 }
 
-} // namespace
-
-Response evaluateConsulQuery(const NodeContext &node, const ConsulQuery &query, const TokenPointer &access)
+ConsulAnswer cachedConsulKeys(const NodeContext &node, const ConsulQuery &query, const TokenPointer &access)
 {
     const ResourcePath &scope = *query.scope;
-    QByteArray key = query.cacheKey();
-    if (access && !scope.isRecord() && !access->rules.allowsAllBelow(scope.text(), Right::Read))
-        key += '\0' + access->rules.print();
-    QByteArray state = node.consul->stateOf(node.store, scope);
-    auto entry = node.consul->find(key, state);
-    if (!entry) {
-        ConsulAnswer answer = query.endpoint == ConsulQuery::Endpoint::Keys ? readConsulKeys(node.store, query, access)
-                                                                            : readConsulCatalog(node, query, access);
-        entry = finishConsulAnswer(query, std::move(answer), std::move(state));
-        node.consul->insert(key, *entry);
+    const bool isRestricted = access && !scope.isRecord() && !access->rules.allowsAllBelow(scope.text(), Right::Read);
+    const QByteArray key = query.cacheKey(isRestricted ? access.get() : nullptr);
+    ConsulCache::Entry entry = node.consul->find(key);
+    QByteArray state
+        = scope.isRecord() ? QByteArray::number(node.store.changesOf(scope)) : node.store.membersTag(scope);
+    if (entry.state != state) {
+        entry = {std::move(state), finishConsulAnswer(query, readConsulKeys(node.store, query, access))};
+        node.consul->insert(key, entry);
     }
-    return consulResponse(*node.gossip.view(), query, *entry);
+    return entry.answer;
+}
+
+} // namespace
+
+std::optional<Response> evaluateConsulQuery(const NodeContext &node, const ConsulQuery &query,
+                                            const TokenPointer &access)
+{
+    const std::optional<ConsulAnswer> answer = query.endpoint == ConsulQuery::Endpoint::Keys
+        ? cachedConsulKeys(node, query, access)
+        : readConsulCatalog(*node.consul, query, access);
+    return answer ? std::optional(consulResponse(*node.gossip.view(), query, *answer)) : std::nullopt;
 }
 
 std::optional<Response> getConsul(const ApiCall &call)
@@ -174,11 +172,11 @@ std::optional<Response> getConsul(const ApiCall &call)
         return Response::of(query.error());
     if (!query->scope) {
         const auto cluster = call.node.gossip.view();
-        const ConsulAnswer answer{.body = printConsulCluster(*cluster, query->endpoint)};
+        const ConsulAnswer answer = consulAnswerOf(printConsulCluster(*cluster, query->endpoint));
         return consulResponse(*cluster, *query, finishConsulAnswer(*query, answer));
     }
-    if (query->index == 0)
-        return evaluateConsulQuery(call.node, *query, call.access);
+    if (auto response = query->index == 0 ? evaluateConsulQuery(call.node, *query, call.access) : std::nullopt)
+        return response;
     Read read{.path = *query->scope, .access = call.access};
     read.consul = std::make_shared<const ConsulQuery>(*query);
     auto response = call.worker.longPolls.begin(call.request.token, std::move(read), LongPolls::Clock::now());

@@ -14,8 +14,9 @@ namespace nesoi
 std::optional<Response> getConsul(const ApiCall &call);
 std::optional<Response> refuseConsulWrite(const ApiCall &call);
 
-/// Returns the present response to a query that has a scope.
-[[nodiscard]] Response evaluateConsulQuery(const NodeContext &node, const ConsulQuery &query,
-                                           const TokenPointer &access);
+/// Returns the present response to a query that has a scope. Returns nothing if that needs more than a moment: then
+/// the next call continues the work.
+[[nodiscard]] std::optional<Response> evaluateConsulQuery(const NodeContext &node, const ConsulQuery &query,
+                                                          const TokenPointer &access);
 
 } // namespace nesoi

@@ -3,11 +3,11 @@
 
 #include "rest/consul/consulinstance.h"
 
-#include "config/format.h"
-#include "discovery/serviceendpoint.h"
+#include "discovery/consulservice.h"
 #include "resource/canonicaljson.h"
+#include "store/hash128.h"
 
-#include <algorithm>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -16,51 +16,118 @@ namespace nesoi
 namespace
 {
 
-/// Reads the attributes `tags` and `meta`. Consul's clients accept only strings in them.
-void readTagsAndMeta(ConsulInstance &instance, QByteArrayView hostText)
-{
-    using Type = ConfigValue::Type;
-    if (!hostText.contains("\n  \"tags\": [") && !hostText.contains("\n  \"meta\": {"))
-        return;
-    const auto host = parseStrictJson(asStd(hostText));
-    if (!host)
-        return;
-    const auto textsIn = [&host](const char *name, Type type) {
-        ConfigValue texts{type};
-        if (const ConfigValue *member = host->find(name); member && member->type == type) {
-            for (const ConfigValue &child : member->children) {
-                if (child.type == Type::String || child.type == Type::Number || child.type == Type::Boolean)
-                    texts.children.push_back({.type = Type::String, .text = child.text, .key = child.key});
-            }
-        }
-        return texts;
+/// What "$" and a letter stand for in a pattern: the values in the order of ConsulInstance::of(), then the status.
+constexpr QByteArrayView consulValueLetters("nsapoitmS");
+
+/// The text of a form, cut at the places of its values.
+struct ConsulPattern {
+    struct Part {
+        QByteArray text;
+        size_t value; ///< It follows the text.
     };
-    for (const ConfigValue &tag : textsIn("tags", Type::Array).children)
-        instance.tags.append(toByteArray(tag.text));
-    instance.meta = toByteArray(printCompact(textsIn("meta", Type::Object)));
+
+    explicit ConsulPattern(const QByteArray &pattern)
+        : size(pattern.size())
+    {
+        const QByteArrayList texts = pattern.split('$');
+        end = texts.first();
+        for (const QByteArray &text : texts.sliced(1))
+            parts.push_back({std::exchange(end, text.sliced(1)), size_t(consulValueLetters.indexOf(text.front()))});
+    }
+
+    std::vector<Part> parts;
+    QByteArray end;
+    qsizetype size;
+};
+
+/// Returns the patterns in the order of the forms.
+std::vector<ConsulPattern> makeConsulPatterns()
+{
+    const QByteArray id = R"("$s:$n")"; // Unique in the cluster. Traefik and Spring mix up instances with the same one.
+    const QByteArray indexes = R"("CreateIndex":$i,"ModifyIndex":$i)";
+    const QByteArray ofNode = R"("ID":"","Node":"$n","Address":$a,"Datacenter":)" + jsonString(consulDatacenter)
+        + R"(,"TaggedAddresses":{},)" + indexes;
+    const auto ofService = [&id](const QByteArray &prefix) -> QByteArray {
+        const QByteArray next = ",\"" + prefix;
+        return '"' + prefix + "ID\":" + id + next + "Tags\":$t" + next + "Address\":$a" + next + "Port\":$p" + next
+            + "Meta\":$m" + next + R"(Weights":{"Passing":1,"Warning":1})" + next + "EnableTagOverride\":false";
+    };
+    const QByteArray node = '{' + ofNode + R"(,"Meta":{}})";
+    const QByteArray service = R"({"Service":"$s",)" + ofService({}) + ',' + indexes + '}';
+    // Traefik watches only the checks and the names of services. With Output, it also notices another port.
+    const QByteArray check = R"({"Node":"$n","CheckID":"service:$s:$n","Name":"Heartbeat","Status":"$S","Notes":"",)"
+                             R"("Output":$o,"ServiceID":)"
+        + id + R"(,"ServiceName":"$s","ServiceTags":$t,"Type":"ttl",)" + indexes + '}';
+    return {ConsulPattern(node), ConsulPattern(id + ':' + service), ConsulPattern(check),
+            ConsulPattern('{' + ofNode + R"(,"NodeMeta":{},"ServiceKind":"","ServiceName":"$s",)" + ofService("Service")
+                          + '}'),
+            ConsulPattern(R"({"Node":)" + node + R"(,"Service":)" + service + R"(,"Checks":[)" + check + "]}")};
+}
+
+const ConsulPattern &patternOf(ConsulInstance::Form form)
+{
+    static const std::vector<ConsulPattern> patterns = makeConsulPatterns();
+    return patterns[size_t(form)];
 }
 
 } // namespace
 
-std::optional<ConsulInstance> consulInstanceOf(const Record &host)
+std::optional<ConsulInstance> ConsulInstance::of(const Record &host)
 {
-    std::vector<ServiceEndpoint> endpoints = endpointsOf(host.body());
-    std::erase_if(endpoints, [](const ServiceEndpoint &endpoint) { return endpoint.port == 0; });
-    if (endpoints.empty())
+    auto service = consulServiceOf(host.body());
+    if (!service)
         return std::nullopt;
-    const auto http = std::ranges::find(endpoints, QByteArray("http"), &ServiceEndpoint::name);
-    const ServiceEndpoint &endpoint = http == endpoints.end() ? endpoints.front() : *http;
-    const QByteArray service = host.path().subject().name().toByteArray();
-    const QByteArray index = QByteArray::number(host.changedAt.toMicroseconds());
-    ConsulInstance instance{.node = jsonString(host.name()),
-                            .service = jsonString(service),
-                            .id = jsonString(service + ':' + host.name().toByteArray()),
-                            .address = jsonString(endpoint.host),
-                            .port = QByteArray::number(endpoint.port),
-                            .output = jsonString(endpoint.hostAndPort()),
-                            .indexes = R"("CreateIndex":)" + index + R"(,"ModifyIndex":)" + index};
-    readTagsAndMeta(instance, host.body());
+    const ServiceEndpoint &endpoint = service->endpoint;
+    const std::array<QByteArray, valueCount> values{host.name().toByteArray(), // Names need no escaping.
+                                                    host.path().subject().name().toByteArray(),
+                                                    jsonString(endpoint.host),
+                                                    QByteArray::number(endpoint.port),
+                                                    jsonString(endpoint.hostAndPort()),
+                                                    QByteArray::number(host.changedAt.toMicroseconds()),
+                                                    printConsulTags(service->tags),
+                                                    service->meta};
+    ConsulInstance instance;
+    Hash128 hash;
+    for (size_t i = 0; i < valueCount; ++i) {
+        instance.m_offsets[i + 1] = quint32(instance.m_values.append(values[i]).size());
+        hash.absorb(values[i]);
+    }
+    instance.m_values.squeeze();
+    instance.m_hash = hash.low;
+    instance.m_tags = std::move(service->tags);
     return instance;
+}
+
+void ConsulInstance::print(QByteArray &out, Form form, bool isPassing) const
+{
+    const ConsulPattern &pattern = patternOf(form);
+    for (const auto &[text, value] : pattern.parts) {
+        out.append(text);
+        if (value == valueCount)
+            out.append(isPassing ? "passing" : "critical");
+        else
+            out.append(m_values.constData() + m_offsets[value], m_offsets[value + 1] - m_offsets[value]);
+    }
+    out.append(pattern.end);
+}
+
+qsizetype ConsulInstance::estimateSize(Form form) const
+{
+    return patternOf(form).size + m_values.size() * (form == Form::HealthEntry ? 3 : 1);
+}
+
+quint64 ConsulInstance::hash(Form form, bool isPassing) const
+{
+    const bool showsFailure = !isPassing && (form == Form::Check || form == Form::HealthEntry);
+    return showsFailure ? mixBits(m_hash) : m_hash;
+}
+
+QByteArray printConsulTags(const QByteArrayList &tags)
+{
+    QByteArray out = "[";
+    for (const QByteArray &tag : tags)
+        out.append(out.size() > 1 ? "," : "").append(jsonString(tag));
+    return out.append(']');
 }
 
 } // namespace nesoi

@@ -3,31 +3,51 @@
 
 #pragma once
 
-#include "store/store.h"
+#include "store/record.h"
 
 #include <QByteArray>
 #include <QByteArrayList>
+#include <QByteArrayView>
 
+#include <array>
 #include <optional>
 
 namespace nesoi
 {
 
-/// A host as Consul's clients see it. Names and addresses are JSON strings, with their quotes.
-struct ConsulInstance {
-    QByteArray node; ///< The name of the host.
-    QByteArray service;
-    QByteArray id; ///< Unique in the cluster. Traefik and Spring mix up instances with the same one.
-    QByteArray address;
-    QByteArray port;
-    QByteArray output; ///< Of its check: "ADDRESS:PORT".
-    QByteArray indexes; ///< The members CreateIndex and ModifyIndex.
-    QByteArrayList tags{}; ///< Not JSON.
-    QByteArray meta = "{}";
-    bool isPassing = true;
+/// A host as the lists of Consul's API show it. Its values are printed once, and put into the form that a list needs.
+class ConsulInstance
+{
+public:
+    enum class Form : quint8 {
+        Node,
+        Service, ///< With its ID as a key in front.
+        Check,
+        CatalogEntry,
+        HealthEntry,
+    };
+
+    /// Returns nothing if the host has no endpoint with a port.
+    [[nodiscard]] static std::optional<ConsulInstance> of(const Record &host);
+
+    /// Appends JSON.
+    void print(QByteArray &out, Form form, bool isPassing) const;
+    /// Returns about how many bytes print() appends.
+    [[nodiscard]] qsizetype estimateSize(Form form) const;
+    /// Returns a hash of what print() appends in this form. It is the same on all nodes.
+    [[nodiscard]] quint64 hash(Form form, bool isPassing) const;
+    [[nodiscard]] const QByteArrayList &tags() const { return m_tags; } ///< Not JSON.
+
+    static constexpr size_t valueCount = 8;
+
+private:
+    QByteArray m_values; ///< All in a row.
+    std::array<quint32, valueCount + 1> m_offsets{}; ///< Where each value begins, and where the last one ends.
+    quint64 m_hash = 0;
+    QByteArrayList m_tags;
 };
 
-/// Returns nothing if the host has no endpoint with a port.
-[[nodiscard]] std::optional<ConsulInstance> consulInstanceOf(const Record &host);
+/// Returns a JSON array of strings.
+[[nodiscard]] QByteArray printConsulTags(const QByteArrayList &tags);
 
 } // namespace nesoi

@@ -6,6 +6,7 @@
 #include "config/configfile.h"
 #include "config/consulwalk.h"
 #include "resource/canonicaljson.h"
+#include "store/hash128.h"
 
 #include <algorithm>
 #include <map>
@@ -152,13 +153,18 @@ ConsulAnswer readConsulKeys(const Store &store, const ConsulQuery &query, const 
     if (entries.empty())
         return isOfNames && query.argument.isEmpty() ? ConsulAnswer{.body = "[]"} : ConsulAnswer{.status = 404};
     const quint64 modifyIndex = query.isOfPrefix() ? 0 : quint64(entries.begin()->second.modifyIndex);
+    Hash128 hash; // Without the ModifyIndex, which changes with every other key of the application.
+    for (const auto &[key, entry] : entries) {
+        hash.absorb(QByteArrayView(key));
+        hash.absorb(QByteArrayView(entry.value));
+    }
     if (query.keyForm == ConsulQuery::KeyForm::Raw)
-        return {.body = toByteArray(entries.begin()->second.value), .modifyIndex = modifyIndex};
+        return {.body = toByteArray(entries.begin()->second.value), .hash = hash.low, .modifyIndex = modifyIndex};
     QByteArray body;
     for (const auto &[key, entry] : entries)
         body.append(body.isEmpty() ? '[' : ',')
             .append(isOfNames ? jsonString(toByteArray(key)) : printKeyEntry(key, entry));
-    return {.body = body.append(']'), .modifyIndex = modifyIndex};
+    return {.body = body.append(']'), .hash = hash.low, .modifyIndex = modifyIndex};
 }
 
 } // namespace nesoi

@@ -3,7 +3,11 @@
 
 #include "rest/consul/consulquery.h"
 
+#include "config/jsonsyntax.h"
+#include "discovery/consulservice.h"
+#include "resource/canonicaljson.h"
 #include "rest/read.h"
+#include "store/hash128.h"
 
 #include <QRegularExpression>
 
@@ -86,10 +90,8 @@ bool isOneOf(QByteArrayView text, std::initializer_list<QByteArrayView> texts)
 /// Returns why the view refuses a parameter that has no member in ConsulQuery.
 std::optional<Problem> checkOtherParameter(const QByteArray &name, const QByteArray &value)
 {
-    // Each node responds from its own data, and knows no distances.
-    if (isOneOf(name, {"", "stale", "max_stale", "consistent", "cached", "near", "token"}))
-        return std::nullopt;
-    if (value.isEmpty() && isOneOf(name, {"dc", "ns", "partition", "peer", "filter", "node-meta"}))
+    // Consul ignores unknown parameters, too. But these would select other instances or keys.
+    if (value.isEmpty() || !isOneOf(name, {"dc", "ns", "partition", "peer", "sameness-group", "filter", "node-meta"}))
         return std::nullopt;
     if ((name == "dc" && value == consulDatacenter) || (isOneOf(name, {"ns", "partition"}) && value == "default"))
         return std::nullopt;
@@ -98,8 +100,7 @@ std::optional<Problem> checkOtherParameter(const QByteArray &name, const QByteAr
     if (name == "filter" || name == "node-meta")
         return unsupportedInView("Nesoi does not evaluate ?" + name
                                  + ": use ?tag and ?passing, or filter in the client.");
-    return unsupportedInView("Nesoi does not know the parameter ?" + name.left(64).toPercentEncoding()
-                             + " of Consul's API: leave it out.");
+    return unsupportedInView("Nesoi does not support the parameter ?" + name + " of Consul's API: leave it out.");
 }
 
 std::optional<Problem> parseBlockingParameters(ConsulQuery &query, const Target &target)
@@ -149,11 +150,11 @@ std::optional<Problem> findConsulScope(ConsulQuery &query)
 {
     using enum ConsulQuery::Endpoint;
     const ConsulQuery::Endpoint endpoint = query.endpoint;
-    if (endpoint == ServiceHealth || endpoint == ServiceChecks || endpoint == Service) {
+    if (query.isOfService()) {
         const auto service = ResourcePath::services().member(query.argument);
-        if (!service)
+        if (query.argument.isEmpty())
             return service.error();
-        query.scope = *service;
+        query.scope = service ? *service : ResourcePath::services(); // A service with an invalid name has no instances.
     } else if (endpoint == Keys) {
         if (query.argument.isEmpty() && !query.isOfPrefix())
             return badConsulQuery("Name a key, such as /v1/kv/app/NAME, or list all with ?keys.");
@@ -206,17 +207,33 @@ KeyScope ConsulQuery::keyScope() const
     return keys;
 }
 
-QByteArray ConsulQuery::cacheKey() const
+QByteArray ConsulQuery::cacheKey(const Token *restriction) const
 {
     // No part of a target has a line break.
     const int options = int(endpoint) << 4 | int(keyForm) << 2 | int(onlyPassing) << 1 | int(isPretty);
-    return QByteArray::number(options) + '\n' + argument + '\n' + separator + '\n' + tags.join('\n');
+    return QByteArray::number(options) + '\n' + argument + '\n' + separator + '\n' + tags.join('\n')
+        + (restriction ? '\0' + restriction->rules.print() : QByteArray());
 }
 
 bool ConsulQuery::isUnchanged(const Response &response) const
 {
     const HeaderFields::value_type seen("X-Consul-Index", QByteArray::number(index));
     return std::ranges::find(response.fields, seen) != response.fields.end();
+}
+
+ConsulAnswer consulAnswerOf(QByteArray body)
+{
+    Hash128 hash;
+    hash.absorb(body);
+    return {.body = std::move(body), .hash = hash.low};
+}
+
+ConsulAnswer finishConsulAnswer(const ConsulQuery &query, ConsulAnswer answer)
+{
+    if (query.isPretty && answer.status == 200 && !query.isOfRawValue())
+        answer.body = toByteArray(indentJson(asStd(answer.body), 0)) + '\n';
+    answer.body.squeeze();
+    return answer;
 }
 
 quint64 nextConsulIndex(quint64 seen, quint32 hash)

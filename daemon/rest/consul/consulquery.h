@@ -7,6 +7,7 @@
 #include "http/target.h"
 #include "resource/problem.h"
 #include "resource/resourcepath.h"
+#include "resource/token.h"
 #include "result.h"
 
 #include <QByteArray>
@@ -18,8 +19,8 @@
 namespace nesoi
 {
 
-/// The name of the only datacenter. It is Consul's default, so clients that name one mostly name this one.
-inline constexpr QByteArrayView consulDatacenter("dc1");
+/// A response up to about this size is made at once, and all clients share it. A larger one is sent in parts.
+inline constexpr qsizetype maxWholeConsulBytes = 4 * 1024 * 1024;
 
 /// The part of a key that selects applications: "app/NAME" or "config/NAME/…".
 struct KeyScope {
@@ -67,10 +68,18 @@ struct ConsulQuery {
     /// Returns a 400 Problem for all that the view cannot respond to as Consul would.
     [[nodiscard]] static Result<ConsulQuery, Problem> parse(const Target &target);
 
+    [[nodiscard]] bool isOfService() const
+    {
+        return endpoint == Endpoint::ServiceHealth || endpoint == Endpoint::ServiceChecks
+            || endpoint == Endpoint::Service;
+    }
+    [[nodiscard]] bool isOfNode() const { return endpoint == Endpoint::Node || endpoint == Endpoint::NodeChecks; }
     [[nodiscard]] bool isOfPrefix() const { return keyForm == KeyForm::Entries || keyForm == KeyForm::Names; }
+    [[nodiscard]] bool isOfRawValue() const { return endpoint == Endpoint::Keys && keyForm == KeyForm::Raw; }
     [[nodiscard]] KeyScope keyScope() const;
-    /// Returns a text that is equal for queries with the same body.
-    [[nodiscard]] QByteArray cacheKey() const;
+    /// Returns a text that is equal for queries with the same body. restriction: the client's token, unless it may read
+    /// all that the query can find.
+    [[nodiscard]] QByteArray cacheKey(const Token *restriction) const;
     /// Returns whether the response has the index that the client has seen.
     [[nodiscard]] bool isUnchanged(const Response &response) const;
 };
@@ -79,8 +88,15 @@ struct ConsulQuery {
 struct ConsulAnswer {
     int status = 200;
     QByteArray body{};
+    quint64 hash = 0; ///< Of what a blocking query waits for. It is the same on all nodes.
     quint64 modifyIndex = 0; ///< Of a single key, otherwise 0.
+    BodySourceFactory source{}; ///< If set, it makes the body.
 };
+
+/// Returns an answer whose hash is that of its body.
+[[nodiscard]] ConsulAnswer consulAnswerOf(QByteArray body);
+/// Indents the body if the query asks for it.
+[[nodiscard]] ConsulAnswer finishConsulAnswer(const ConsulQuery &query, ConsulAnswer answer);
 
 /// Returns the smallest number from `seen` on whose low 32 bits are `hash`. So all nodes agree on whether a client has
 /// the present state, and its index never goes back. It is never 0, and begins again before it reaches 2^53.

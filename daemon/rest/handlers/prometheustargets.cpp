@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "rest/handlers/prometheustargets.h"
+
+#include "discovery/hosttable.h"
 #include "discovery/serviceendpoint.h"
 #include "gossip/gossipservice.h"
 #include "resource/canonicaljson.h"
@@ -10,7 +13,9 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
 #include <optional>
+#include <utility>
 
 namespace nesoi
 {
@@ -85,27 +90,88 @@ bool canBeScraped(const ServiceEndpoint &endpoint)
     return endpoint.port != 0 && (endpoint.scheme.isEmpty() || endpoint.scheme == "http" || endpoint.scheme == "https");
 }
 
-/// Returns a group with one target, or nothing if the host does not have the endpoint for HTTP.
-std::optional<QByteArray> groupOf(const Record &host, const QByteArray &name, const NodeContext &node)
+QByteArray printHeadOfGroup(const Record &host, const ServiceEndpoint &endpoint)
 {
-    const std::vector<ServiceEndpoint> endpoints = endpointsOf(host.body());
-    const auto endpoint = std::ranges::find(endpoints, name, &ServiceEndpoint::name);
-    if (endpoint == endpoints.end() || !canBeScraped(*endpoint))
-        return std::nullopt;
-    const QByteArray encodedAddress = endpoint->hostAndPort();
+    const QByteArray encodedAddress = endpoint.hostAndPort();
     const QByteArray address = percentDecodedText(encodedAddress); // An IPv6 address may have a zone.
     QByteArrayList labels;
-    addUrl(labels, *endpoint, encodedAddress);
+    addUrl(labels, endpoint, encodedAddress);
     addLabel(labels, "__meta_nesoi_service", host.path().subject().name());
     addLabel(labels, "__meta_nesoi_host", host.name());
-    addLabel(labels, "__meta_nesoi_alive", node.liveness.isAlive(host.path()) ? "true" : "false");
-    addLabel(labels, "__meta_nesoi_maintenance", node.store.maintenanceOf(host.path()) ? "true" : "false");
-    addAttributes(labels, host);
-    return "  {\n    \"targets\": [" + jsonString(address) + "],\n    \"labels\": {\n" + labels.join(",\n")
-        + "\n    }\n  }";
+    return "  {\n    \"targets\": [" + jsonString(address) + "],\n    \"labels\": {\n" + labels.join(",\n");
 }
 
+/// Prints a group with one target for each host that has the endpoint.
+class TargetsSource : public BodySource
+{
+public:
+    /// service: empty for all.
+    TargetsSource(HostTables<PrometheusHost> &tables, QByteArray service, QByteArray endpoint, TokenPointer access)
+        : m_tables(tables)
+        , m_service(std::move(service))
+        , m_endpoint(std::move(endpoint))
+        , m_access(std::move(access))
+    {
+    }
+
+    State read(QByteArray &part) override
+    {
+        constexpr size_t chunksAtOnce = 16;
+        if (!m_table)
+            m_table = m_tables.read(m_service);
+        if (!m_table)
+            return State::More;
+        const size_t end = std::min(m_next + chunksAtOnce, m_table->chunks.size());
+        for (; m_next < end && part.size() < partSize; ++m_next) {
+            for (const Table::Row &row : m_table->chunks[m_next]->rows)
+                print(part, row);
+        }
+        if (m_next < m_table->chunks.size())
+            return State::More;
+        part.append(m_isEmpty ? "[]\n" : "\n]\n");
+        return State::Complete;
+    }
+
+private:
+    using Table = HostTable<PrometheusHost>;
+
+    void print(QByteArray &out, const Table::Row &row)
+    {
+        const auto target = std::ranges::find(row.value.targets, m_endpoint, &PrometheusHost::Target::endpoint);
+        if (target == row.value.targets.end() || (m_access && !mayRead(m_access, row.path())))
+            return;
+        out.append(std::exchange(m_isEmpty, false) ? "[\n" : ",\n").append(target->head);
+        out.append(",\n      \"__meta_nesoi_alive\": ").append(row.state.isAlive ? "\"true\"" : "\"false\"");
+        out.append(",\n      \"__meta_nesoi_maintenance\": ")
+            .append(row.state.hasMaintenance ? "\"true\"" : "\"false\"");
+        out.append(row.value.tail);
+    }
+
+    HostTables<PrometheusHost> &m_tables;
+    const QByteArray m_service;
+    const QByteArray m_endpoint;
+    const TokenPointer m_access;
+    Table::SnapshotPointer m_table; ///< Null until the table is up to date.
+    size_t m_next = 0; ///< The next chunk.
+    bool m_isEmpty = true; ///< No group was printed yet.
+};
+
 } // namespace
+
+std::optional<PrometheusHost> PrometheusHost::of(const Record &host)
+{
+    PrometheusHost printed;
+    for (const ServiceEndpoint &endpoint : endpointsOf(host.body())) {
+        if (canBeScraped(endpoint))
+            printed.targets.append({endpoint.name, printHeadOfGroup(host, endpoint)});
+    }
+    if (printed.targets.isEmpty())
+        return std::nullopt;
+    QByteArrayList labels{QByteArray()}; // The first label needs a comma, too.
+    addAttributes(labels, host);
+    printed.tail = labels.join(",\n") + "\n    }\n  }";
+    return printed;
+}
 
 /// Returns the hosts of one or all services in the format of Prometheus' http_sd_config, as far as the client may read
 /// them. Dead hosts stay in the list: otherwise an alert for them would end.
@@ -116,27 +182,12 @@ std::optional<Response> getPrometheusTargets(const ApiCall &call)
         return Response::of({503, "stale",
                              "This node may lack changes, because its disk refuses writes or it is catching up: ask "
                              "another one."});
-    std::vector<ResourcePath> services;
-    if (const auto name = call.target.value("service")) {
-        const auto service = ResourcePath::services().member(*name);
-        if (!service)
-            return Response::of(service.error());
-        services.push_back(*service);
-    } else {
-        for (const ServiceSummary &service : node.store.services({}).services)
-            services.push_back(*ResourcePath::services().member(service.name));
-    }
-    const QByteArray endpoint = call.target.value("endpoint").value_or("metrics");
-    QByteArrayList groups;
-    for (const ResourcePath &service : services) {
-        for (const RecordPointer &host : node.store.members(service, {}).records) {
-            if (!mayRead(call.access, host->pathText()))
-                continue;
-            if (auto group = groupOf(*host, endpoint, node))
-                groups.append(*std::move(group));
-        }
-    }
-    return Response{.body = groups.isEmpty() ? QByteArray("[]\n") : "[\n" + groups.join(",\n") + "\n]\n"};
+    const std::optional<QByteArray> service = call.target.value("service");
+    if (service && !ResourcePath::isName(*service))
+        return Response::of(ResourcePath::services().member(*service).error());
+    const TargetsSource source(*node.prometheus, service.value_or(QByteArray()),
+                               call.target.value("endpoint").value_or("metrics"), call.access);
+    return Response{.source = [source] { return std::make_unique<TargetsSource>(source); }};
 }
 
 } // namespace nesoi
