@@ -446,7 +446,7 @@ std::optional<QString> Node::Private::listenForDns()
         return view->hasData ? dns::Code::NoError : dns::Code::ServerFailure;
     };
     dns = std::make_unique<DnsServer>(affordableDnsConnections(),
-                                      std::make_unique<DnsZone>(store, *liveness, options.dnsDomain, refusal));
+                                      std::make_unique<DnsZone>(store, *services, options.dnsDomain, refusal));
     const auto port = static_cast<quint16>(options.dnsPort);
     const QString endpoint = Endpoint{options.address, port}.toString();
     if (const auto error = dns->listen(options.address, port))

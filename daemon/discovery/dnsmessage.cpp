@@ -156,6 +156,14 @@ QByteArrayList labelsOfDnsName(QByteArrayView encoded)
     return labels;
 }
 
+DnsRecord DnsRecord::of(Type type, const QByteArray &data)
+{
+    constexpr qsizetype numbersOfService = 6; ///< Bytes of priority, weight and port.
+    if (type == Type::Srv)
+        return {type, data, data.sliced(numbersOfService)};
+    return {type, data, type == Type::Cname || type == Type::Ns ? data : QByteArray()};
+}
+
 DnsRecord DnsRecord::address(const QByteArray &bytes)
 {
     return {bytes.size() == 4 ? Type::A : Type::Aaaa, bytes};

@@ -28,6 +28,7 @@ enum class Code : quint8 {
 };
 enum class Section : quint8 { Answer, Authority, Additional };
 constexpr qsizetype headSize = 12;
+constexpr qsizetype minRecordSize = 16; ///< Of a record with an address.
 constexpr qsizetype maxPlainUdp = 512; ///< Without EDNS.
 constexpr qsizetype maxUdp = 1232; ///< Larger datagrams may be fragmented and lost.
 constexpr qsizetype maxTcp = 65'535;
@@ -64,6 +65,7 @@ struct DnsRecord {
     QByteArray data;
     QByteArray target{}; ///< The name with which the data ends, for NS, CNAME and SRV.
 
+    [[nodiscard]] static DnsRecord of(dns::Type type, const QByteArray &data); ///< Finds the target in the data.
     [[nodiscard]] static DnsRecord address(const QByteArray &bytes); ///< A for 4 bytes, AAAA for 16.
     [[nodiscard]] static DnsRecord service(quint16 port, const QByteArray &target);
     [[nodiscard]] static DnsRecord soa(const QByteArray &server, const QByteArray &mailbox);

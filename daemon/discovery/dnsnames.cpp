@@ -3,11 +3,14 @@
 
 #include "discovery/dnsnames.h"
 
+#include "discovery/consulservice.h"
 #include "discovery/serviceendpoint.h"
 
+#include <QSet>
 #include <QtEndian>
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace nesoi
@@ -18,7 +21,8 @@ using dns::Type;
 namespace
 {
 
-constexpr qsizetype maxParsedHosts = 20'000; ///< Hosts of which the endpoints are remembered.
+/// The type of a record that only says that its name has others below it.
+constexpr Type hasNamesBelowType = Type::Any;
 
 DnsRecord addressRecord(const QHostAddress &address)
 {
@@ -42,23 +46,32 @@ bool isProtocolLabel(const QByteArray &label)
     return label == "_tcp" || label == "_udp";
 }
 
-void removeRepeatedRecords(DnsNames::Records &records)
+/// Returns an A, AAAA or CNAME record, or nothing if DNS cannot name the machine.
+std::optional<DnsRecord> machineRecord(const ServiceEndpoint &endpoint)
 {
-    std::ranges::sort(records, {}, &DnsRecord::data);
-    records.erase(std::ranges::unique(records, {}, &DnsRecord::data).begin(), records.end());
+    if (!endpoint.address.isNull())
+        return addressRecord(endpoint.address);
+    const auto name = encodeDnsName(endpoint.host);
+    return name ? std::optional(DnsRecord::of(Type::Cname, *name)) : std::nullopt;
+}
+
+/// A dot within a label separates nothing.
+bool hasDotInLabel(const QByteArrayList &labels)
+{
+    return std::ranges::any_of(labels, [](const QByteArray &label) { return label.contains('.'); });
 }
 
 } // namespace
 
-DnsNames::DnsNames(const Store &store, const Liveness &liveness, const QByteArray &domain)
+DnsNames::DnsNames(const Store &store, const ServiceIndex &index, const QByteArray &domain)
     : m_store(store)
-    , m_liveness(liveness)
+    , m_index(index)
     , m_domainLabels(domain.split('.'))
     , m_domain(*encodeDnsName(domain))
     , m_addresses(*encodeDnsName("addr." + domain))
     , m_server(*encodeDnsName("ns." + domain))
     , m_soa(DnsRecord::soa(m_server, *encodeDnsName("hostmaster." + domain)))
-    , m_parsed(maxParsedHosts)
+    , m_random(std::random_device()())
 {
 }
 
@@ -68,18 +81,20 @@ bool DnsNames::isInDomain(const QByteArrayList &labels) const
         && std::equal(m_domainLabels.rbegin(), m_domainLabels.rend(), labels.rbegin());
 }
 
-std::optional<DnsNames::Records> DnsNames::find(QByteArrayList labels, const QHostAddress &local)
+std::optional<DnsNames::Records> DnsNames::find(QByteArrayList labels, Lookup &lookup)
 {
     if (!isInDomain(labels))
         return std::nullopt;
     labels.resize(labels.size() - m_domainLabels.size());
     if (labels.isEmpty())
-        return Records{m_soa, {Type::Ns, m_server, m_server}};
+        return Records{DnsRecord::of(Type::Ns, m_server), m_soa};
+    if (labels.last() == "service" || labels.last() == consulDatacenter || labels.last().startsWith('_'))
+        return findConsulName(labels, lookup);
     const QByteArray kind = labels.takeLast();
     if (kind == "srv" || kind == "master")
-        return labels.isEmpty() ? Records() : findService(labels, kind == "master");
+        return labels.isEmpty() ? Records() : findService(labels, kind == "srv" ? View::Hosts : View::Master, lookup);
     if (kind == "ns" && labels.isEmpty())
-        return Records{addressRecord(local)};
+        return Records{addressRecord(lookup.local)};
     if (kind == "addr" && labels.isEmpty())
         return Records();
     const auto address = kind == "addr" && labels.size() == 1 ? parseHexAddress(labels[0]) : std::nullopt;
@@ -95,88 +110,170 @@ std::optional<DnsRecord> DnsNames::addressOf(const QByteArray &target, const QHo
     return parseHexAddress(target.sliced(1, target[0]));
 }
 
+void DnsNames::dropUnused()
+{
+    for (auto service = m_services.begin(); service != m_services.end();)
+        service = std::exchange(service->second.isUsed, false) ? std::next(service) : m_services.erase(service);
+}
+
 /// labels: those before "srv" or "master". A service may have a name such as "_tcp.shop", so all meanings are tried.
-std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &labels, bool onlyMaster)
+std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &labels, View view, Lookup &lookup)
 {
     const auto [service, hasNamesBelow] = match(labels);
-    Records records = machinesOf(service, onlyMaster);
-    if (const Records ports = portsOf(labels, onlyMaster); !ports.empty()) {
-        std::erase_if(records, [](const DnsRecord &record) { return record.type == Type::Cname; });
-        records.insert(records.end(), ports.begin(), ports.end());
+    const DnsRecordSets &machines = recordsOf(service, view, lookup);
+    Records records;
+    for (const Type type : {Type::A, Type::Aaaa})
+        pick(machines, {}, type, lookup, records);
+    if (labels.size() >= 3 && isProtocolLabel(labels[1])) {
+        const DnsRecordSets &ports = recordsOf(match(labels.mid(2)).service, view, lookup);
+        pick(ports, labels[0] + labels[1], Type::Srv, lookup, records);
     }
+    if (records.empty() && machines.count({}, Type::Cname) == 1)
+        pick(machines, {}, Type::Cname, lookup, records);
     const bool exists = !records.empty() || !service.isEmpty() || hasNamesBelow
         || (isProtocolLabel(labels[0]) && !match(labels.mid(1)).service.isEmpty());
     return exists ? std::optional(std::move(records)) : std::nullopt;
 }
 
+/// labels: those before the domain.
+std::optional<DnsNames::Records> DnsNames::findConsulName(QByteArrayList labels, Lookup &lookup)
+{
+    if (labels.last() == consulDatacenter)
+        labels.removeLast();
+    const bool isBelowService = !labels.isEmpty() && labels.last() == "service";
+    if (isBelowService)
+        labels.removeLast();
+    if (hasDotInLabel(labels))
+        return std::nullopt;
+    if (labels.isEmpty())
+        return Records();
+    if (labels.size() == 2 && labels[0].startsWith('_') && labels[1].startsWith('_')) {
+        const QByteArray tag = labels[1] == "_tcp" ? QByteArray() : labels[1].sliced(1);
+        return findInstances(match({labels[0].sliced(1)}).service, tag, lookup);
+    }
+    bool hasNamesBelow = labels.size() == 1 && labels[0].startsWith('_');
+    // In Consul, the last label is the service. If there is no such service, it may be the end of a name with dots.
+    for (qsizetype tagLabels = isBelowService ? labels.size() - 1 : -1; tagLabels >= 0; --tagLabels) {
+        const ServiceNames::Match found = match(labels.mid(tagLabels));
+        if (!found.service.isEmpty()) {
+            auto records = findInstances(found.service, labels.first(tagLabels).join('.'), lookup);
+            if (records)
+                return records;
+            break;
+        }
+        hasNamesBelow = hasNamesBelow || (tagLabels == 0 && found.hasNamesBelow);
+    }
+    return hasNamesBelow ? std::optional(Records()) : std::nullopt;
+}
+
+/// As in Consul, a name without instances does not exist, and one without addresses is an alias of any instance.
+std::optional<DnsNames::Records> DnsNames::findInstances(const QByteArray &service, const QByteArray &tag,
+                                                         Lookup &lookup)
+{
+    const DnsRecordSets &sets = recordsOf(service, View::Consul, lookup);
+    Records records;
+    for (const Type type : {Type::A, Type::Aaaa})
+        pick(sets, tag, type, lookup, records);
+    if (records.empty() && lookup.type != Type::Srv)
+        sets.pick(tag, Type::Cname, 1, m_random, records);
+    else
+        pick(sets, tag, Type::Srv, lookup, records);
+    const bool exists = !records.empty() || sets.count(tag, hasNamesBelowType) > 0;
+    return exists ? std::optional(std::move(records)) : std::nullopt;
+}
+
 ServiceNames::Match DnsNames::match(const QByteArrayList &labels) const
 {
-    // A dot within a label separates nothing.
-    if (std::ranges::any_of(labels, [](const QByteArray &label) { return label.contains('.'); }))
-        return {};
-    return m_store.matchService(labels.join('.'));
+    return hasDotInLabel(labels) ? ServiceNames::Match() : m_store.matchService(labels.join('.'));
 }
 
-/// Returns the addresses of a service. Without any, it returns a CNAME if all endpoints have the same name.
-DnsNames::Records DnsNames::machinesOf(const QByteArray &service, bool onlyMaster)
+void DnsNames::pick(const DnsRecordSets &sets, const QByteArray &key, Type type, const Lookup &lookup, Records &records)
 {
-    Records addresses;
-    Records names;
-    for (const RecordPointer &host : hostsInService(service, onlyMaster)) {
-        const Endpoints endpoints = endpointsOf(*host);
-        for (const Endpoint &endpoint : endpoints)
-            (endpoint.machine.type == Type::Cname ? names : addresses).push_back(endpoint.machine);
-    }
-    removeRepeatedRecords(addresses);
-    removeRepeatedRecords(names);
-    return std::move(addresses.empty() && names.size() == 1 ? names : addresses);
+    sets.pick(key, type, lookup.type == type || lookup.type == Type::Any ? lookup.maxRecords : 1, m_random, records);
 }
 
-/// Returns the SRV records, if the labels have the form _ENDPOINT._PROTOCOL.SERVICE.
-DnsNames::Records DnsNames::portsOf(const QByteArrayList &labels, bool onlyMaster)
+/// name: of a service; may be empty.
+const DnsRecordSets &DnsNames::recordsOf(const QByteArray &name, View view, Lookup &lookup)
 {
-    Records records;
-    if (labels.size() < 3 || !isProtocolLabel(labels[1]))
-        return records;
-    const bool isUdp = labels[1] == "_udp";
-    for (const RecordPointer &host : hostsInService(match(labels.mid(2)).service, onlyMaster)) {
-        const Endpoints endpoints = endpointsOf(*host);
-        const auto found = std::ranges::find(endpoints, labels[0], &Endpoint::label);
-        if (found != endpoints.end() && found->service && !(isUdp && found->isOnlyTcp))
-            records.push_back(*found->service);
+    constexpr qsizetype hostsAtOnce = 16;
+    static const DnsRecordSets none;
+    if (name.isEmpty())
+        return none;
+    auto found = m_services.find({name, view});
+    if (found == m_services.end())
+        found = m_services.emplace(std::pair(name, view), Service{HostFollower(m_store, m_index, name)}).first;
+    Service &service = found->second;
+    service.isUsed = true;
+    if (view == View::Master) {
+        const RecordPointer host = m_index.masterOf(name, ServiceIndex::Scope::InService);
+        const QByteArray master = host
+            ? host->name().toByteArray() + ' ' + QByteArray::number(host->changedAt.toMicroseconds())
+            : QByteArray();
+        if (std::exchange(service.master, master) != master)
+            service.records.put({}, host ? ownRecordsOf(*host) : DnsRecordSets::Contribution(), m_random);
+        return service.records;
     }
-    removeRepeatedRecords(records);
+    const auto apply = [&](const HostFollower::Update &update) {
+        DnsRecordSets::Contribution records;
+        if (update.record && update.state.isAlive && !update.state.hasMaintenance)
+            records = view == View::Consul ? consulRecordsOf(*update.record) : ownRecordsOf(*update.record);
+        service.records.put(update.host, records, m_random);
+    };
+    if (!service.follower.advance(hostsAtOnce, apply))
+        lookup.isUnfinished = true;
+    return service.records;
+}
+
+/// The key of a machine is empty. That of a port is "_ENDPOINT_PROTOCOL".
+DnsRecordSets::Contribution DnsNames::ownRecordsOf(const Record &host) const
+{
+    DnsRecordSets::Contribution records;
+    QSet<QByteArray> labels; // If two endpoints differ only in case, the first one has the label.
+    for (const ServiceEndpoint &endpoint : endpointsOf(host.body())) {
+        const std::optional<DnsRecord> machine = machineRecord(endpoint);
+        if (!machine)
+            continue;
+        records.emplace_back(QByteArray(), *machine);
+        const QByteArray label = '_' + endpoint.name.toLower();
+        const bool isFirst = !labels.contains(label);
+        labels.insert(label);
+        if (!isFirst || endpoint.port == 0)
+            continue;
+        const DnsRecord port = portRecord(endpoint, *machine);
+        records.emplace_back(label + "_tcp", port);
+        if (endpoint.scheme != "http" && endpoint.scheme != "https" && endpoint.scheme != "tcp")
+            records.emplace_back(label + "_udp", port);
+    }
     return records;
 }
 
-/// service: may be empty.
-std::vector<RecordPointer> DnsNames::hostsInService(const QByteArray &service, bool onlyMaster) const
+/// The keys are the tags, and an empty one.
+DnsRecordSets::Contribution DnsNames::consulRecordsOf(const Record &host) const
 {
-    if (service.isEmpty())
+    const std::optional<ConsulService> service = consulServiceOf(host.body());
+    const std::optional<DnsRecord> machine = service ? machineRecord(service->endpoint) : std::nullopt;
+    if (!machine)
         return {};
-    return m_liveness.select(m_store.members(*ResourcePath::services().member(service), {}).records,
-                             {.onlyInService = true, .onlyMaster = onlyMaster});
+    const DnsRecord port = portRecord(service->endpoint, *machine);
+    DnsRecordSets::Contribution records{{{}, *machine}, {{}, port}};
+    for (const QByteArray &spelling : service->tags) {
+        // Traefik's long settings are tags, too. Records for them would only cost memory.
+        if (spelling.contains('=') || !encodeDnsName(spelling))
+            continue;
+        const QByteArray tag = spelling.toLower();
+        records.emplace_back(tag, *machine);
+        records.emplace_back(tag, port);
+        for (qsizetype dot = tag.indexOf('.'); dot >= 0; dot = tag.indexOf('.', dot + 1))
+            records.emplace_back(tag.sliced(dot + 1), DnsRecord{hasNamesBelowType, {}});
+    }
+    return records;
 }
 
-/// Returns the endpoints of a host that DNS can name. They are parsed once for each version of the host.
-DnsNames::Endpoints DnsNames::endpointsOf(const Record &host)
+DnsRecord DnsNames::portRecord(const ServiceEndpoint &endpoint, const DnsRecord &machine) const
 {
-    if (const Endpoints *known = m_parsed.find(host))
-        return *known;
-    Endpoints endpoints;
-    for (const ServiceEndpoint &one : nesoi::endpointsOf(host.body())) {
-        const auto name = one.address.isNull() ? encodeDnsName(one.host) : std::nullopt;
-        if (one.address.isNull() && !name)
-            continue;
-        const DnsRecord machine = name ? DnsRecord{Type::Cname, *name, *name} : addressRecord(one.address);
-        const QByteArray target = name ? *name : char(2 * machine.data.size()) + machine.data.toHex() + m_addresses;
-        endpoints.append({.label = '_' + one.name.toLower(),
-                          .isOnlyTcp = one.scheme == "http" || one.scheme == "https" || one.scheme == "tcp",
-                          .machine = machine,
-                          .service = one.port ? std::optional(DnsRecord::service(one.port, target)) : std::nullopt});
-    }
-    m_parsed.insert(host, endpoints);
-    return endpoints;
+    if (machine.type == Type::Cname)
+        return DnsRecord::service(endpoint.port, machine.target);
+    return DnsRecord::service(endpoint.port, char(2 * machine.data.size()) + machine.data.toHex() + m_addresses);
 }
 
 } // namespace nesoi

@@ -4,19 +4,25 @@
 #pragma once
 
 #include "discovery/dnsmessage.h"
-#include "discovery/hostcache.h"
-#include "live/liveness.h"
+#include "discovery/dnsrecordsets.h"
+#include "discovery/hostfollower.h"
+#include "live/serviceindex.h"
 #include "store/store.h"
 
 #include <QByteArray>
 #include <QByteArrayList>
 #include <QHostAddress>
 
+#include <map>
 #include <optional>
+#include <random>
+#include <utility>
 #include <vector>
 
 namespace nesoi
 {
+
+struct ServiceEndpoint;
 
 /// Finds the records of the names in the domain:
 ///
@@ -26,9 +32,13 @@ namespace nesoi
 ///     _ENDPOINT._tcp.SERVICE.srv.DOMAIN     SRV: those that have this endpoint; also with _udp
 ///     ….SERVICE.master.DOMAIN               the same for the master
 ///     HEXADECIMAL.addr.DOMAIN               A or AAAA: this address; the targets of SRV are called so
+///     [TAG.]SERVICE.service[.dc1].DOMAIN    A, AAAA, SRV: the hosts in service, as Consul shows them
+///     _SERVICE._TAG[.service][.dc1].DOMAIN  the same; _tcp stands for any tag
 ///
 /// Invariants: a name exists if a name below it exists (RFC 8020). No record occurs twice, and a CNAME is the only
-/// record of its name (RFC 2181).
+/// record of its name (RFC 2181), except that Consul's names also have SRV records.
+///
+/// It keeps the records of each service that was asked for lately, and applies the changes of its hosts to them.
 ///
 /// Threads: one.
 class DnsNames
@@ -36,43 +46,61 @@ class DnsNames
 public:
     using Records = std::vector<DnsRecord>;
 
+    struct Lookup {
+        QHostAddress local; ///< The address of this node.
+        dns::Type type;
+        size_t maxRecords; ///< Of each type.
+        /// Set if the result is void, because the records of a service are not up to date yet. Each look-up continues
+        /// that work for a moment.
+        bool isUnfinished = false;
+    };
+
     /// domain: in lower case.
-    DnsNames(const Store &store, const Liveness &liveness, const QByteArray &domain);
+    DnsNames(const Store &store, const ServiceIndex &index, const QByteArray &domain);
 
     [[nodiscard]] bool isInDomain(const QByteArrayList &labels) const;
-    /// Returns all records of a name, or nothing if it does not exist in the domain. local: the address of this node.
-    [[nodiscard]] std::optional<Records> find(QByteArrayList labels, const QHostAddress &local);
+    /// Returns the records of a name, or nothing if it does not exist in the domain. They are ordered by type, and at
+    /// random within a type. Of other types than the wanted one, it returns only some.
+    [[nodiscard]] std::optional<Records> find(QByteArrayList labels, Lookup &lookup);
     /// Returns the address that the target of an SRV or NS record stands for, if it is one of this domain's own.
     [[nodiscard]] std::optional<DnsRecord> addressOf(const QByteArray &target, const QHostAddress &local) const;
 
     [[nodiscard]] const QByteArray &domain() const { return m_domain; } ///< Encoded.
     [[nodiscard]] const DnsRecord &soa() const { return m_soa; }
 
-private:
-    struct Endpoint {
-        QByteArray label; ///< An underscore and its name in lower case.
-        bool isOnlyTcp = false;
-        DnsRecord machine; ///< A, AAAA or CNAME.
-        std::optional<DnsRecord> service; ///< Nothing if it has no port.
-    };
-    using Endpoints = QList<Endpoint>;
+    /// Frees the records of the services that were not asked for since the last call.
+    void dropUnused();
 
-    [[nodiscard]] std::optional<Records> findService(const QByteArrayList &labels, bool onlyMaster);
+private:
+    enum class View : quint8 { Hosts, Master, Consul };
+    struct Service {
+        HostFollower follower;
+        DnsRecordSets records{};
+        QByteArray master{}; ///< With View::Master: the name and the version of the host that `records` has.
+        bool isUsed = true;
+    };
+
+    [[nodiscard]] std::optional<Records> findService(const QByteArrayList &labels, View view, Lookup &lookup);
+    [[nodiscard]] std::optional<Records> findConsulName(QByteArrayList labels, Lookup &lookup);
+    [[nodiscard]] std::optional<Records> findInstances(const QByteArray &service, const QByteArray &tag,
+                                                       Lookup &lookup);
     [[nodiscard]] ServiceNames::Match match(const QByteArrayList &labels) const;
-    [[nodiscard]] Records machinesOf(const QByteArray &service, bool onlyMaster);
-    [[nodiscard]] Records portsOf(const QByteArrayList &labels, bool onlyMaster);
-    [[nodiscard]] std::vector<RecordPointer> hostsInService(const QByteArray &service, bool onlyMaster) const;
-    [[nodiscard]] Endpoints endpointsOf(const Record &host);
+    void pick(const DnsRecordSets &sets, const QByteArray &key, dns::Type type, const Lookup &lookup, Records &records);
+    [[nodiscard]] const DnsRecordSets &recordsOf(const QByteArray &name, View view, Lookup &lookup);
+    [[nodiscard]] DnsRecordSets::Contribution ownRecordsOf(const Record &host) const;
+    [[nodiscard]] DnsRecordSets::Contribution consulRecordsOf(const Record &host) const;
+    [[nodiscard]] DnsRecord portRecord(const ServiceEndpoint &endpoint, const DnsRecord &machine) const;
 
     const Store &m_store;
-    const Liveness &m_liveness;
+    const ServiceIndex &m_index;
     const QByteArrayList m_domainLabels;
     // Encoded names:
     const QByteArray m_domain;
     const QByteArray m_addresses; ///< addr.DOMAIN
     const QByteArray m_server; ///< ns.DOMAIN
     const DnsRecord m_soa;
-    HostCache<Endpoints> m_parsed;
+    std::map<std::pair<QByteArray, View>, Service> m_services;
+    std::minstd_rand m_random;
 };
 
 } // namespace nesoi

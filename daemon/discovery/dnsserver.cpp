@@ -5,7 +5,6 @@
 
 #include "network.h"
 
-#include <QNetworkDatagram>
 #include <QNetworkProxy>
 #include <QTcpSocket>
 #include <QTimer>
@@ -31,6 +30,7 @@ constexpr std::chrono::seconds maxIdle(60); ///< Time after which a connection w
 constexpr qsizetype maxUnsent = 4 * dns::maxTcp; ///< A client that does not read gets no more responses.
 constexpr qsizetype maxDatagram = 4096; ///< Of a query.
 constexpr int datagramsAtOnce = 256; ///< Before connections get their turn.
+constexpr size_t maxUnfinished = 4096; ///< Further datagrams that would have to wait are dropped.
 
 bool isPublic(const QHostAddress &client)
 {
@@ -88,11 +88,17 @@ DnsServer::DnsServer(int maxClients, std::unique_ptr<DnsZone> zone)
     , m_zone(std::move(zone))
     , m_udp(new QUdpSocket(this))
     , m_tcp(new QTcpServer(this))
+    , m_continue(new QTimer(this))
 {
     m_udp->setProxy(QNetworkProxy::NoProxy);
     m_tcp->setProxy(QNetworkProxy::NoProxy);
     connect(m_udp, &QUdpSocket::readyRead, this, &DnsServer::readDatagrams);
     connect(m_tcp, &QTcpServer::newConnection, this, &DnsServer::accept);
+    connect(m_continue, &QTimer::timeout, this, &DnsServer::continueUnfinished);
+    auto *unused = new QTimer(this);
+    unused->setInterval(unusedViewInterval);
+    connect(unused, &QTimer::timeout, this, [this] { m_zone->dropUnused(); });
+    connect(&m_thread, &QThread::started, unused, qOverload<>(&QTimer::start));
 }
 
 DnsServer::~DnsServer()
@@ -132,14 +138,32 @@ void DnsServer::readDatagrams()
         if (!query.isValid())
             return;
         m_queries.fetch_add(1, std::memory_order_relaxed);
-        const auto transport
-            = isPublic(query.senderAddress()) ? DnsZone::Transport::PublicUdp : DnsZone::Transport::Udp;
-        QByteArray response = m_zone->respond(query.data(), transport, query.destinationAddress());
-        if (!response.isEmpty())
-            replyFromAskedAddress(*m_udp, query, std::move(response));
+        answer(query);
     }
     if (m_udp->hasPendingDatagrams())
         QMetaObject::invokeMethod(this, &DnsServer::readDatagrams, Qt::QueuedConnection);
+}
+
+void DnsServer::answer(const QNetworkDatagram &query)
+{
+    const auto transport = isPublic(query.senderAddress()) ? DnsZone::Transport::PublicUdp : DnsZone::Transport::Udp;
+    std::optional<QByteArray> response = m_zone->respond(query.data(), transport, query.destinationAddress());
+    if (response && !response->isEmpty()) {
+        replyFromAskedAddress(*m_udp, query, *std::move(response));
+    } else if (!response && m_unfinished.size() < maxUnfinished) {
+        m_unfinished.push_back(query);
+        m_continue->start();
+    }
+}
+
+/// Tries one query again. New ones come before the next.
+void DnsServer::continueUnfinished()
+{
+    const QNetworkDatagram query = std::move(m_unfinished.front());
+    m_unfinished.pop_front();
+    answer(query);
+    if (m_unfinished.empty())
+        m_continue->stop();
 }
 
 void DnsServer::accept()
@@ -157,8 +181,18 @@ void DnsServer::accept()
         connect(idle, &QTimer::timeout, client, &QTcpSocket::abort);
         // Parts of a question do not keep the connection open (RFC 7766, 6.2.3).
         connect(client, &QTcpSocket::bytesWritten, idle, qOverload<>(&QTimer::start));
-        connect(client, &QTcpSocket::readyRead, this, [this, client] { readStream(*client); });
-        connect(client, &QTcpSocket::bytesWritten, this, [this, client] { readStream(*client); });
+        auto *again = new QTimer(client);
+        again->setSingleShot(true);
+        const auto read = [this, client, again] {
+            const bool isFinished = readStream(*client);
+            // While a question waits, Qt must not read on: at the end of the input, it would close the connection.
+            client->setReadBufferSize(isFinished ? 2 + dns::maxTcp : 1);
+            if (!isFinished)
+                again->start();
+        };
+        connect(again, &QTimer::timeout, this, read);
+        connect(client, &QTcpSocket::readyRead, this, read);
+        connect(client, &QTcpSocket::bytesWritten, this, read);
         connect(client, &QTcpSocket::disconnected, this, [this, client] {
             --m_clients;
             client->deleteLater();
@@ -168,26 +202,33 @@ void DnsServer::accept()
     }
 }
 
-/// Answers the questions that have arrived completely. Each message begins with its length.
-void DnsServer::readStream(QTcpSocket &client)
+/// Answers the questions that have arrived completely. Each message begins with its length. Returns false if one
+/// needs another call.
+bool DnsServer::readStream(QTcpSocket &client)
 {
     std::array<char, 2> length{};
+    bool isFinished = true;
     while (client.bytesToWrite() < maxUnsent && client.peek(length.data(), 2) == 2) {
         const qint64 size = qFromBigEndian<quint16>(length.data());
         if (client.bytesAvailable() < 2 + size)
             break;
+        const std::optional<QByteArray> response
+            = m_zone->respond(client.peek(2 + size).sliced(2), DnsZone::Transport::Tcp, client.localAddress());
+        isFinished = response.has_value();
+        if (!isFinished)
+            break;
+        client.skip(2 + size);
         m_queries.fetch_add(1, std::memory_order_relaxed);
-        const QByteArray response
-            = m_zone->respond(client.read(2 + size).sliced(2), DnsZone::Transport::Tcp, client.localAddress());
-        if (response.isEmpty()) {
+        if (response->isEmpty()) {
             client.abort();
-            return;
+            return true;
         }
-        qToBigEndian(quint16(response.size()), length.data());
+        qToBigEndian(quint16(response->size()), length.data());
         client.write(length.data(), 2);
-        client.write(response);
+        client.write(*response);
     }
     client.flush(); // If the client has closed its half of the connection, Qt discards what is unsent.
+    return isFinished;
 }
 
 } // namespace nesoi

@@ -6,16 +6,19 @@
 #include "discovery/dnszone.h"
 
 #include <QHostAddress>
+#include <QNetworkDatagram>
 #include <QObject>
 #include <QTcpServer>
 #include <QThread>
 #include <QUdpSocket>
 
 #include <atomic>
+#include <deque>
 #include <memory>
 #include <optional>
 
 class QTcpSocket;
+class QTimer;
 
 namespace nesoi
 {
@@ -40,13 +43,17 @@ public:
 
 private:
     void readDatagrams();
+    void answer(const QNetworkDatagram &query);
+    void continueUnfinished();
     void accept();
-    void readStream(QTcpSocket &client);
+    [[nodiscard]] bool readStream(QTcpSocket &client);
 
     const int m_maxClients;
     const std::unique_ptr<DnsZone> m_zone;
     QUdpSocket *const m_udp;
     QTcpServer *const m_tcp;
+    std::deque<QNetworkDatagram> m_unfinished; ///< Queries that wait for the records of a large service.
+    QTimer *const m_continue; ///< Runs while there are any.
     qsizetype m_clients = 0; ///< Over TCP.
     std::atomic<quint64> m_queries = 0;
     QThread m_thread;

@@ -5,7 +5,6 @@
 
 #include <QSet>
 
-#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -28,20 +27,20 @@ bool isAlias(const std::optional<DnsNames::Records> &records)
 
 } // namespace
 
-DnsZone::DnsZone(const Store &store, const Liveness &liveness, const QByteArray &domain, std::function<Code()> refusal)
-    : m_names(store, liveness, domain)
+DnsZone::DnsZone(const Store &store, const ServiceIndex &index, const QByteArray &domain, std::function<Code()> refusal)
+    : m_names(store, index, domain)
     , m_refusal(std::move(refusal))
-    , m_random(std::random_device()())
 {
 }
 
-QByteArray DnsZone::respond(QByteArrayView message, Transport transport, const QHostAddress &local)
+std::optional<QByteArray> DnsZone::respond(QByteArrayView message, Transport transport, const QHostAddress &local)
 {
     const auto query = parseDnsQuery(message);
     if (!query)
-        return {};
+        return QByteArray();
     const bool isTcp = transport == Transport::Tcp;
-    DnsResponse response(*query, isTcp ? dns::maxTcp : query->edns.value_or(DnsQuery::Edns()).maxUdp);
+    const qsizetype maxSize = isTcp ? dns::maxTcp : query->edns.value_or(DnsQuery::Edns()).maxUdp;
+    DnsResponse response(*query, maxSize);
     if (query->error != Code::NoError)
         return response.finish(query->error);
     if (!m_names.isInDomain(query->labels))
@@ -52,7 +51,11 @@ QByteArray DnsZone::respond(QByteArrayView message, Transport transport, const Q
         response.setTruncated();
         return response.finish(Code::NoError);
     }
-    const Answer answer = lookUp(*query, local);
+    // These are more records than fit, so a response that lacks some is truncated.
+    DnsNames::Lookup lookup{local, query->type, size_t(maxSize / dns::minRecordSize + 1)};
+    const Answer answer = lookUp(*query, lookup);
+    if (lookup.isUnfinished)
+        return std::nullopt;
     // Over TCP, a client cannot ask for more. It gets a random choice of the hosts, which it could discard if
     // truncated.
     if (!write(answer, local, response) && !isTcp)
@@ -60,10 +63,10 @@ QByteArray DnsZone::respond(QByteArrayView message, Transport transport, const Q
     return response.finish(answer.code);
 }
 
-DnsZone::Answer DnsZone::lookUp(const DnsQuery &query, const QHostAddress &local)
+DnsZone::Answer DnsZone::lookUp(const DnsQuery &query, DnsNames::Lookup &lookup)
 {
     Answer answer;
-    auto found = m_names.find(query.labels, local);
+    auto found = m_names.find(query.labels, lookup);
     bool isInDomain = true;
     while (isAlias(found)) {
         if (answer.aliases.size() == maxAliases)
@@ -71,7 +74,7 @@ DnsZone::Answer DnsZone::lookUp(const DnsQuery &query, const QHostAddress &local
         answer.aliases.push_back(found->front());
         const QByteArrayList target = labelsOfDnsName(found->front().target);
         isInDomain = m_names.isInDomain(target);
-        found = m_names.find(target, local);
+        found = m_names.find(target, lookup);
     }
     if (!answer.aliases.empty() && (query.type == Type::Cname || query.type == Type::Any))
         return {.records = {answer.aliases.front()}};
@@ -83,9 +86,6 @@ DnsZone::Answer DnsZone::lookUp(const DnsQuery &query, const QHostAddress &local
         answer.code = Code::NoSuchName; // It describes the last name (RFC 2308, 2.1).
     if (query.type != Type::Any)
         std::erase_if(answer.records, [&](const DnsRecord &record) { return record.type != query.type; });
-    std::ranges::shuffle(answer.records, m_random);
-    if (query.type == Type::Any)
-        std::ranges::stable_sort(answer.records, {}, &DnsRecord::type);
     answer.isNegative = answer.records.empty();
     return answer;
 }

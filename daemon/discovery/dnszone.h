@@ -11,7 +11,6 @@
 
 #include <functional>
 #include <optional>
-#include <random>
 
 namespace nesoi
 {
@@ -23,7 +22,7 @@ class DnsZone
 {
 public:
     /// domain: in lower case. refusal: optional; returns the error of a node that must not answer, or NoError.
-    DnsZone(const Store &store, const Liveness &liveness, const QByteArray &domain,
+    DnsZone(const Store &store, const ServiceIndex &index, const QByteArray &domain,
             std::function<dns::Code()> refusal = {});
 
     enum class Transport : quint8 {
@@ -32,8 +31,13 @@ public:
         /// Over UDP from a public address, which may be forged. So the response is never longer than the question.
         PublicUdp,
     };
-    /// Returns nothing if the message deserves no response. local: the address to which the client has sent it.
-    [[nodiscard]] QByteArray respond(QByteArrayView message, Transport transport, const QHostAddress &local);
+    /// Returns an empty response if the message deserves none. local: the address to which the client has sent it.
+    ///
+    /// Returns nothing if many hosts of the service must be read first. The caller should then serve other clients, and
+    /// repeat the call, which continues the work.
+    [[nodiscard]] std::optional<QByteArray> respond(QByteArrayView message, Transport transport,
+                                                    const QHostAddress &local);
+    void dropUnused() { m_names.dropUnused(); }
 
 private:
     /// What the zone has for a question.
@@ -44,12 +48,11 @@ private:
         dns::Code code = dns::Code::NoError;
     };
 
-    [[nodiscard]] Answer lookUp(const DnsQuery &query, const QHostAddress &local);
+    [[nodiscard]] Answer lookUp(const DnsQuery &query, DnsNames::Lookup &lookup);
     [[nodiscard]] bool write(const Answer &answer, const QHostAddress &local, DnsResponse &response) const;
 
     DnsNames m_names;
     const std::function<dns::Code()> m_refusal;
-    std::minstd_rand m_random;
 };
 
 } // namespace nesoi

@@ -4,6 +4,8 @@
 #include "discovery/dnszone.h"
 #include "discovery/serviceendpoint.h"
 
+#include <QRandomGenerator>
+#include <QSet>
 #include <QTest>
 #include <QtEndian>
 
@@ -93,6 +95,63 @@ private Q_SLOTS:
         QVERIFY(!isTruncated(response));
         QVERIFY(answersIn(response) > 1300);
         QVERIFY(response.size() <= dns::maxTcp);
+    }
+
+    void aLargeServiceIsReadInStepsAndOnlyOnce()
+    {
+        setHosts(2000);
+        put("/srv/small/h", "10.0.0.1:1");
+        QVERIFY(!m_zone.respond(questionFor(name, Type::Srv), DnsZone::Transport::Udp, QHostAddress::LocalHost));
+        QCOMPARE(answersIn(ask("small.srv", Type::A)), 1);
+        QCOMPARE(m_calls, 1);
+        QVERIFY(isTruncated(ask("shop.srv", Type::A)));
+        QVERIFY(m_calls > 20);
+
+        const QByteArray all = questionFor("shop.srv.nesoi.internal", Type::A);
+        put("/srv/shop/new", "10.9.9.9:1");
+        m_zone.dropUnused();
+        QCOMPARE(answersIn(respond(all, DnsZone::Transport::Tcp)), 2001);
+        QCOMPARE(m_calls, 1);
+        m_zone.dropUnused();
+        m_zone.dropUnused();
+        QCOMPARE(answersIn(respond(all, DnsZone::Transport::Tcp)), 2001);
+        QVERIFY(m_calls > 20);
+    }
+
+    void truncatedResponsesHaveEachHostInTurn()
+    {
+        setHosts(100);
+        QSet<QByteArray> addresses;
+        for (int i = 0; i < 5000 && addresses.size() < 100; ++i)
+            addresses.insert(ask("shop.srv", Type::A).last(4));
+        QCOMPARE(addresses.size(), 100);
+    }
+
+    /// In the longer rounds, the ServiceIndex forgets the first changes.
+    void recordsFollowRandomChanges()
+    {
+        setHosts(0);
+        QRandomGenerator random(1);
+        QHash<QByteArray, int> hosts;
+        for (int round = 0; round < 300; ++round) {
+            for (int left = random.bounded(round % 10 == 0 ? 200 : 5); left > 0; --left) {
+                const QByteArray path = "/srv/shop/h" + QByteArray::number(random.bounded(12));
+                if (random.bounded(2) == 0) {
+                    hosts[path] = random.bounded(8);
+                    put(path, "10.0.0." + QByteArray::number(hosts[path]) + ":1");
+                } else {
+                    hosts.remove(path);
+                    remove(path);
+                }
+            }
+            const QSet<int> expected(hosts.cbegin(), hosts.cend());
+            for (const char *below : {"shop.srv", "shop.service"}) {
+                const QByteArray response = ask(below, Type::A);
+                QCOMPARE(answersIn(response), expected.size());
+                for (const int last : expected)
+                    QVERIFY(response.contains("\0\4\x0a\0\0"_ba + char(last)));
+            }
+        }
     }
 
     void publicClientsMustUseTcp()
@@ -268,15 +327,19 @@ private:
 
     QByteArray respond(const QByteArray &message, DnsZone::Transport transport = DnsZone::Transport::Udp)
     {
-        return m_zone.respond(message, transport, QHostAddress::LocalHost);
+        for (m_calls = 1;; ++m_calls) {
+            if (const auto response = m_zone.respond(message, transport, QHostAddress::LocalHost))
+                return *response;
+        }
     }
 
     QByteArray ask(const QByteArray &below, Type type) { return respond(questionFor(below + ".nesoi.internal", type)); }
 
     void apply(const QByteArray &path, Record::Kind kind, const QByteArray &body)
     {
-        m_store.apply(RecordPointer(Record::create(*ResourcePath::fromRecordText(path),
-                                                   HybridTime::fromMicroseconds(++m_time), NodeId{1}, kind, body)));
+        const RecordPointer record(Record::create(*ResourcePath::fromRecordText(path),
+                                                  HybridTime::fromMicroseconds(++m_time), NodeId{1}, kind, body));
+        m_index.committed({.changes = {m_store.apply(record)}});
     }
 
     void put(const QByteArray &path, const QByteArray &endpoint)
@@ -296,10 +359,12 @@ private:
     }
 
     qint64 m_time = 0;
+    int m_calls = 0; ///< How many the last response has needed.
     Store m_store;
     Liveness m_liveness{
         m_store, {.cluster = [] { return 0; }, .steady = [] { return 0; }, .upSince = [] { return 0; }}, {}, 0};
-    DnsZone m_zone{m_store, m_liveness, "nesoi.internal"};
+    ServiceIndex m_index{m_store, m_liveness};
+    DnsZone m_zone{m_store, m_index, "nesoi.internal"};
 };
 
 QTEST_GUILESS_MAIN(TestDnsZone)

@@ -31,14 +31,16 @@ struct Zone {
 
     void add(const char *path, const QByteArray &endpoint)
     {
-        store.apply(RecordPointer(Record::create(*ResourcePath::fromRecordText(path), HybridTime::fromMicroseconds(1),
-                                                 NodeId{1}, Record::Kind::Value, hostWith(endpoint))));
+        const RecordPointer host(Record::create(*ResourcePath::fromRecordText(path), HybridTime::fromMicroseconds(1),
+                                                NodeId{1}, Record::Kind::Value, hostWith(endpoint)));
+        index.committed({.changes = {store.apply(host)}});
     }
 
     Store store;
     Liveness liveness{
         store, {.cluster = [] { return 0; }, .steady = [] { return 0; }, .upSince = [] { return 0; }}, {}, 0};
-    DnsZone zone{store, liveness, "nesoi.internal"};
+    ServiceIndex index{store, liveness};
+    DnsZone zone{store, index, "nesoi.internal"};
 };
 
 } // namespace
@@ -48,7 +50,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static Zone zone;
     const QByteArrayView question(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));
     const auto sizeOver = [&](DnsZone::Transport transport) {
-        return zone.zone.respond(question, transport, QHostAddress::LocalHost).size();
+        return zone.zone.respond(question, transport, QHostAddress::LocalHost).value().size();
     };
     require(sizeOver(DnsZone::Transport::PublicUdp) <= question.size(),
             "a response to a public address is not longer than its question");

@@ -251,6 +251,36 @@ class Dns(DiscoveryTest):
         self.assert_answers(port)
         self.assertEqual(dig(port, "db.srv", "A").answers, ["10.9.9.9", "db.example."])
 
+    def test_names_of_consul(self):
+        node = self.start_with_services()
+        self.set_hosts([node], "cart", {
+            "a": {"endpoints": {"admin": "10.0.0.1:1", "http": "http://10.0.0.7/"}, "tags": ["Blue", "v1.2"]},
+            "b": {"endpoints": {"http": "http://[fd00::7]:81/"}, "tags": ["green"]},
+            "c": {"endpoints": {"http": "http://10.0.0.8/"}, "tags": ["off"]}})
+        self.assertEqual(node.request("PUT", "/srv/cart/c/maintenance")[0], 201)
+        blue, green = "0 1 80 0a000007.addr.nesoi.internal.", f"0 1 81 fd{7:030}.addr.nesoi.internal."
+        both = ("cart.service", "cart.service.dc1", "_cart._tcp.service", "_cart._tcp", "_cart._tcp.dc1")
+        only_blue = ("blue.cart.service", "V1.2.cart.service.dc1", "_cart._blue.service")
+        answers = {
+            **{(name, "SRV"): [blue, green] for name in both}, **{(name, "SRV"): [blue] for name in only_blue},
+            **{(name, "A"): [] for name in ("service", "dc1", "_tcp.service", "green.cart.service", "2.cart.service",
+                                            "sales.service")},
+            **{(name, "A"): None for name in ("off.cart.service", "_cart._udp.service", "none.service", "cart.dc1",
+                                              "cart.service.dc2")},
+            ("cart.service", "A"): ["10.0.0.7"], ("cart.service", "AAAA"): ["fd00::7"],
+            ("billing.service", "A"): ["10.0.0.8"], ("com.acme.sales.service", "A"): ["10.0.0.9"],
+            ("db.service", "CNAME"): ["db.example."], ("db.service", "SRV"): ["0 1 5432 db.example."]}
+        for (name, kind), expected in answers.items():
+            response = dig(node.dns_port, name, kind)
+            self.assertEqual((response.status, response.answers),
+                             ("NXDOMAIN", []) if expected is None else ("NOERROR", expected), response.text)
+
+    def test_example_for_the_names_of_consul(self):
+        port = free_port()
+        node = self.start_node("--dns-port", port, "--dns-domain", "consul")
+        node.put("/srv/shop/web1", {"endpoints": {"http": "http://10.0.0.7:8080/"}, "tags": ["blue"]})
+        self.assertEqual(*self.run_example(recipe("guides/consul.md", "DNS", "dig", {"8600": port})))
+
     def test_long_answers(self):
         node = self.start_with_services()
         self.set_hosts([node], "six", hosts_at([f"http://[fd00::{number + 1:x}]/" for number in range(300)]))
@@ -263,7 +293,10 @@ class Dns(DiscoveryTest):
         self.assertEqual(len(set(addresses)), 300)
 
     def test_a_client_sends_several_questions_and_closes_its_half(self):
-        port = self.start_with_services().dns_port
+        node = self.start_with_services()
+        port = node.dns_port
+        # With this many hosts, the first question has to wait.
+        self.set_hosts([node], "shop", hosts_at(["http://10.0.0.7/"] * max(HOST_COUNTS)))
         question = struct.pack(">6H", 1, 0, 1, 0, 0, 0) + b"\4shop\3srv\5nesoi\10internal\0\0\1\0\1"
         with socket.create_connection((LOOPBACK, port), LIMIT) as client, client.makefile("rb") as responses:
             client.sendall((struct.pack(">H", len(question)) + question) * 20)
