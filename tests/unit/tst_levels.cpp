@@ -222,7 +222,7 @@ private Q_SLOTS:
 
     void format3SkipsWhatIsUnknown()
     {
-        const QByteArray head = QByteArray::fromHex("4e53 03 77 01020304 0000000000000009 01 00 00 00 00 c0 00");
+        const QByteArray head = QByteArray::fromHex("4e53 03 77 01020304 0000000000000009 01 00 00 00 00 80 00");
         const QByteArray details
             = QByteArray::fromHex("0000000000000009 01 01 f0 0a000001 1999 00 00") + withLength("9 L9");
         const QByteArray records = futureRecord(1 + 64 + 128, "/app/a", "more") + futureRecord(0, "/app/no-kind")
