@@ -57,7 +57,7 @@ public:
         // Hosts of several services with the same name are one node. It has the address of the first one.
         const Row *previous = continuesNode(chunk) ? &firstRowOf(chunk) : nullptr;
         for (const Row &row : m_chunks[chunk]->rows) {
-            if (isSelected(row) && !(m_query.endpoint == Nodes && previous && previous->host == row.host))
+            if (isSelected(row) && (m_query.endpoint != Nodes || !previous || previous->host != row.host))
                 previous = rows.emplace_back(&row);
         }
         return rows;
@@ -112,10 +112,10 @@ private:
         const QByteArray &node = firstRowOf(chunk).host;
         while (chunk-- > 0) {
             const std::vector<Row> &rows = m_chunks[chunk]->rows;
-            for (auto row = rows.rbegin(); row != rows.rend(); ++row) {
-                if (row->host != node || isSelected(*row))
-                    return row->host == node;
-            }
+            const auto last = std::find_if(rows.rbegin(), rows.rend(),
+                                           [&](const Row &row) { return row.host != node || isSelected(row); });
+            if (last != rows.rend())
+                return last->host == node;
         }
         return false;
     }
