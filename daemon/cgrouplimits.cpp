@@ -99,4 +99,10 @@ CgroupLimits CgroupLimits::read(const QString &root)
     return limits;
 }
 
+int defaultMaxConnections(qint64 memoryBytes, qint64 files, bool hasTls)
+{
+    const qint64 bytesForEach = (hasTls ? 96 : 16) * qint64(1024); // About twice of what a long poll needs.
+    return static_cast<int>(std::clamp<qint64>(std::min(memoryBytes / bytesForEach, files / 2), 32'768, 262'144));
+}
+
 } // namespace nesoi

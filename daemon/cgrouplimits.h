@@ -20,4 +20,7 @@ struct CgroupLimits {
     [[nodiscard]] static CgroupLimits read(const QString &root = {});
 };
 
+/// Returns how many connections a node accepts without --max-connections, given its memory and its limit on open files.
+[[nodiscard]] int defaultMaxConnections(qint64 memoryBytes, qint64 files, bool hasTls);
+
 } // namespace nesoi

@@ -93,11 +93,11 @@ int affordableHookConnections(int clients)
     return static_cast<int>(std::clamp<qint64>(left / 3, 3, HookSender::Settings().maxConnections));
 }
 
-/// Returns half of the memory of the machine or of this process's control group.
-qint64 defaultMaxStorage()
+/// Returns the memory of the machine or of this process's control group.
+qint64 usableMemory()
 {
     const qint64 memory = qint64(sysconf(_SC_PHYS_PAGES)) * sysconf(_SC_PAGESIZE);
-    return std::min(memory, CgroupLimits::read().memoryBytes.value_or(memory)) / 2;
+    return std::min(memory, CgroupLimits::read().memoryBytes.value_or(memory));
 }
 
 /// Returns the number of processors that this process may use. Qt knows its cpuset, but not its quota.
@@ -272,10 +272,13 @@ void Node::Private::makeWorkers()
     budget.limits = options.limits;
     budget.reserve.setEssential(essentialRequests());
     budget.isPrivate = !security.keys()->isEmpty();
-    budget.limits.maxConnections = affordableConnections(options.limits.maxConnections);
-    if (budget.limits.maxConnections < options.limits.maxConnections)
+    const int wanted = options.limits.maxConnections > 0
+        ? options.limits.maxConnections
+        : defaultMaxConnections(usableMemory(), maxOpenFiles(), !options.tlsCertificate.isEmpty());
+    budget.limits.maxConnections = affordableConnections(wanted);
+    if (budget.limits.maxConnections < wanted)
         qCInfo(lcNode, "This node accepts at most %d connections, not %d: the limit on open files allows no more.",
-               budget.limits.maxConnections, options.limits.maxConnections);
+               budget.limits.maxConnections, wanted);
 
     std::vector<HttpWorker *> those;
     const int threads = options.threads > 0 ? options.threads : defaultThreads();
@@ -335,7 +338,7 @@ std::optional<QString> Node::Private::open()
                         .hasClusterKey = !security.keys()->isEmpty(),
                         .mayLoseKey = options.isOpen,
                         .joinsCluster = !options.seeds.isEmpty() || options.beginAlone == BeginAlone::Never},
-                       {.maxStorage = options.maxStorage > 0 ? options.maxStorage : defaultMaxStorage()}, store, clock);
+                       {.maxStorage = options.maxStorage > 0 ? options.maxStorage : usableMemory() / 2}, store, clock);
     if (!opened)
         return opened.error().sentence;
     writer = *std::move(opened);

@@ -62,7 +62,7 @@ struct Options {
     int dnsPort = 0; ///< 0: no DNS.
     QByteArray dnsDomain{"nesoi.internal"}; ///< In lower case.
 
-    HttpLimits limits;
+    HttpLimits limits{.maxConnections = 0}; ///< 0: defaultMaxConnections().
     int threads = 0; ///< HTTP workers; 0: one per core.
     qint64 historyBytes = 64 * 1024 * 1024;
     qint64 maxStorage = 0; ///< Maximum size of the stored data in bytes; 0: half of the memory.

@@ -26,6 +26,7 @@ class TestCgroupLimits : public QObject
 private Q_SLOTS:
     void theLowestLimitsCount_data();
     void theLowestLimitsCount();
+    void connectionsDependOnMemoryAndFiles();
 };
 
 void TestCgroupLimits::theLowestLimitsCount_data()
@@ -99,6 +100,19 @@ void TestCgroupLimits::theLowestLimitsCount()
     const CgroupLimits limits = CgroupLimits::read(root.path());
     QTEST(limits.memoryBytes.value_or(-1), "memory");
     QTEST(limits.processors.value_or(-1), "processors");
+}
+
+void TestCgroupLimits::connectionsDependOnMemoryAndFiles()
+{
+    constexpr qint64 gibi = qint64(1) << 30;
+    constexpr qint64 files = 524'288;
+    QCOMPARE(defaultMaxConnections(2 * gibi, files, false), 131'072);
+    QCOMPARE(defaultMaxConnections(12 * gibi, files, true), 131'072);
+    QCOMPARE(defaultMaxConnections(64 * gibi, 4 * files, false), 262'144);
+    // Never fewer than 0.2.0 accepted.
+    QCOMPARE(defaultMaxConnections(gibi / 8, files, true), 32'768);
+    QCOMPARE(defaultMaxConnections(64 * gibi, 40'000, false), 32'768);
+    QCOMPARE(defaultMaxConnections(64 * gibi, 100'000, false), 50'000);
 }
 
 QTEST_APPLESS_MAIN(TestCgroupLimits)

@@ -295,6 +295,7 @@ void OptionsTest::everySettingIsReadFromEverySource_data()
     row("request-timeout", "1", "1");
     row("request-timeout", "3600", "3600");
     row("idle-timeout", "86400", "86400");
+    row("max-connections", "0", "0");
     row("max-connections", "1", "1");
     row("max-connections", "1000000", "1000000");
     row("max-input-buffered", "64K", "64K");
@@ -424,7 +425,7 @@ void OptionsTest::badValuesAreRefused_data()
     rows("max-depth", {"0", "1001"});
     rows("request-timeout", {"0", "3601", "1s", "0.5"});
     rows("idle-timeout", {"0", "86401"});
-    rows("max-connections", {"0", "1000001"});
+    rows("max-connections", {"-1", "1000001"});
     rows("max-input-buffered", {"0", "65535", "1025G"});
     rows("max-output-buffered", {"0", "65535", "1025G"});
     rows("max-storage", {"-1", "1025G"});
