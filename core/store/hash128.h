@@ -6,8 +6,6 @@
 #include <QByteArrayView>
 #include <QtEndian>
 
-#include <algorithm>
-
 namespace nesoi
 {
 
@@ -58,11 +56,14 @@ struct Hash128 {
 
     void absorb(QByteArrayView bytes)
     {
-        for (qsizetype at = 0; at < bytes.size(); at += 8) {
-            uchar word[8] = {};
-            std::copy_n(bytes.data() + at, std::min<qsizetype>(8, bytes.size() - at), word);
-            absorb(qFromLittleEndian<quint64>(word));
-        }
+        qsizetype at = 0;
+        for (; at + 8 <= bytes.size(); at += 8)
+            absorb(qFromLittleEndian<quint64>(bytes.data() + at));
+        quint64 rest = 0;
+        for (qsizetype i = at; i < bytes.size(); ++i)
+            rest |= quint64(uchar(bytes[i])) << (8 * (i - at));
+        if (at < bytes.size())
+            absorb(rest);
         absorb(static_cast<quint64>(bytes.size()));
     }
 
