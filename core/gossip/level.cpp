@@ -26,6 +26,8 @@ QByteArray describeMember(const Member &member)
     QByteArrayList facts{member.id.toHex(), member.version.isEmpty() ? "unknown release" : "release " + member.version};
     if (member.state == MemberState::Dead)
         facts.append("dead");
+    else if (member.state == MemberState::Left)
+        facts.append("counts for a day after it has left");
     return member.address.port == 0 ? facts.join(", ") : member.address.toText() + " (" + facts.join(", ") + ')';
 }
 
@@ -55,13 +57,13 @@ QByteArray VersionAndLevel::toText() const
     return version.left(MemberDetails::maxVersionSize - suffix.size()) + suffix;
 }
 
-std::optional<Problem> checkLevel(std::span<const Member> members, int level, QByteArrayView feature)
+std::optional<Problem> checkLevel(std::span<const Member> members, int level, QByteArrayView feature, LeftMembers left)
 {
     QByteArrayList names;
     qsizetype count = 0;
     for (const Member &member : members) {
-        if (member.isLevelKnown && member.level < level && member.state != MemberState::Left
-            && ++count <= maxNamedMembers)
+        const bool counts = member.isLevelKnown && (member.state != MemberState::Left || left == LeftMembers::Count);
+        if (counts && member.level < level && ++count <= maxNamedMembers)
             names.append(describeMember(member));
     }
     if (count == 0)

@@ -43,10 +43,14 @@ struct VersionAndLevel {
     bool operator==(const VersionAndLevel &) const = default;
 };
 
+/// Whether checkLevel() counts the members that have left.
+enum class LeftMembers : quint8 { Ignore, Count };
+
 /// Returns why a client cannot use a feature yet, or nothing if all members have the level that it needs. Dead members
-/// count, because they may return; those that left do not. Neither does a member whose level is not known yet:
-/// it is just joining, and an old node may also join a moment later.
+/// count, because they may return. A member whose level is not known yet does not: it is just joining, and an old node
+/// may also join a moment later.
 /// feature: begins the sentence, such as "/app/shop/schema".
-[[nodiscard]] std::optional<Problem> checkLevel(std::span<const Member> members, int level, QByteArrayView feature);
+[[nodiscard]] std::optional<Problem> checkLevel(std::span<const Member> members, int level, QByteArrayView feature,
+                                                LeftMembers left = LeftMembers::Ignore);
 
 } // namespace nesoi

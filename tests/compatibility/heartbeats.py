@@ -19,6 +19,8 @@ class Heartbeats(ReleaseTest):
             self.restart(self.present, first)
             cluster.await_meeting()
             self._await_heartbeats(second, are_writes=True)
+            self.assertEqual(second.stop(), 0)  # It may return with the same release.
+            self._await_heartbeats(first, are_writes=True)
             self.restart(self.present, second)
             self._await_heartbeats(second, are_writes=False)
             self.restart(self.present, first, NESOI_KEEP_ALIVES="off")

@@ -273,7 +273,8 @@ void SimulatedNode::heartbeat(const ResourcePath &host, const QByteArray &body, 
 {
     if (m_isLeaving)
         return;
-    const bool isAllowed = !checkLevel(m_gossip->members(monotonicNow()), currentLevel, "A keep-alive");
+    const bool isAllowed
+        = !checkLevel(m_gossip->members(monotonicNow()), currentLevel, "A keep-alive", LeftMembers::Count);
     if (isAllowed && state.put && state.body == body && keepAlive(host, state))
         return;
     state = {};

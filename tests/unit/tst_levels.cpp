@@ -113,6 +113,7 @@ private Q_SLOTS:
     {
         std::vector members{member(1, 2), member(2, 0, MemberState::Left), member(3, 1, MemberState::Dead)};
         QVERIFY(!checkLevel(members, 1, "/app/a/schema"));
+        QVERIFY(checkLevel(members, 1, "It", LeftMembers::Count)->detail.endsWith("for a day after it has left)."));
         const auto problem = checkLevel(members, 2, "/app/a/schema");
         QVERIFY(problem);
         QCOMPARE(problem->status, 409);
