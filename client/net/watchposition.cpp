@@ -58,8 +58,15 @@ std::string versionOfYesterday()
     return versionAt(std::time(nullptr) - secondsPerDay, 0);
 }
 
+bool hasLatestVersion(const MemberVersions &members)
+{
+    return !members.empty() && members.begin()->first.starts_with(latestMark);
+}
+
 MemberVersions::const_iterator newestMember(const MemberVersions &members)
 {
+    if (hasLatestVersion(members)) // A member can have the later time of a keep-alive, which a restart loses.
+        return members.begin();
     return std::ranges::max_element(members, {}, &MemberVersions::value_type::second);
 }
 
@@ -140,7 +147,7 @@ bool WatchPosition::isOlder(const MemberVersions &members, bool hasSeenNewest) c
     const bool mayReturn = hasParameter(m_path, "alive"); // A host that is put back in service keeps its version.
     if (!mayReturn && hasReturnedMember(members))
         return true;
-    if (!members.empty() && members.begin()->first.starts_with(latestMark) && members.begin()->second == m_version)
+    if (hasLatestVersion(members) && members.begin()->second == m_version)
         return false;
     if (const auto newest = members.find(m_name); newest != members.end())
         return newest->second < m_version;

@@ -23,7 +23,7 @@ std::string versionOfTime(const std::string &updatedAt);
 /// itself. It may be a heartbeat that the response lacks, or belong to a member that is deleted or filtered out.
 MemberVersions latestVersion(const std::string &name, const std::string &updatedAt);
 
-/// Returns the greatest version, or an empty string if there is none.
+/// Returns the latestVersion(), or else the greatest version, or an empty string if there is none.
 std::string newestVersion(const MemberVersions &members);
 
 /// How far a client has followed a path. It tells whether a response shows an older state.

@@ -116,7 +116,7 @@ struct ServiceIndex::Service {
 
     void noteTime(const RecordPointer &host)
     {
-        if (!latest || host->updatedAt() > latest->updatedAt())
+        if (!latest || host->time > latest->time)
             latest = host;
     }
 

@@ -62,8 +62,7 @@ public:
         /// reader must forget the others.
         bool isWhole = false;
         std::vector<Host> hosts{}; ///< Ordered by name.
-        /// The record of a host with the latest Record::updatedAt(), which may be a tombstone. Null if there is no
-        /// host.
+        /// The record of a host with the latest Record::time, which may be a tombstone. Null if there is no host.
         RecordPointer latest{};
     };
 

@@ -7,6 +7,7 @@ import contextlib
 import http.client
 import http.server
 import json
+import signal
 import subprocess
 import threading
 
@@ -103,6 +104,28 @@ class Followers(ChoiceTest):
         for watch in watches:
             watch.await_output("It is not used while")
             self.assertEqual(watch.output().count('"a": {'), 1)
+
+    def test_keep_alives_that_a_crash_has_lost_do_not_make_the_node_look_behind(self):
+        add_host(self.node, "kept", ttl=600)
+        add_host(self.node, "dying", ttl=3)
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.node.port)) as node:
+            node.request("PUT", "/srv/shop/kept", json.dumps(self.node.get("/srv/shop/kept")), {"Prefer": "keep-alive"})
+            with node.getresponse() as response:
+                response.read()
+                node.request("POST", "/srv/shop/kept/keep-alive", headers={"If-Match": response.headers["ETag"]})
+            self.assertEqual(node.getresponse().status, 204)
+        time = self.node.get("/srv/shop/kept")["updated_at"]
+        eventually("the list has the keep-alive", lambda: self.node.get(ALIVE)["kept"]["updated_at"] == time, LIMIT)
+        watch = self.watch(ALIVE, *naming(self.node))
+        watch.await_output(time)
+        watch.process.send_signal(signal.SIGSTOP)
+        eventually("one has expired", lambda: self.node.alive_hosts() == ["kept"], LIMIT)
+        self.node.kill()
+        self.node.start()  # It does not know the state of the watch, and sends the whole list.
+        self.assertLess(self.node.get("/srv/shop/kept")["updated_at"], time)
+        watch.process.send_signal(signal.SIGCONT)
+        eventually("watch prints the expiry", lambda: "dying" not in watch.output().rpartition("\n{")[2], LIMIT)
+        self.assertNotIn("older version", watch.output())
 
     def test_a_token_for_some_hosts_gets_no_state_and_no_other_host(self):
         key = self.folder / "key"

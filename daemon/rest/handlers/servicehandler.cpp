@@ -86,7 +86,7 @@ PrintedView printDifference(const Read &read, const QByteArray &quotedSince, con
     QByteArray latest = "null";
     if (changes.latest) {
         latest = R"({"host": ")" + changes.latest->name().toByteArray() + R"(", "time": ")"
-            + changes.latest->updatedAt().toUpdatedAt() + "\"}";
+            + changes.latest->time.toUpdatedAt() + "\"}";
     }
     const QByteArray head = "{\"state\": " + state + ", \"since\": " + (changes.isWhole ? "null" : quotedSince)
         + ", \"latest\": " + latest + ", \"hosts\": ";
