@@ -4,6 +4,7 @@
 """A backup returns into a running cluster."""
 
 import contextlib
+import json
 import sqlite3
 from datetime import UTC, datetime
 
@@ -121,6 +122,17 @@ class Restores(TransferTest):
         self.assertEqual(self.restore(backup, node=new)["/srv/web/dead"], "expired")
         for node in (self.node, new):
             eventually("only two are alive", lambda: node.alive_hosts("web") == ["deleted", "moved"])
+
+    def test_host_that_died_after_the_backup_gets_no_new_ttl_on_a_new_node(self) -> None:
+        host = json.dumps({"name": "kept", "endpoints": {}, "ttl": 3})
+        for status in (201, 200):
+            response = self.send(status, self.node, "PUT", "/srv/web/kept", host, {"Prefer": "keep-alive"})
+        self.assertEqual(response.fields["Preference-Applied"], "keep-alive")
+        backup = self.back_up()
+        eventually("the host expires", lambda: not self.node.alive_hosts("web"))
+        new = self.start_with_key()
+        self.assertEqual(self.restore(backup, node=new)["/srv/web/kept"], "expired")
+        self.assertEqual(new.alive_hosts("web"), [])
 
     def test_damaged_backup_changes_nothing(self) -> None:
         backup, new = self.back_up(), self.start_with_key()

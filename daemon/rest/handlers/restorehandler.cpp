@@ -11,6 +11,7 @@
 #include "storage/backupfile.h"
 #include "store/expiryindex.h"
 #include "store/exportdocument.h"
+#include "store/keepalive.h"
 #include "store/revocation.h"
 
 #include <QSet>
@@ -213,7 +214,8 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     const QByteArrayView change = isExpired ? "expired" : exists ? "replaced" : "created";
     if (!current || supersedes(*record, *current)) {
         const auto problem = list(*record, isSecretRevoked(m_node.store, *record) ? "revoked" : change);
-        return problem ? problem : m_pass.merge(record);
+        // Without the mark, a node that has just started would give the host a whole ttl.
+        return problem ? problem : m_pass.merge(isExpired && isKeptAlive(*record) ? markExpired(*record, 0) : record);
     }
     if (record->traits().hasIssuedSecret && isRevoked(*record, *current))
         return m_pass.list(path.text(), "revoked");
