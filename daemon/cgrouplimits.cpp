@@ -101,7 +101,7 @@ CgroupLimits CgroupLimits::read(const QString &root)
 
 int defaultMaxConnections(qint64 memoryBytes, qint64 files, bool hasTls)
 {
-    const qint64 bytesForEach = (hasTls ? 96 : 16) * qint64(1024); // About twice of what a long poll needs.
+    const qint64 bytesForEach = (hasTls ? 96 : 16) * qint64(1024); // Four times what a long poll needs.
     return static_cast<int>(std::clamp<qint64>(std::min(memoryBytes / bytesForEach, files / 2), 32'768, 262'144));
 }
 
