@@ -118,8 +118,10 @@ Result<RecordPointer, Problem> KeepAliveBuffer::accept(const ResourcePath &host,
     if (known.time != refresh.time || known.author.value - refresh.author.value > 2 * refreshPeriodUs)
         return Problem{412, "precondition-failed",
                        host.text() + " is not the version that If-Match names: send the host with PUT."};
+    if (isMarkedExpired(*current))
+        return needsPut(host, "has expired");
     if (!isKeptAlive(*current))
-        return needsPut(host, isMarkedExpired(*current) ? "has expired" : "accepts no keep-alives yet");
+        return needsPut(host, "accepts keep-alives only after a heartbeat with a ttl, and not as a master");
     const quint64 elapsedUs = std::max(
         {sinceRefresh(*current, nowUs), elapsedIn(*current) + 1, known.author.value - refresh.author.value + 1});
     // Hosts that have started together must not all send their PUT together.

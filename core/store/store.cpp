@@ -88,9 +88,7 @@ RecordPointer masterAmong(std::span<const RecordPointer> hosts)
 {
     RecordPointer master;
     for (const RecordPointer &host : hosts) {
-        if (isMaster(host->body())
-            && (!master
-                || std::pair(host->updatedAt(), host->version()) > std::pair(master->updatedAt(), master->version())))
+        if (isMaster(host->body()) && (!master || supersedes(*host, *master)))
             master = host;
     }
     return master;

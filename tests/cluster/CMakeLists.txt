@@ -30,6 +30,7 @@ foreach(scenario
     a_dead_member_counts_until_it_is_removed_or_replaced
     keep_alives_need_no_disk_and_a_crash_neither_expires_nor_revives_hosts
     a_host_that_dies_with_all_nodes_expires_and_stays_expired
+    masters_and_copies_need_a_put
     keep_alives_in_a_partition_do_not_bring_a_deleted_host_back
     an_edit_in_a_partition_does_not_bring_a_secret_back
     clients_can_neither_see_nor_undo_a_revocation

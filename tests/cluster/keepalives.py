@@ -76,6 +76,18 @@ class KeepAlives(Scenario):
             self.assertEqual([_alive(node) for node in cluster.nodes], [set()] * 3)
             self.assertEqual(alone.ask("POST", "/srv/shop/web/keep-alive", fields=condition).status, 404)
 
+    def test_masters_and_copies_need_a_put(self):
+        with self.cluster(1) as cluster:
+            [node] = cluster.nodes
+            condition = {"If-Match": _begin(node, 600)}
+            self.assertEqual(node.ask("POST", "/srv/shop/web/keep-alive?copies=1", fields=condition).status, 400)
+            master = {"name": "web", "endpoints": {}, "ttl": 600, "master": True}
+            node.put("/srv/shop/web", master)
+            answer = node.ask("PUT", "/srv/shop/web", master, KEEP_ALIVE)
+            self.assertNotIn("Preference-Applied", answer.fields)
+            answer = node.ask("POST", "/srv/shop/web/keep-alive", fields={"If-Match": answer.fields["ETag"]})
+            self.assertIn(b"not as a master", answer.body)
+
     def _start_instance(self, cluster: Cluster, name: str) -> subprocess.Popen:
         urls = (argument for node in cluster.nodes for argument in ("--node", f"http://{node.host.address}:{PORT}"))
         command = cluster.nodes[0].host.command("env", "no_proxy=*", str(Elections.client), "run", *urls, "--srv",

@@ -299,12 +299,12 @@ class OpenNode(ApiTest):
                                 HOST | {"ttl": 0}, HOST | {"reap": 315360001}, HOST | {"master": "yes"})
 
     def test_keep_alives(self) -> None:
-        path, prefer = "/srv/shop/web1", {"Prefer": "keep-alive"}
+        path, worker, prefer = "/srv/shop/web1", HOST | {"master": False}, {"Prefer": "keep-alive"}
         self.send(404, "POST", f"{path}/keep-alive", fields={"If-Match": OTHER_TAG})
-        created = self.send(201, "PUT", path, HOST, prefer)
+        created = self.send(201, "PUT", path, worker, prefer)
         self.assertNotIn("Preference-Applied", created.fields)
         self.send(409, "POST", f"{path}/keep-alive", fields={"If-Match": created.fields["ETag"]})
-        known = {"If-Match": self.send(200, "PUT", path, HOST, prefer).fields["ETag"]}
+        known = {"If-Match": self.send(200, "PUT", path, worker, prefer).fields["ETag"]}
         kept = self.send(204, "POST", f"{path}/keep-alive", fields=known)
         host = self.send(200, "GET", path)
         self.assertEqual((host.fields["ETag"], json.loads(host.body)["updated_at"]),

@@ -78,6 +78,8 @@ std::optional<Response> postKeepAlive(const ApiCall &call)
         return Response::of({400, "bad-condition", "A keep-alive needs If-Match with the ETag of the last heartbeat."});
     if (!call.request.body.isEmpty())
         return Response::of({400, "bad-request", "A keep-alive has no body: change the host with PUT."});
+    if (call.target.value("copies"))
+        return Response::of({400, "bad-query", "A keep-alive is not stored, so it has no ?copies: use PUT for that."});
     if (const auto problem = refuseKeepAlives(call.node))
         return Response::of(*problem);
     const auto record = call.node.writes.keepAlive(*call.resource, *known);

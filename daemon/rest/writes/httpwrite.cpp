@@ -123,9 +123,10 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
                        .fields = *std::move(fields)};
     write.warning = takeWarningHeader(call.node.store, write.document, newSchema);
     write.isHeartbeat = isHeartbeat(write, call.node.store);
+    // The master is the claimant with the latest heartbeat, so a crash must not lose that of a claimant.
     write.asksForKeepAlives = write.isHeartbeat
         && hasPreference(call.request.field("Prefer").value_or(QByteArray()), "keep-alive")
-        && lifetimeOf(write.document.text).ttl && !refuseKeepAlives(call.node);
+        && lifetimeOf(write.document.text).ttl && !isMaster(write.document.text) && !refuseKeepAlives(call.node);
     const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat);
     if (!copies)
         return copies.error();
