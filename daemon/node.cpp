@@ -413,6 +413,7 @@ std::vector<ArrivalHorizon::Queue> Node::Private::heartbeatQueues()
         queues.emplace_back([mailbox = worker->mailbox(), to = worker.get()](const Done &done) {
             mailbox->post([to, done] { to->afterReading(done); });
         });
+    queues.emplace_back([this](const Done &done) { gossip->afterReading(done); });
     queues.emplace_back([this](const Done &done) { gossip->writes().afterPendingWrites(done); });
     // Twice, because a merge joins the first batch of all the writes that wait.
     queues.insert(queues.end(), 2, [this](const Done &done) { writer->merge({}, [done](bool) { done(); }); });

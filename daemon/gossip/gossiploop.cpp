@@ -148,6 +148,11 @@ void GossipLoop::advanceHorizon()
     publish(); // With the responses to earlier probes.
 }
 
+void GossipLoop::afterReading(std::function<void()> done)
+{
+    m_transport->afterReading(std::move(done));
+}
+
 GossipNode::Removal GossipLoop::remove(NodeId member)
 {
     const GossipNode::Removal removal = m_gossip->remove(member, monotonicMilliseconds());

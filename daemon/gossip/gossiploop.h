@@ -44,6 +44,7 @@ public:
     void leave(); ///< GossipService::leave().
     void finish(); ///< GossipService::finish().
     void advanceHorizon();
+    void afterReading(std::function<void()> done);
     [[nodiscard]] GossipNode::Removal remove(NodeId member);
 
     /// Returns whether there are members to send new records to.

@@ -60,6 +60,12 @@ void GossipService::advanceHorizon()
     QMetaObject::invokeMethod(m_loop.get(), &GossipLoop::advanceHorizon, Qt::QueuedConnection);
 }
 
+void GossipService::afterReading(std::function<void()> done)
+{
+    const auto wait = [loop = m_loop.get(), done = std::move(done)] { loop->afterReading(done); };
+    QMetaObject::invokeMethod(m_loop.get(), wait, Qt::QueuedConnection);
+}
+
 void GossipService::remove(NodeId member, std::function<void(GossipNode::Removal)> done)
 {
     const auto remove = [loop = m_loop.get(), member, done = std::move(done)] { done(loop->remove(member)); };

@@ -61,6 +61,8 @@ public:
     void finish();
 
     void advanceHorizon(); ///< GossipNode::advanceHorizon().
+    /// Calls `done` on the thread of the gossip, once the Writer has the records of all datagrams that have arrived.
+    void afterReading(std::function<void()> done);
     /// GossipNode::remove(). done: called on the thread of the gossip, when view() shows the result.
     void remove(NodeId member, std::function<void(GossipNode::Removal)> done);
 

@@ -65,6 +65,14 @@ void UdpTransport::write(const OutgoingDatagram &envelope)
         complain(envelope);
 }
 
+void UdpTransport::afterReading(std::function<void()> done)
+{
+    if (m_socket.state() != QAbstractSocket::BoundState)
+        return done();
+    m_readingWaits.push_back(std::move(done));
+    read();
+}
+
 void UdpTransport::close()
 {
     m_socket.close();
@@ -90,8 +98,12 @@ void UdpTransport::readSome()
     }
     Q_EMIT paused();
     m_isReading = m_socket.hasPendingDatagrams();
-    if (m_isReading)
+    if (m_isReading) {
         QMetaObject::invokeMethod(this, &UdpTransport::readSome, Qt::QueuedConnection);
+        return;
+    }
+    for (const auto &done : std::exchange(m_readingWaits, {}))
+        done();
 }
 
 void UdpTransport::open(const NetworkAddress &from, QByteArrayView envelope)

@@ -11,8 +11,10 @@
 #include <QUdpSocket>
 
 #include <array>
+#include <functional>
 #include <optional>
 #include <set>
+#include <vector>
 
 namespace nesoi
 {
@@ -36,6 +38,8 @@ public:
 
     void start();
     void send(const OutgoingDatagram &datagram);
+    /// Calls `done` when no datagram waits in the socket any more.
+    void afterReading(std::function<void()> done);
     void close();
 
 Q_SIGNALS:
@@ -56,6 +60,7 @@ private:
     QUdpSocket m_socket;
     std::array<char, 65'536> m_buffer{}; ///< No datagram is larger.
     bool m_isReading = false;
+    std::vector<std::function<void()>> m_readingWaits;
     std::set<QAbstractSocket::SocketError> m_complaints;
 };
 
