@@ -74,4 +74,10 @@ std::optional<Problem> checkLevel(std::span<const Member> members, int level, QB
                        + '.'};
 }
 
+std::optional<Problem> checkKeepAliveLevel(std::span<const Member> members)
+{
+    // Compat(0.2.0): If such a node returns, it takes hosts that were kept alive for expired, and may delete them.
+    return checkLevel(members, keepAliveLevel, "A keep-alive", LeftMembers::Count);
+}
+
 } // namespace nesoi

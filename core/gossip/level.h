@@ -21,6 +21,7 @@ namespace nesoi
 ///  2. Gives the instances of a rollout their turns, and reads their reports. Checks schemas of draft 2020-12.
 ///     Knows keep-alives.
 constexpr int currentLevel = 2;
+constexpr int keepAliveLevel = 2;
 
 /// How much of the cluster's data a node has.
 enum class DataState : quint8 {
@@ -52,5 +53,7 @@ enum class LeftMembers : quint8 { Ignore, Count };
 /// feature: begins the sentence, such as "/app/shop/schema".
 [[nodiscard]] std::optional<Problem> checkLevel(std::span<const Member> members, int level, QByteArrayView feature,
                                                 LeftMembers left = LeftMembers::Ignore);
+/// The same for keep-alives.
+[[nodiscard]] std::optional<Problem> checkKeepAliveLevel(std::span<const Member> members);
 
 } // namespace nesoi

@@ -273,8 +273,7 @@ void SimulatedNode::heartbeat(const ResourcePath &host, const QByteArray &body, 
 {
     if (m_isLeaving)
         return;
-    const bool isAllowed
-        = !checkLevel(m_gossip->members(monotonicNow()), currentLevel, "A keep-alive", LeftMembers::Count);
+    const bool isAllowed = !checkKeepAliveLevel(m_gossip->members(monotonicNow()));
     if (isAllowed && state.put && state.body == body && keepAlive(host, state))
         return;
     state = {};

@@ -63,11 +63,9 @@ std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath
 
 std::optional<Problem> refuseKeepAlives(const NodeContext &node)
 {
-    constexpr int keepAliveLevel = 2;
     if (!node.acceptsKeepAlives)
         return Problem{409, "needs-put", "This node runs with --keep-alives off: send the host with PUT."};
-    // Compat(0.2.0): If such a node returns, it takes hosts that were kept alive for expired, and may delete them.
-    return checkLevel(node.gossip.view()->members, keepAliveLevel, "A keep-alive", LeftMembers::Count);
+    return checkKeepAliveLevel(node.gossip.view()->members);
 }
 
 Result<QByteArray, Problem> parseRecordFields(const Request &request)
