@@ -100,7 +100,7 @@ bool DatagramPacker::makeRoom(qsizetype size)
 void DatagramPacker::close()
 {
     m_full.push_back(encode(m_message, m_cluster));
-    m_message = {.header = m_message.header};
+    m_message = {.header = m_message.header, .isSentToAll = m_message.isSentToAll};
     m_size = m_baseSize;
 }
 

@@ -33,6 +33,8 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
         return;
     past = Roster::Past::Named;
     sender->heardAt = now;
+    if (head.isResponse())
+        sender->respondedAt = now;
     members.updateAddress(*sender, from);
     if (head.kind == MessageKind::Ack) {
         const auto answeredAt = static_cast<qint64>(head.sentAtUs);

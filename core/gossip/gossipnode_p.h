@@ -65,7 +65,8 @@ struct GossipNode::Private {
     void receiveRecords(const Message &message, KnownMember &sender);
     [[nodiscard]] bool isNew(const RecordPointer &record, std::vector<RecordPointer> &replies);
     void spread(std::span<const RecordPointer> what, NodeId sender);
-    void pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what);
+    [[nodiscard]] bool needsNoRelay(std::span<const RecordPointer> what, const std::vector<NodeId> &targets) const;
+    void pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what, bool isSentToAll = false);
     [[nodiscard]] std::vector<NodeId> pushTargets(NodeId sender) { return pushTargets(members.peers(), sender); }
     [[nodiscard]] std::vector<NodeId> pushTargets(const std::vector<NodeId> &peers, NodeId sender);
     [[nodiscard]] std::vector<NodeId> withFormat3Targets(std::vector<NodeId> targets, NodeId sender);

@@ -6,6 +6,7 @@
 
 #include "gossip/gossipnode_p.h"
 #include "gossip/wirecodec.h"
+#include "store/expiryindex.h"
 #include "store/revocation.h"
 #include "store/store.h"
 
@@ -25,6 +26,8 @@ constexpr size_t maxRecent = 200'000;
 constexpr size_t maxAnnouncing = 64; // Members.
 constexpr size_t maxProposals = 8; // Sent at once. Other members receive the proposal in their rounds.
 constexpr int betweenComparisons = 4; // Intervals.
+constexpr int recentResponse = 3; // Intervals.
+constexpr int longTtl = 4 * betweenComparisons; // Intervals.
 constexpr int maxFailures = 5; // The node is also ready after this many failed comparisons.
 
 RecordPointer withoutFields(const Record &record)
@@ -61,19 +64,38 @@ void GossipNode::Private::spread(std::span<const RecordPointer> what, NodeId sen
     // Compat(0.1.0): Members of level 0 do not pass on such records.
     if (std::ranges::any_of(what, [](const RecordPointer &record) { return needsFormat3(*record); }))
         targets = withFormat3Targets(std::move(targets), sender);
-    pushTo(std::move(targets), what);
+    const bool isSentToAll = sender == self.id && needsNoRelay(what, targets);
+    pushTo(std::move(targets), what, isSentToAll);
+}
+
+/// Returns whether these are only keep-alives that all members are about to receive directly. If one is lost all the
+/// same, a comparison brings it long before its host expires.
+bool GossipNode::Private::needsNoRelay(std::span<const RecordPointer> what, const std::vector<NodeId> &targets) const
+{
+    const auto responds = [this](NodeId peer) {
+        const KnownMember &member = *members.find(peer);
+        return member.level >= keepAliveLevel && member.respondedAt >= 0
+            && now - member.respondedAt <= recentResponse * settings.intervalMs;
+    };
+    const auto canWait = [this](const RecordPointer &record) {
+        return isKeptAlive(*record) && record->updatedAt() > record->time
+            && lifetimeOf(record->body()).ttl >= qint64(longTtl) * settings.intervalMs * 1000;
+    };
+    return targets.size() == members.peers().size() && std::ranges::all_of(targets, responds)
+        && std::ranges::all_of(what, canWait);
 }
 
 /// Sends records to members.
 /// Compat(0.1.0): The members are grouped by format, and each group gets what its format carries.
-void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what)
+void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what, bool isSentToAll)
 {
     while (!to.empty() && !what.empty()) {
         const WireFormat format = formatFor(to.front());
         const auto rest = std::ranges::partition(to, [&](NodeId peer) { return formatFor(peer) == format; });
         std::vector<NodeId> others(rest.begin(), rest.end());
         to.erase(rest.begin(), rest.end());
-        DatagramPacker packer({.header = header(MessageKind::Push, format)}, cluster, settings.mtu, maxPushDatagrams);
+        DatagramPacker packer({.header = header(MessageKind::Push, format), .isSentToAll = isSentToAll}, cluster,
+                              settings.mtu, maxPushDatagrams);
         for (const RecordPointer &record : what) {
             if (!packer.add(record))
                 break;
@@ -125,7 +147,8 @@ void GossipNode::Private::receiveRecords(const Message &message, KnownMember &se
         if (const RecordPointer record = keepAlive.toRecord(store); record && isNew(record, replies))
             fresh.push_back(record);
     }
-    spread(fresh, sender.id);
+    if (!message.isSentToAll)
+        spread(fresh, sender.id);
     records.insert(records.end(), fresh.begin(), fresh.end());
     if (sender.canBeReached())
         pushTo({sender.id}, replies);

@@ -43,6 +43,7 @@ struct KnownMember {
     int level = 0; ///< From its latest details, also if these were of an earlier generation.
     bool isLevelKnown = false;
     MonotonicMs heardAt = -1; ///< When its last datagram arrived.
+    MonotonicMs respondedAt = -1; ///< When it last showed that it receives this node's datagrams.
     MonotonicMs liveSince = 0; ///< When it last joined or came back.
     bool wasSeenDying = false; ///< This process has found it dead.
     DataState data = DataState::Complete; ///< From its details. Also Complete while they are not known.

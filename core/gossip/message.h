@@ -92,6 +92,7 @@ struct Message {
     std::vector<quint16> parts{}; ///< In a Push: new records that are too large for a datagram are in these parts.
     std::vector<RosterEntry> dead{}; ///< In a Push of format 3: dead members that the receiver does not know.
     std::vector<KeepAlive> keepAlives{}; ///< In a Push of format 3.
+    bool isSentToAll = false; ///< With keepAlives: the receiver need not pass them on.
     size_t skippedRecords = 0; ///< Records of a received datagram that this version cannot store.
 };
 

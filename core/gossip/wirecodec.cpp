@@ -36,6 +36,7 @@ enum RangeForm : quint8 { NoRange = 0, AllIds = 1, SomeIds = 2 };
 enum ExtraBits : quint8 { StateBit = 1, UrgentBit = 2, AnsweredBit = 4, EqualBit = 8, HoldsBit = 16 };
 constexpr quint8 deadBit = 32; // Only in format 3.
 constexpr quint8 keepAlivesBit = 64; // The same.
+constexpr quint8 sentToAllBit = 128; // The same.
 
 // Bits of the flags of a record, beside its kind.
 constexpr quint8 kindBits = 3;
@@ -98,10 +99,10 @@ void put(Encoder &out, const std::optional<IdRange> &range)
 void putExtras(Encoder &out, const Message &message)
 {
     const auto &[state, isEqual, holds] = std::tie(message.state, message.isEqual, message.holdsUntil);
-    out.byte(static_cast<quint8>((state ? StateBit : 0) | (state && state->isUrgent ? UrgentBit : 0)
-                                 | (isEqual ? AnsweredBit : 0) | (isEqual.value_or(false) ? EqualBit : 0)
-                                 | (holds ? HoldsBit : 0) | (message.dead.empty() ? 0 : deadBit)
-                                 | (message.keepAlives.empty() ? 0 : keepAlivesBit)));
+    out.byte(static_cast<quint8>(
+        (state ? StateBit : 0) | (state && state->isUrgent ? UrgentBit : 0) | (isEqual ? AnsweredBit : 0)
+        | (isEqual.value_or(false) ? EqualBit : 0) | (holds ? HoldsBit : 0) | (message.dead.empty() ? 0 : deadBit)
+        | (message.keepAlives.empty() ? 0 : keepAlivesBit) | (message.isSentToAll ? sentToAllBit : 0)));
     if (state) {
         out.varint(static_cast<quint64>(state->period));
         out.fixed64(state->fingerprint);
@@ -272,6 +273,7 @@ quint8 getExtras(Decoder &in, Message &message)
         message.isEqual = (bits & EqualBit) != 0;
     if ((bits & HoldsBit) != 0)
         message.holdsUntil = static_cast<MonotonicMs>(in.number());
+    message.isSentToAll = (bits & sentToAllBit) != 0;
     return bits;
 }
 

@@ -102,6 +102,23 @@ public:
         collect(index);
     }
 
+    /// Stores a heartbeat on all nodes, and sends a keep-alive for it to one.
+    RecordPointer keepAlive(size_t index, int ttl)
+    {
+        TestNode &node = m_nodes[index];
+        const ResourcePath host = *ResourcePath::parse("/srv/shop/web1");
+        const HybridTime time = node.clock.tick(wallOf(node));
+        const QByteArray body
+            = "{\n  \"ttl\": " + QByteArray::number(ttl) + ",\n  \"updated_at\": \"" + time.toUpdatedAt() + "\"\n}\n";
+        const RecordPointer put(Record::create(host, time, idOf(index), Record::Kind::Value, body, {1}, {}, time));
+        for (TestNode &other : m_nodes)
+            other.store->apply(RecordPointer(put->copy()));
+        RecordPointer record = *KeepAliveBuffer(*node.store).accept(host, put->version(), wallOf(node) + 1000);
+        node.gossip->push({&record, 1}, now);
+        collect(index);
+        return record;
+    }
+
     void run(MonotonicMs duration)
     {
         for (const MonotonicMs end = now + duration; now < end;) {
@@ -268,6 +285,9 @@ class TestGossipNode : public QObject
 private Q_SLOTS:
     void nodesMeetThroughOneSeed();
     void aWriteReachesThreeNodesWithTheFirstPush();
+    void keepAlivesAreRelayedOnlyIfThatMayHelp_data();
+    void keepAlivesAreRelayedOnlyIfThatMayHelp();
+    void aLostKeepAliveArrivesByAComparison();
     void aWriteReachesFiftyNodesWithinThreeSeconds();
     void writesConvergeInSpiteOfLoss();
     void aPartitionThatHealsConverges();
@@ -327,6 +347,50 @@ void TestGossipNode::aWriteReachesThreeNodesWithTheFirstPush()
     cluster.write(1, "/app/a");
     cluster.run(tickMs);
     QVERIFY(cluster.allHave("/app/a"));
+}
+
+void TestGossipNode::keepAlivesAreRelayedOnlyIfThatMayHelp_data()
+{
+    QTest::addColumn<int>("nodes");
+    QTest::addColumn<int>("ttl");
+    QTest::addColumn<bool>("isLinkDown");
+    QTest::addColumn<bool>("isRelayed");
+    QTest::newRow("all are reached") << 3 << 10 << false << false;
+    QTest::newRow("a short ttl") << 3 << 5 << false << true;
+    QTest::newRow("one does not receive from the sender") << 3 << 10 << true << true;
+    QTest::newRow("more members than targets") << 5 << 10 << false << true;
+}
+
+void TestGossipNode::keepAlivesAreRelayedOnlyIfThatMayHelp()
+{
+    QFETCH(int, nodes);
+    QFETCH(int, ttl);
+    QFETCH(bool, isLinkDown);
+    QFETCH(bool, isRelayed);
+    Cluster cluster(static_cast<size_t>(nodes));
+    cluster.startAll();
+    cluster.run(5000);
+    cluster.isCut = [=](size_t from, size_t to) { return isLinkDown && from == 0 && to == 2; };
+    cluster.run(2000);
+    const RecordPointer record = cluster.keepAlive(0, ttl);
+    cluster.run(2 * tickMs);
+    quint64 sent = 0;
+    for (size_t i = 1; i < cluster.size(); ++i) {
+        QVERIFY(cluster[i].store->find(record->path())->version() == record->version());
+        sent += cluster.gossip(i).statistics().recordsSent;
+    }
+    QCOMPARE(sent > 0, isRelayed);
+}
+
+void TestGossipNode::aLostKeepAliveArrivesByAComparison()
+{
+    Cluster cluster(3);
+    cluster.startAll();
+    cluster.run(7000);
+    cluster.isCut = [](size_t from, size_t to) { return from != 1 && to != 1; };
+    const RecordPointer record = cluster.keepAlive(0, 10);
+    QVERIFY(
+        cluster.runUntil(3000, [&] { return cluster[2].store->find(record->path())->version() == record->version(); }));
 }
 
 void TestGossipNode::aWriteReachesFiftyNodesWithinThreeSeconds()
