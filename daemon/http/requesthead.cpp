@@ -112,7 +112,6 @@ struct Fields {
     std::optional<QByteArrayView> host;
     std::optional<QByteArray> transferEncoding;
     std::optional<QByteArray> contentEncoding;
-    bool hasAuthorization = false;
     bool close = false;
     bool keepAlive = false;
     bool upgrade = false;
@@ -149,10 +148,13 @@ std::optional<Problem> parseRequestLine(QByteArrayView line, RequestHead &head)
 }
 
 /// Notes a field that is not only for the transport, and forwards it.
-std::optional<Problem> forwardField(QByteArrayView name, QByteArrayView value, RequestHead &head, Fields &fields)
+std::optional<Problem> forwardField(QByteArrayView name, QByteArrayView value, RequestHead &head)
 {
-    if (isSameToken(name, "authorization") && std::exchange(fields.hasAuthorization, !value.isEmpty()))
-        return badRequest("Authorization occurs twice: send it once.");
+    if (isSameToken(name, "authorization")) { // It is long, and Qt reads a head byte by byte.
+        if (!std::exchange(head.authorization, value).isEmpty())
+            return badRequest("Authorization occurs twice: send it once.");
+        return std::nullopt;
+    }
     if (isSameToken(name, "cookie")) // Nesoi sets none. Those of other programs can be too long for Qt.
         return std::nullopt;
     head.forwarded.append(name).append(':').append(value).append("\r\n");
@@ -186,7 +188,7 @@ std::optional<Problem> noteField(QByteArrayView name, QByteArrayView value, Requ
                            "The only expectation that Nesoi supports is 100-continue: leave Expect out."};
         head.expectsContinue = true;
     } else {
-        return forwardField(name, value, head, fields);
+        return forwardField(name, value, head);
     }
     return std::nullopt;
 }

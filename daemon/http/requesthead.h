@@ -22,8 +22,9 @@ struct RequestHead {
     /// The host of an absolute-form target, otherwise the Host field (letters, digits, ".-_:[]%" only). Empty if
     /// HTTP/1.0 has none.
     QByteArrayView host;
-    /// The head for QHttpServer. It lacks Cookie and the fields of the transport, which the other members describe. Qt
-    /// would act on some of them, such as Upgrade and Expect.
+    QByteArrayView authorization;
+    /// The head for QHttpServer. It lacks Cookie, Authorization and the fields of the transport, which the other
+    /// members describe. Qt would act on some of them, such as Upgrade and Expect.
     QByteArray forwarded;
     int forwardedFields = 0; ///< The number of its fields.
     qsizetype size = 0; ///< Bytes of the head, the empty line at its end included.

@@ -150,7 +150,8 @@ void TestRequestHead::forwardsAllButTheFieldsOfTheTransport()
 
 void TestRequestHead::refusesTwoAuthorizations()
 {
-    QCOMPARE(verdict(requestWith("Authorization: Bearer x\r\n")), 0);
+    const QByteArray once = requestWith("authorization:  Bearer x \r\n");
+    QCOMPARE(head(once).authorization.toByteArray(), "Bearer x");
     QCOMPARE(verdict(requestWith("Authorization: Bearer x\r\nAuthorization: Bearer x\r\n")), 400);
 }
 

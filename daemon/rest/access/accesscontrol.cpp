@@ -74,7 +74,7 @@ QByteArray authorizationOf(const Request &request)
                 return "Bearer " + *secret;
         }
     }
-    return request.field("Authorization").value_or(QByteArray());
+    return request.head.authorization.toByteArray();
 }
 
 /// Returns the name in a Host field if it is a DNS name with a dot, in lower case. Otherwise it is an address or a name
