@@ -421,6 +421,8 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
         m_worker.m_budget.reserve.addProber(m_client);
 
     const auto now = Clock::now();
+    // A client that sends one keep-alive after another must not wait for a batch each time.
+    const bool wasIdle = now - m_startedAt > 2 * HttpWorker::batchInterval;
     if (m_attempt == Attempt::First)
         m_startedAt = now;
     const bool hasBody = head.isChunked || head.contentLength > 0;
@@ -451,6 +453,7 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
     } else { // Qt would route by a path that is decoded differently.
         response = Response::of(target.error());
     }
+    setBatched(m_handling.isKeepAlive && wasIdle);
     if (!response && listsMustWait && m_handling.isList) {
         m_responder.reset();
         m_request = text.toByteArray();
@@ -503,6 +506,7 @@ void HttpConnection::updateInputState()
     } else if (!m_unfinished) {
         m_unfinished = true;
         setDeadline(limits.requestTimeoutMs);
+        setBatched(false);
     }
 }
 
@@ -976,6 +980,15 @@ void HttpConnection::watch(quint32 events)
         return;
     m_watched = events;
     m_worker.watch(*this, events, false);
+}
+
+void HttpConnection::setBatched(bool isBatched)
+{
+    if (isBatched == m_isBatched || isClosed())
+        return;
+    m_worker.unwatch(*this);
+    m_isBatched = isBatched;
+    m_worker.watch(*this, m_watched, true);
 }
 
 void HttpConnection::setDeadline(int milliseconds)

@@ -80,6 +80,8 @@ public:
     void close();
     [[nodiscard]] bool isClosed() const { return descriptor() < 0; }
     [[nodiscard]] bool isHandshaking() const { return m_state == State::Handshaking; }
+    /// Returns whether the worker reads it together with the other connections that send keep-alives.
+    [[nodiscard]] bool isBatched() const { return m_isBatched; }
 
 private:
     enum class State : quint8 {
@@ -132,6 +134,7 @@ private:
     void resumeSoon();
     void linger();
     void watch(quint32 events);
+    void setBatched(bool isBatched);
     [[nodiscard]] QByteArrayView unfinishedRequest() const;
     void chargeInput();
     void chargeOutput();
@@ -178,6 +181,7 @@ private:
     bool m_mustReportWritable = false;
     bool m_continueSent = false;
     bool m_wasPostponed = false; ///< A request waits only once.
+    bool m_isBatched = false;
     bool m_hasYielded = false; ///< Other connections come first, before the rest of m_input.
     bool m_unfinished = false; ///< A part of a request has arrived, so a deadline applies.
 

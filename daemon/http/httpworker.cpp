@@ -22,6 +22,7 @@ namespace nesoi
 namespace
 {
 
+constexpr int eventsPerTurn = 128;
 constexpr auto checkInterval = std::chrono::milliseconds(500);
 constexpr auto maxSleep = std::chrono::milliseconds(3'600'000); ///< Fits into an int. Then the handler is asked again.
 constexpr auto maxHandshakes = std::chrono::milliseconds(2); ///< Maximum time for handshakes before other clients come.
@@ -29,6 +30,12 @@ constexpr auto longLent = std::chrono::milliseconds(5); ///< A healthy disk neve
 constexpr auto bulkSlice = std::chrono::milliseconds(1);
 constexpr auto maxBulkPause = std::chrono::milliseconds(20); ///< Between two slices, if small requests never cease.
 constexpr auto roomCheckInterval = std::chrono::milliseconds(20); ///< Other workers make room without telling this one.
+
+void passToConnection(const epoll_event &event)
+{
+    if (auto *connection = static_cast<HttpConnection *>(event.data.ptr); !connection->isClosed())
+        connection->onEvents(event.events);
+}
 
 } // namespace
 
@@ -75,6 +82,7 @@ HttpWorker::HttpWorker(HttpBudget &budget, HandlerFactory makeHandler)
     , m_makeHandler(std::move(makeHandler))
     , m_epoll(epoll_create1(EPOLL_CLOEXEC))
     , m_handshakes(epoll_create1(EPOLL_CLOEXEC))
+    , m_batched(epoll_create1(EPOLL_CLOEXEC))
     , m_wakeUp(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK))
     , m_readBuffer(std::make_unique<char[]>(readBufferSize))
 {
@@ -83,6 +91,8 @@ HttpWorker::HttpWorker(HttpBudget &budget, HandlerFactory makeHandler)
     epoll_ctl(m_epoll, EPOLL_CTL_ADD, m_wakeUp, &event);
     event = {.events = EPOLLIN, .data = {.ptr = &m_handshakes}};
     epoll_ctl(m_epoll, EPOLL_CTL_ADD, m_handshakes, &event);
+    event.data.ptr = &m_batched;
+    epoll_ctl(m_epoll, EPOLL_CTL_ADD, m_batched, &event);
     m_budget.workers.fetch_add(1, std::memory_order_relaxed);
 }
 
@@ -93,6 +103,7 @@ HttpWorker::~HttpWorker()
         m_thread.join();
     }
     ::close(m_wakeUp);
+    ::close(m_batched);
     ::close(m_handshakes);
     ::close(m_epoll);
     m_budget.workers.fetch_sub(1, std::memory_order_relaxed);
@@ -142,7 +153,7 @@ void HttpWorker::wake()
 
 void HttpWorker::afterReading(std::function<void()> done)
 {
-    m_readingWaits.push_back({std::ssize(m_connections) + 2, std::move(done)}); // With m_wakeUp and m_handshakes.
+    m_readingWaits.push_back({std::ssize(m_connections) + 3, std::move(done)}); // With m_wakeUp and two epolls.
 }
 
 bool HttpWorker::checkLoop()
@@ -189,28 +200,30 @@ void HttpWorker::run()
     m_handler = m_makeHandler(*this);
     m_server = std::make_unique<HttpServer>(m_handler->rules());
     m_ready.count_down();
-    std::array<epoll_event, 128> events{};
+    std::array<epoll_event, eventsPerTurn> events{};
     while (!m_stopping) {
-        const int count = epoll_wait(m_epoll, events.data(), int(events.size()), timeoutMs());
-        const bool isBusy = count == std::ssize(events);
+        const int count = epoll_wait(m_epoll, events.data(), eventsPerTurn, timeoutMs());
+        bool isBusy = count == eventsPerTurn;
+        bool isBatchDue = !m_readingWaits.empty() || (m_nextBatch && HttpConnection::Clock::now() >= *m_nextBatch);
         bool woken = false;
         bool hasHandshakesLeft = false;
         beginSlice(); // If there is little to do, lists need not be queued.
         for (int i = 0; i < count; ++i) {
             const epoll_event &event = events[static_cast<size_t>(i)];
-            if (event.data.ptr == &m_handshakes) {
+            if (event.data.ptr == &m_handshakes)
                 hasHandshakesLeft = continueHandshakes();
-                continue;
-            }
-            auto *connection = static_cast<HttpConnection *>(event.data.ptr);
-            if (!connection)
+            else if (event.data.ptr == &m_batched)
+                isBatchDue = true;
+            else if (!event.data.ptr)
                 woken = true;
-            else if (!connection->isClosed())
-                connection->onEvents(event.events);
+            else
+                passToConnection(event);
         }
+        if (isBatchDue && readBatch())
+            isBusy = true;
         m_sliceEnd = {};
         if (count >= 0 && !hasHandshakesLeft)
-            endReadingWaits(count, !isBusy);
+            endReadingWaits(!isBusy);
         if (woken)
             takeMessages();
         if (!isBusy || HttpConnection::Clock::now() >= m_nextSlice)
@@ -241,6 +254,24 @@ bool HttpWorker::continueHandshakes()
     return false;
 }
 
+/// Serves the connections that send keep-alives. While these are frequent, the next ones wait for the next batch.
+/// Returns whether more may be ready.
+bool HttpWorker::readBatch()
+{
+    std::array<epoll_event, eventsPerTurn> events{};
+    const int count = std::max(epoll_wait(m_batched, events.data(), eventsPerTurn, 0), 0);
+    std::for_each_n(events.begin(), count, passToConnection);
+    const auto now = HttpConnection::Clock::now();
+    const bool areFrequent = count > 1 || (count == 1 && now - m_lastBatch < batchInterval);
+    if (areFrequent != m_nextBatch.has_value()) {
+        epoll_event event{.events = areFrequent ? 0 : quint32(EPOLLIN), .data = {.ptr = &m_batched}};
+        epoll_ctl(m_epoll, EPOLL_CTL_MOD, m_batched, &event);
+    }
+    m_lastBatch = now;
+    m_nextBatch = areFrequent ? std::optional(count == eventsPerTurn ? now : now + batchInterval) : std::nullopt;
+    return count == eventsPerTurn;
+}
+
 int HttpWorker::timeoutMs() const
 {
     const auto hasWork = [](const std::deque<quint64> &queue) { return !queue.empty(); };
@@ -251,16 +282,18 @@ int HttpWorker::timeoutMs() const
         next = std::min(next.value_or(m_nextCheck), m_nextCheck);
     if (hasWork(m_queues[Room]))
         next = std::min(next.value_or(m_nextRoomCheck), m_nextRoomCheck);
+    if (m_nextBatch)
+        next = std::min(next.value_or(*m_nextBatch), *m_nextBatch);
     if (!next)
         return -1;
     const auto wait = std::chrono::ceil<std::chrono::milliseconds>(*next - HttpConnection::Clock::now()).count();
     return static_cast<int>(std::clamp<qint64>(wait, 0, maxSleep.count()));
 }
 
-void HttpWorker::endReadingWaits(int events, bool hasReadAll)
+void HttpWorker::endReadingWaits(bool hasReadAll)
 {
     for (ReadingWait &wait : m_readingWaits) {
-        wait.eventsLeft = hasReadAll ? 0 : wait.eventsLeft - events;
+        wait.eventsLeft = hasReadAll ? 0 : wait.eventsLeft - eventsPerTurn;
         if (wait.eventsLeft <= 0)
             wait.done();
     }
@@ -383,17 +416,21 @@ void HttpWorker::waitForRoom(quint64 id, bool isRepeated)
     queue.insert(isRepeated ? queue.begin() : queue.end(), id);
 }
 
+int HttpWorker::epollOf(const HttpConnection &connection) const
+{
+    return connection.isHandshaking() ? m_handshakes : connection.isBatched() ? m_batched : m_epoll;
+}
+
 void HttpWorker::watch(HttpConnection &connection, quint32 events, bool first) const
 {
     epoll_event event{.events = events, .data = {.ptr = &connection}};
-    epoll_ctl(connection.isHandshaking() ? m_handshakes : m_epoll, first ? EPOLL_CTL_ADD : EPOLL_CTL_MOD,
-              connection.descriptor(), &event);
+    epoll_ctl(epollOf(connection), first ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, connection.descriptor(), &event);
 }
 
 /// Closing the descriptor is not enough: epoll reports the socket as long as a starting child process has a copy.
 void HttpWorker::unwatch(const HttpConnection &connection) const
 {
-    epoll_ctl(connection.isHandshaking() ? m_handshakes : m_epoll, EPOLL_CTL_DEL, connection.descriptor(), nullptr);
+    epoll_ctl(epollOf(connection), EPOLL_CTL_DEL, connection.descriptor(), nullptr);
 }
 
 void HttpWorker::handshakeEnded(HttpConnection &connection, quint32 events) const

@@ -20,6 +20,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <thread>
 #include <unordered_map>
@@ -60,7 +61,7 @@ private:
 ///
 /// Each turn of its loop serves the small requests that have arrived. Bulk work then gets a short slice of time: the
 /// handler's deadlines, and the queues of lists and large responses. While more requests are ready than one turn takes,
-/// such a slice comes only now and then.
+/// such a slice comes only now and then. Frequent keep-alives of hosts are read in batches, which saves wake-ups.
 ///
 /// A worker with a single client also writes that client's data to disk (Request::isAlone). This saves waking two other
 /// threads. If the disk hangs, no other client has to wait: new clients are given to other workers.
@@ -118,6 +119,7 @@ public:
 private:
     friend class HttpConnection;
     static constexpr size_t readBufferSize = 64 * 1024;
+    static constexpr std::chrono::milliseconds batchInterval{5};
 
     /// The queues of connections with bulk work. They take turns, and so do the connections in each.
     enum Queue : quint8 {
@@ -136,7 +138,8 @@ private:
     void run();
     [[nodiscard]] int timeoutMs() const; ///< Time until the next deadline; −1: none.
     [[nodiscard]] bool continueHandshakes();
-    void endReadingWaits(int events, bool hasReadAll);
+    [[nodiscard]] bool readBatch();
+    void endReadingWaits(bool hasReadAll);
     void doBulkWork();
     void beginSlice();
     [[nodiscard]] bool serveNextQueue();
@@ -151,6 +154,7 @@ private:
     [[nodiscard]] bool servesOnlyOne() const;
     [[nodiscard]] bool hasTimeForList(HttpConnection::Clock::time_point now) const;
     void waitForRoom(quint64 id, bool isRepeated);
+    [[nodiscard]] int epollOf(const HttpConnection &connection) const;
     void watch(HttpConnection &connection, quint32 events, bool first) const;
     void unwatch(const HttpConnection &connection) const;
     void handshakeEnded(HttpConnection &connection, quint32 events) const;
@@ -167,6 +171,7 @@ private:
 
     int m_epoll = -1;
     int m_handshakes = -1; ///< Another epoll, for connections that are not encrypted yet. m_epoll contains it.
+    int m_batched = -1; ///< The same for HttpConnection::isBatched().
     int m_wakeUp = -1; ///< An eventfd.
     std::thread m_thread;
     std::latch m_ready{1};
@@ -186,6 +191,8 @@ private:
     HttpConnection::Clock::time_point m_sliceEnd{};
     HttpConnection::Clock::time_point m_nextSlice{}; ///< Bulk work waits for small requests no longer than this.
     HttpConnection::Clock::time_point m_nextRoomCheck{};
+    HttpConnection::Clock::time_point m_lastBatch{};
+    std::optional<HttpConnection::Clock::time_point> m_nextBatch; ///< Until then, m_epoll does not report m_batched.
     std::vector<ReadingWait> m_readingWaits;
     /// When to look at the deadline of which connection. The deadline may have become later meanwhile.
     std::set<std::pair<HttpConnection::Clock::time_point, quint64>> m_checks;

@@ -58,6 +58,7 @@ struct Handling {
     /// If HttpLimits::maxOutputBuffered has no room for the response, it is dropped, and the request is handled again
     /// later. Otherwise it is refused.
     bool isRepeatable = false;
+    bool isKeepAlive = false; ///< Of a host. The next request is probably another one, and may wait a little.
 };
 
 /// What a route allows beyond HttpLimits.

@@ -83,6 +83,7 @@ private:
 
 /// A handler that does what the target says: "/stream?BEGINNING", "/large" (a stream with a beginning that the kernel
 /// does not accept), "/wait" (the test responds later), "/poll" (much later). Any other target is its own response.
+/// "/keep" counts as a keep-alive.
 class TestHandler : public RequestHandler
 {
 public:
@@ -97,6 +98,7 @@ public:
         if (m_isInTask)
             m_log.note("handle within a call");
         handling.isLongPoll = request.head.target == "/poll";
+        handling.isKeepAlive = request.head.target == "/keep";
         if (request.head.target == "/wait" || handling.isLongPoll)
             return std::nullopt;
         Response response{.contentType = "text/plain", .body = request.head.target.toByteArray()};
@@ -301,6 +303,15 @@ QByteArray bodyOf(const std::optional<RawResponse> &response)
     return response ? response->body : QByteArray();
 }
 
+/// Returns clients that have sent a keep-alive. They are more than a worker reads in one turn.
+std::deque<RawClient> batchedClients(Stage &stage)
+{
+    std::deque<RawClient> clients;
+    for (int i = 0; i < 300; ++i)
+        std::ignore = clients.emplace_back(stage.connect()).request("POST", "/keep");
+    return clients;
+}
+
 /// Returns whether an epoll instance of this process reports events for this descriptor.
 bool isWatched(int descriptor)
 {
@@ -336,6 +347,9 @@ private Q_SLOTS:
     void headIsAnsweredWithoutAStream();
     void closesAfterAStreamWhereTheClientAsked();
     void aClosedSocketIsForgottenWhileAChildProcessHasACopy();
+
+    void batchedConnectionsServeAllRequests();
+    void afterReadingWaitsForAllBatches();
 
     void aRestIsKeptUntilItIsRead();
     void whatIsSentBehindALargeBeginningComesBehindIt();
@@ -481,6 +495,37 @@ void TestHttpWorker::aClosedSocketIsForgottenWhileAChildProcessHasACopy()
     client.reset();
     QTRY_COMPARE(stage.budget.connections.load(), 0);
     QVERIFY(!isWatched(stage.newestSocket));
+}
+
+void TestHttpWorker::batchedConnectionsServeAllRequests()
+{
+    Stage stage;
+    std::deque<RawClient> clients = batchedClients(stage);
+    for (const char *target : {"/keep", "/other", "/keep", "/keep"}) {
+        for (RawClient &client : clients)
+            QVERIFY(client.send(RawClient::requestBytes("POST", target)));
+        for (RawClient &client : clients)
+            QCOMPARE(bodyOf(client.readResponse()), target);
+    }
+    clients = batchedClients(stage);
+    QCOMPARE(bodyOf(clients[0].request("PUT", "/long", QByteArray(200'000, 'x'))), "/long");
+    QVERIFY(beginStream(stage, clients[1]) != 0);
+    clients.clear();
+    QTRY_VERIFY(stage.worker->isIdle());
+}
+
+void TestHttpWorker::afterReadingWaitsForAllBatches()
+{
+    Stage stage;
+    std::deque<RawClient> clients = batchedClients(stage);
+    std::atomic<int> handled = 0;
+    stage.run([&] {
+        for (RawClient &client : clients)
+            client.send(RawClient::requestBytes("POST", "/keep"));
+        stage.worker->afterReading([&] { handled = stage.log.count("handle"); });
+    });
+    QTRY_VERIFY(handled > 0);
+    QCOMPARE(handled.load(), 2 * std::ssize(clients));
 }
 
 void TestHttpWorker::aRestIsKeptUntilItIsRead()

@@ -85,6 +85,7 @@ std::optional<Response> postKeepAlive(const ApiCall &call)
     const auto record = call.node.writes.keepAlive(*call.resource, *known);
     if (!record)
         return Response::refusal(record.error());
+    call.handling.isKeepAlive = true;
     return Response{.status = 204,
                     .entityTag = entityTag(**record),
                     .fields = {{"Nesoi-Updated-At", (*record)->updatedAt().toUpdatedAt()}}};
