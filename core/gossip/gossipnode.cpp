@@ -111,6 +111,8 @@ void GossipNode::receive(const NetworkAddress &from, QByteArrayView datagram, Mo
     if (d->hasLeft)
         return;
     d->setTime(now, wallMicroseconds);
+    if (!d->firstTick) // Otherwise the first tick may find a majority, and hosts expire before the node has caught up.
+        d->updateHold();
     ++d->statistics.datagramsReceived;
     d->statistics.bytesReceived += static_cast<quint64>(datagram.size());
     if (const auto message = decode(datagram, d->cluster))

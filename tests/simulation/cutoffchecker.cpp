@@ -67,8 +67,13 @@ CutOffChecker::State &CutOffChecker::stateOf(const SimulatedNode &node)
 
 void CutOffChecker::received(const SimulatedNode &node, const QByteArray &datagram)
 {
-    if (m_running)
-        stateOf(node).heardAt[qFromBigEndian<quint64>(datagram.constData() + senderOffset)] = m_timeline.now();
+    if (!m_running)
+        return;
+    State &state = stateOf(node);
+    // A node starts cut off, and this datagram may end that before its first tick.
+    if (state.heardAt.empty() && node.level() != oldLevel && node.gossip().isCutOff())
+        state.cutAt = state.cutAt.value_or(m_timeline.now());
+    state.heardAt[qFromBigEndian<quint64>(datagram.constData() + senderOffset)] = m_timeline.now();
 }
 
 void CutOffChecker::ticked(const SimulatedNode &node)

@@ -300,6 +300,7 @@ private Q_SLOTS:
     void noLiveNodeIsCalledDeadAtFivePercentLoss();
     void anOwnPauseIsNoDeathOfOthers();
     void aRestartedNodeIsAliveAtOnce();
+    void aRestartedNodeExpiresNoHostBeforeItHasCompared();
     void aNodeThatLeavesHasLeftForAll();
     void aNodeThatLeavesTellsThoseThatSeemDead();
     void theForgottenStayForgotten();
@@ -548,6 +549,26 @@ void TestGossipNode::aRestartedNodeIsAliveAtOnce()
     cluster.start(1);
     QVERIFY(cluster.runUntil(1500, [&] { return cluster.isWhole(); }));
     QCOMPARE(cluster.gossip(0).members(cluster.now)[1].generation, quint64(2));
+}
+
+void TestGossipNode::aRestartedNodeExpiresNoHostBeforeItHasCompared()
+{
+    Cluster cluster(3);
+    cluster.startAll();
+    cluster.run(5000);
+    const Roster roster = cluster.gossip(1).roster();
+    cluster.kill(1);
+    cluster.write(0, "/app/missed");
+    cluster.run(200);
+    cluster.start(1);
+    cluster.gossip(1).restore(roster, 0, cluster.now, wallAtStart + cluster.now * 1000);
+    cluster.write(0, "/app/early"); // It arrives before the first tick, like all that waits in the socket at a start.
+    cluster[1].hasFullDisk = true; // No comparison can finish.
+    cluster.run(1000);
+    QVERIFY(cluster.gossip(1).expiryHorizon().isHeld);
+    cluster[1].hasFullDisk = false;
+    QVERIFY(cluster.runUntil(5000, [&] { return !cluster.gossip(1).expiryHorizon().isHeld; }));
+    QVERIFY(cluster.allHave("/app/missed"));
 }
 
 void TestGossipNode::aNodeThatLeavesHasLeftForAll()
