@@ -20,6 +20,7 @@ namespace
 {
 
 constexpr size_t maxPushDatagrams = 64; // Per call and peer. Comparisons bring the rest.
+constexpr size_t keepAlivesPerDatagram = 8; // Even with long paths.
 // Records of a comparison that are relayed. If there are more, other nodes compare, too.
 constexpr size_t maxRelayed = 64;
 constexpr size_t maxRecent = 200'000;
@@ -89,13 +90,16 @@ bool GossipNode::Private::needsNoRelay(std::span<const RecordPointer> what, cons
 /// Compat(0.1.0): The members are grouped by format, and each group gets what its format carries.
 void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what, bool isSentToAll)
 {
+    // Keep-alives pile up during a short stall. A busy node may answer a comparison too late for them.
+    const auto keepAlives = std::ranges::count_if(what, [](const RecordPointer &one) { return isKeptAlive(*one); });
+    const size_t maxDatagrams = maxPushDatagrams + static_cast<size_t>(keepAlives) / keepAlivesPerDatagram;
     while (!to.empty() && !what.empty()) {
         const WireFormat format = formatFor(to.front());
         const auto rest = std::ranges::partition(to, [&](NodeId peer) { return formatFor(peer) == format; });
         std::vector<NodeId> others(rest.begin(), rest.end());
         to.erase(rest.begin(), rest.end());
         DatagramPacker packer({.header = header(MessageKind::Push, format), .isSentToAll = isSentToAll}, cluster,
-                              settings.mtu, maxPushDatagrams);
+                              settings.mtu, maxDatagrams);
         for (const RecordPointer &record : what) {
             if (!packer.add(record))
                 break;

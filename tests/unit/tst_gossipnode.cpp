@@ -102,21 +102,24 @@ public:
         collect(index);
     }
 
-    /// Stores a heartbeat on all nodes, and sends a keep-alive for it to one.
-    RecordPointer keepAlive(size_t index, int ttl)
+    /// Stores a heartbeat on all nodes, and returns a keep-alive for it that one of them has accepted.
+    RecordPointer keepAlive(size_t index, int ttl, int number = 1)
     {
         TestNode &node = m_nodes[index];
-        const ResourcePath host = *ResourcePath::parse("/srv/shop/web1");
+        const ResourcePath host = *ResourcePath::parse("/srv/shop/web" + QByteArray::number(number));
         const HybridTime time = node.clock.tick(wallOf(node));
         const QByteArray body
             = "{\n  \"ttl\": " + QByteArray::number(ttl) + ",\n  \"updated_at\": \"" + time.toUpdatedAt() + "\"\n}\n";
         const RecordPointer put(Record::create(host, time, idOf(index), Record::Kind::Value, body, {1}, {}, time));
         for (TestNode &other : m_nodes)
             other.store->apply(RecordPointer(put->copy()));
-        RecordPointer record = *KeepAliveBuffer(*node.store).accept(host, put->version(), wallOf(node) + 1000);
-        node.gossip->push({&record, 1}, now);
+        return *KeepAliveBuffer(*node.store).accept(host, put->version(), wallOf(node) + 1000);
+    }
+
+    void push(size_t index, const std::vector<RecordPointer> &records)
+    {
+        gossip(index).push(records, now);
         collect(index);
-        return record;
     }
 
     void run(MonotonicMs duration)
@@ -288,6 +291,7 @@ private Q_SLOTS:
     void keepAlivesAreRelayedOnlyIfThatMayHelp_data();
     void keepAlivesAreRelayedOnlyIfThatMayHelp();
     void aLostKeepAliveArrivesByAComparison();
+    void keepAlivesThatHavePiledUpAreAllPushed();
     void aWriteReachesFiftyNodesWithinThreeSeconds();
     void writesConvergeInSpiteOfLoss();
     void aPartitionThatHealsConverges();
@@ -374,6 +378,7 @@ void TestGossipNode::keepAlivesAreRelayedOnlyIfThatMayHelp()
     cluster.isCut = [=](size_t from, size_t to) { return isLinkDown && from == 0 && to == 2; };
     cluster.run(2000);
     const RecordPointer record = cluster.keepAlive(0, ttl);
+    cluster.push(0, {record});
     cluster.run(2 * tickMs);
     quint64 sent = 0;
     for (size_t i = 1; i < cluster.size(); ++i) {
@@ -390,8 +395,25 @@ void TestGossipNode::aLostKeepAliveArrivesByAComparison()
     cluster.run(7000);
     cluster.isCut = [](size_t from, size_t to) { return from != 1 && to != 1; };
     const RecordPointer record = cluster.keepAlive(0, 10);
+    cluster.push(0, {record});
     QVERIFY(
         cluster.runUntil(3000, [&] { return cluster[2].store->find(record->path())->version() == record->version(); }));
+}
+
+void TestGossipNode::keepAlivesThatHavePiledUpAreAllPushed()
+{
+    constexpr int hosts = 5000;
+    Cluster cluster(3);
+    cluster.startAll();
+    cluster.run(5000);
+    std::vector<RecordPointer> records;
+    records.reserve(hosts);
+    for (int i = 0; i < hosts; ++i)
+        records.push_back(cluster.keepAlive(0, 10, i));
+    cluster.push(0, records);
+    cluster.run(tickMs);
+    for (const size_t node : {size_t(1), size_t(2)})
+        QCOMPARE(cluster.gossip(node).statistics().recordsReceived, hosts);
 }
 
 void TestGossipNode::aWriteReachesFiftyNodesWithinThreeSeconds()
