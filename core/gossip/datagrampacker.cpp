@@ -47,7 +47,7 @@ bool DatagramPacker::add(const RecordPointer &record)
     // Compat(0.1.0): Format 2 leaves out newer kinds of records.
     if (!carries(m_message.header.format, *record))
         return true;
-    if (m_message.header.format == WireFormat::V3 && isKeptAlive(*record) && record->updatedAt() > record->time)
+    if (m_message.header.format == WireFormat::V3 && isKeepAlive(*record))
         return add(KeepAlive::of(*record));
     const qsizetype recordSize = encodedSize(*record, m_message.header.format);
     const bool isTooLarge = m_baseSize + recordSize > m_mtu;

@@ -20,7 +20,6 @@ namespace
 {
 
 constexpr size_t maxPushDatagrams = 64; // Per call and peer. Comparisons bring the rest.
-constexpr size_t keepAlivesPerDatagram = 8; // Even with long paths.
 // Records of a comparison that are relayed. If there are more, other nodes compare, too.
 constexpr size_t maxRelayed = 64;
 constexpr size_t maxRecent = 200'000;
@@ -70,7 +69,7 @@ void GossipNode::Private::spread(std::span<const RecordPointer> what, NodeId sen
 }
 
 /// Returns whether these are only keep-alives that all members are about to receive directly. If one is lost all the
-/// same, a comparison brings it long before its host expires.
+/// same, the next one or a comparison makes up for it.
 bool GossipNode::Private::needsNoRelay(std::span<const RecordPointer> what, const std::vector<NodeId> &targets) const
 {
     const auto responds = [this](NodeId peer) {
@@ -79,8 +78,7 @@ bool GossipNode::Private::needsNoRelay(std::span<const RecordPointer> what, cons
             && now - member.respondedAt <= recentResponse * settings.intervalMs;
     };
     const auto canWait = [this](const RecordPointer &record) {
-        return isKeptAlive(*record) && record->updatedAt() > record->time
-            && lifetimeOf(record->body()).ttl >= qint64(longTtl) * settings.intervalMs * 1000;
+        return isKeepAlive(*record) && lifetimeOf(record->body()).ttl >= qint64(longTtl) * settings.intervalMs * 1000;
     };
     return targets.size() == members.peers().size() && std::ranges::all_of(targets, responds)
         && std::ranges::all_of(what, canWait);
@@ -90,9 +88,9 @@ bool GossipNode::Private::needsNoRelay(std::span<const RecordPointer> what, cons
 /// Compat(0.1.0): The members are grouped by format, and each group gets what its format carries.
 void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordPointer> what, bool isSentToAll)
 {
-    // Keep-alives pile up during a short stall. A busy node may answer a comparison too late for them.
-    const auto keepAlives = std::ranges::count_if(what, [](const RecordPointer &one) { return isKeptAlive(*one); });
-    const size_t maxDatagrams = maxPushDatagrams + static_cast<size_t>(keepAlives) / keepAlivesPerDatagram;
+    // Heartbeats pile up during a short stall. A busy node may answer a comparison too late for them.
+    const auto heartbeats = std::ranges::count_if(what, [](const RecordPointer &one) { return one->isRefresh(); });
+    const size_t maxDatagrams = maxPushDatagrams + static_cast<size_t>(heartbeats);
     while (!to.empty() && !what.empty()) {
         const WireFormat format = formatFor(to.front());
         const auto rest = std::ranges::partition(to, [&](NodeId peer) { return formatFor(peer) == format; });

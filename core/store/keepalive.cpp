@@ -83,6 +83,11 @@ bool isKeptAlive(const Record &record)
     return beginsOrFollowsKeepAlives(record) && record.fields().isEmpty();
 }
 
+bool isKeepAlive(const Record &record)
+{
+    return isKeptAlive(record) && record.updatedAt() > record.time;
+}
+
 bool isMarkedExpired(const Record &record)
 {
     return beginsOrFollowsKeepAlives(record) && record.fields().startsWith(expiredField);

@@ -29,6 +29,8 @@ struct KeepAlive {
 
 /// Returns whether a host accepts keep-alives. If the record comes from a disk, later ones may have been lost.
 [[nodiscard]] bool isKeptAlive(const Record &record);
+/// Returns whether this is a keep-alive itself, not the refresh that it repeats.
+[[nodiscard]] bool isKeepAlive(const Record &record);
 /// Returns whether a node has seen the host expire after this keep-alive.
 [[nodiscard]] bool isMarkedExpired(const Record &record);
 /// Returns whether both records are kept alive and repeat the same refresh. Then only one of them must be on disk.

@@ -26,8 +26,7 @@ constexpr int maxLingerMs = 2000;
 constexpr int maintenanceMs = 1000;
 constexpr MonotonicMs viewLifetime = 100;
 constexpr MonotonicMs handOverLimit = 10'000;
-constexpr size_t maxCommitted = 4096; // Records that wait to be pushed. Comparisons bring the rest.
-constexpr size_t maxDerived = 32'768; // The same for Commit::derived, which has the keep-alives.
+constexpr size_t maxCommitted = 32'768; // Records that wait to be pushed. Comparisons bring the rest.
 
 } // namespace
 
@@ -184,7 +183,7 @@ void GossipLoop::committed(const Commit &commit)
                 m_committed.push_back(change.after);
         }
         for (const RecordPointer &record : commit.derived) {
-            if (record->author != author && m_committed.size() < maxDerived)
+            if (record->author != author && m_committed.size() < maxCommitted)
                 m_committed.push_back(record);
         }
         if (!wasEmpty || m_committed.empty())

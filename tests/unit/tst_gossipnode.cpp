@@ -102,18 +102,25 @@ public:
         collect(index);
     }
 
-    /// Stores a heartbeat on all nodes, and returns a keep-alive for it that one of them has accepted.
-    RecordPointer keepAlive(size_t index, int ttl, int number = 1)
+    /// Returns the record of a heartbeat by PUT, without storing it.
+    RecordPointer heartbeat(size_t index, int ttl, int number)
     {
         TestNode &node = m_nodes[index];
         const ResourcePath host = *ResourcePath::parse("/srv/shop/web" + QByteArray::number(number));
         const HybridTime time = node.clock.tick(wallOf(node));
         const QByteArray body
             = "{\n  \"ttl\": " + QByteArray::number(ttl) + ",\n  \"updated_at\": \"" + time.toUpdatedAt() + "\"\n}\n";
-        const RecordPointer put(Record::create(host, time, idOf(index), Record::Kind::Value, body, {1}, {}, time));
+        return RecordPointer(Record::create(host, time, idOf(index), Record::Kind::Value, body, {1}, {}, time));
+    }
+
+    /// Stores a heartbeat on all nodes, and returns a keep-alive for it that one of them has accepted.
+    RecordPointer keepAlive(size_t index, int ttl, int number = 1)
+    {
+        TestNode &node = m_nodes[index];
+        const RecordPointer put = heartbeat(index, ttl, number);
         for (TestNode &other : m_nodes)
             other.store->apply(RecordPointer(put->copy()));
-        return *KeepAliveBuffer(*node.store).accept(host, put->version(), wallOf(node) + 1000);
+        return *KeepAliveBuffer(*node.store).accept(put->path(), put->version(), wallOf(node) + 1000);
     }
 
     void push(size_t index, const std::vector<RecordPointer> &records)
@@ -291,7 +298,8 @@ private Q_SLOTS:
     void keepAlivesAreRelayedOnlyIfThatMayHelp_data();
     void keepAlivesAreRelayedOnlyIfThatMayHelp();
     void aLostKeepAliveArrivesByAComparison();
-    void keepAlivesThatHavePiledUpAreAllPushed();
+    void heartbeatsThatHavePiledUpAreAllPushed_data();
+    void heartbeatsThatHavePiledUpAreAllPushed();
     void aWriteReachesFiftyNodesWithinThreeSeconds();
     void writesConvergeInSpiteOfLoss();
     void aPartitionThatHealsConverges();
@@ -400,8 +408,16 @@ void TestGossipNode::aLostKeepAliveArrivesByAComparison()
         cluster.runUntil(3000, [&] { return cluster[2].store->find(record->path())->version() == record->version(); }));
 }
 
-void TestGossipNode::keepAlivesThatHavePiledUpAreAllPushed()
+void TestGossipNode::heartbeatsThatHavePiledUpAreAllPushed_data()
 {
+    QTest::addColumn<bool>("byPut");
+    QTest::newRow("keep-alives") << false;
+    QTest::newRow("PUT") << true;
+}
+
+void TestGossipNode::heartbeatsThatHavePiledUpAreAllPushed()
+{
+    QFETCH(const bool, byPut);
     constexpr int hosts = 5000;
     Cluster cluster(3);
     cluster.startAll();
@@ -409,7 +425,7 @@ void TestGossipNode::keepAlivesThatHavePiledUpAreAllPushed()
     std::vector<RecordPointer> records;
     records.reserve(hosts);
     for (int i = 0; i < hosts; ++i)
-        records.push_back(cluster.keepAlive(0, 10, i));
+        records.push_back(byPut ? cluster.heartbeat(0, 10, i) : cluster.keepAlive(0, 10, i));
     cluster.push(0, records);
     cluster.run(tickMs);
     for (const size_t node : {size_t(1), size_t(2)})
