@@ -278,12 +278,13 @@ int HttpWorker::timeoutMs() const
     if (!m_readingWaits.empty() || std::any_of(m_queues.begin(), m_queues.begin() + Room, hasWork))
         return 0;
     auto next = m_handler->nextDeadline();
+    const auto wakeBy = [&](HttpConnection::Clock::time_point time) { next = std::min(next.value_or(time), time); };
     if (!m_connections.empty())
-        next = std::min(next.value_or(m_nextCheck), m_nextCheck);
+        wakeBy(m_nextCheck);
     if (hasWork(m_queues[Room]))
-        next = std::min(next.value_or(m_nextRoomCheck), m_nextRoomCheck);
+        wakeBy(m_nextRoomCheck);
     if (m_nextBatch)
-        next = std::min(next.value_or(*m_nextBatch), *m_nextBatch);
+        wakeBy(*m_nextBatch);
     if (!next)
         return -1;
     const auto wait = std::chrono::ceil<std::chrono::milliseconds>(*next - HttpConnection::Clock::now()).count();
