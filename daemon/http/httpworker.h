@@ -119,7 +119,7 @@ public:
 private:
     friend class HttpConnection;
     static constexpr size_t readBufferSize = 64 * 1024;
-    static constexpr std::chrono::milliseconds batchInterval{5};
+    static constexpr std::chrono::milliseconds batchInterval{20};
 
     /// The queues of connections with bulk work. They take turns, and so do the connections in each.
     enum Queue : quint8 {
