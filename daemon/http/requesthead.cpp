@@ -139,10 +139,10 @@ std::optional<Problem> parseRequestLine(QByteArrayView line, RequestHead &head)
     if (version[5] != '1')
         return Problem{505, "http-version", "Nesoi speaks HTTP/1.1: use that version."};
     head.http10 = version[7] == '0';
-    // Qt gets the origin-form. It would take the first segment of a path such as "//app" for a host.
+    // Qt gets a short host. Otherwise it would parse "127.0.0.1" each time, or take "app" in "//app" for the host.
     const auto absolute = parseAbsoluteForm(head.target);
     const QByteArrayView path = absolute ? absolute->rest : head.target;
-    head.forwarded.append(head.method).append(path.startsWith("//") ? " //node" : path.startsWith('/') ? " " : " /");
+    head.forwarded.append(head.method).append(path.startsWith('/') ? " //n" : " //n/");
     head.forwarded.append(path).append(' ').append(version).append("\r\n");
     return std::nullopt;
 }

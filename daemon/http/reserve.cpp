@@ -34,9 +34,10 @@ void Reserve::setEssential(QByteArrayList requests)
 std::optional<Place> Reserve::placeFor(QByteArrayView request) const
 {
     for (const QByteArray &essential : m_essential) {
-        if (essential.startsWith(request))
+        const auto [inRequest, inEssential] = std::ranges::mismatch(request, essential);
+        if (inRequest == request.end())
             return std::nullopt;
-        if (!request.startsWith(essential))
+        if (inEssential != essential.end())
             continue;
         const QByteArrayView rest = request.sliced(essential.size() + (request[essential.size()] == '/' ? 1 : 0));
         if (rest.isEmpty())

@@ -141,11 +141,11 @@ void TestRequestHead::forwardsAllButTheFieldsOfTheTransport()
                                     "X-Forwarded-Proto: https\r\ncontent-length: 3\r\nExpect: 100-continue\r\n"
                                     "Connection: Upgrade\r\nUpgrade: h2c\r\nCookie: a=b\r\n\r\n{} ");
     QCOMPARE(parsed.forwarded,
-             QByteArray("PUT /app/dm?x HTTP/1.1\r\nUser-Agent:curl\r\nIF-match:\"1\"\r\nIf-Match:\r\n"
+             QByteArray("PUT //n/app/dm?x HTTP/1.1\r\nUser-Agent:curl\r\nIF-match:\"1\"\r\nIf-Match:\r\n"
                         "Content-Type:text/plain\r\nX-Forwarded-For:10.0.0.9\r\nX-Forwarded-Proto:https\r\n\r\n"));
     QCOMPARE(parsed.forwardedFields, 6);
-    QCOMPARE(head("GET /app HTTP/1.0\r\n\r\n").forwarded, QByteArray("GET /app HTTP/1.0\r\n\r\n"));
-    QCOMPARE(head("GET http://node?x HTTP/1.0\r\n\r\n").forwarded, QByteArray("GET /?x HTTP/1.0\r\n\r\n"));
+    QCOMPARE(head("GET /app HTTP/1.0\r\n\r\n").forwarded, QByteArray("GET //n/app HTTP/1.0\r\n\r\n"));
+    QCOMPARE(head("GET http://node?x HTTP/1.0\r\n\r\n").forwarded, QByteArray("GET //n/?x HTTP/1.0\r\n\r\n"));
 }
 
 void TestRequestHead::refusesTwoAuthorizations()
