@@ -19,9 +19,10 @@ namespace nesoi
 ///  0. Release 0.1.0. It speaks only wire format 2.
 ///  1. Speaks wire format 3. Stores unknown kinds of records and unknown fields, and passes them on.
 ///  2. Gives the instances of a rollout their turns, and reads their reports. Checks schemas of draft 2020-12.
-///     Knows keep-alives.
+///     Knows keep-alives, and tokens with `trust`, `quota` or previous secrets.
 constexpr int currentLevel = 2;
 constexpr int keepAliveLevel = 2;
+constexpr int identityLevel = 2;
 
 /// How much of the cluster's data a node has.
 enum class DataState : quint8 {

@@ -39,6 +39,30 @@ bool isRulePath(const QByteArray &path, bool isPrefix)
     return parsed && parsed->text() == example && (example.startsWith("/app") || example.startsWith("/srv"));
 }
 
+/// Returns the path of a rule with a text for each placeholder.
+QByteArray fillPlaceholders(const QByteArray &path, const QByteArrayList &texts)
+{
+    const QByteArrayList parts = path.split('{');
+    QByteArray filled = parts.first();
+    for (qsizetype i = 0; i < texts.size(); ++i)
+        filled += texts[i] + parts[i + 1];
+    return filled;
+}
+
+/// Returns the path of a rule with an ordinary name for each placeholder.
+QByteArray examplePathOf(const QByteArray &path)
+{
+    return QByteArray(path).replace('{', '0');
+}
+
+/// Returns the path of the web-hooks that a prefix covers although it is meant for hosts. Otherwise returns nothing.
+QByteArray hooksBesideHosts(const QByteArray &prefix)
+{
+    const QByteArray hooks = prefix.first(prefix.lastIndexOf('/')) + "/web-hooks";
+    const bool isForHosts = prefix.startsWith("/srv/") && prefix.count('/') == 3 && prefix != hooks;
+    return isForHosts && hooks.startsWith(prefix) ? hooks : QByteArray();
+}
+
 /// Returns the beginning of the paths below this one.
 QByteArray below(QByteArrayView path)
 {
@@ -70,9 +94,13 @@ Result<AccessRules, Problem> AccessRules::parse(const JsonMember &allow)
                        "/allow"};
     AccessRules rules;
     for (const JsonMember &member : object->members) {
-        const bool isPrefix = member.key.endsWith('*');
-        const QByteArray path = isPrefix ? member.key.chopped(1) : member.key;
-        if (!isRulePath(path, isPrefix))
+        std::optional<Rule> rule = parseRulePath(member.key);
+        if (!rule && member.key.contains('{'))
+            return Problem{400, "bad-rules",
+                           "A claim in `allow` must stand for a name or a part of it, such as /srv/shop/{sub}, and its "
+                           "path must not have a \"*\".",
+                           "/allow" + pointerStep(member.key)};
+        if (!rule)
             return Problem{
                 400, "bad-rules",
                 "A path in `allow` must be that of a resource or a collection below /app or /srv, such as /app/shop, "
@@ -82,9 +110,88 @@ Result<AccessRules, Problem> AccessRules::parse(const JsonMember &allow)
         if (!right)
             return Problem{400, "bad-rules", "A path in `allow` must have the value \"read\", \"write\" or \"none\".",
                            "/allow" + pointerStep(member.key)};
-        rules.add({path, isPrefix, *right});
+        rule->right = *right;
+        rules.add(*std::move(rule));
     }
     return rules;
+}
+
+std::optional<AccessRules::Rule> AccessRules::parseRulePath(const QByteArray &text)
+{
+    Rule rule{.path = {}, .isPrefix = text.endsWith('*')};
+    const QByteArrayList parts = text.chopped(rule.isPrefix ? 1 : 0).split('{');
+    rule.path = parts.first();
+    for (const QByteArray &part : parts.sliced(1)) {
+        const qsizetype end = part.indexOf('}');
+        if (end < 1 || rule.isPrefix || rule.path.lastIndexOf('{') > rule.path.lastIndexOf('/'))
+            return std::nullopt;
+        rule.claims.append(part.first(end));
+        rule.path += '{' + part.sliced(end + 1);
+    }
+    if (!isRulePath(examplePathOf(rule.path), rule.isPrefix))
+        return std::nullopt;
+    if (rule.isPrefix)
+        rule.hooks = hooksBesideHosts(rule.path);
+    return rule;
+}
+
+bool AccessRules::usesClaims() const
+{
+    return std::ranges::any_of(m_rules, [](const Rule &rule) { return !rule.claims.isEmpty(); });
+}
+
+Result<AccessRules, QByteArray>
+AccessRules::withClaims(const std::function<QByteArray(const QByteArray &claim)> &valueOf) const
+{
+    AccessRules filled = *this;
+    std::erase_if(filled.m_rules, [](const Rule &rule) { return !rule.claims.isEmpty(); });
+    for (const Rule &rule : m_rules) {
+        if (rule.claims.isEmpty())
+            continue;
+        QByteArrayList values;
+        for (const QByteArray &claim : rule.claims) {
+            if (!isName(asStd(values.emplace_back(valueOf(claim)))))
+                return claim;
+        }
+        Rule one{.path = fillPlaceholders(rule.path, values), .right = rule.right};
+        const auto path = ResourcePath::parse(one.path);
+        if (!path || path->kind() != ResourcePath::parse(examplePathOf(rule.path))->kind())
+            return rule.claims.last();
+        for (const Rule &other : m_rules) {
+            if (other.path.size() > rule.path.indexOf('{')
+                && ruleCovers(asStd(other.path), other.isPrefix, asStd(one.path)))
+                one.right = std::min(one.right, other.right);
+        }
+        const auto isSame = [&one](const Rule &other) { return other.path == one.path && !other.isPrefix; };
+        if (const auto same = std::ranges::find_if(filled.m_rules, isSame); same != filled.m_rules.end())
+            same->right = std::min(same->right, one.right);
+        else
+            filled.add(std::move(one));
+    }
+    return filled;
+}
+
+std::map<QByteArray, QByteArray> AccessRules::inferClaims(Right right, const QByteArray &path) const
+{
+    const QByteArrayList names = path.split('/');
+    std::map<QByteArray, QByteArray> claims;
+    for (const Rule &rule : m_rules) {
+        const QByteArrayList patterns = rule.path.split('/');
+        bool covers = rule.right >= right && patterns.size() <= names.size();
+        QByteArrayList values;
+        for (qsizetype i = 0; covers && i < patterns.size(); ++i) {
+            const QByteArrayList ends = patterns[i].split('{');
+            const QByteArray &name = names[i];
+            covers = ends.size() == 1
+                ? name == ends[0]
+                : name.size() >= patterns[i].size() && name.startsWith(ends[0]) && name.endsWith(ends[1]);
+            if (covers && ends.size() > 1)
+                values.append(name.sliced(ends[0].size()).chopped(ends[1].size()));
+        }
+        for (qsizetype i = 0; covers && i < values.size(); ++i)
+            claims.emplace(rule.claims[i], values[i]);
+    }
+    return claims;
 }
 
 AccessRules AccessRules::everything()
@@ -98,8 +205,13 @@ AccessRules AccessRules::everything()
 QByteArray AccessRules::print() const
 {
     CanonicalObject object;
-    for (const auto &[path, isPrefix, right] : m_rules)
-        object.set({isPrefix ? path + '*' : path, JsonMember::Type::String, jsonString(toText(right))});
+    for (const Rule &rule : m_rules) {
+        QByteArrayList placeholders;
+        for (const QByteArray &claim : rule.claims)
+            placeholders.append('{' + claim + '}');
+        object.set({fillPlaceholders(rule.path, placeholders) + (rule.isPrefix ? "*" : ""), JsonMember::Type::String,
+                    jsonString(toText(rule.right))});
+    }
     return object.print();
 }
 
@@ -111,9 +223,15 @@ void AccessRules::add(Rule rule)
 
 Right AccessRules::rightAt(QByteArrayView path) const
 {
-    const auto decisive = std::ranges::find_if(
-        m_rules, [path](const Rule &rule) { return ruleCovers(asStd(rule.path), rule.isPrefix, asStd(path)); });
-    return decisive == m_rules.end() ? Right::None : decisive->right;
+    Right limit = Right::Write;
+    for (const Rule &rule : m_rules) {
+        if (!ruleCovers(asStd(rule.path), rule.isPrefix, asStd(path)))
+            continue;
+        limit = std::min(limit, rule.right);
+        if (rule.hooks.isEmpty() || !ruleCovers(asStd(rule.hooks), false, asStd(path)))
+            return limit;
+    }
+    return Right::None;
 }
 
 bool AccessRules::allows(Right right, QByteArrayView path) const

@@ -8,8 +8,12 @@
 #include "result.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 #include <QByteArrayView>
 
+#include <functional>
+#include <map>
+#include <optional>
 #include <vector>
 
 namespace nesoi
@@ -23,7 +27,10 @@ enum class Right : quint8 { None, Read, Write };
 ///
 /// The path of a rule covers this path and all below it, but "/" does not cover "/tokens". With "*" at its end, it
 /// covers every path that begins so. Of all rules that cover a path, the longest one decides. Without one, nothing is
-/// allowed.
+/// allowed. A prefix for the hosts of a service can only restrict its web-hooks.
+///
+/// A name in a path can contain a placeholder for a claim of a JWT: "/srv/shop/{sub}". Such a rule covers nothing until
+/// withClaims() has filled it in.
 class AccessRules
 {
 public:
@@ -42,18 +49,29 @@ public:
     /// Returns whether the right could hold for something below a path, whether or not it exists.
     [[nodiscard]] bool allowsSomeBelow(QByteArrayView path, Right right) const;
 
+    [[nodiscard]] bool usesClaims() const;
+    /// Returns the rules with the values of the claims, or a claim whose value cannot stand in its place. A value never
+    /// lets its rule override a stricter one that singles out this value.
+    [[nodiscard]] Result<AccessRules, QByteArray>
+    withClaims(const std::function<QByteArray(const QByteArray &claim)> &valueOf) const;
+    /// Returns the values that claims must have for the rules with this right to cover a path.
+    [[nodiscard]] std::map<QByteArray, QByteArray> inferClaims(Right right, const QByteArray &path) const;
+
     [[nodiscard]] QByteArray print() const; ///< The inverse of parse().
     bool operator==(const AccessRules &) const = default;
 
 private:
     struct Rule {
-        QByteArray path; ///< Without "*".
+        QByteArray path; ///< Without "*". Each placeholder is one "{".
         bool isPrefix = false; ///< It had a "*".
         Right right = Right::None;
+        QByteArrayList claims{}; ///< Of the placeholders.
+        QByteArray hooks{}; ///< If it is a prefix for hosts: the path of their service's web-hooks.
 
         bool operator==(const Rule &) const = default;
     };
 
+    [[nodiscard]] static std::optional<Rule> parseRulePath(const QByteArray &text);
     void add(Rule rule);
     [[nodiscard]] Right rightAt(QByteArrayView path) const;
 

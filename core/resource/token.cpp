@@ -18,10 +18,10 @@ namespace
 
 using Type = JsonMember::Type;
 
-constexpr int maxDepth = 3;
+constexpr int maxDepth = 8; ///< For the arrays in the keys of `trust`.
 constexpr QByteArrayView hashMember("_sha256");
 constexpr QByteArrayView revokedHash("\"0000000000000000000000000000000000000000000000000000000000000000\"");
-constexpr std::array<QByteArrayView, 3> clientMembers{"allow", "expires", "name"};
+constexpr std::array<QByteArrayView, 5> clientMembers{"allow", "expires", "name", "quota", "trust"};
 
 /// Parses "YYYY-MM-DD HH:MM:SS", UTC. Returns microseconds since 1970.
 std::optional<qint64> parseTime(const QByteArray &text)
@@ -46,7 +46,8 @@ std::optional<Problem> checkMembers(const CanonicalObject &object)
     });
     if (unknown != object.members.end())
         return Problem{400, "unknown-member",
-                       "A token has only the fields `name`, `allow` and `expires`: leave out all others.",
+                       "A token has only the fields `name`, `allow`, `expires`, `quota` and `trust`: leave out all "
+                       "others.",
                        pointerStep(unknown->key)};
     if (!object.find("allow"))
         // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
@@ -56,17 +57,46 @@ std::optional<Problem> checkMembers(const CanonicalObject &object)
     if (expires && !parseTime(expires->string))
         return Problem{400, "bad-time", "`expires` must be a UTC time such as \"2027-01-31 12:00:00\", or be left out.",
                        "/expires"};
+    const JsonMember *quota = object.find("quota");
+    if (quota && quota->text.toLongLong() <= 0)
+        return Problem{400, "bad-quota", "`quota` must be a number of bytes, such as 1000000, or be left out.",
+                       "/quota"};
     return std::nullopt;
+}
+
+std::optional<Problem> checkTrust(const ResourcePath &path, const JsonMember *member, const AccessRules &rules)
+{
+    if (!member && rules.usesClaims())
+        return Problem{400, "bad-rules", "Only a token with `trust` can use a claim in `allow`.", "/allow"};
+    if (!member)
+        return std::nullopt;
+    if (path.name() == anonymousToken)
+        return Problem{400, "bad-trust", "`anonymous` is for requests without a token: use another name.", "/trust"};
+    const auto trust = Trust::parse(*member);
+    return trust ? std::nullopt : std::optional(trust.error());
 }
 
 /// Returns whether a member of a stored or shown token is known. Any other one may be a restriction.
 bool isKnownMember(const JsonMember &member)
 {
     const auto isIn = [&member](const auto &keys) { return std::ranges::find(keys, member.key) != keys.end(); };
-    return member.key == hashMember || isIn(clientMembers) || isIn(traitsOf(ResourceKind::Token).addedMembers);
+    const bool isOfIndex = member.key == "subject"; // GET / shows it.
+    return member.key == hashMember || isOfIndex || isIn(clientMembers)
+        || isIn(traitsOf(ResourceKind::Token).addedMembers);
 }
 
 } // namespace
+
+bool mayReadAsWriterOf(const Token &token, QByteArrayView host, QByteArrayView application)
+{
+    if (!token.rules.usesClaims())
+        return token.rules.allows(Right::Read, application);
+    auto claims = token.rules.inferClaims(Right::Write, host.toByteArray());
+    claims.merge(token.rules.inferClaims(Right::Read, application.toByteArray()));
+    const auto rules = token.rules.withClaims(
+        [&claims](const QByteArray &claim) { return claims.try_emplace(claim, "_").first->second; });
+    return rules && rules->allows(Right::Read, application);
+}
 
 QByteArray hashOf(QByteArrayView secret)
 {
@@ -76,7 +106,7 @@ QByteArray hashOf(QByteArrayView secret)
 Result<Document, Problem> parseTokenDocument(const ResourcePath &path, QByteArrayView body,
                                              const DocumentLimits &limits, const DocumentContext &context)
 {
-    auto object = parseCanonicalObject(body, limits.maxDepth);
+    auto object = parseCanonicalObject(body, std::min(limits.maxDepth, maxDepth));
     if (!object)
         return object.error();
     object->remove(hashMember);
@@ -89,6 +119,9 @@ Result<Document, Problem> parseTokenDocument(const ResourcePath &path, QByteArra
     const auto rules = AccessRules::parse(*object->find("allow"));
     if (!rules)
         return rules.error();
+    if (auto problem = checkTrust(path, object->find("trust"), *rules))
+        return *std::move(problem);
+    const bool showsSecret = !object->find("trust");
     const bool isAnonymous = path.name() == anonymousToken;
     if (isAnonymous && rules->allows(Right::Read, "/tokens"))
         return Problem{400, "bad-rules", "Requests without a token must not read or write tokens: leave /tokens out.",
@@ -98,9 +131,15 @@ Result<Document, Problem> parseTokenDocument(const ResourcePath &path, QByteArra
         object->set({hashMember.toByteArray(), Type::String, jsonString(hash), hash});
     }
     Document document = printDocument(path, *std::move(object));
-    if (!isAnonymous)
+    if (!isAnonymous && showsSecret)
         document.newSecret = context.newSecret;
     return document;
+}
+
+bool editKeepsSecret(QByteArrayView text, QByteArrayView currentText)
+{
+    return !isRevokedToken(currentText)
+        && topLevelMember(text, "trust").isNull() == topLevelMember(currentText, "trust").isNull();
 }
 
 void keepSecret(QByteArray &text, QByteArrayView currentText)
@@ -108,7 +147,7 @@ void keepSecret(QByteArray &text, QByteArrayView currentText)
     const QByteArrayView hash = topLevelMember(text, hashMember);
     const QByteArrayView current = topLevelMember(currentText, hashMember);
     const qsizetype begin = hash.data() - text.constData();
-    if (!hash.isNull() && hash.size() == current.size() && current != revokedHash)
+    if (!hash.isNull() && hash.size() == current.size() && editKeepsSecret(text, currentText))
         std::memcpy(text.data() + begin, current.data(), size_t(current.size()));
 }
 
@@ -147,10 +186,23 @@ std::optional<Token> parseToken(QByteArrayView text)
             return std::nullopt;
         token.expires = *time;
     }
+    if (const JsonMember *quota = object->find("quota"))
+        token.quota = quota->text.toLongLong();
+    if (const JsonMember *member = object->find("trust")) {
+        auto trust = Trust::parse(*member);
+        if (!trust)
+            return std::nullopt;
+        token.trust = *std::move(trust);
+    }
     token.isRevoked = isRevokedToken(text) || object->find("revoked") != nullptr;
     if (!token.isRevoked)
         token.hash = QByteArray::fromHex(secretHashIn(text).toByteArray());
     return token;
+}
+
+QByteArray printExpiry(qint64 time)
+{
+    return QDateTime::fromMSecsSinceEpoch(time / 1000).toUTC().toString(u"yyyy-MM-dd HH:mm:ss").toLatin1();
 }
 
 QByteArray shownToken(QByteArrayView text, const QByteArray &newSecret)

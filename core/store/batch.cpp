@@ -7,6 +7,7 @@
 #include "store/expiryindex.h"
 #include "store/keepalive.h"
 #include "store/revocation.h"
+#include "store/rotation.h"
 
 #include <algorithm>
 
@@ -75,6 +76,16 @@ bool repeatsHost(const WriteRequest &request, const RecordPointer &current)
     const Document &document = request.document;
     return request.operation == WriteRequest::Operation::Put && document.path.kind() == ResourcePath::Kind::Host
         && current && saySame(document, current->body());
+}
+
+/// Gives the document of a token the present secret if it keeps that. Returns the previous secrets that it gets.
+std::vector<PreviousSecret> passOnSecrets(WriteRequest &request, const Record &token, HybridTime time)
+{
+    if (request.overlap)
+        return previousSecretsAfterRotation(token, time, *request.overlap);
+    keepSecret(request.document.text, token.body());
+    return editKeepsSecret(request.document.text, token.body()) ? previousSecretsOf(token)
+                                                                : std::vector<PreviousSecret>();
 }
 
 /// Returns whether a write moves on or promotes a rollout that has started. A full store must not prevent its end.
@@ -253,8 +264,9 @@ WriteOutcome Batch::check(WriteRequest &request) const
     if (growth > 0 && m_context.store.size().stored + m_growth + growth > m_context.maxStorage
         && !continuesRollout(request.document, live))
         return {.token = request.token, .problem = storageFull(), .replaced = before};
-    const bool keepsSecret = live && !(live->traits().hasIssuedSecret && isRevokedToken(live->body()));
-    QByteArray newSecret = keepsSecret ? QByteArray() : request.document.newSecret;
+    QByteArray newSecret = request.document.newSecret;
+    if (live && !newSecret.isEmpty() && !request.overlap && editKeepsSecret(request.document.text, live->body()))
+        newSecret.clear();
     return {.token = request.token,
             .created = !live,
             .newSecret = std::move(newSecret),
@@ -268,14 +280,14 @@ std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordP
     const ResourcePath &path = request.document.path;
     if (request.isDeletion() && !live) // Conditions do not matter then (RFC 9110, 13.2.1).
         return nothingToDelete(path);
+    if (path.traits().needsClusterKey && !m_context.acceptsTokens)
+        return tokensNotAccepted();
     if (request.buildsOnLatest && !live) // The derivation decides what that means.
         return std::nullopt;
     if (request.isConditional() && !request.precondition.allowsWrite(live ? entityTag(*live) : QByteArray()))
         return preconditionFailed(path);
     if (request.operation == Operation::Create && live)
         return conflict(path);
-    if (path.traits().needsClusterKey && !m_context.acceptsTokens)
-        return tokensNotAccepted();
     return std::nullopt;
 }
 
@@ -305,15 +317,16 @@ Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current)
         return Record::create(document.path, time, m_context.author, tombstoneOf(*current), {}, {}, request.client,
                               replaces, request.fields);
 
+    QByteArray fields = request.fields;
     if (document.path.traits().hasIssuedSecret && current && !current->isTombstone())
-        keepSecret(document.text, current->body());
+        fields += printPreviousSecrets(passOnSecrets(request, *current, time));
     const bool isRefresh = repeatsHost(request, current) && isWithinTtl(*current, time);
     document.stamp(time.toUpdatedAt());
     if (isRefresh)
         return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text,
                               current->changedAt, request.client, request.asksForKeepAlives ? time : HybridTime());
     return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text, {}, request.client,
-                          replaces, request.fields);
+                          replaces, fields);
 }
 
 RecordPointer Batch::current(const ResourcePath &path) const

@@ -26,6 +26,31 @@ bool isControlOrLineBreak(char32_t character)
 
 } // namespace
 
+QByteArray printRecordField(char tag, QByteArrayView value)
+{
+    QByteArray field(1, tag);
+    if (value.size() >= varintBase)
+        field.append(static_cast<char>(value.size() % varintBase + varintBase));
+    field.append(static_cast<char>(value.size() >= varintBase ? value.size() / varintBase : value.size()));
+    return field.append(value);
+}
+
+QByteArrayView recordFieldIn(QByteArrayView fields, char tag)
+{
+    while (fields.size() >= 3 && static_cast<quint8>(fields[0]) <= tag) {
+        const qsizetype low = static_cast<quint8>(fields[1]);
+        const bool isLong = low >= varintBase;
+        const qsizetype size = isLong ? low - varintBase + static_cast<quint8>(fields[2]) * varintBase : low;
+        const QByteArrayView rest = fields.sliced(isLong ? 3 : 2);
+        if (size > rest.size())
+            break;
+        if (fields[0] == tag)
+            return rest.first(size);
+        fields = rest.sliced(size);
+    }
+    return {};
+}
+
 bool isValidReason(QByteArrayView text)
 {
     const std::string_view bytes(text.data(), static_cast<size_t>(text.size()));
@@ -34,24 +59,13 @@ bool isValidReason(QByteArrayView text)
 
 QByteArray fieldsWithReason(QByteArrayView reason)
 {
-    if (reason.isEmpty() || !isValidReason(reason))
-        return {};
-    QByteArray fields(1, reasonTag);
-    if (reason.size() >= varintBase)
-        fields.append(static_cast<char>(reason.size() % varintBase + varintBase));
-    fields.append(static_cast<char>(reason.size() >= varintBase ? reason.size() / varintBase : reason.size()));
-    return fields.append(reason);
+    return reason.isEmpty() || !isValidReason(reason) ? QByteArray() : printRecordField(reasonTag, reason);
 }
 
 QByteArray reasonIn(QByteArrayView fields)
 {
-    if (fields.size() < 3 || fields[0] != reasonTag)
-        return {};
-    const qsizetype low = static_cast<quint8>(fields[1]);
-    const bool isLong = low >= varintBase;
-    const qsizetype size = isLong ? low - varintBase + static_cast<quint8>(fields[2]) * varintBase : low;
-    const QByteArrayView rest = fields.sliced(isLong ? 3 : 2);
-    return size <= rest.size() && isValidReason(rest.first(size)) ? rest.first(size).toByteArray() : QByteArray();
+    const QByteArrayView reason = fields.startsWith(reasonTag) ? recordFieldIn(fields, reasonTag) : QByteArrayView();
+    return !reason.isEmpty() && isValidReason(reason) ? reason.toByteArray() : QByteArray();
 }
 
 } // namespace nesoi

@@ -15,6 +15,11 @@ namespace nesoi
 
 constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
 
+/// Returns one field. Tags must rise from field to field. value: less than 16 KiB.
+[[nodiscard]] QByteArray printRecordField(char tag, QByteArrayView value);
+/// Returns the value of a field; empty if it is missing. fields: may be any bytes.
+[[nodiscard]] QByteArrayView recordFieldIn(QByteArrayView fields, char tag);
+
 /// Returns whether a text is one line of UTF-8 within maxReasonSize, without control characters except tabs.
 [[nodiscard]] bool isValidReason(QByteArrayView text);
 

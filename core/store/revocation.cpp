@@ -4,6 +4,7 @@
 #include "store/revocation.h"
 
 #include "resource/token.h"
+#include "store/rotation.h"
 #include "store/store.h"
 
 #include <algorithm>
@@ -20,6 +21,21 @@ namespace
 QByteArrayView secretHashOf(const Record &record)
 {
     return record.pathKind() == ResourceKind::Token ? secretHashIn(record.body()) : QByteArrayView();
+}
+
+bool hasPreviousSecret(const Record &token, QByteArrayView hash)
+{
+    return std::ranges::any_of(previousSecretsOf(token),
+                               [hash](const PreviousSecret &one) { return one.hash == hash; });
+}
+
+RecordPointer revocationOfSecret(QByteArrayView hash, const Record &deletion)
+{
+    const std::optional<ResourcePath> path = ResourcePath::revocation(hash);
+    if (!path)
+        return {};
+    return RecordPointer(
+        Record::create(*path, deletion.time, deletion.author, Record::Kind::Tombstone, {}, {}, deletion.client()));
 }
 
 /// Returns a token without its secret. It has the next possible version, so it wins against no other write.
@@ -48,8 +64,9 @@ private:
     void compareSuccessors(std::span<const RecordPointer> versions);
     void compareSiblings(std::span<const RecordPointer> versions);
     [[nodiscard]] bool isLateEdit(const Record &version, const Record &earlier) const;
-    [[nodiscard]] RecordPointer findRevocation(const Record &token) const;
-    void revoke(const Record &token, const Record &deletion);
+    [[nodiscard]] RecordPointer findRevocation(QByteArrayView hash) const;
+    void revoke(QByteArrayView hash, const Record &deletion);
+    void revokePreviousSecrets(const Record &token, const Record &successor);
 
     const Store &m_store;
     std::map<ResourcePath, std::vector<RecordPointer>> m_versions; ///< Of the tokens that were seen.
@@ -83,8 +100,11 @@ std::vector<RecordPointer> RevocationSearch::finish()
         tokens.push_back(versions.back());
     }
     for (const RecordPointer &token : tokens) {
-        if (findRevocation(*token))
-            m_derived.push_back(withoutSecret(*token));
+        if (!findRevocation(secretHashOf(*token)))
+            continue;
+        const RecordPointer successor = withoutSecret(*token);
+        revokePreviousSecrets(*token, *successor);
+        m_derived.push_back(successor);
     }
     return m_derived;
 }
@@ -97,8 +117,10 @@ void RevocationSearch::compareSuccessors(std::span<const RecordPointer> versions
         if (secretHashOf(*version) != secretHashOf(*earlier)) {
             if (version != versions.back() && isLateEdit(*version, *earlier))
                 continue;
-            revoke(*earlier, *version);
+            if (!hasPreviousSecret(*version, secretHashOf(*earlier)))
+                revoke(secretHashOf(*earlier), *version);
         }
+        revokePreviousSecrets(*earlier, *version);
         earlier = version.data();
     }
 }
@@ -113,35 +135,44 @@ void RevocationSearch::compareSiblings(std::span<const RecordPointer> versions)
     }
     for (const RecordPointer &version : versions) {
         if (const auto deletion = deletions.find(version->replaces); deletion != deletions.end())
-            revoke(*version, *deletion->second);
+            revoke(secretHashOf(*version), *deletion->second);
     }
 }
 
-/// Returns whether a version only continues a secret that was revoked before the earlier version was written. Such an
-/// edit says nothing against the token's new secret, unless it wins.
+/// Returns whether a version only continues a secret that was revoked or rotated when the earlier version was written.
+/// Such an edit says nothing against the token's new secret, unless it wins.
 bool RevocationSearch::isLateEdit(const Record &version, const Record &earlier) const
 {
     if (secretHashOf(version).isEmpty())
         return !version.isTombstone();
-    const RecordPointer revocation = findRevocation(version);
-    return revocation && revocation->time <= earlier.time;
+    const RecordPointer revocation = findRevocation(secretHashOf(version));
+    return (revocation && revocation->time <= earlier.time) || hasPreviousSecret(earlier, secretHashOf(version));
 }
 
 /// Compat(0.1.0): Any record at the path counts, because a client of such a node can overwrite the tombstone.
-RecordPointer RevocationSearch::findRevocation(const Record &token) const
+RecordPointer RevocationSearch::findRevocation(QByteArrayView hash) const
 {
-    const std::optional<ResourcePath> path = ResourcePath::revocation(secretHashOf(token));
+    const std::optional<ResourcePath> path = ResourcePath::revocation(hash);
     if (!path)
         return {};
     const auto found = m_revocations.find(*path);
     return found == m_revocations.end() ? m_store.findIncludingTombstone(*path) : found->second;
 }
 
-void RevocationSearch::revoke(const Record &token, const Record &deletion)
+void RevocationSearch::revoke(QByteArrayView hash, const Record &deletion)
 {
-    if (const RecordPointer revocation = findRevocation(token) ? RecordPointer() : revocationOf(token, deletion)) {
+    if (const RecordPointer revocation = findRevocation(hash) ? RecordPointer() : revocationOfSecret(hash, deletion)) {
         m_revocations.emplace(revocation->path(), revocation);
         m_derived.push_back(revocation);
+    }
+}
+
+/// Revokes the previous secrets of a token that its successor does not have as previous ones.
+void RevocationSearch::revokePreviousSecrets(const Record &token, const Record &successor)
+{
+    for (const PreviousSecret &secret : previousSecretsOf(token)) {
+        if (!hasPreviousSecret(successor, secret.hash))
+            revoke(secret.hash, successor);
     }
 }
 
@@ -149,11 +180,7 @@ void RevocationSearch::revoke(const Record &token, const Record &deletion)
 
 RecordPointer revocationOf(const Record &token, const Record &deletion)
 {
-    const std::optional<ResourcePath> path = ResourcePath::revocation(secretHashOf(token));
-    if (!path)
-        return {};
-    return RecordPointer(
-        Record::create(*path, deletion.time, deletion.author, Record::Kind::Tombstone, {}, {}, deletion.client()));
+    return revocationOfSecret(secretHashOf(token), deletion);
 }
 
 bool isSecretRevoked(const Store &store, const Record &token)

@@ -10,9 +10,10 @@
 
 // The newest write of a token wins, so an edit can undo a deletion. This must not bring the secret back.
 //
-// A secret is revoked if a later version of its token has another secret or none. A node that sees two such versions,
-// in any order, writes a revocation: a tombstone that is named by the hash of the secret, and stays for ever. If a
-// token has a revoked secret, the node also writes a version of it without this secret.
+// A secret is revoked if a later version of its token has it neither as its own nor as a previous one (rotation.h). A
+// previous secret is also revoked if a later version has it as its own again. A node that sees two such versions, in
+// any order, writes a revocation: a tombstone that is named by the hash of the secret, and stays for ever. If a token's
+// own secret is revoked, the node also writes a version of it without any secret.
 //
 // Both records are made only from the versions that cause them. So all nodes that see these make the same records.
 

@@ -55,6 +55,9 @@ struct WriteRequest {
     /// Has the last word on the document, on the thread that writes. Null: there is nothing to check.
     std::function<std::optional<Problem>(const Document &document, const Batch &batch)> guard{};
     bool buildsOnLatest = false; ///< The leader confirms the base of the derivation, as it does for a condition.
+    /// Makes the write a rotation: the token gets the secret of the document, and its previous ones stay valid for this
+    /// many microseconds.
+    std::optional<qint64> overlap{};
     int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
     bool isHeartbeat = false;
     bool asksForKeepAlives = false; ///< If the write is a refresh, its record accepts them (store/keepalive.h).

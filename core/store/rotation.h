@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "store/record.h"
+
+#include <vector>
+
+// A rotation gives a token a new secret, and lets the previous ones overlap with it for a while.
+//
+// The previous secrets are a field of the token's record. So they reach a node together with the new secret, and end
+// with any version that lacks them, such as a deletion. Nodes of 0.2.0 pass the field on, and know only the new secret.
+
+namespace nesoi
+{
+
+class Store;
+
+constexpr size_t maxPreviousSecrets = 8;
+
+struct PreviousSecret {
+    QByteArray hash; ///< In hexadecimal.
+    HybridTime rotatedAt; ///< The time of the version that has replaced it.
+    qint64 until = 0; ///< In microseconds since 1970.
+};
+
+/// Returns the previous secrets that a version of a token names, also those that have ended.
+[[nodiscard]] std::vector<PreviousSecret> previousSecretsOf(const Record &token);
+/// Returns those of them that the store does not know to be revoked.
+[[nodiscard]] std::vector<PreviousSecret> unrevokedPreviousSecrets(const Store &store, const Record &token);
+
+/// Returns the previous secrets after a rotation at this time. overlap: in microseconds; no secret lasts longer.
+[[nodiscard]] std::vector<PreviousSecret> previousSecretsAfterRotation(const Record &token, HybridTime time,
+                                                                       qint64 overlap);
+/// Returns the last part of Record::fields().
+[[nodiscard]] QByteArray printPreviousSecrets(const std::vector<PreviousSecret> &secrets);
+
+} // namespace nesoi
