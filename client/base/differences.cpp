@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/differences.h"
+#include "base/output.h"
 
 #include "config/configfile.h"
 #include "config/difference.h"
@@ -10,8 +11,6 @@
 #include "config/secrets.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdio>
 #include <optional>
 
 namespace nesoi
@@ -26,8 +25,8 @@ constexpr std::size_t shownContext = 40; ///< Characters around the differences 
 /// Returns whether a character controls the terminal or the direction of text, or is invisible.
 bool needsEscape(char32_t c)
 {
-    return (c < 0x20 && c != '\t') || (c >= 0x7f && c <= 0xa0) || (c >= 0x200b && c <= 0x200f)
-        || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2060 && c <= 0x2069) || c == 0xfeff;
+    return (c < 0x20 && c != '\t') || (c >= 0x7f && c <= 0xa0) || (c >= 0x200b && c <= 0x200d)
+        || (c >= 0x2060 && c <= 0x2065) || c == 0xfeff || reordersLine(c);
 }
 
 /// Returns a text for the terminal. If it is long, leaves out the beginning and the end that the other one has, too.
@@ -44,13 +43,10 @@ std::string shownPart(std::string_view text, std::string_view other = {})
     const std::size_t end = std::max(begin + maxShownCharacters, differencesEnd + shownContext);
     std::string shown = begin > 0 ? "…" : "";
     for (const char32_t character : characters.substr(begin, end - begin)) {
-        if (needsEscape(character)) {
-            std::array<char, 16> escape{};
-            std::snprintf(escape.data(), escape.size(), "\\u%04x", static_cast<unsigned>(character));
-            shown += escape.data();
-        } else {
+        if (needsEscape(character))
+            shown += escapeCharacter(character);
+        else
             appendUtf8(shown, character);
-        }
     }
     if (end < characters.size())
         shown += "…";

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdio>
 
@@ -17,25 +18,6 @@ namespace nesoi
 
 namespace
 {
-
-/// Escapes all control characters but tabs and line ends. text: valid UTF-8.
-std::string escapeControls(std::string_view text)
-{
-    constexpr std::string_view digits = "0123456789abcdef";
-    std::string result;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool isC1 = text[i] == '\xc2' && static_cast<unsigned char>(text[i + 1]) < 0xa0;
-        if (isC1)
-            ++i;
-        const auto byte = static_cast<unsigned char>(text[i]);
-        const bool isLayout = byte == '\t' || byte == '\n' || text.substr(i, 2) == "\r\n";
-        if (isC1 || byte == 0x7f || (byte < 0x20 && !isLayout))
-            result.append("\\u00").append({digits[byte / 16U], digits[byte % 16U]});
-        else
-            result += text[i];
-    }
-    return result;
-}
 
 /// Returns the size of the C0 or C1 control character or DEL at the start of a text, or 0.
 std::size_t controlSize(std::string_view text)
@@ -46,16 +28,43 @@ std::size_t controlSize(std::string_view text)
     return byte < 0x20 || byte == 0x7f ? 1 : 0;
 }
 
-/// Returns the size of the character with Unicode's property Bidi_Control at the start of a text, or 0.
+/// Returns the size of the character at the start of a text if it can reorder its line, or 0.
 std::size_t bidiControlSize(std::string_view text)
 {
     const std::size_t size = utf8CharacterSize(text);
-    const char32_t c = size > 1 ? toUtf32(text.substr(0, size))[0] : U' ';
-    const bool isMark = c == 0x061c || c == 0x200e || c == 0x200f;
-    return isMark || (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069) ? size : 0;
+    return size > 1 && reordersLine(toUtf32(text.substr(0, size))[0]) ? size : 0;
+}
+
+/// Escapes all control characters but tabs and line ends. text: valid UTF-8.
+std::string escapeControls(std::string_view text)
+{
+    std::string result;
+    while (!text.empty()) {
+        const std::size_t size = std::max<std::size_t>(utf8CharacterSize(text), 1);
+        const bool isLayout = text[0] == '\t' || text[0] == '\n' || text.starts_with("\r\n");
+        if ((controlSize(text) > 0 && !isLayout) || bidiControlSize(text) > 0)
+            result += escapeCharacter(toUtf32(text.substr(0, size))[0]);
+        else
+            result += text.substr(0, size);
+        text.remove_prefix(size);
+    }
+    return result;
 }
 
 } // namespace
+
+bool reordersLine(char32_t character)
+{
+    const bool isMark = character == 0x061c || character == 0x200e || character == 0x200f;
+    return isMark || (character >= 0x2028 && character <= 0x202e) || (character >= 0x2066 && character <= 0x2069);
+}
+
+std::string escapeCharacter(char32_t character)
+{
+    std::array<char, 16> escape{};
+    std::snprintf(escape.data(), escape.size(), "\\u%04x", static_cast<unsigned>(character));
+    return escape.data();
+}
 
 bool hasControlCharacter(std::string_view text)
 {
@@ -68,9 +77,13 @@ std::string printable(std::string_view text)
 {
     std::string result;
     while (!text.empty()) {
-        const std::size_t size = std::max(controlSize(text), bidiControlSize(text));
-        result += size > 0 ? '?' : text[0];
-        text.remove_prefix(std::max<std::size_t>(size, 1));
+        const std::size_t control = controlSize(text);
+        const std::size_t bidiControl = bidiControlSize(text);
+        if (bidiControl > 0)
+            result += escapeCharacter(toUtf32(text.substr(0, bidiControl))[0]);
+        else
+            result += control > 0 ? '?' : text[0];
+        text.remove_prefix(std::max({control, bidiControl, std::size_t{1}}));
     }
     return result;
 }

@@ -11,14 +11,21 @@
 namespace nesoi
 {
 
+/// Returns whether a character has Unicode's property Bidi_Control, or separates lines or paragraphs.
+bool reordersLine(char32_t character);
+
+/// Returns a character as JSON escapes it, such as "\u202e".
+std::string escapeCharacter(char32_t character);
+
 /// Returns whether a text has a control character of ASCII or Latin-1, such as a line end.
 bool hasControlCharacter(std::string_view text);
 
-/// Returns a text without characters that could control the terminal or the direction of the line. The text may come
+/// Returns a text with "?" for each control character, and escapes those that could reorder the line. The text may come
 /// from the network.
 std::string printable(std::string_view text);
 
-/// Prints JSON or a file byte for byte. A terminal gets UTF-8, with control characters escaped as in JSON.
+/// Prints JSON or a file byte for byte. A terminal gets UTF-8, in which control characters and those that could
+/// reorder a line are escaped as in JSON.
 void printBody(std::string_view bytes);
 
 /// Prints lines without their control characters, at once.

@@ -16,6 +16,7 @@ from node_choice import Proxy, naming
 from patience import eventually
 from processes import LIMIT, ClientTest, Node
 from running import put_file
+from screen import Screen
 
 SHOP = "/app/shop"
 CONFIG = "/app/shop/config"
@@ -123,7 +124,23 @@ class Undoing(ChangeTest):
 
     def test_a_reason_may_have_marks_for_the_direction_but_the_history_does_not_print_them(self):
         self.expect(0, "put", SHOP, "--reason", "a\u200f\u202eb", text='{"name": "shop", "config": {"a": 1}}')
-        self.assertIn("a??b", self.expect(0, "history", SHOP).stdout)
+        self.assertIn(r"a\u200f\u202eb", self.expect(0, "history", SHOP).stdout)
+        self.assertEqual(self.history()[0]["reason"], "a\u200f\u202eb")
+
+    def test_no_text_of_a_user_reorders_a_line_of_the_terminal(self):
+        host, text = "/srv/shop/web1", "a\u061c\u202e\u2029b"
+        self.node.put(host, {"endpoints": {}})
+        self.node.put(host, {"endpoints": {}, text: text})
+        self.node.put(SHOP, {"config": {"text": text}})
+        self.node.request("PUT", f"{host}/maintenance", {"reason": text})
+        for arguments in (["get", "/srv/shop"], ["get", host], ["get", CONFIG], ["get", "/maintenance"], ["export"],
+                          ["history", host], ["history", host, "--diff"]):
+            with self.subTest(arguments=arguments):
+                screen = Screen(self, self.nesoi, *naming(self.node), *arguments)
+                self.assertEqual(screen.exit_code(), 0)
+                self.assertIn(r"a\u061c\u202e\u2029b", screen.text())
+                self.assertNotRegex(screen.text(), "[\u061c\u202e\u2029]")
+        self.assertIn("\u061c\u202e", self.expect(0, "get", host).stdout)
 
     def test_each_write_takes_a_reason(self):
         self.expect(0, "put", SHOP, "--reason", " größer \n", text='{"name": "shop", "config": {"a": 1}}')

@@ -36,11 +36,11 @@ private Q_SLOTS:
         }
     }
 
-    void charactersThatChangeTheDirectionAreNotPrintable()
+    void charactersThatChangeTheDirectionAreEscaped()
     {
-        for (const char32_t character : {0x061cU, 0x200eU, 0x200fU, 0x202aU, 0x202bU, 0x202cU, 0x202dU, 0x202eU,
-                                         0x2066U, 0x2067U, 0x2068U, 0x2069U}) {
-            QCOMPARE(printable(lineWith(character)), "a?b");
+        for (const char32_t character : {0x061cU, 0x200eU, 0x200fU, 0x2028U, 0x2029U, 0x202aU, 0x202bU, 0x202cU,
+                                         0x202dU, 0x202eU, 0x2066U, 0x2067U, 0x2068U, 0x2069U}) {
+            QCOMPARE(printable(lineWith(character)), QString::asprintf("a\\u%04xb", unsigned(character)).toStdString());
             QVERIFY(!hasControlCharacter(lineWith(character)));
         }
     }
