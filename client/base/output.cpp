@@ -6,6 +6,7 @@
 #include "config/encoding.h"
 #include "config/warnings.h"
 
+#include <termios.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -117,6 +118,18 @@ void logWarnings(std::string_view header, const std::string &subject)
     const std::string beginning = "Warning: " + subject + (subject.empty() ? "" : ": ");
     for (const std::string &message : splitWarnings(header))
         log(beginning + message);
+}
+
+bool confirm(int terminal, const std::string &question)
+{
+    tcflush(terminal, TCIFLUSH); // What was typed before the question does not count.
+    std::fputs(('\n' + printable(question) + " [y/N] ").c_str(), stderr);
+    std::string answer;
+    for (char c = 0; answer.size() < 100 && read(terminal, &c, 1) == 1 && c != '\n';) {
+        if (c != ' ')
+            answer += c;
+    }
+    return answer == "y" || answer == "Y" || answer == "yes" || answer == "Yes" || answer == "YES";
 }
 
 std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed)

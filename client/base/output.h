@@ -37,6 +37,9 @@ void log(std::string_view message);
 /// Prints each message in the header Nesoi-Warning. subject: what they are about, if that is not obvious.
 void logWarnings(std::string_view header, const std::string &subject = {});
 
+/// Asks a question on the standard error output, and returns whether the user types "yes" on this terminal.
+bool confirm(int terminal, const std::string &question);
+
 /// Returns a list such as "web1, web2 and 3 more".
 std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed = 10);
 

@@ -45,6 +45,7 @@ public:
     std::vector<std::string> complete(const std::vector<std::string> &words, std::size_t index);
 
 private:
+    [[nodiscard]] bool hasCommand() const { return m_command != nullptr && !m_command->isGroup(); }
     [[nodiscard]] const Option *findOption(const std::string &name) const;
     [[nodiscard]] const Option *nextArgument() const;
     void read(const std::string &word);
@@ -56,6 +57,7 @@ private:
     CommonOptions &m_common;
     CommandLine m_line;
     const Command *m_command = nullptr;
+    std::string m_group; ///< Its commands are offered.
     std::vector<Option> m_options; ///< The general ones, and those of the command
     const Option *m_pending = nullptr; ///< The next word is the value of this option.
     std::size_t m_arguments = 0; ///< The number of arguments so far
@@ -89,9 +91,12 @@ void Completer::read(const std::string &word)
             keepValue(*option, word.substr(sign + 1));
         else if (option != nullptr && !option->isFlag())
             m_pending = option;
-    } else if (m_command != nullptr) {
+    } else if (hasCommand()) {
         ++m_arguments;
-    } else if (const Command *command = m_line.find(word)) {
+        if (const Command *group = m_line.find(word); group != nullptr && m_command->name == "help")
+            m_group = group->name;
+    } else if (const Command *command = m_line.find(m_group.empty() ? word : m_group + ' ' + word)) {
+        m_group = command->isGroup() ? command->name : "";
         m_command = command;
         m_options = joinOptions({m_options, command->options});
     }
@@ -147,8 +152,8 @@ std::vector<std::string> Completer::offerValues(const Completion &completion, co
     if (completion.kind == Completion::Kind::Words) {
         offers = completion.words;
     } else if (completion.kind == Completion::Kind::Commands) {
-        for (const Command *command : m_line.listedCommands())
-            offers.push_back(command->name + '\t' + command->summary);
+        for (const Command *command : m_line.listedCommands(m_group))
+            offers.push_back(command->word() + '\t' + command->summary);
     } else if (completion.kind == Completion::Kind::Paths) {
         for (const std::string &path : completePath(usableNodes(), completion.words, completion.root + value))
             offers.push_back(path.substr(completion.root.size()));
@@ -172,7 +177,7 @@ std::vector<std::string> Completer::complete(const std::vector<std::string> &wor
         option = findOption(word.substr(0, sign));
         kept = word.substr(0, sign + 1);
         offersOptions = option == nullptr;
-    } else if (option == nullptr && !offersOptions && m_command != nullptr) {
+    } else if (option == nullptr && !offersOptions && hasCommand()) {
         option = nextArgument();
         offersOptions = option == nullptr;
     }

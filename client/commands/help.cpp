@@ -12,29 +12,32 @@ namespace nesoi
 namespace
 {
 
-int printHelp(const std::optional<std::string> &name)
+int printHelp(std::vector<std::string> words)
 {
     CommandLine line;
-    if (!name)
-        return line.parse({"--help"}).value_or(Success);
-    if (line.find(*name) != nullptr)
-        return line.parse({*name, "--help"}).value_or(Success);
-    log(line.describeUnknownCommand(*name));
-    return WrongUsage;
+    std::string name;
+    for (const std::string &word : words)
+        name += (name.empty() ? "" : " ") + word;
+    if (!words.empty() && line.find(name) == nullptr) {
+        log(line.describeUnknownCommand(name));
+        return WrongUsage;
+    }
+    words.emplace_back("--help");
+    return line.parse(words).value_or(Success);
 }
 
 } // namespace
 
 Command makeHelpCommand(CommonOptions & /*common*/)
 {
-    const auto name = std::make_shared<std::optional<std::string>>();
+    const auto words = std::make_shared<std::vector<std::string>>();
     Command command;
     command.name = "help";
     command.summary = "Shows the options and examples of a command";
-    command.options = {{"[COMMAND]", name.get(), "Default: lists all commands", {Completion::Kind::Commands}}};
+    command.options = {{"[COMMAND]", words.get(), "Default: lists all commands", {Completion::Kind::Commands}}};
     command.examples = {{"Show how to roll out a change", "nesoi help rollout"}};
     command.usesNodes = false;
-    command.run = [name] { return printHelp(*name); };
+    command.run = [words] { return printHelp(*words); };
     return command;
 }
 

@@ -16,7 +16,6 @@
 #include <curl/curl.h>
 #include <fcntl.h>
 #include <fnmatch.h>
-#include <termios.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -240,18 +239,6 @@ int openTerminal(const RestoreOptions &options)
     return hasBackupAsInput && isatty(STDERR_FILENO) != 0 ? open("/dev/tty", O_RDONLY | O_CLOEXEC) : -1;
 }
 
-bool confirmRestore(int terminal)
-{
-    tcflush(terminal, TCIFLUSH); // What was typed before the preview is no answer to it.
-    std::fputs("\nRestore this? [y/N] ", stderr);
-    std::string answer;
-    for (char c = 0; answer.size() < 100 && read(terminal, &c, 1) == 1 && c != '\n';) {
-        if (c != ' ')
-            answer += c;
-    }
-    return answer == "y" || answer == "Y" || answer == "yes" || answer == "Yes" || answer == "YES";
-}
-
 int sendAndReport(Nodes &nodes, const UploadFile &file, Upload upload, RestoreReport &report, bool showsSecrets)
 {
     BackupDocuments documents;
@@ -330,7 +317,7 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
                 std::puts("{}");
             return Success;
         }
-        if (!confirmRestore(terminal)) {
+        if (!confirm(terminal, "Restore this?")) {
             log("Nothing was restored.");
             return Failure;
         }

@@ -35,6 +35,7 @@ foreach(case
     Slips
     StaleMarks
     StaleNodes
+    Tokens
     Transfers
     Undoing
     Versions

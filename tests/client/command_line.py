@@ -22,10 +22,11 @@ class CommandLine(ClientTest):
         self.assertLessEqual({"run", "restore", "help"}, set(commands))
         everything = self.call(None, "--help-all").stdout
         self.assertNotIn("__complete", overview.stdout + everything)
-        for command in commands:
+        for command in (*commands, "token create"):
             with self.subTest(command=command):
-                result = self.call(None, "help", command)
-                self.assertEqual((result.returncode, result.stdout), (0, self.call(None, command, "--help").stdout))
+                words = command.split()
+                result = self.call(None, "help", *words)
+                self.assertEqual((result.returncode, result.stdout), (0, self.call(None, *words, "--help").stdout))
                 self.assertRegex(result.stdout, rf"\nExamples:\n  # .+\n  \$ nesoi {command}\b")
                 self.assertIn(f"\nnesoi {command} ", everything)
 

@@ -85,7 +85,7 @@ struct Command {
         std::string line;
     };
 
-    std::string name;
+    std::string name; ///< "get", or "token list" for a command of the group "token", which comes earlier in the table
     std::vector<std::string> synonyms; ///< What other tools call it. They only lead to a suggestion.
     std::string summary; ///< Empty for a command that the help and the completion do not show
     std::vector<Option> options; ///< With the arguments
@@ -95,7 +95,13 @@ struct Command {
     ExitCode outputFailure = Failure; ///< The exit code if the output cannot be written
     /// Optional; checks the options together, and completes what follows from them. An error is WrongUsage.
     std::function<std::optional<Error>()> check;
-    std::function<int()> run; ///< Returns the exit code.
+    std::function<int()> run; ///< Returns the exit code. It is empty for a group of commands.
+
+    [[nodiscard]] bool isGroup() const { return !run; }
+    /// Returns "token" for "token list", and an empty text for "get".
+    [[nodiscard]] std::string group() const { return name.substr(0, name == word() ? 0 : name.find(' ')); }
+    /// Returns "list" for "token list".
+    [[nodiscard]] std::string word() const { return name.substr(name.find(' ') + 1); }
 };
 
 /// Returns all commands in the order of the help. They refer to `common`.

@@ -31,7 +31,7 @@ constexpr const char *secondsHelp = "SECONDS is a number, or a duration such as 
 /// Returns what follows the name of a command in its usage.
 std::string usageOf(const Command &command)
 {
-    std::string usage = "[OPTION]...";
+    std::string usage = command.isGroup() ? "COMMAND [OPTION]... [ARGUMENT]..." : "[OPTION]...";
     for (const Option &option : command.options) {
         if (option.isArgument())
             usage += ' ' + option.synopsis + (option.isList() ? "..." : "");
@@ -48,6 +48,21 @@ std::string footerOf(const Command &command)
     for (const auto &[purpose, line] : command.examples)
         footer.append("\n  # ").append(purpose).append("\n  $ ").append(line);
     return footer;
+}
+
+/// Returns Command::name, or an empty text for the program itself.
+std::string commandNameOf(const CLI::App *app)
+{
+    if (app->get_parent() == nullptr)
+        return {};
+    const std::string group = commandNameOf(app->get_parent());
+    return group.empty() ? app->get_name() : group + ' ' + app->get_name();
+}
+
+/// Returns the name of the command that the parsed words have selected, or an empty text.
+std::string selectedName(const CLI::App *app)
+{
+    return app->get_subcommands().empty() ? commandNameOf(app) : selectedName(app->get_subcommands().front());
 }
 
 /// Help in the style of GNU programs, from which help2man makes a manual page.
@@ -73,7 +88,9 @@ public:
         std::string text = make_positionals(command) + make_groups(command, CLI::AppFormatMode::Sub);
         for (const char *heading : {"\nArguments:\n", "\nOptions:\n"})
             text = CLI::detail::find_and_replace(text, heading, "");
-        return "\nnesoi " + command->get_name() + ' ' + argumentsOf(command) + ":\n  " + command->get_description()
+        for (const CLI::App *member : command->get_subcommands({}))
+            text += make_expanded(member);
+        return "\nnesoi " + commandNameOf(command) + ' ' + argumentsOf(command) + ":\n  " + command->get_description()
             + '\n' + (text.empty() ? "" : '\n' + text);
     }
 
@@ -85,7 +102,7 @@ public:
 private:
     std::string argumentsOf(const CLI::App *app) const
     {
-        const Command *command = m_line.find(app->get_name());
+        const Command *command = m_line.find(commandNameOf(app));
         return command != nullptr ? usageOf(*command) : "[OPTION]... COMMAND [ARGUMENT]...";
     }
 
@@ -184,7 +201,8 @@ void addCommands(CLI::App &app, const std::vector<Command> &commands)
     app.require_subcommand(0, 1);
     app.fallthrough(); // General options can also come after the command.
     for (const Command &command : commands) {
-        CLI::App *added = app.add_subcommand(command.name, command.summary);
+        CLI::App *group = command.group().empty() ? &app : app.get_subcommand(command.group());
+        CLI::App *added = group->add_subcommand(command.word(), command.summary);
         added->group(command.summary.empty() ? "" : "Commands")->footer(footerOf(command));
         addOptions(*added, command.options);
     }
@@ -233,8 +251,11 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
         return app.exit(request);
     } catch (const CLI::ParseError &error) {
         const std::vector<std::string> unknown = app.remaining();
-        if (app.get_subcommands().empty() && !unknown.empty() && !unknown.front().starts_with('-'))
+        const Command *selected = find(selectedName(&app));
+        if (selected == nullptr && !unknown.empty() && !unknown.front().starts_with('-'))
             log(describeUnknownCommand(unknown.front()));
+        else if (selected != nullptr && selected->isGroup())
+            log(describeGroup(*selected));
         else
             log(std::string(error.what())
                 + ". `nesoi --help` and `nesoi COMMAND --help` list the commands and options.");
@@ -244,7 +265,7 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
         log("Name a command, such as `nesoi members`. `nesoi --help` lists all of them.");
         return WrongUsage;
     }
-    m_chosen = find(app.get_subcommands().front()->get_name());
+    m_chosen = find(selectedName(&app));
     if (const std::optional<Error> problem = check()) {
         log(problem->text);
         return WrongUsage;
@@ -252,8 +273,19 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
     return std::nullopt;
 }
 
+std::string CommandLine::describeGroup(const Command &group) const
+{
+    std::vector<std::string> words;
+    for (const Command *command : listedCommands(group.name))
+        words.push_back(command->word());
+    return "Use nesoi " + group.name + ' ' + listNames(words, " or ") + ". `nesoi help " + group.name
+        + "` explains them.";
+}
+
 std::optional<Error> CommandLine::check()
 {
+    if (m_chosen->isGroup())
+        return Error{describeGroup(*m_chosen)};
     if (!m_common.program.empty() && m_chosen->program.empty()) {
         std::vector<std::string> names;
         for (const Command *command : listedCommands()) {
@@ -285,11 +317,11 @@ const Command *CommandLine::find(const std::string &name) const
     return found != m_commands.end() ? &*found : nullptr;
 }
 
-std::vector<const Command *> CommandLine::listedCommands() const
+std::vector<const Command *> CommandLine::listedCommands(const std::string &group) const
 {
     std::vector<const Command *> listed;
     for (const Command &command : m_commands) {
-        if (!command.summary.empty())
+        if (!command.summary.empty() && command.group() == group)
             listed.push_back(&command);
     }
     return listed;

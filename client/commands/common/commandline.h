@@ -28,12 +28,13 @@ public:
 
     /// Returns null if no command has this name.
     [[nodiscard]] const Command *find(const std::string &name) const;
-    /// Returns the commands that the help shows.
-    [[nodiscard]] std::vector<const Command *> listedCommands() const;
+    /// Returns the commands that the help of a group shows, or that of the program.
+    [[nodiscard]] std::vector<const Command *> listedCommands(const std::string &group = {}) const;
     /// Returns a message that suggests similar commands.
     [[nodiscard]] std::string describeUnknownCommand(const std::string &name) const;
 
 private:
+    [[nodiscard]] std::string describeGroup(const Command &group) const;
     std::optional<Error> check();
 
     CommonOptions m_common;

@@ -1,0 +1,364 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/output.h"
+#include "commands/common/options.h"
+#include "commands/common/requester.h"
+#include "commands/tokendocument.h"
+#include "config/names.h"
+#include "net/copies.h"
+#include "net/refusal.h"
+
+#include <unistd.h>
+
+#include <cstdio>
+#include <memory>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+Option tokenNameArgument(std::string &name, bool exists)
+{
+    return {.synopsis = "NAME",
+            .target = &name,
+            .help = "The name of the token",
+            .completion = exists ? Completion{Completion::Kind::Paths, {"/tokens/*"}, "/tokens/"} : Completion{},
+            .check = [&name]() -> std::optional<Error> {
+                if (isName(name) && !(name.starts_with("nesoi_") && name.size() > 32))
+                    return std::nullopt;
+                // The value is not quoted, because it may be a secret.
+                return Error{"NAME must be the name of a token, such as shop, and not its path or its secret."};
+            }};
+}
+
+HttpResponse writeToken(Nodes &nodes, HttpRequest request)
+{
+    EventLoop loop;
+    request.url = withCopies(request.url, nodes);
+    HttpResponse response = sendAndWait(loop, nodes, std::move(request));
+    logWarnings(response.warning);
+    return response;
+}
+
+/// Prints nothing but the secret on the standard output, and returns the exit code.
+int printSecret(const CommonOptions &common, const HttpResponse &response)
+{
+    if (common.printsJson)
+        printBody(response.body);
+    else if (const std::string secret = stringMember(parseResponse(response.body), "token"); !secret.empty())
+        printLines({secret});
+    return confirmCopies(response, common.nodes) ? Success : Failure;
+}
+
+int reportTokenRefusal(const CommonOptions &common, const HttpResponse &response, const std::string &advice)
+{
+    if (common.printsJson)
+        printBody(response.body);
+    return logRefusal(response, advice);
+}
+
+int createToken(CommonOptions &common, const ConfigValue &document)
+{
+    const std::string name = stringMember(document, "name");
+    HttpRequest request = commandRequest("PUT", "/tokens/" + name);
+    request.fields = {"If-None-Match: *"};
+    request.body = printCompact(document);
+    const HttpResponse response = writeToken(common.nodes, std::move(request));
+    if (response.status / 100 == 2) {
+        const bool hasSecret = parseResponse(response.body).find("token") != nullptr;
+        log("The token " + name + " is created." + (hasSecret ? " Its secret is shown only now." : ""));
+        return printSecret(common, response);
+    }
+    const std::string rotation = "For a new secret, use `nesoi token rotate " + name + "`.";
+    if (response.status == 412) {
+        if (common.printsJson)
+            printBody(response.body);
+        log("The token " + name + " already exists"
+            + (response.isRepeated ? ", perhaps from this command, because the response of a node was lost. "
+                                   : ", and is unchanged. ")
+            + rotation + " To change its permissions, use `nesoi put /tokens/" + name + "`.");
+        return Failure;
+    }
+    // Compat(0.2.0): These nodes know neither `quota` nor `trust`.
+    if (hasProblemType(response, "unknown-member"))
+        return reportTokenRefusal(common, response, "For --quota and --issuer, upgrade nesoid on all nodes.");
+    return reportTokenRefusal(common, response, hasProblemType(response, "too-few-copies") ? rotation : "");
+}
+
+int rotateToken(CommonOptions &common, const std::string &name, int overlap)
+{
+    HttpRequest request = commandRequest("POST", "/tokens/" + name + "/rotate");
+    request.body = printCompact(jsonObject({{"overlap", jsonNumber(overlap)}}));
+    const HttpResponse response = writeToken(common.nodes, std::move(request));
+    // Compat(0.2.0): These nodes cannot rotate tokens.
+    if (isUnknownRoute(response) || response.status == 405) {
+        log("The node is too old to rotate tokens, and nothing has changed. Upgrade nesoid on all nodes. Until then, "
+            "create a token with another name, give it to the clients, and revoke this one.");
+        return Failure;
+    }
+    if (response.status / 100 != 2)
+        return reportTokenRefusal(common, response, {});
+    const std::string end = overlap > 0 ? stringMember(parseResponse(response.body), "previous_expires") : "";
+    log("The token " + name + " has a new secret, which is shown only now. The old one "
+        + (end.empty() ? "no longer works." : "works until " + end + " UTC."));
+    return printSecret(common, response);
+}
+
+/// Returns the response to GET /leftovers, or null if the node does not send one. A failure must not stop a revocation.
+ConfigValue readLeftovers(Requester &requester, Nodes &nodes, const std::string &query)
+{
+    HttpRequest request;
+    request.url = "/leftovers" + query;
+    const HttpResponse response = sendAndWait(requester.loop(), nodes, std::move(request));
+    if (isUnknownRoute(response)) // Compat(0.2.0): These nodes do not know the route.
+        log("The node is too old to list the hosts, web-hooks and rollouts of a token. Upgrade nesoid, or look for the "
+            "token in `nesoi history /`.");
+    else if (response.status != 200 && response.status != 401 && response.status != 403)
+        log("The hosts, web-hooks and rollouts of tokens cannot be listed: " + problemOf(response));
+    return response.status == 200 ? parseResponse(response.body) : ConfigValue();
+}
+
+/// Returns "1 host" or "12 hosts", or an empty text if there is none. leftovers: those of one token.
+std::string describeLeftHosts(const ConfigValue &leftovers)
+{
+    const std::string &count = memberOf(leftovers, "hosts").text;
+    return count.empty() || count == "0" ? "" : count + (count == "1" ? " host" : " hosts");
+}
+
+/// leftovers: those of one token.
+void logLeftovers(const ConfigValue &leftovers)
+{
+    const std::string beginning = "The token " + leftovers.key + " has left ";
+    if (const std::string hosts = describeLeftHosts(leftovers); !hosts.empty())
+        log(beginning + hosts + " behind.");
+    for (const ConfigValue &path : memberOf(leftovers, "web_hooks").children)
+        log(beginning + "a web-hook behind. To remove it: nesoi delete " + path.text);
+    for (const ConfigValue &path : memberOf(leftovers, "rollouts").children)
+        log(beginning + "a running rollout behind. To roll it back: nesoi rollout --abort " + path.text);
+}
+
+/// Returns false for a script that redirects its input or output, and for a background job.
+bool isInteractive()
+{
+    return isatty(STDOUT_FILENO) != 0 && isatty(STDERR_FILENO) != 0 && tcgetpgrp(STDIN_FILENO) == getpgrp();
+}
+
+int revokeToken(CommonOptions &common, const std::string &name, bool isConfirmed)
+{
+    Requester requester(common);
+    // Afterwards, the caller may have revoked its own token.
+    ConfigValue leftovers = memberOf(readLeftovers(requester, common.nodes, "?token=" + name), name);
+    if (const std::string hosts = describeLeftHosts(leftovers); !hosts.empty()) {
+        log("Warning: The token " + name + " has registered " + hosts + ". Instances that still use it will expire. "
+            + "To replace its secret without an outage, use `nesoi token rotate " + name + "`.");
+        if (!isConfirmed && isInteractive() && !confirm(STDIN_FILENO, "Revoke it?")) {
+            log("The token is unchanged.");
+            return Failure;
+        }
+    }
+    if (!requester.write("DELETE", "/tokens/" + name))
+        return requester.exitCode();
+    if (!common.printsJson)
+        printLines({"revoked " + name});
+    leftovers.remove("hosts");
+    logLeftovers(leftovers);
+    return requester.exitCode();
+}
+
+std::string describeSignIn(const ConfigValue &token)
+{
+    if (token.find("revoked") != nullptr)
+        return "revoked";
+    if (const ConfigValue *trust = token.find("trust"))
+        return stringMember(*trust, "issuer");
+    return token.key == "anonymous" ? "-" : "secret";
+}
+
+int listTokens(CommonOptions &common)
+{
+    Requester requester(common);
+    const std::optional<std::string> text = requester.read("/tokens");
+    if (!text)
+        return requester.exitCode();
+    const ConfigValue tokens = parseResponse(*text);
+    if (common.printsJson || tokens.type != ConfigValue::Type::Object) {
+        printBody(*text);
+        return Success;
+    }
+    std::vector<std::vector<std::string>> rows{{"NAME", "SIGN-IN", "EXPIRES", "QUOTA", "RULES"}};
+    for (const ConfigValue &token : tokens.children) {
+        const auto cell = [&token](const char *name) { return token.find(name) ? token.at(name).text : "-"; };
+        std::vector<std::string> rules;
+        for (const ConfigValue &rule : memberOf(token, "allow").children)
+            rules.push_back(rule.key + '=' + rule.text);
+        rows.push_back({token.key, describeSignIn(token), cell("expires"), cell("quota"), listOf(rules)});
+    }
+    printTable(rows);
+    std::fflush(stdout);
+    const ConfigValue leftovers = readLeftovers(requester, common.nodes, {});
+    for (const ConfigValue &ofToken : leftovers.children)
+        logLeftovers(ofToken);
+    return Success;
+}
+
+std::vector<Option> presetOptions(TokenArguments &arguments)
+{
+    const Completion services{Completion::Kind::Paths, {"/srv/*"}, "/srv/"};
+    return {
+        {"--preset instance|ci|reader",
+         &arguments.preset,
+         "Gives the permissions that nesoi run, a CI job or a\nreader needs for --app and --srv, and no others",
+         {Completion::Kind::Words, {"instance", "ci", "reader"}}},
+        {"--app NAME", &arguments.applications, "An application that the token reads, or with\n--preset ci also writes",
+         Completion{Completion::Kind::Paths, {"/app/*"}, "/app/"}, "--preset"},
+        {"--srv SERVICE[/HOST]", &arguments.services,
+         "Where an instance registers; HOST can be {CLAIM}.\nWith other presets, a service that the token reads",
+         services, "--preset"},
+        {"--elect", &arguments.elects, "The instance takes part in an election", {}, "--srv"},
+        {"--discover SERVICE", &arguments.discoveredServices, "A service that the instance's templates read", services,
+         "--preset"},
+    };
+}
+
+std::vector<Option> trustOptions(TokenArguments &arguments)
+{
+    const Completion files{Completion::Kind::Files};
+    return {
+        {"--issuer URL", &arguments.issuer, "The token has no secret, and accepts JWTs of this\nissuer instead"},
+        {"--audience TEXT", &arguments.audience, "The audience of the JWTs. Default: nesoi", {}, "--issuer"},
+        {"--claim NAME=VALUE",
+         &arguments.claims,
+         "A claim that the JWTs must have. Repeat NAME to\naccept several values",
+         {},
+         "--issuer"},
+        {"--subject-claim NAME",
+         &arguments.subjectClaim,
+         "The claim that the history shows. Default: sub",
+         {},
+         "--issuer"},
+        {"--issuer-ca FILE", &arguments.issuerCertificates, "The certificate of the issuer or of its CA", files,
+         "--issuer"},
+        {"--jwks FILE", &arguments.keys, "The issuer's public keys, if the nodes cannot\nfetch them", files,
+         "--issuer"},
+    };
+}
+
+} // namespace
+
+Command makeTokenCommand(CommonOptions & /*common*/)
+{
+    Command command;
+    command.name = "token";
+    command.summary = "Creates, lists, rotates and revokes tokens";
+    command.examples = {
+        {"Create a token for instances", "nesoi token create shop --preset instance --app shop --srv shop >shop.token"},
+        {"Replace its secret without an outage", "nesoi token rotate shop --overlap 1h >shop.token"},
+    };
+    return command;
+}
+
+Command makeTokenCreateCommand(CommonOptions &common)
+{
+    struct State {
+        TokenArguments arguments;
+        bool isDryRun = false;
+        ConfigValue document;
+    };
+    const auto state = std::make_shared<State>();
+    TokenArguments &arguments = state->arguments;
+    Command command;
+    command.name = "token create";
+    command.summary = "Creates a token, and prints its secret";
+    command.options = joinOptions({
+        {tokenNameArgument(arguments.name, false)},
+        presetOptions(arguments),
+        {
+            {"--allow PATH=PERMISSION", &arguments.rules, "A rule with read, write or none: /app/shop=read"},
+            {"--expires TIME", &arguments.expires, "A duration such as 90d, or YYYY-MM-DD [HH:MM:SS]\nin UTC"},
+            {"--quota BYTES", &arguments.quota, "How much the token may store, such as 10M"},
+        },
+        trustOptions(arguments),
+        {{"--dry-run", &state->isDryRun, "Only prints the token as JSON"}},
+    });
+    for (Option &option : command.options)
+        option.refusesEmptyValue = !option.isFlag();
+    command.options = joinOptions({command.options, {reasonOption(common), copiesOption(common)}});
+    command.examples = {
+        {"For one instance", "nesoi token create web1 --preset instance --app shop --srv shop/web1 >web1.token"},
+        {"For a CI job", "nesoi token create deploy --preset ci --app shop --srv shop --expires 90d >deploy.token"},
+        {"For the people of a group, who use nesoi login",
+         "nesoi token create ops --allow /=write --issuer https://id.example.org --claim groups=ops"},
+    };
+    command.check = [state]() -> std::optional<Error> {
+        Result<ConfigValue, Error> document = makeTokenDocument(state->arguments);
+        if (!document)
+            return document.error();
+        state->document = *std::move(document);
+        return std::nullopt;
+    };
+    command.run = [state, &common]() -> int {
+        if (!state->isDryRun)
+            return createToken(common, state->document);
+        printBody(printIndented(state->document));
+        return Success;
+    };
+    return command;
+}
+
+Command makeTokenListCommand(CommonOptions &common)
+{
+    Command command;
+    command.name = "token list";
+    command.summary = "Lists the tokens, and what revoked ones have left behind";
+    command.examples = {{"List the tokens", "nesoi token list"}};
+    command.run = [&common] { return listTokens(common); };
+    return command;
+}
+
+Command makeTokenRotateCommand(CommonOptions &common)
+{
+    const auto name = std::make_shared<std::string>();
+    const auto overlap = std::make_shared<int>(3600);
+    Command command;
+    command.name = "token rotate";
+    command.summary = "Gives a token a new secret, and prints it";
+    command.options = {
+        tokenNameArgument(*name, true),
+        {.synopsis = "--overlap SECONDS",
+         .target = overlap.get(),
+         .help = "How long the old secret still works. Default: 1h",
+         .range = {0, 30 * 86400}},
+        reasonOption(common),
+        copiesOption(common),
+    };
+    command.examples = {
+        {"Leave a day to deliver the new secret", "nesoi token rotate shop --overlap 1d >shop.token"},
+        {"End a leaked secret at once", "nesoi token rotate shop --overlap 0 >shop.token"},
+    };
+    command.run = [name, overlap, &common] { return rotateToken(common, *name, *overlap); };
+    return command;
+}
+
+Command makeTokenRevokeCommand(CommonOptions &common)
+{
+    const auto name = std::make_shared<std::string>();
+    const auto isConfirmed = std::make_shared<bool>();
+    Command command;
+    command.name = "token revoke";
+    command.summary = "Deletes a token, which ends all its secrets";
+    command.options = {
+        tokenNameArgument(*name, true),
+        {"--yes", isConfirmed.get(), "Does not ask, even if the token has registered hosts"},
+        reasonOption(common),
+        copiesOption(common),
+    };
+    command.examples = {{"Revoke a token after a leak", "nesoi token revoke deploy --copies majority --reason leaked"}};
+    command.run = [name, isConfirmed, &common] { return revokeToken(common, *name, *isConfirmed); };
+    return command;
+}
+
+} // namespace nesoi

@@ -1,0 +1,233 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/tokendocument.h"
+#include "commands/common/options.h"
+#include "config/duration.h"
+#include "config/encoding.h"
+#include "config/names.h"
+#include "net/credentials.h"
+
+#include <fnmatch.h>
+
+#include <array>
+#include <cctype>
+#include <charconv>
+#include <chrono>
+#include <cstdint>
+#include <ctime>
+#include <limits>
+#include <map>
+#include <optional>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+using Permissions = std::map<std::string, std::string>; ///< For each path
+
+bool isNameOrPrefix(const std::string &text)
+{
+    return text == "*" || isName(text.substr(0, text.size() - (text.ends_with('*') ? 1 : 0)));
+}
+
+/// Adds a rule for an application or a service, without its web-hooks. Their URLs may contain passwords. No rule can
+/// hide the web-hooks below a prefix.
+void grantWithoutWebHooks(Permissions &rules, const std::string &path, const std::string &permission)
+{
+    if (rules[path] != "write")
+        rules[path] = permission;
+    if (!path.ends_with('*'))
+        rules[path + "/web-hooks"] = "none";
+}
+
+/// Adds what `nesoi run --srv SERVICE[/HOST]` needs. The rule for a host also covers its reports to rollouts.
+std::optional<Error> grantRegistration(Permissions &rules, const std::string &value, bool elects)
+{
+    const std::size_t slash = value.find('/');
+    const std::string service = value.substr(0, slash);
+    const std::string host = slash == std::string::npos ? "*" : value.substr(slash + 1);
+    if (!isName(service) || host == "web-hooks" || (!isNameOrPrefix(host) && host.find('{') == std::string::npos))
+        return wrongValue("--srv needs a service and perhaps a host, such as shop, shop/web1 or shop/{CLAIM}", value);
+    if (host == "*") {
+        grantWithoutWebHooks(rules, "/srv/" + service, "write");
+        return std::nullopt;
+    }
+    rules["/srv/" + value] = "write";
+    if (host.ends_with('*')) // Compat(0.2.0): On these nodes, the prefix web* also covers the web-hooks.
+        rules["/srv/" + service + "/web-hooks"] = "none";
+    else
+        rules["/srv/" + value + "/maintenance"] = "read";
+    if (elects)
+        grantWithoutWebHooks(rules, "/srv/" + service, "read");
+    return std::nullopt;
+}
+
+std::optional<Error> checkPreset(const TokenArguments &arguments)
+{
+    const std::string &preset = arguments.preset;
+    if (preset != "instance" && preset != "ci" && preset != "reader")
+        return wrongValue("--preset must be instance, ci or reader", preset);
+    if (preset != "instance" && (arguments.elects || !arguments.discoveredServices.empty()))
+        return Error{"--elect and --discover need --preset instance. Here, --srv names the services to read."};
+    if (preset == "ci" && arguments.applications.empty())
+        return Error{"--preset ci needs the applications that the job changes, such as --app shop."};
+    if (preset == "instance" && arguments.applications.empty() && arguments.services.empty()
+        && arguments.discoveredServices.empty())
+        return Error{"--preset instance needs the --app and --srv of the instance, such as --app shop --srv shop."};
+    return std::nullopt;
+}
+
+std::optional<Error> grantPreset(Permissions &rules, const TokenArguments &arguments)
+{
+    if (std::optional<Error> problem = checkPreset(arguments))
+        return problem;
+    for (const std::string &application : arguments.applications) {
+        if (!isNameOrPrefix(application))
+            return wrongValue("--app needs a name or a prefix, such as shop or shop-*", application);
+        grantWithoutWebHooks(rules, "/app/" + application, arguments.preset == "ci" ? "write" : "read");
+    }
+    const bool isInstance = arguments.preset == "instance";
+    for (const std::string &service : isInstance ? arguments.discoveredServices : arguments.services) {
+        if (!isNameOrPrefix(service))
+            return wrongValue("A service to read must be a name or a prefix, such as shop or shop-*", service);
+        grantWithoutWebHooks(rules, "/srv/" + service, "read");
+    }
+    for (const std::string &service : isInstance ? arguments.services : std::vector<std::string>()) {
+        if (std::optional<Error> problem = grantRegistration(rules, service, arguments.elects))
+            return problem;
+    }
+    if (rules.empty()) // A reader without names
+        rules = {{"/app", "read"}, {"/srv", "read"}};
+    return std::nullopt;
+}
+
+Result<ConfigValue, Error> makeAllow(const TokenArguments &arguments)
+{
+    Permissions rules;
+    if (std::optional<Error> problem = arguments.preset.empty() ? std::nullopt : grantPreset(rules, arguments))
+        return *problem;
+    for (const std::string &rule : arguments.rules) {
+        const std::size_t sign = rule.rfind('=');
+        const std::string permission = rule.substr(sign + 1);
+        if (!rule.starts_with('/') || (permission != "read" && permission != "write" && permission != "none"))
+            return wrongValue("--allow needs a path and read, write or none, such as /app/shop=read", rule);
+        rules[rule.substr(0, sign)] = permission;
+    }
+    if (rules.empty())
+        return Error{"Give the token permissions, with --preset or --allow."};
+    JsonMembers allow;
+    for (const auto &[path, permission] : rules) {
+        if (arguments.issuer.empty() && path.find('{') != std::string::npos)
+            return Error{"The rule for " + path + " uses a claim, so the token needs --issuer."};
+        allow[path] = jsonString(permission);
+    }
+    return jsonObject(allow);
+}
+
+/// Returns "YYYY-MM-DD HH:MM:SS" in UTC.
+Result<ConfigValue, Error> makeExpiry(const std::string &text)
+{
+    const std::chrono::milliseconds lifetime = parseDuration(text).value_or(std::chrono::milliseconds());
+    const std::time_t end = std::time(nullptr) + std::chrono::ceil<std::chrono::seconds>(lifetime).count();
+    std::tm fields{};
+    std::array<char, 64> formatted{};
+    std::strftime(formatted.data(), formatted.size(), "%Y-%m-%d %H:%M:%S", gmtime_r(&end, &fields));
+    if (lifetime.count() > 0)
+        return jsonString(formatted.data());
+    const std::string time = text.find(' ') == std::string::npos ? text + " 00:00:00" : text;
+    if (fnmatch("[0-9]*-*-* *:*:*", time.c_str(), 0) != 0 || time <= formatted.data())
+        return wrongValue("--expires needs a duration such as 90d, or a future time in UTC as YYYY-MM-DD [HH:MM:SS]",
+                          text);
+    return jsonString(time);
+}
+
+Result<ConfigValue, Error> makeQuota(const std::string &text)
+{
+    const std::size_t unit = std::string_view("KMG").find(static_cast<char>(std::toupper(text.back() & 0x7f)));
+    const bool hasUnit = unit != std::string_view::npos;
+    const std::size_t shift = hasUnit ? 10 * (unit + 1) : 0;
+    const char *end = text.data() + text.size() - (hasUnit ? 1 : 0);
+    std::int64_t number = 0;
+    if (std::from_chars(text.data(), end, number).ptr != end || number <= 0
+        || number > std::numeric_limits<std::int64_t>::max() >> shift)
+        return wrongValue("--quota needs a number of bytes above 0, such as 65536, 500K, 10M or 1G", text);
+    return ConfigValue{ConfigValue::Type::Number, std::to_string(number << shift)};
+}
+
+Result<ConfigValue, Error> makeClaims(const std::vector<std::string> &assignments)
+{
+    JsonMembers claims;
+    for (const std::string &assignment : assignments) {
+        const std::size_t sign = assignment.find('=');
+        if (sign == 0 || sign == std::string::npos || sign + 1 == assignment.size())
+            return wrongValue("--claim needs a name and a value, such as groups=ops", assignment);
+        const std::string value = assignment.substr(sign + 1);
+        ConfigValue &values = claims[assignment.substr(0, sign)];
+        values.type = ConfigValue::Type::Array;
+        values.children.push_back(jsonString(value));
+        if (value == "true" || value == "false") // Some issuers send a string, and others a boolean.
+            values.children.push_back(jsonBoolean(value == "true"));
+    }
+    if (claims.empty())
+        return Error{"--issuer needs at least one --claim. Otherwise all users of the issuer could sign in."};
+    for (auto &[name, values] : claims) {
+        if (values.children.size() == 1)
+            values = ConfigValue(values.children.front());
+    }
+    return jsonObject(claims);
+}
+
+Result<ConfigValue, Error> makeTrust(const TokenArguments &arguments)
+{
+    const Result<ConfigValue, Error> claims = makeClaims(arguments.claims);
+    if (!claims)
+        return claims.error();
+    JsonMembers trust{{"issuer", jsonString(arguments.issuer)},
+                      {"audience", jsonString(arguments.audience.empty() ? "nesoi" : arguments.audience)},
+                      {"claims", *claims}};
+    if (!arguments.subjectClaim.empty())
+        trust["subject"] = jsonString(arguments.subjectClaim);
+    if (!arguments.issuerCertificates.empty()) {
+        CredentialFile file;
+        if (const std::optional<Error> problem = file.open(arguments.issuerCertificates))
+            return Error{"--issuer-ca: " + problem->text};
+        if (file.text().find("PRIVATE KEY") != std::string::npos)
+            return Error{"--issuer-ca: " + arguments.issuerCertificates + " has a private key. Use only certificates."};
+        trust["ca"] = jsonString(file.text());
+    }
+    if (!arguments.keys.empty()) {
+        const Result<std::string, Error> bytes = readFile(arguments.keys, 1U << 20U);
+        if (!bytes)
+            return Error{"--jwks: " + bytes.error().text};
+        trust["keys"] = parseResponse(normalizeUnicode(*bytes));
+        if (trust["keys"].find("keys") == nullptr)
+            return Error{"--jwks: " + arguments.keys + " must have a JWK set, which is JSON with the field `keys`."};
+    }
+    return jsonObject(trust);
+}
+
+} // namespace
+
+Result<ConfigValue, Error> makeTokenDocument(const TokenArguments &arguments)
+{
+    std::map<std::string, Result<ConfigValue, Error>> parts{{"allow", makeAllow(arguments)}};
+    if (!arguments.expires.empty())
+        parts.emplace("expires", makeExpiry(arguments.expires));
+    if (!arguments.quota.empty())
+        parts.emplace("quota", makeQuota(arguments.quota));
+    if (!arguments.issuer.empty())
+        parts.emplace("trust", makeTrust(arguments));
+    JsonMembers document{{"name", jsonString(arguments.name)}};
+    for (const auto &[name, part] : parts) {
+        if (!part)
+            return part.error();
+        document[name] = *part;
+    }
+    return jsonObject(document);
+}
+
+} // namespace nesoi
