@@ -15,6 +15,8 @@ namespace nesoi
 namespace
 {
 
+constexpr std::size_t maxTokenBytes = 16U << 10U;
+
 /// Removes blanks, no-break spaces and the byte order marks of joined files from both ends.
 std::string_view trimInvisible(std::string_view line)
 {
@@ -73,9 +75,14 @@ std::string CredentialFile::text() const
 
 std::string CredentialFile::token() const
 {
-    constexpr std::size_t maxSize = 4096;
     const std::string all = text();
-    return all.substr(0, std::min(all.find_first_of(" \t\n"), maxSize));
+    return all.substr(0, std::min(all.find_first_of(" \t\n"), maxTokenBytes));
+}
+
+std::optional<std::string> CredentialFile::currentToken()
+{
+    refresh();
+    return isOpen() ? std::optional(token()) : std::nullopt;
 }
 
 std::string CredentialFile::tokenHint() const
@@ -86,9 +93,11 @@ std::string CredentialFile::tokenHint() const
     if (line == m_lines.end())
         return m_path + " has no token: add a line with one.";
     const std::string place = "line " + std::to_string(line - m_lines.begin() + 1) + " of " + m_path;
-    if (line->starts_with("nesoi_") && isName(token()))
+    const bool isJwt = line->starts_with("ey") && std::ranges::count(token(), '.') == 2;
+    if (isJwt || (line->starts_with("nesoi_") && isName(token())))
         return "The token is from " + place + '.';
-    return "Correct " + place + ": it must contain only the token, which begins with nesoi_.";
+    return "Correct " + place
+        + ": it must contain only the token, which begins with nesoi_ or is a JWT of at most 16 KiB.";
 }
 
 std::string permissionOn(const ConfigValue &rules, std::string_view path)

@@ -22,6 +22,8 @@ public:
     [[nodiscard]] std::string text() const;
     /// Returns the first word of text().
     [[nodiscard]] std::string token() const;
+    /// Returns token() after refresh(), or nothing if no file is open.
+    [[nodiscard]] std::optional<std::string> currentToken();
     /// Returns a sentence that says where to look if a node refuses the token. It does not contain the token.
     [[nodiscard]] std::string tokenHint() const;
 

@@ -27,6 +27,8 @@ constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is 
 constexpr std::chrono::seconds searchPause = 5s; ///< After a search that has found no such node
 constexpr std::chrono::seconds maxCatchUpTime = 30s;
 constexpr std::chrono::milliseconds catchUpInterval = 200ms;
+constexpr int maxTokenRetries = 4; ///< For one request
+constexpr std::chrono::milliseconds issuerKeysInterval = 500ms;
 
 /// Returns whether the disk of a node has refused a write that other nodes may have stored.
 bool isNotStoredHere(const HttpResponse &response)
@@ -156,9 +158,8 @@ void NodeRequest::prepare(HttpRequest request)
     m_nodes.certificates.refresh();
     if (m_nodes.certificates.isOpen())
         m_request.certificates = m_nodes.certificates.text();
-    m_nodes.tokenFile.refresh();
-    if (m_nodes.tokenFile.isOpen())
-        m_request.fields.push_back("Authorization: Bearer " + m_nodes.tokenFile.token());
+    m_token = m_nodes.tokenFile.currentToken();
+    m_tokenRetries = 0;
 }
 
 /// Returns whether another node may get the request after one has responded.
@@ -222,6 +223,8 @@ void NodeRequest::sendToNode(std::size_t node, HttpTransfer::Done done)
     HttpRequest request = m_request;
     request.node = m_nodes.urls[node];
     request.url = request.node + m_request.url;
+    if (m_token)
+        request.fields.push_back("Authorization: Bearer " + *m_token);
     m_transfers[node].send(std::move(request), std::move(done));
 }
 
@@ -232,6 +235,8 @@ void NodeRequest::sendAndReceive()
 
 void NodeRequest::receive(HttpResponse response)
 {
+    if (retryForToken(response))
+        return;
     if (hasFailed(response) && response.isFinal) {
         if (!response.hasUnreadableFile)
             response.error = "The response of " + withoutPassword(m_nodes.urls[m_choice.node()])
@@ -248,6 +253,25 @@ void NodeRequest::receive(HttpResponse response)
     } else {
         accept(std::move(response));
     }
+}
+
+/// Sends the request to the same node again if its token has been replaced or edited in the meantime, or if the node is
+/// fetching the keys for a JWT. In these cases, the node has written nothing. Returns false for all other responses.
+bool NodeRequest::retryForToken(const HttpResponse &response)
+{
+    const bool lacksKeys = hasProblemType(response, "issuer-keys");
+    const bool isAboutToken = response.status == 401 || lacksKeys || hasProblemType(response, "token-changed");
+    if (!isAboutToken || m_tokenRetries == maxTokenRetries)
+        return false;
+    const std::optional<std::string> sent = std::exchange(m_token, m_nodes.tokenFile.currentToken());
+    if (response.status == 401 && m_token == sent)
+        return false;
+    ++m_tokenRetries;
+    if (lacksKeys)
+        m_failoverTimer.start(issuerKeysInterval);
+    else
+        sendAndReceive();
+    return true;
 }
 
 /// Goes on with the next node after a failure.

@@ -88,6 +88,7 @@ private:
     void sendToNode(std::size_t node, HttpTransfer::Done done);
     void sendAndReceive();
     void receive(HttpResponse response);
+    bool retryForToken(const HttpResponse &response);
     void skipNode(HttpResponse response);
     void awaitStaleNode();
     void fail();
@@ -103,6 +104,8 @@ private:
     Nodes &m_nodes;
     std::deque<HttpTransfer> m_transfers; ///< One for each node
     HttpRequest m_request;
+    std::optional<std::string> m_token; ///< The one that m_request is sent with
+    int m_tokenRetries = 0;
     HttpTransfer::Done m_done;
     NodeChoice m_choice{1, 0};
     Failures m_failures;

@@ -35,6 +35,7 @@ foreach(case
     Slips
     StaleMarks
     StaleNodes
+    TokenRenewal
     Tokens
     Transfers
     Undoing

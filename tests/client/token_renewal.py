@@ -1,0 +1,79 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""nesoi run and watch while their token is replaced."""
+
+import json
+from pathlib import Path
+
+from patience import eventually
+from processes import LIMIT
+from tokens import SHOP, JsonHandler, TokenTest
+
+INSTANCE = ("--preset", "instance", "--app", "shop", "--srv", "shop/web1", "--elect")
+
+
+class TokenRenewal(TokenTest):
+    def mount(self, version: str, token: str) -> Path:
+        """Replaces the file of a token as Kubernetes does."""
+        (self.folder / version).mkdir()
+        self.write(f"{version}/token", token)
+        (self.folder / "..data_tmp").symlink_to(version)
+        (self.folder / "..data_tmp").rename(self.folder / "..data")
+        if not (self.folder / "token").is_symlink():
+            (self.folder / "token").symlink_to("..data/token")
+        return self.folder / "token"
+
+    def start_clients(self, token: str) -> None:
+        options = ["--token-file", self.mount("first", token)]
+        self.instance = self.start_client(self.node, *options, "run", "--app", f"shop={self.folder / 'file'}",
+                                          "--srv", "shop/web1", "--elect", "--", "sleep", "3600")
+        self.watch = self.start_client(self.node, *options, "watch", SHOP)
+        self.instance.await_output("This instance is the master")
+        self.watch.await_output('"config": 1')
+
+    def assert_no_gap(self, config: int) -> None:
+        self.node.put(SHOP, {"config": config})
+        self.watch.await_output(f'"config": {config}')
+        eventually("the file has changed", lambda: json.loads((self.folder / "file").read_text()) == config, LIMIT)
+        self.assertEqual(self.node.alive_hosts(), ["web1"])
+        for client in (self.instance, self.watch):
+            self.assertNotRegex(client.output(), "No node|token|no longer")
+
+    def test_clients_change_to_a_new_file_when_the_old_token_ends(self):
+        self.start_clients(self.create("old", *INSTANCE).read_text())
+        self.mount("second", self.create("new", *INSTANCE).read_text())
+        self.expect(0, "token", "revoke", "old")
+        self.assert_no_gap(2)
+
+    def test_clients_do_not_notice_a_rotation(self):
+        self.start_clients(self.create("shop", *INSTANCE).read_text())
+        secret = self.expect(0, "token", "rotate", "shop").stdout
+        self.assert_no_gap(2)
+        self.mount("second", secret)
+        self.assert_no_gap(3)
+
+    def test_a_refused_write_is_repeated_with_a_new_token_of_16_kib(self):
+        token, large = self.write("token", "ey.old.jwt"), "ey.new.".ljust(16384, "x")
+        seen = []
+
+        class Node(JsonHandler):
+            def do_DELETE(self):
+                seen.append(self.headers["Authorization"].removeprefix("Bearer "))
+                token.write_text(large)
+                self.respond(401, {"detail": "The JWT has expired."})
+
+        result = self.call(None, "--node", self.serve(Node), "--token-file", token, "delete", "/srv/shop/web1")
+        self.assertEqual((result.returncode, seen), (1, ["ey.old.jwt", large]))
+        self.assertEqual(result.stderr, f"nesoi: The JWT has expired. The token is from line 1 of {token}.\n")
+
+    def test_a_request_waits_briefly_for_the_keys_of_an_issuer(self):
+        statuses = [503, 503, 200]
+
+        class Node(JsonHandler):
+            def do_GET(self):
+                self.respond(statuses.pop(0) if statuses else 503, {"type": "urn:nesoi:problem:issuer-keys"})
+
+        url = self.serve(Node)
+        for code in (0, 3):
+            self.assertEqual(self.call(None, "--node", url, "get", SHOP).returncode, code)
