@@ -179,6 +179,19 @@ std::optional<Problem> checkHook(const CanonicalObject &object)
     return std::nullopt;
 }
 
+/// Returns a text with a space for each character that Nesoi-Reason must not have.
+/// Compat(0.2.0): Programs could send any text as the reason of a maintenance, so it is not refused.
+QByteArray withoutControlCharacters(const QByteArray &text)
+{
+    QString line = QString::fromUtf8(text);
+    const auto isControl = [](QChar character) {
+        return (character.category() == QChar::Other_Control && character != QChar::Tabulation)
+            || character == QChar::LineSeparator || character == QChar::ParagraphSeparator;
+    };
+    std::ranges::replace_if(line, isControl, QChar(QChar::Space));
+    return line.toUtf8();
+}
+
 /// Parses an object whose `name` must equal the path's name.
 Result<CanonicalObject, Problem> parseNamed(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits)
 {
@@ -247,8 +260,12 @@ Result<Document, Problem> parseMaintenanceDocument(const ResourcePath &path, QBy
     auto object = parseCanonicalObject(body.isEmpty() ? "{}" : body, limits.maxDepth);
     if (!object)
         return object.error();
-    if (const JsonMember *reason = object->find("reason"); reason && reason->type != Type::String)
-        return wrongType("reason", "a string, or be left out");
+    if (const JsonMember *reason = object->find("reason")) {
+        if (reason->type != Type::String)
+            return wrongType("reason", "a string, or be left out");
+        const QByteArray line = withoutControlCharacters(reason->string);
+        object->set({"reason", Type::String, jsonString(line), line});
+    }
     const QByteArray host = path.collection().name().toByteArray();
     if (const JsonMember *given = object->find("host"); given && given->string != host)
         return Problem{400, "name-mismatch", "`host` must be " + jsonString(host) + ", as in the path.", "/host"};

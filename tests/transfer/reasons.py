@@ -77,6 +77,11 @@ class Reasons(TransferTest):
         self.assertEqual([next(events).get("reason") for _ in range(2)], ["new", None])
         self.assertEqual(self.reasons(HOST), ["new"])
 
+    def test_in_the_body_of_a_maintenance_becomes_one_line(self) -> None:
+        self.node.put(HOST, {"endpoints": {}})
+        self.node.put(f"{HOST}/maintenance", {"reason": "größer\x1b[2J\r\n\x9b\u2028\ta\0😀"})
+        self.assertEqual(self.node.get(f"{HOST}/maintenance")["reason"], "größer [2J    \ta 😀")
+
     def test_counts_for_the_storage_but_stops_no_heartbeat(self) -> None:
         host = {"name": "web1", "endpoints": {}}
         self.node.put(HOST, host)
