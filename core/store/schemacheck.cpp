@@ -27,28 +27,30 @@ bool SchemaCheck::appliesTo(const ResourcePath &path)
     return kind == ResourceKind::Application || kind == ResourceKind::Schema || kind == ResourceKind::Rollout;
 }
 
-SchemaCheck SchemaCheck::of(const Document &document, const Find &find)
+SchemaCheck SchemaCheck::of(const Document &document, const Find &find, bool hasHiddenCounterpart)
 {
     const ResourcePath &path = document.path;
     if (path.kind() == ResourceKind::Rollout && rolloutStateOf(document.text) != RolloutState::Running)
         return {path, {}}; // No schema keeps a client from ending a rollout.
     if (path.kind() != ResourceKind::Schema) {
         const RecordPointer schema = find(path.part(ResourceKind::Schema));
-        return schema ? SchemaCheck{path, document.text, {schema}} : SchemaCheck{path, {}};
+        return schema ? SchemaCheck{path, document.text, {schema}, hasHiddenCounterpart} : SchemaCheck{path, {}};
     }
     SchemaCheck check{path, document.text};
     if (const RecordPointer application = find(path.subject())) {
         check.counterparts.push_back(application);
-        const RecordPointer rollout = find(path.part(ResourceKind::Rollout));
+        // Even the bare result of a check would reveal a hidden candidate, character by character.
+        const RecordPointer rollout = hasHiddenCounterpart ? RecordPointer() : find(path.part(ResourceKind::Rollout));
         if (rollout && mayBePromoted(*rollout, *application))
             check.counterparts.push_back(rollout);
     }
     return check;
 }
 
-SchemaCheck SchemaCheck::of(const Document &document, const Store &store)
+SchemaCheck SchemaCheck::of(const Document &document, const Store &store, bool hasHiddenCounterpart)
 {
-    return of(document, [&store](const ResourcePath &path) { return store.find(path); });
+    const auto find = [&store](const ResourcePath &path) { return store.find(path); };
+    return of(document, find, hasHiddenCounterpart);
 }
 
 SchemaCheck SchemaCheck::ofPair(const Document &schema, const Document &application)

@@ -25,11 +25,13 @@ struct SchemaCheck {
     QByteArray text; ///< Empty if there is nothing to check.
     /// For a schema, the application and the rollout that must agree with it. Otherwise the schema.
     std::vector<RecordPointer> counterparts{};
+    bool hasHiddenCounterpart = false; ///< See WriteRequest::hasHiddenCounterpart.
 
     /// Returns whether writes to a path may need a check.
     [[nodiscard]] static bool appliesTo(const ResourcePath &path);
-    [[nodiscard]] static SchemaCheck of(const Document &document, const Find &find);
-    [[nodiscard]] static SchemaCheck of(const Document &document, const Store &store);
+    [[nodiscard]] static SchemaCheck of(const Document &document, const Find &find, bool hasHiddenCounterpart);
+    [[nodiscard]] static SchemaCheck of(const Document &document, const Store &store,
+                                        bool hasHiddenCounterpart = false);
     /// Returns the check of a schema and an application that are written together.
     [[nodiscard]] static SchemaCheck ofPair(const Document &schema, const Document &application);
 

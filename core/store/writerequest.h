@@ -61,6 +61,9 @@ struct WriteRequest {
     int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
     bool isHeartbeat = false;
     bool asksForKeepAlives = false; ///< If the write is a refresh, its record accepts them (store/keepalive.h).
+    /// The client may not read what the schema check compares the document with: the rollout if the document is a
+    /// schema, otherwise the schema.
+    bool hasHiddenCounterpart = false;
     DecidedBy decidedBy = DecidedBy::None; ///< For the outcome of Batch::decide().
     QByteArray warning{}; ///< For the outcome, if the write succeeds.
 };

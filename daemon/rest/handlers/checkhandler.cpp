@@ -3,7 +3,9 @@
 
 #include "rest/handlers/checkhandler.h"
 
+#include "config/warnings.h"
 #include "resource/application.h"
+#include "rest/access/accesscontrol.h"
 #include "rest/handlers/applicationhandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/read.h"
@@ -27,6 +29,7 @@ struct ProposedChange {
     Document document; ///< The response shows it, and conditions are about it.
     SchemaCheck check;
     QByteArray newSchema{}; ///< The text of a schema that comes with an application.
+    bool skipsSchema = false; ///< The client may neither read the schema nor write the application.
 };
 
 Result<Document, Problem> parseProposedApplication(const ApiCall &call)
@@ -84,12 +87,21 @@ Result<ProposedChange, Problem> parseProposedChange(const ApiCall &call)
     const auto part = call.target.value("part");
     if (part && (call.target.value("format") || (*part != "schema" && *part != "both")))
         return Problem{400, "bad-query", "?part must be schema or both, and cannot be combined with ?format."};
+    // Such a check is compared with the stored schema, for example by its conditions.
+    if (const ResourcePath schema = call.resource->part(ResourceKind::Schema); part && call.access) {
+        if (const auto missing = missingRightTo(Right::Read, call.access->rules, schema))
+            return forbidden(*call.access, *missing);
+    }
     if (part == "both")
         return parseProposedPair(call);
     const auto document = part ? parseProposedSchema(call, call.request.body) : parseProposedApplication(call);
     if (!document)
         return document.error();
-    return ProposedChange{*document, SchemaCheck::of(*document, call.node.store)};
+    const bool isHidden = hasHiddenCounterpart(call.access, document->path);
+    // A writer can find out whether a hidden schema accepts a configuration by writing it. A reader must not.
+    if (isHidden && !part && !call.access->rules.allows(Right::Write, document->path.text()))
+        return ProposedChange{.document = *document, .check = {document->path, {}}, .skipsSchema = true};
+    return ProposedChange{*document, SchemaCheck::of(*document, call.node.store, isHidden)};
 }
 
 std::optional<Problem> checkProposedConditions(const ApiCall &call, const ResourcePath &path)
@@ -101,6 +113,16 @@ std::optional<Problem> checkProposedConditions(const ApiCall &call, const Resour
     if (conditions->allowsWrite(current ? entityTag(*current) : QByteArray()))
         return std::nullopt;
     return preconditionFailed(path, RefusedRequest::Check);
+}
+
+QByteArray takeWarningsOfCheck(const ApiCall &call, ProposedChange &change)
+{
+    QByteArray header = takeWarningHeader(call, change.document, change.newSchema);
+    if (!change.skipsSchema)
+        return header;
+    std::vector<std::string> warnings = splitWarnings(asStd(header));
+    warnings.insert(warnings.begin(), "No schema was checked, because the token has no read permission on it.");
+    return toByteArray(joinWarnings(warnings));
 }
 
 Response responseToCheck(const Document &document, const QByteArray &warning, const std::optional<Problem> &problem)
@@ -121,7 +143,7 @@ std::optional<Response> postCheck(const ApiCall &call)
     auto change = parseProposedChange(call);
     if (const auto problem = change ? checkProposedConditions(call, change->document.path) : change.error())
         return Response::refusal(*problem);
-    const QByteArray warning = takeWarningHeader(call.node.store, change->document, change->newSchema);
+    const QByteArray warning = takeWarningsOfCheck(call, *change);
     const auto respond = [document = change->document, warning](const std::optional<Problem> &problem) {
         return responseToCheck(document, warning, problem);
     };

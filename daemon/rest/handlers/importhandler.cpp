@@ -71,6 +71,7 @@ private:
     [[nodiscard]] std::optional<Problem> readResources(const Spool &file);
     [[nodiscard]] std::optional<Problem> checkSchemas(const Spool &file);
     [[nodiscard]] std::optional<Problem> checkSchema(const SchemaCheck &check, const ResourcePath &inFileAt);
+    [[nodiscard]] SchemaCheck checkOf(const Document &document) const;
     [[nodiscard]] std::optional<Problem> writeSchemas();
     [[nodiscard]] std::optional<Problem> writeChecked(Document &&document);
     [[nodiscard]] Result<Document, Problem> parse(const QByteArray &key, QByteArrayView text);
@@ -173,15 +174,14 @@ std::optional<Problem> Import::checkSchemas(const Spool &file)
         if (isStored(*application))
             return std::nullopt;
         const auto schema = unchecked.extract(path.part(ResourceKind::Schema));
-        const auto problem = checkSchema(schema ? SchemaCheck::ofPair(schema.mapped(), *application)
-                                                : SchemaCheck::of(*application, m_node.store),
-                                         path);
+        const auto problem
+            = checkSchema(schema ? SchemaCheck::ofPair(schema.mapped(), *application) : checkOf(*application), path);
         return problem ? std::optional(ExportError{*problem}) : std::nullopt;
     });
     if (interruption || error)
         return interruption ? interruption : error->problem;
     for (const auto &[path, schema] : unchecked) {
-        if (auto problem = checkSchema(SchemaCheck::of(schema, m_node.store), path))
+        if (auto problem = checkSchema(checkOf(schema), path))
             return problem;
     }
     return std::nullopt;
@@ -193,12 +193,17 @@ std::optional<Problem> Import::checkSchema(const SchemaCheck &check, const Resou
     const auto problem = m_node.schemaChecker->run(check, SchemaChecker::Effort::Full);
     if (problem)
         return inFile(*problem, problem->type == "bad-schema" ? check.path.text() : inFileAt.text());
-    if (!check.counterparts.empty()) {
+    if (!check.counterparts.empty() && !check.hasHiddenCounterpart) {
         const QByteArrayView other = check.counterparts.front()->body();
         if (check.isOfSchema() ? warnOfSkippedRules(check.text, other) : warnOfSkippedRules(other, check.text))
             m_unchecked.add((check.isOfSchema() ? check.path.subject() : check.path).text());
     }
     return m_pass.checkCancelled();
+}
+
+SchemaCheck Import::checkOf(const Document &document) const
+{
+    return SchemaCheck::of(document, m_node.store, hasHiddenCounterpart(m_access, document.path));
 }
 
 std::optional<Problem> Import::writeSchemas()
@@ -216,6 +221,7 @@ std::optional<Problem> Import::writeSchemas()
 std::optional<Problem> Import::writeChecked(Document &&document)
 {
     WriteRequest request{.document = std::move(document)};
+    request.hasHiddenCounterpart = hasHiddenCounterpart(m_access, request.document.path);
     if (const auto problem = m_node.schemaChecker->prepare(request))
         return inFile(*problem, request.document.path.text());
     const auto problem = m_pass.checkCancelled();
@@ -285,7 +291,7 @@ bool Import::hasWarnings(Document &application) const
             application.parsedFile
                 = std::make_shared<const ParsedFile>(ParsedFile{std::move(stored->file), *std::move(source)});
     }
-    const RecordPointer schema = m_node.store.find(application.path.part(ResourceKind::Schema));
+    const RecordPointer schema = findReadableSchema(m_node.store, m_access, application.path);
     return !takeWarnings(application, schema ? schema->body() : QByteArrayView()).empty();
 }
 

@@ -94,6 +94,7 @@ std::optional<Response> submitRollout(const ApiCall &call, WriteRequest &&write,
     auto listener = std::make_unique<SingleWriteListener>(call.request.reply().then(respond));
     write.listener = listener.get();
     write.copies = *copies;
+    write.hasHiddenCounterpart = hasHiddenCounterpart(call.access, write.document.path);
     auto refusal = submitWrite(call.node, std::move(write), false);
     if (!refusal)
         std::ignore = listener.release();
@@ -167,7 +168,7 @@ std::optional<Response> postRollout(const ApiCall &call)
     auto start = parseRolloutStart(call);
     if (!start)
         return Response::of(start.error());
-    const QByteArray warning = takeWarningHeader(call.node.store, start->candidate);
+    const QByteArray warning = takeWarningHeader(call, start->candidate);
     const auto isAlive = [&liveness = call.node.liveness](const ResourcePath &host) { return liveness.isAlive(host); };
     auto write = startRollout(call.node.store, isAlive, *start, *caller);
     if (!write)

@@ -39,6 +39,18 @@ Problem quickCheckNotEnough()
         "Nothing was stored, because the application or its schema has changed during the schema check: try again."};
 }
 
+/// Returns a Problem of a check without all that it says about the schema.
+Problem withoutSchemaDetails(const Problem &problem, const ResourcePath &path)
+{
+    const QByteArray schema = path.part(ResourceKind::Schema).text();
+    const char *result = problem.type == "schema-violation" ? " violates " : " could not be checked against ";
+    return {.status = problem.status,
+            .type = problem.type,
+            .detail = "The configuration of " + path.subject().text() + result + schema
+                + ". To see why, use a token with read permission on the schema.",
+            .errors = problem.errors.isEmpty() ? "" : "[]"};
+}
+
 /// written: the size of what the client writes.
 std::optional<Problem> findViolationsWith(SchemaChecker::Effort effort, qsizetype written, const JsonSchema &schema,
                                           const ResourcePath &path, QByteArrayView text)
@@ -66,7 +78,7 @@ std::optional<Problem> SchemaChecker::prepare(WriteRequest &write)
 {
     if (!SchemaCheck::appliesTo(write.document.path))
         return std::nullopt;
-    const SchemaCheck check = SchemaCheck::of(write.document, m_store);
+    const SchemaCheck check = SchemaCheck::of(write.document, m_store, write.hasHiddenCounterpart);
     auto problem = run(check, Effort::Full);
     addGuard(write, check, problem, Effort::Quick);
     return problem;
@@ -76,11 +88,12 @@ void SchemaChecker::addGuard(WriteRequest &write, const SchemaCheck &checked, co
                              Effort effort)
 {
     write.guard = [this, checked, problem, effort, earlier = std::move(write.guard),
+                   hasHiddenCounterpart = write.hasHiddenCounterpart,
                    draft = write.isConditional() ? std::make_shared<Draft>() : nullptr](const Document &document,
                                                                                         const Batch &batch) {
         if (auto refusal = earlier ? earlier(document, batch) : std::nullopt)
             return refusal;
-        const SchemaCheck check = checkInBatch(document, batch);
+        const SchemaCheck check = checkInBatch(document, batch, hasHiddenCounterpart);
         std::optional<Problem> result = check == checked ? problem : run(check, effort);
         if (draft && !result) {
             *draft = {unversionedRecord(document), batch.current(document.path)};
@@ -90,17 +103,19 @@ void SchemaChecker::addGuard(WriteRequest &write, const SchemaCheck &checked, co
     };
 }
 
-SchemaCheck SchemaChecker::checkInBatch(const Document &document, const Batch &batch) const
+SchemaCheck SchemaChecker::checkInBatch(const Document &document, const Batch &batch, bool hasHiddenCounterpart) const
 {
     std::vector<RecordPointer> drafts;
-    SchemaCheck check = SchemaCheck::of(document, [&](const ResourcePath &path) {
+    const auto find = [&](const ResourcePath &path) {
         const RecordPointer current = batch.current(path);
         if (const auto draft = m_drafts.value(path).lock(); draft && draft->replaces == current)
             drafts.push_back(draft->record);
         return current && !current->isTombstone() ? current : RecordPointer();
-    });
+    };
+    SchemaCheck check = SchemaCheck::of(document, find, hasHiddenCounterpart);
     if (!drafts.empty()) {
         check.text = document.text;
+        check.hasHiddenCounterpart = hasHiddenCounterpart;
         check.counterparts.insert(check.counterparts.end(), drafts.begin(), drafts.end());
     }
     return check;
@@ -132,6 +147,14 @@ std::optional<Problem> SchemaChecker::run(const SchemaCheck &check, Effort effor
         }
         return std::nullopt;
     }
+    auto problem = checkAgainstSchemas(check, effort);
+    if (problem && check.hasHiddenCounterpart && !needsFullEffort(problem))
+        return withoutSchemaDetails(*problem, check.path);
+    return problem;
+}
+
+std::optional<Problem> SchemaChecker::checkAgainstSchemas(const SchemaCheck &check, Effort effort)
+{
     for (const RecordPointer &stored : check.counterparts) {
         const auto schema = compile(stored->body(), effort);
         if (!schema)

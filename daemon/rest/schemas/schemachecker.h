@@ -69,7 +69,9 @@ private:
         RecordPointer replaces; ///< As long as this is current, the draft may still be stored.
     };
 
-    [[nodiscard]] SchemaCheck checkInBatch(const Document &document, const Batch &batch) const;
+    [[nodiscard]] SchemaCheck checkInBatch(const Document &document, const Batch &batch,
+                                           bool hasHiddenCounterpart) const;
+    [[nodiscard]] std::optional<Problem> checkAgainstSchemas(const SchemaCheck &check, Effort effort);
     void noteDraft(const std::shared_ptr<Draft> &draft);
     [[nodiscard]] std::optional<Problem> findOldNodes(const ResourcePath &path, QByteArrayView text) const;
     [[nodiscard]] Result<JsonSchema, Problem> compile(QByteArrayView text, Effort effort);

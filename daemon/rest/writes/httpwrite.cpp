@@ -48,8 +48,6 @@ Response resultOf(const WriteOutcome &outcome)
         response.addField("Location", record.path().text());
     if (isKeptAlive(record))
         response.addField("Preference-Applied", "keep-alive");
-    if (!outcome.warning.isEmpty())
-        response.addField("Nesoi-Warning", outcome.warning);
     return response;
 }
 
@@ -78,8 +76,23 @@ Result<QByteArray, Problem> parseRecordFields(const Request &request)
                        + QByteArray::number(maxReasonSize) + " bytes long."};
 }
 
-QByteArray takeWarningHeader(const Store &store, Document &document, QByteArrayView newSchema)
+bool hasHiddenCounterpart(const TokenPointer &access, const ResourcePath &path)
 {
+    if (!access || !SchemaCheck::appliesTo(path))
+        return false;
+    const ResourceKind counterpart = path.kind() == ResourceKind::Schema ? ResourceKind::Rollout : ResourceKind::Schema;
+    return !mayRead(access, path.part(counterpart).text());
+}
+
+RecordPointer findReadableSchema(const Store &store, const TokenPointer &access, const ResourcePath &application)
+{
+    const RecordPointer schema = store.find(application.part(ResourceKind::Schema));
+    return schema && mayRead(access, schema->pathText()) ? schema : RecordPointer();
+}
+
+QByteArray takeWarningHeader(const ApiCall &call, Document &document, QByteArrayView newSchema)
+{
+    const Store &store = call.node.store;
     if (document.path.kind() == ResourceKind::Schema) {
         const RecordPointer application = store.find(document.path.subject());
         return toByteArray(application ? warnOfSkippedRules(document.text, application->body()).value_or("") : "");
@@ -87,7 +100,7 @@ QByteArray takeWarningHeader(const Store &store, Document &document, QByteArrayV
     if (document.path.kind() != ResourceKind::Application)
         return {};
     const RecordPointer stored
-        = newSchema.isEmpty() ? store.find(document.path.part(ResourceKind::Schema)) : RecordPointer();
+        = newSchema.isEmpty() ? findReadableSchema(store, call.access, document.path) : RecordPointer();
     const QByteArrayView schema = stored ? stored->body() : newSchema;
     std::vector<std::string> warnings = takeWarnings(document, schema);
     if (auto warning = warnOfSkippedRules(schema, document.text))
@@ -119,7 +132,8 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
                        .token = call.request.token,
                        .client = call.client(),
                        .fields = *std::move(fields)};
-    write.warning = takeWarningHeader(call.node.store, write.document, newSchema);
+    write.warning = takeWarningHeader(call, write.document, newSchema);
+    write.hasHiddenCounterpart = hasHiddenCounterpart(call.access, write.document.path);
     write.isHeartbeat = isHeartbeat(write, call.node.store);
     // The master is the claimant with the latest heartbeat, so a crash must not lose that of a claimant.
     write.asksForKeepAlives = write.isHeartbeat
@@ -144,6 +158,8 @@ std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest
 Response responseTo(const WriteOutcome &outcome)
 {
     Response response = resultOf(outcome);
+    if (!outcome.problem && !outcome.warning.isEmpty())
+        response.addField("Nesoi-Warning", outcome.warning);
     if (outcome.decidedBy != DecidedBy::None)
         response.addField("Nesoi-Decided-By", outcome.decidedBy == DecidedBy::Leader ? "leader" : "node");
     if (outcome.copies > 0)

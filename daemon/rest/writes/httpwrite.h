@@ -19,9 +19,14 @@ namespace nesoi
 [[nodiscard]] std::optional<Problem> refuseKeepAlives(const NodeContext &node);
 /// Returns Record::fields() for the writes of a request: its Nesoi-Reason.
 [[nodiscard]] Result<QByteArray, Problem> parseRecordFields(const Request &request);
+/// Returns WriteRequest::hasHiddenCounterpart for a client's write to any path.
+[[nodiscard]] bool hasHiddenCounterpart(const TokenPointer &access, const ResourcePath &path);
+/// Returns the schema of an application. Returns null if there is none, or if the client may not read it.
+[[nodiscard]] RecordPointer findReadableSchema(const Store &store, const TokenPointer &access,
+                                               const ResourcePath &application);
 /// Returns the header Nesoi-Warning for a write of any document, or an empty text. It frees Document::parsedFile.
 /// newSchema: the text of a schema that is written with the document, and replaces the stored one.
-[[nodiscard]] QByteArray takeWarningHeader(const Store &store, Document &document, QByteArrayView newSchema = {});
+[[nodiscard]] QByteArray takeWarningHeader(const ApiCall &call, Document &document, QByteArrayView newSchema = {});
 /// Returns the write of a document with its warnings, and with the conditions, the reason and the copies of the
 /// request.
 [[nodiscard]] Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,

@@ -74,7 +74,7 @@ void WriteEntrance::restoreHistoryBounds(const HistoryBounds &bounds, Done done)
 
 std::optional<WriteOutcome> WriteEntrance::checkAndSubmit(WriteRequest &&write, Writer::SubmitMode mode)
 {
-    const SchemaCheck check = SchemaCheck::of(write.document, m_store);
+    const SchemaCheck check = SchemaCheck::of(write.document, m_store, write.hasHiddenCounterpart);
     const auto problem = m_checker.run(check, Effort::Quick);
     if (SchemaChecker::needsFullEffort(problem))
         return enqueue(write);
@@ -133,7 +133,7 @@ std::optional<WriteOutcome> WriteEntrance::enqueue(const WriteRequest &write)
 void WriteEntrance::submitSlowly(WriteRequest write)
 {
     deriveFromLatest(write, m_store);
-    const SchemaCheck check = SchemaCheck::of(write.document, m_store);
+    const SchemaCheck check = SchemaCheck::of(write.document, m_store, write.hasHiddenCounterpart);
     const std::optional<Problem> problem = m_checker.run(check, Effort::Full);
     const bool mayRepeat = (write.derivation || check.isOfSchema()) && (!problem || isViolation(*problem));
     const auto ended = std::make_shared<QSemaphore>();
