@@ -6,6 +6,7 @@
 #include "resource/token.h"
 #include "store/expiryindex.h"
 #include "store/keepalive.h"
+#include "store/recordfields.h"
 #include "store/revocation.h"
 #include "store/rotation.h"
 
@@ -18,6 +19,7 @@ namespace
 {
 
 constexpr qsizetype updatedAtSize = 26; ///< Document::stamp().
+constexpr char reasonDropped[] = "The reason was not stored, because the storage or the token's quota is full.";
 
 Problem nothingToDelete(const ResourcePath &path)
 {
@@ -27,12 +29,6 @@ Problem nothingToDelete(const ResourcePath &path)
 Problem conflict(const ResourcePath &path)
 {
     return {409, "conflict", path.text() + " already exists: use PUT to replace it, or choose another name."};
-}
-
-Problem storageFull()
-{
-    return {507, "storage-full",
-            "The stored data has reached --max-storage: delete what is not needed, or raise the limit on every node."};
 }
 
 Problem tokensNotAccepted()
@@ -86,6 +82,13 @@ std::vector<PreviousSecret> passOnSecrets(WriteRequest &request, const Record &t
     keepSecret(request.document.text, token.body());
     return editKeepsSecret(request.document.text, token.body()) ? previousSecretsOf(token)
                                                                 : std::vector<PreviousSecret>();
+}
+
+/// Returns whether a write may be that of an instance which has been restarted.
+bool registersAgain(const Document &document, const RecordPointer &current)
+{
+    constexpr qsizetype maxHostSize = 8192;
+    return current && document.path.kind() == ResourceKind::Host && document.text.size() <= maxHostSize;
 }
 
 /// Returns whether a write moves on or promotes a rollout that has started. A full store must not prevent its end.
@@ -147,6 +150,7 @@ std::vector<RecordPointer> recordsOf(const WriteOutcome &outcome)
 
 Batch::Batch(const Context &context)
     : m_context(context)
+    , m_limits(context.store, context.maxStorage, !context.acceptsTokens)
     , m_promised(context.owed)
 {
     for (const RecordPointer &record : m_promised)
@@ -218,7 +222,8 @@ void Batch::fail(const Problem &problem)
 
 WriteOutcome Batch::decide(WriteRequest &request)
 {
-    WriteOutcome outcome = check(request);
+    QByteArray fields;
+    WriteOutcome outcome = check(request, fields);
     outcome.decidedBy = request.decidedBy;
     if (outcome.problem) {
         ++m_refused;
@@ -226,17 +231,21 @@ WriteOutcome Batch::decide(WriteRequest &request)
     }
     ++m_writes;
     outcome.copies = std::min(request.copies, 1);
-    m_growth += growthBy(request, outcome.replaced);
-    outcome.record = append(makeRecord(request, outcome.replaced));
+    outcome.record = append(makeRecord(request, outcome.replaced, std::move(fields)));
+    m_limits.count(*outcome.record, outcome.replaced);
     return outcome;
 }
 
 WriteOutcome Batch::draft(WriteRequest &request)
 {
-    WriteOutcome outcome = check(request);
+    QByteArray fields;
+    WriteOutcome outcome = check(request, fields);
     if (outcome.problem)
         return outcome;
-    Record *record = makeRecord(request, outcome.replaced);
+    Record *record = makeRecord(request, outcome.replaced, std::move(fields));
+    // A draft may never be stored, so it counts only if it needs more space.
+    if (!outcome.replaced || storedSizeOf(*record) > storedSizeOf(*outcome.replaced))
+        m_limits.count(*record, outcome.replaced);
     // If the time does not come from the clock, the next write to this path may get it, too.
     if (request.document.ticks != 0
         || (outcome.replaced && record->time.ticks == outcome.replaced->updatedAt().ticks + 1))
@@ -245,8 +254,8 @@ WriteOutcome Batch::draft(WriteRequest &request)
     return outcome;
 }
 
-/// Returns the outcome of a write, but for its record.
-WriteOutcome Batch::check(WriteRequest &request) const
+/// Returns the outcome of a write, but for its record. fields: receives those of the record.
+WriteOutcome Batch::check(WriteRequest &request, QByteArray &fields)
 {
     const RecordPointer before = current(request.document.path);
     const RecordPointer live = before && !before->isTombstone() ? before : RecordPointer();
@@ -260,10 +269,11 @@ WriteOutcome Batch::check(WriteRequest &request) const
     }
     if (auto problem = request.guard ? request.guard(request.document, *this) : std::nullopt)
         return {.token = request.token, .problem = std::move(problem), .replaced = before};
-    const qint64 growth = growthBy(request, before);
-    if (growth > 0 && m_context.store.size().stored + m_growth + growth > m_context.maxStorage
-        && !continuesRollout(request.document, live))
-        return {.token = request.token, .problem = storageFull(), .replaced = before};
+    auto fitting = fitIntoLimits(request, before);
+    if (!fitting)
+        return {.token = request.token, .problem = fitting.error(), .replaced = before};
+    fields = *std::move(fitting);
+    const bool losesReason = request.isDeletion() && reasonIn(fields) != reasonIn(request.fields);
     QByteArray newSecret = request.document.newSecret;
     if (live && !newSecret.isEmpty() && !request.overlap && editKeepsSecret(request.document.text, live->body()))
         newSecret.clear();
@@ -271,7 +281,7 @@ WriteOutcome Batch::check(WriteRequest &request) const
             .created = !live,
             .newSecret = std::move(newSecret),
             .replaced = before,
-            .warning = request.warning};
+            .warning = losesReason ? QByteArray(reasonDropped) : request.warning};
 }
 
 std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordPointer &live) const
@@ -291,40 +301,71 @@ std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordP
     return std::nullopt;
 }
 
-/// Returns how much larger a write makes the stored data. Deletions are never refused, so they count as nothing.
-qint64 Batch::growthBy(const WriteRequest &request, const RecordPointer &current)
+/// Returns the fields for the record of a write, or why it does not fit.
+///
+/// Deletions, heartbeats and the later writes of a rollout are never refused. They must not be a way around the limits
+/// either, so they may lose their reason, and go on counting for the owner of the current record.
+Result<QByteArray, Problem> Batch::fitIntoLimits(const WriteRequest &request, const RecordPointer &current)
 {
-    if (request.isDeletion())
-        return 0;
-    const qint64 fields = repeatsHost(request, current) ? 0 : request.fields.size(); // A heartbeat always fits.
-    const qint64 after = storedSize(request.document.path.text(), request.document.text) + fields;
-    return current ? after - storedSize(current->pathText(), current->body()) - current->fields().size() : after;
+    const Document &document = request.document;
+    const auto growthWith = [&](QByteArrayView fields) {
+        StorageGrowth growth;
+        growth.add(request.client, storedSize(document.path.text(), document.text) + fields.size(), current);
+        return growth;
+    };
+    const auto keepOwner = [&](const QByteArray &fields) {
+        const QByteArrayView owner = current && m_context.acceptsTokens ? ownerOf(*current) : QByteArrayView();
+        return owner == "nesoi" || owner == tokenNameOf(request.client) ? fields : withOwner(fields, owner);
+    };
+    const RecordPointer live = current && !current->isTombstone() ? current : RecordPointer();
+    if (request.operation == WriteRequest::Operation::Reap || request.client == "nesoi")
+        return keepOwner(request.fields);
+    if (continuesRollout(document, live))
+        return document.path.kind() == ResourceKind::Application ? request.fields : keepOwner(request.fields);
+
+    const StorageGrowth growth = growthWith(request.fields);
+    if (growth.total <= 0 && growth.own <= 0)
+        return request.fields;
+    if (!request.isDeletion() && !repeatsHost(request, current)) {
+        if (auto problem = m_limits.check(request.client, growth, registersAgain(document, current)))
+            return *std::move(problem);
+        return request.fields;
+    }
+    if (m_limits.fitsQuota(request.client, growth) && m_limits.fitsStorage(request.client, growth))
+        return request.fields;
+    const QByteArray shorter = withoutReason(request.fields);
+    if (m_limits.fitsQuota(request.client, growthWith(shorter)))
+        return shorter;
+    const QByteArray whole = keepOwner(request.fields);
+    return growthWith(whole).total <= 0 ? whole : keepOwner(shorter);
 }
 
-Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current)
+Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current, QByteArray fields)
 {
     Document &document = request.document;
     const auto afterCurrent = current ? HybridTime{current->updatedAt().ticks + 1} : HybridTime();
     const HybridTime replaces = current ? current->changedAt : HybridTime();
     if (request.operation == WriteRequest::Operation::Reap)
         return Record::create(document.path, afterCurrent, m_context.author, Record::Kind::ShortLivedTombstone, {}, {},
-                              "nesoi", replaces);
+                              "nesoi", replaces, fields);
 
     const HybridTime time = std::max(
         document.ticks != 0 ? HybridTime{document.ticks} : m_context.clock.tick(m_context.now), afterCurrent);
     m_context.clock.observe(time, m_context.now);
     if (request.isDeletion())
         return Record::create(document.path, time, m_context.author, tombstoneOf(*current), {}, {}, request.client,
-                              replaces, request.fields);
+                              replaces, fields);
 
-    QByteArray fields = request.fields;
     if (document.path.traits().hasIssuedSecret && current && !current->isTombstone())
         fields += printPreviousSecrets(passOnSecrets(request, *current, time));
     const bool isRefresh = repeatsHost(request, current) && isWithinTtl(*current, time);
     document.stamp(time.toUpdatedAt());
-    if (isRefresh)
+    if (isRefresh) {
+        const QByteArray owner = withoutReason(fields); // A record with fields accepts no keep-alives.
+        const HybridTime keptAliveAt = request.asksForKeepAlives && owner.isEmpty() ? time : HybridTime();
         return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text,
-                              current->changedAt, request.client, request.asksForKeepAlives ? time : HybridTime());
+                              current->changedAt, request.client, keptAliveAt, owner);
+    }
     return Record::create(document.path, time, m_context.author, Record::Kind::Value, document.text, {}, request.client,
                           replaces, fields);
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "store/hybridclock.h"
+#include "store/storagelimits.h"
 #include "store/store.h"
 #include "store/writerequest.h"
 
@@ -51,7 +52,7 @@ public:
         HybridClock &clock;
         qint64 now; ///< The cluster's time, in microseconds since 1970.
         NodeId author; ///< Of clients' writes.
-        qint64 maxStorage; ///< Clients' writes that would make the stored data larger than this are refused.
+        qint64 maxStorage; ///< See StorageLimits.
         bool acceptsTokens = false; ///< The node has a cluster key.
         bool isDiskFailing = false;
         std::vector<RecordPointer> owed{}; ///< promised() of the previous batch if it has failed. They are added first.
@@ -92,6 +93,7 @@ public:
     [[nodiscard]] size_t refused() const { return m_refused; }
     [[nodiscard]] size_t merged() const { return m_merged; } ///< Records of other nodes that were newer.
     [[nodiscard]] quint64 stale() const { return m_stale; } ///< Records of other nodes that were not newer.
+    [[nodiscard]] bool hasFoundStorageFull() const { return m_limits.wasFull(); }
 
     /// The records to write, in order; not shared with any other thread yet.
     [[nodiscard]] const std::vector<Record *> &records() const { return m_records; }
@@ -102,15 +104,15 @@ public:
     [[nodiscard]] std::vector<WriteReply> takeReplies() { return std::move(m_replies); }
 
 private:
-    [[nodiscard]] WriteOutcome check(WriteRequest &request) const;
+    [[nodiscard]] WriteOutcome check(WriteRequest &request, QByteArray &fields);
     [[nodiscard]] std::optional<Problem> refusal(const WriteRequest &request, const RecordPointer &live) const;
-    [[nodiscard]] static qint64 growthBy(const WriteRequest &request, const RecordPointer &current);
-    [[nodiscard]] Record *makeRecord(WriteRequest &request, const RecordPointer &current);
+    [[nodiscard]] Result<QByteArray, Problem> fitIntoLimits(const WriteRequest &request, const RecordPointer &current);
+    [[nodiscard]] Record *makeRecord(WriteRequest &request, const RecordPointer &current, QByteArray fields);
     bool appendIfNewer(const RecordPointer &record);
     RecordPointer append(Record *record);
 
     const Context m_context;
-    qint64 m_growth = 0; ///< How much clients' writes increase the stored data.
+    StorageLimits m_limits; ///< Counts the writes and drafts of clients.
     size_t m_writes = 0;
     size_t m_refused = 0;
     size_t m_merged = 0;

@@ -15,6 +15,7 @@ namespace
 {
 
 constexpr char reasonTag = 1; ///< The lowest tag, so this field is the first one.
+constexpr char ownerTag = 3;
 constexpr qsizetype varintBase = 128;
 static_assert(maxReasonSize < varintBase * varintBase, "The size of a reason takes at most two bytes.");
 
@@ -66,6 +67,22 @@ QByteArray reasonIn(QByteArrayView fields)
 {
     const QByteArrayView reason = fields.startsWith(reasonTag) ? recordFieldIn(fields, reasonTag) : QByteArrayView();
     return !reason.isEmpty() && isValidReason(reason) ? reason.toByteArray() : QByteArray();
+}
+
+QByteArray withoutReason(const QByteArray &fields)
+{
+    const QByteArrayView reason = fields.isEmpty() ? QByteArrayView() : recordFieldIn(fields, reasonTag);
+    return reason.isEmpty() ? fields : fields.sliced(reason.end() - fields.constData());
+}
+
+QByteArray withOwner(const QByteArray &fields, QByteArrayView owner)
+{
+    return owner.isEmpty() ? fields : fields + printRecordField(ownerTag, owner);
+}
+
+QByteArrayView ownerIn(QByteArrayView fields)
+{
+    return recordFieldIn(fields, ownerTag);
 }
 
 } // namespace nesoi

@@ -29,6 +29,15 @@ constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
 /// Returns the reason in Record::fields(); empty if there is no valid one. fields: may be any bytes.
 [[nodiscard]] QByteArray reasonIn(QByteArrayView fields);
 
+/// Returns the same fields without the reason.
+[[nodiscard]] QByteArray withoutReason(const QByteArray &fields);
+
+/// Returns fields with the name of the account for which their record counts (ownerOf()). An empty name adds nothing.
+/// fields: empty, or only a reason.
+[[nodiscard]] QByteArray withOwner(const QByteArray &fields, QByteArrayView owner);
+/// Returns that name; empty if there is none.
+[[nodiscard]] QByteArrayView ownerIn(QByteArrayView fields);
+
 [[nodiscard]] inline QByteArray reasonOf(const Record &record)
 {
     return reasonIn(record.fields());

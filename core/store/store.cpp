@@ -25,11 +25,6 @@ QByteArrayView collectionText(QByteArrayView path)
     return path.first(path.lastIndexOf('/'));
 }
 
-qint64 storedSizeOf(const Record &record)
-{
-    return storedSize(record.pathText(), record.body()) + record.fields().size();
-}
-
 bool isRevocationTombstone(const RecordPointer &record)
 {
     return record && record->pathKind() == Kind::Revocation && record->isTombstone();
@@ -272,6 +267,7 @@ Change Store::apply(const RecordPointer &record)
     m_size.stored += storedSizeOf(*record);
     if (current)
         m_size.stored -= storedSizeOf(*current);
+    m_accounts.replace(current.data(), record.data());
     m_size.revocations += int(isRevocationTombstone(record)) - int(isRevocationTombstone(current));
     if (record->isTombstone()) {
         if (live)
@@ -317,6 +313,7 @@ void Store::drop(std::span<const RecordPointer> records)
             continue;
         m_parts.remove(*record);
         m_size.stored -= storedSizeOf(*record);
+        m_accounts.replace(record.data(), nullptr);
         m_size.revocations -= int(isRevocationTombstone(record));
         if (record->pathKind() == Kind::Token)
             m_firstWithSecret.erase(record->path());
@@ -358,6 +355,18 @@ Store::Size Store::size() const
     size.services = std::ssize(collectionsOf(Kind::Host));
     size.tombstones = m_tombstones.size() - size.revocations;
     return size;
+}
+
+Account Store::accountOf(QByteArrayView client) const
+{
+    const std::shared_lock lock(m_mutex);
+    return m_accounts.find(tokenNameOf(client));
+}
+
+std::vector<Account> Store::accounts() const
+{
+    const std::shared_lock lock(m_mutex);
+    return m_accounts.all();
 }
 
 const Store::NamedCollection *Store::collectionOf(const ResourcePath &path) const

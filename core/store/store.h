@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "store/accounts.h"
 #include "store/entitytag.h"
 #include "store/partindex.h"
 #include "store/record.h"
@@ -60,6 +61,12 @@ struct Commit {
 {
     constexpr qint64 overhead = 200;
     return path.size() + body.size() + overhead;
+}
+
+/// Returns the same for a record or a tombstone, with its fields.
+[[nodiscard]] inline qint64 storedSizeOf(const Record &record)
+{
+    return storedSize(record.pathText(), record.body()) + record.fields().size();
 }
 
 /// Selects members of a collection by name. In AllHooks, members are named by their paths (ResourcePath::keyOf()).
@@ -187,9 +194,12 @@ public:
         qsizetype revocations = 0; ///< They do not count as tombstones.
         qsizetype unknown = 0; ///< Live records of later versions.
         qint64 bytes = 0; ///< Total size of the live bodies.
-        qint64 stored = 0; ///< Sum of storedSize() over all records, including tombstones, and their fields.
+        qint64 stored = 0; ///< Sum of storedSizeOf() over all records, including tombstones.
     };
     [[nodiscard]] Size size() const;
+    /// Returns the account of a Record::client, or of a name from ownerOf().
+    [[nodiscard]] Account accountOf(QByteArrayView client) const;
+    [[nodiscard]] std::vector<Account> accounts() const; ///< Ordered by name.
 
 private:
     static QByteArrayView nameOf(const Record &record) { return record.name(); }
@@ -227,6 +237,7 @@ private:
     std::map<ResourcePath, RecordPointer> m_firstWithSecret; ///< For firstWithSameSecret().
     mutable PartIndex m_parts;
     Size m_size;
+    Accounts m_accounts;
 };
 
 } // namespace nesoi

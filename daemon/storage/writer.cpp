@@ -112,6 +112,7 @@ struct Writer::Private {
     [[nodiscard]] bool commit(Batch &batch);
     void applyToStore(std::span<Record *const> records, std::span<const RecordPointer> derived);
     void count(const Batch &batch);
+    void warnOfFullStorage();
     void publish(size_t answered, qint64 bytes = 0);
     void add(Merge &&merge);
     void add(DiskHealth::Operation operation, Done done = {});
@@ -144,6 +145,7 @@ struct Writer::Private {
     DiskHealth disk{*log}; // Any thread may ask for its errors.
     LogMaintenance maintenance{*log, disk, store, clusterClock};
     SteadyClock::time_point maintenanceAt; // The Writer's thread waits for work no longer than this.
+    SteadyClock::time_point nextStorageWarning;
 
     std::atomic<bool> isQuick = true; // The last batch was so fast that an HTTP worker may write the next one.
 
@@ -548,6 +550,8 @@ std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requ
     }
     batch.addRevocations();
     const bool isOnDisk = commit(batch);
+    if (batch.hasFoundStorageFull())
+        warnOfFullStorage();
     owed = isOnDisk ? std::vector<RecordPointer>() : batch.promised();
     publish(batch.requests(), bytes);
     for (const Merge &merge : merges) {
@@ -555,6 +559,16 @@ std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requ
             merge.done(isOnDisk);
     }
     return batch.takeReplies();
+}
+
+void Writer::Private::warnOfFullStorage()
+{
+    const auto now = SteadyClock::now();
+    if (now < nextStorageWarning)
+        return;
+    nextStorageWarning = now + std::chrono::minutes(1);
+    qCWarning(lcStorage, "A write was refused, because the data has reached --max-storage: %s.",
+              describeLargestAccounts(store).constData());
 }
 
 Batch::Context Writer::Private::batchContext()

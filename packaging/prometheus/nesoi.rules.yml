@@ -96,7 +96,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of --max-storage."
-          description: Delete resources, or raise the limit on all nodes.
+          description: See who uses it in nesoi_store_client_bytes. Delete resources, or raise the limit on all nodes.
 
       - alert: NesoiBackupTooOld
         expr: nesoi_backup_age_seconds > 2 * nesoi_backup_interval_seconds

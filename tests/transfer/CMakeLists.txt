@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Exports, imports and restores of real nodes, at sizes that do not fit into one response or request. Also
-# batches, merge patches, reasons and schemas.
-foreach(module batches edited_files exports imports merge_patches reasons restores schema_files schemas)
+# batches, merge patches, reasons, schemas, and the limits of the storage.
+foreach(module batches edited_files exports hidden_parts imports limits merge_patches reasons restores schema_files
+        schemas)
     add_test(NAME transfer_${module} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run
         --nesoid $<TARGET_FILE:nesoid> ${module})
     set_tests_properties(transfer_${module} PROPERTIES TIMEOUT 900)

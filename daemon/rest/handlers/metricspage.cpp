@@ -11,6 +11,7 @@
 #include "gossip/writeservice.h"
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
+#include "resource/canonicaljson.h"
 #include "rest/routes.h"
 #include "rollout/rolloutservice.h"
 
@@ -182,8 +183,44 @@ void addStore(const NodeContext &node, MetricsText &text)
     text.sample(double(size.services), "kind=\"service\"");
     text.sample(double(size.tombstones), "kind=\"tombstone\"");
     text.single("nesoi_store_bytes", "gauge", "Bytes of all live resources.", double(size.bytes));
-    text.single("nesoi_store_used_ratio", "gauge", "How much of --max-storage is used, 0 to 1.",
+    text.single("nesoi_store_used_ratio", "gauge", "How much of --max-storage is used; above 1 in the reserve.",
                 double(size.stored) / double(node.writer.maxStorage()));
+}
+
+/// Only the clients with at least a hundredth of the stored data have their own samples.
+void addUsageOfClients(std::span<const Account> accounts, MetricsText &text)
+{
+    constexpr qint64 maxClients = 100;
+    const auto add = [&text](const Account &account) {
+        const QByteArray client = "client=" + jsonString(account.name);
+        text.sample(double(account.bytes - account.tombstoneBytes), client + ",kind=\"live\"");
+        text.sample(double(account.tombstoneBytes), client + ",kind=\"tombstone\"");
+    };
+    qint64 stored = 0;
+    for (const Account &account : accounts)
+        stored += account.bytes;
+    text.family("nesoi_store_client_bytes", "gauge", "Bytes of --max-storage that a token or an address uses.");
+    Account others{.name = "(others)"};
+    for (const Account &account : accounts) {
+        if (account.bytes > 0 && account.bytes * maxClients >= stored) {
+            add(account);
+        } else {
+            others.bytes += account.bytes;
+            others.tombstoneBytes += account.tombstoneBytes;
+        }
+    }
+    add(others);
+}
+
+void addQuotas(std::vector<Account> &&accounts, MetricsText &text)
+{
+    constexpr size_t maxTokens = 100;
+    const auto ratioOf = [](const Account &account) { return double(account.bytes) / double(account.quota()); };
+    std::erase_if(accounts, [](const Account &account) { return account.quota() == 0; });
+    std::ranges::stable_sort(accounts, std::greater(), ratioOf);
+    text.family("nesoi_token_quota_used_ratio", "gauge", "How much of its quota a token uses, for the 100 highest.");
+    for (const Account &account : std::span(accounts).first(std::min(accounts.size(), maxTokens)))
+        text.sample(ratioOf(account), "token=" + jsonString(account.name));
 }
 
 /// Sums a value over all workers.
@@ -418,6 +455,9 @@ std::optional<Response> getMetrics(const ApiCall &call)
         addBackups(node.backups->status(), text);
     addReplication(node, text);
     addStore(node, text);
+    std::vector<Account> accounts = node.store.accounts();
+    addUsageOfClients(accounts, text);
+    addQuotas(std::move(accounts), text);
     const auto view = node.gossip.view();
     addCluster(*view, text);
     addOwnComparison(node, *view, text);

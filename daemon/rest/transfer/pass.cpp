@@ -30,8 +30,9 @@ bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayVi
     return textHashOf(path, left) == textHashOf(path, right);
 }
 
-Pass::Pass(const NodeContext &node, const QByteArray &fields, const Progress &progress)
+Pass::Pass(const NodeContext &node, const QByteArray &client, const QByteArray &fields, const Progress &progress)
     : m_node(node)
+    , m_client(client)
     , m_fields(fields)
     , m_progress(progress)
     , m_report{std::make_shared<Spool>(node.dataFile)}
@@ -41,17 +42,20 @@ Pass::Pass(const NodeContext &node, const QByteArray &fields, const Progress &pr
 Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteArray &client, const QByteArray &fields,
                                           bool isDryRun, Spool &file, const Read &read, const Progress &progress)
 {
-    Pass checking(node, fields, progress);
+    Pass checking(node, client, fields, progress);
     if (auto problem = read(file, checking))
         return *std::move(problem);
-    if (checking.m_growth > 0 && node.store.size().stored + checking.m_growth > node.writer.maxStorage())
-        return doesNotFit(node.writer.maxStorage());
+    StorageLimits limits(node.store, node.writer.maxStorage(), node.tokens.isOpen());
+    if (auto problem = limits.check(client, checking.m_growth)) {
+        problem->detail.prepend("Nothing was changed, because the file does not fit. ");
+        return *std::move(problem);
+    }
     if (isDryRun || !checking.m_hasWrites)
         return checking.m_report;
     checking.m_report = {};
 
     BulkWriter writer(node.writes, node.writer, client);
-    Pass writing(node, fields, progress);
+    Pass writing(node, client, fields, progress);
     writing.m_writer = &writer;
     writing.m_total = checking.m_done;
     auto problem = read(file, writing);
@@ -119,10 +123,10 @@ std::optional<Problem> Pass::count(const ResourcePath &path, QByteArrayView body
     m_hasWrites = true;
     const RecordPointer current = m_node.store.findIncludingTombstone(path);
     const qint64 size = storedSize(path.text(), body) + fields.size();
-    m_growth += size - (current ? storedSize(current->pathText(), current->body()) + current->fields().size() : 0);
+    m_growth.add(m_client, size, current);
     m_size += size;
     // The rest of the file need not be read if this much alone is too much.
-    const bool isTooMuch = m_growth > 0 && m_size > m_node.writer.maxStorage();
+    const bool isTooMuch = m_growth.total > 0 && m_size > m_node.writer.maxStorage();
     return isTooMuch ? std::optional(doesNotFit(m_node.writer.maxStorage())) : std::nullopt;
 }
 

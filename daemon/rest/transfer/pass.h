@@ -6,6 +6,7 @@
 #include "http/spool.h"
 #include "rest/nodecontext.h"
 #include "rest/writes/bulkwriter.h"
+#include "store/storagelimits.h"
 
 #include <functional>
 #include <memory>
@@ -59,10 +60,11 @@ public:
     [[nodiscard]] std::optional<Problem> flush() { return m_writer ? m_writer->flush() : std::nullopt; }
 
 private:
-    Pass(const NodeContext &node, const QByteArray &fields, const Progress &progress);
+    Pass(const NodeContext &node, const QByteArray &client, const QByteArray &fields, const Progress &progress);
     [[nodiscard]] std::optional<Problem> count(const ResourcePath &path, QByteArrayView body, QByteArrayView fields);
 
     const NodeContext &m_node;
+    const QByteArray &m_client;
     const QByteArray &m_fields;
     const Progress &m_progress;
     TransferReport m_report;
@@ -70,7 +72,7 @@ private:
     qint64 m_done = 0;
     qint64 m_total = 0;
     bool m_hasWrites = false;
-    qint64 m_growth = 0; ///< Of the stored data.
+    StorageGrowth m_growth;
     qint64 m_size = 0; ///< Of what is written.
 };
 
