@@ -4,10 +4,12 @@
 #include "rollout/hostreport.h"
 
 #include "config/format.h"
+#include "resource/token.h"
 
 #include <QString>
 
 #include <algorithm>
+#include <utility>
 
 namespace nesoi
 {
@@ -52,6 +54,17 @@ HostReport::Support parseRolloutSupport(const ConfigValue *value, const Resource
 }
 
 } // namespace
+
+bool WriterCheck::passes(const Store &store, const Record &record, const ResourcePath &host,
+                         const ResourcePath &application)
+{
+    Account writer = store.accountOf(record.client());
+    if (writer.token != m_token) {
+        m_token = std::move(writer.token);
+        m_mayRead = m_token && mayReadAsWriterOf(*m_token, host.text(), application.text());
+    }
+    return m_mayRead || !writer.isOfToken;
+}
 
 std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePath &application)
 {

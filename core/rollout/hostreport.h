@@ -4,10 +4,12 @@
 #pragma once
 
 #include "rollout/rollout.h"
+#include "store/store.h"
 
 #include <QByteArray>
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -16,6 +18,21 @@ namespace nesoi
 
 /// Returns whether a host has not expired (Liveness::isAlive()).
 using IsHostAlive = std::function<bool(const ResourcePath &host)>;
+
+/// Decides whether one host, or its report, counts in the rollouts of one application: the token that has written it
+/// must still exist, and may read the application. Writers that never were a stored token, such as "admin" and the
+/// clients of open nodes, could read everything.
+class WriterCheck
+{
+public:
+    /// record: of the host or its report. It evaluates the rules of the token only if they are new to this object.
+    [[nodiscard]] bool passes(const Store &store, const Record &record, const ResourcePath &host,
+                              const ResourcePath &application);
+
+private:
+    std::shared_ptr<const Token> m_token;
+    bool m_mayRead = false;
+};
 
 /// What the attributes of a host say about one application. `nesoi run` writes them, but any client may.
 struct HostReport {

@@ -276,13 +276,15 @@ RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &appli
 /// Skips the hosts that have ended before their turn: the candidate is not the cause.
 void RolloutDriver::beginNextStep(Rollout &rollout) const
 {
-    const auto isGone = [this](const ResourcePath &host) { return !m_store.find(host) || !m_isAlive(host); };
     while (rollout.step < std::ssize(rollout.steps)) {
         const auto next = rollout.steps.begin() + rollout.step;
         std::vector<ResourcePath> alive;
         for (const ResourcePath &host : *next) {
-            if (isGone(host))
+            const RecordPointer record = m_store.find(host);
+            if (!record || !m_isAlive(host))
                 rollout.skipped.push_back({host.text(), "dead"});
+            else if (!WriterCheck().passes(m_store, *record, host, rollout.candidate.path))
+                rollout.skipped.push_back({host.text(), "no-permission"});
             else
                 alive.push_back(host);
         }

@@ -132,6 +132,7 @@ Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped
         // Compat(0.1.0): Only a client of that release is an "old-client".
         const char *why = host.cause == "dead" ? " has expired"
             : host.cause == "maintenance"      ? " is out of service"
+            : host.cause == "no-permission"    ? " was registered with a token that may not read the application"
             : host.cause == "old-client"       ? " has an older nesoi"
                                                : " does not reload its configuration";
         names += (names.isEmpty() ? " (" : ", ") + host.path + why;
@@ -149,6 +150,8 @@ Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped
 Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive, const Record &base,
                                          const Document &candidate, const RolloutOptions &options)
 {
+    constexpr size_t maxWithoutPermission = 100; // Any token can add such hosts. They must not fill the record.
+    size_t withoutPermission = 0;
     PatchedChange change(base.body(), candidate.text);
     std::vector<PlannedHost> hosts;
     RolloutPlan plan;
@@ -158,6 +161,11 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
         if (!report)
             continue;
         const ResourcePath path = host->path();
+        if (!WriterCheck().passes(store, *host, path, candidate.path)) {
+            if (++withoutPermission <= maxWithoutPermission)
+                plan.skipped.push_back({path.text(), "no-permission"});
+            continue;
+        }
         const QByteArray cause = store.maintenanceOf(path) ? "maintenance" : causeToSkip(*report, isAlive(path));
         if (!cause.isEmpty()) {
             plan.skipped.push_back({path.text(), cause});

@@ -30,17 +30,22 @@ std::vector<WatchedHost> WatchedHost::allOf(const Rollout &rollout)
 
 void WatchedHost::read(const Store &store, const IsHostAlive &hasNotExpired, const ResourcePath &application)
 {
+    const auto ifItCounts = [&](const RecordPointer &found, WriterCheck &check) {
+        const bool counts = found && !found->isTombstone() && check.passes(store, *found, path, application);
+        return counts ? found : RecordPointer();
+    };
     const RecordPointer latest = store.findIncludingTombstone(path);
-    const RecordPointer before = std::exchange(record, latest && !latest->isTombstone() ? latest : RecordPointer());
+    const RecordPointer before = std::exchange(record, ifItCounts(latest, writerOfHost));
     if (!record)
         attributes.reset();
     else if (!before || before->changedAt != record->changedAt)
         attributes = HostReport::parse(*record, application);
     if (latest)
-        lastSign = std::max(lastSign, record ? record->updatedAt() : latest->replaces);
+        lastSign = std::max(lastSign, latest->isTombstone() ? latest->replaces : latest->updatedAt());
     isAlive = record && hasNotExpired(path);
 
-    const RecordPointer reported = takesTurns ? store.find(path.part(ResourceKind::Report)) : RecordPointer();
+    const RecordPointer reported
+        = takesTurns ? ifItCounts(store.find(path.part(ResourceKind::Report)), writerOfReport) : RecordPointer();
     if (std::exchange(reportRecord, reported) != reported)
         report = reported ? HostReport::parse(*reported, application) : std::nullopt;
 }

@@ -26,12 +26,14 @@ struct WatchedHost {
     bool takesTurns = false;
     bool isSkipped = false;
 
-    RecordPointer record{}; ///< Null while it is not registered.
+    RecordPointer record{}; ///< Null while it is not registered, or does not pass its WriterCheck.
     bool isAlive = false; ///< It is registered, and has not expired.
     std::optional<HostReport> attributes{}; ///< Of the record.
     HybridTime lastSign{}; ///< The time of the last known heartbeat, also if the host is deleted.
     RecordPointer reportRecord{}; ///< /srv/SERVICE/HOST/report
     std::optional<HostReport> report{};
+    WriterCheck writerOfHost{};
+    WriterCheck writerOfReport{};
 
     /// Returns the hosts in the order of the steps. Call read() for each.
     [[nodiscard]] static std::vector<WatchedHost> allOf(const Rollout &rollout);

@@ -4,6 +4,7 @@
 #include "store/keepalive.h"
 
 #include "resource/canonicaljson.h"
+#include "resource/token.h"
 
 #include <algorithm>
 #include <utility>
@@ -113,7 +114,7 @@ KeepAliveBuffer::KeepAliveBuffer(Store &store)
 }
 
 Result<RecordPointer, Problem> KeepAliveBuffer::accept(const ResourcePath &host, const RecordVersion &known,
-                                                       qint64 nowUs)
+                                                       qint64 nowUs, QByteArrayView token)
 {
     const RecordPointer current = m_store.find(host);
     if (!current)
@@ -127,6 +128,9 @@ Result<RecordPointer, Problem> KeepAliveBuffer::accept(const ResourcePath &host,
         return needsPut(host, "has expired");
     if (!isKeptAlive(*current))
         return needsPut(host, "accepts keep-alives only after a heartbeat with a ttl, and not as a master");
+    // A keep-alive does not change Record::client, by which rollouts trust the host.
+    if (!token.isEmpty() && token != tokenNameOf(current->client()))
+        return needsPut(host, "was written with another token");
     const quint64 elapsedUs = std::max(
         {sinceRefresh(*current, nowUs), elapsedIn(*current) + 1, known.author.value - refresh.author.value + 1});
     // Hosts that have started together must not all send their PUT together.

@@ -49,9 +49,9 @@ public:
     explicit KeepAliveBuffer(Store &store);
 
     /// Applies a client's keep-alive, or returns why it must send a PUT. known: the last version that the client has
-    /// written. nowUs: the cluster's time.
+    /// written. nowUs: the cluster's time. token: the name of the client's token; empty in open mode.
     [[nodiscard]] Result<RecordPointer, Problem> accept(const ResourcePath &host, const RecordVersion &known,
-                                                        qint64 nowUs);
+                                                        qint64 nowUs, QByteArrayView token = {});
     /// Merges another node's record if that needs no disk. Otherwise returns false.
     [[nodiscard]] bool merge(const RecordPointer &record);
 

@@ -294,12 +294,13 @@ std::optional<WriteOutcome> Writer::submit(WriteRequest &&request, SubmitMode mo
     return std::move(replies.front().outcome);
 }
 
-Result<RecordPointer, Problem> Writer::keepAlive(const ResourcePath &host, const RecordVersion &known)
+Result<RecordPointer, Problem> Writer::keepAlive(const ResourcePath &host, const RecordVersion &known,
+                                                 QByteArrayView token)
 {
     if (auto problem = refusal())
         return *std::move(problem);
     const std::lock_guard lock(d->storeMutex);
-    return d->keepAlives.accept(host, known, d->clusterClock.now());
+    return d->keepAlives.accept(host, known, d->clusterClock.now(), token);
 }
 
 void Writer::publishKeepAlives()

@@ -87,7 +87,8 @@ public:
     [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&request, SubmitMode mode = SubmitMode::Queued);
 
     /// KeepAliveBuffer::accept(), on the calling thread. It never waits for the disk, but is refused like refusal().
-    [[nodiscard]] Result<RecordPointer, Problem> keepAlive(const ResourcePath &host, const RecordVersion &known);
+    [[nodiscard]] Result<RecordPointer, Problem> keepAlive(const ResourcePath &host, const RecordVersion &known,
+                                                           QByteArrayView token);
     /// Tells the listeners of the keep-alives that no commit has told them of. Call it many times a second.
     void publishKeepAlives();
 

@@ -6,6 +6,7 @@ set(run Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run
     --nesoid $<TARGET_FILE:nesoid> --nesoi $<TARGET_FILE:nesoi>)
 add_test(NAME rollouts_routes COMMAND ${run} routes)
 add_test(NAME rollouts_parts COMMAND ${run} parts)
+add_test(NAME rollouts_permissions COMMAND ${run} permissions)
 
 # These also have twelve real instances and HAProxy. They mostly wait, so each entry runs several fleets at a time.
 add_test(NAME rollouts_fleet_good COMMAND ${run} --jobs 4 fleet.GoodChanges fleet.GoodChangesWithKilledLeader)

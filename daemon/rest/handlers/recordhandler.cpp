@@ -82,7 +82,8 @@ std::optional<Response> postKeepAlive(const ApiCall &call)
         return Response::of({400, "bad-query", "A keep-alive is not stored, so it has no ?copies: use PUT for that."});
     if (const auto problem = refuseKeepAlives(call.node))
         return Response::of(*problem);
-    const auto record = call.node.writes.keepAlive(*call.resource, *known);
+    const QByteArrayView token = call.access ? QByteArrayView(call.access->name) : QByteArrayView();
+    const auto record = call.node.writes.keepAlive(*call.resource, *known, token);
     if (!record)
         return Response::refusal(record.error());
     call.handling.isKeepAlive = true;

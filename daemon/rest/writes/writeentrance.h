@@ -45,9 +45,10 @@ public:
     [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&write, Mode mode);
 
     /// See Writer::keepAlive(). It changes no text, so no rule applies.
-    [[nodiscard]] Result<RecordPointer, Problem> keepAlive(const ResourcePath &host, const RecordVersion &known)
+    [[nodiscard]] Result<RecordPointer, Problem> keepAlive(const ResourcePath &host, const RecordVersion &known,
+                                                           QByteArrayView token)
     {
-        return m_writer.keepAlive(host, known);
+        return m_writer.keepAlive(host, known, token);
     }
 
     // The parts of a backup that keep their own versions:
