@@ -29,6 +29,13 @@ QByteArrayView ownerOf(const Record &record)
     return named.isEmpty() ? tokenNameOf(record.client()) : named;
 }
 
+bool countTheSame(const Record &one, const Record &other)
+{
+    const bool hasSameWriter = one.client() == other.client() && one.fields().isEmpty() && other.fields().isEmpty();
+    return storedSizeOf(one) == storedSizeOf(other) && one.kind == other.kind
+        && (hasSameWriter || ownerOf(one) == ownerOf(other));
+}
+
 qint64 Account::quota() const
 {
     return token ? token->quota : 0;
@@ -56,8 +63,7 @@ void Accounts::replace(const Record *before, const Record *after)
         });
     }
     // Heartbeats and most other writes need no look-up.
-    if (before && after && storedSizeOf(*before) == storedSizeOf(*after) && before->kind == after->kind
-        && ownerOf(*before) == ownerOf(*after))
+    if (before && after && countTheSame(*before, *after))
         return;
     if (after)
         count(*after, +1);

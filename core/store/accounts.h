@@ -20,6 +20,8 @@ struct Token;
 
 /// Returns the name of the account for which a record counts: that of its client, unless its fields name another one.
 [[nodiscard]] QByteArrayView ownerOf(const Record &record);
+/// Returns whether one record can replace the other without a change of any account.
+[[nodiscard]] bool countTheSame(const Record &one, const Record &other);
 
 /// What a Store knows about one writer: a token, "admin", "nesoi", or the address of a client in open mode.
 struct Account {

@@ -53,7 +53,8 @@ void StorageGrowth::add(QByteArrayView client, qint64 size, const RecordPointer 
 {
     const qint64 freed = replaced ? storedSizeOf(*replaced) : 0;
     total += size - freed;
-    own += replaced && ownerOf(*replaced) == tokenNameOf(client) ? size - freed : size;
+    const bool hasSameWriter = replaced && replaced->fields().isEmpty() && replaced->client() == client;
+    own += hasSameWriter || (replaced && ownerOf(*replaced) == tokenNameOf(client)) ? size - freed : size;
 }
 
 QByteArray describeLargestAccounts(const Store &store)
@@ -78,10 +79,10 @@ StorageLimits::StorageLimits(const Store &store, qint64 maxStorage, bool isOpen)
 
 void StorageLimits::count(const Record &record, const RecordPointer &replaced)
 {
+    if (replaced && countTheSame(record, *replaced))
+        return;
     const qint64 size = storedSizeOf(record);
     const qint64 freed = replaced ? storedSizeOf(*replaced) : 0;
-    if (replaced && size == freed && ownerOf(record) == ownerOf(*replaced))
-        return;
     m_growth += size - freed;
     m_growthByOwner[ownerOf(record).toByteArray()] += size;
     if (replaced)
