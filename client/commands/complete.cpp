@@ -12,7 +12,9 @@
 #include "base/output.h"
 #include "commands/common/clusterpaths.h"
 #include "commands/common/commandline.h"
+#include "commands/common/nodeoptions.h"
 #include "commands/common/options.h"
+#include "net/contexts.h"
 
 #include <unistd.h>
 
@@ -34,7 +36,6 @@ namespace
 class Completer
 {
 public:
-    /// common: has the values from the environment.
     explicit Completer(CommonOptions &common)
         : m_common(common)
         , m_options(generalOptions(common))
@@ -61,7 +62,6 @@ private:
     std::vector<Option> m_options; ///< The general ones, and those of the command
     const Option *m_pending = nullptr; ///< The next word is the value of this option.
     std::size_t m_arguments = 0; ///< The number of arguments so far
-    bool m_hasNodeOption = false;
 };
 
 const Option *Completer::findOption(const std::string &name) const
@@ -102,17 +102,17 @@ void Completer::read(const std::string &word)
     }
 }
 
-/// Keeps the values that say how to reach the nodes. They replace those from the environment.
+/// Keeps the values that say how to reach the nodes.
 void Completer::keepValue(const Option &option, std::string value)
 {
     std::vector<std::string> &urls = m_common.nodes.urls;
     if (option.target == Option::Target(&urls)) {
-        if (!std::exchange(m_hasNodeOption, true))
-            urls.clear();
         std::istringstream list(value + ',');
         for (std::string url; std::getline(list, url, ',');)
             urls.push_back(url);
-    } else if (std::string *const *text = std::get_if<std::string *>(&option.target)) {
+    } else if (option.target == Option::Target(&m_common.context)) {
+        m_common.context = std::move(value);
+    } else if (const auto *text = std::get_if<std::optional<std::string> *>(&option.target)) {
         if (const char *home = std::getenv("HOME"); home != nullptr && value.starts_with("~/"))
             value.replace(0, 1, home); // The shell has not expanded the words yet.
         **text = std::move(value);
@@ -122,12 +122,14 @@ void Completer::keepValue(const Option &option, std::string value)
 /// Returns null if the options for the nodes are wrong, or name a pipe. Reading that could wait, or use up its text.
 Nodes *Completer::usableNodes()
 {
-    for (const std::string &file : {m_common.tokenFile, m_common.certificates}) {
+    if (chooseNodes(m_common))
+        return nullptr;
+    for (const std::string &file : {m_common.tokenFile.value_or(""), m_common.certificates.value_or("")}) {
         std::error_code error;
         if (!file.empty() && (isNamelessFile(file) || !std::filesystem::is_regular_file(file, error)))
             return nullptr;
     }
-    return prepareNodes(m_common) ? nullptr : &m_common.nodes;
+    return openCredentialFiles(m_common) ? nullptr : &m_common.nodes;
 }
 
 std::vector<std::string> Completer::optionNames() const
@@ -154,6 +156,11 @@ std::vector<std::string> Completer::offerValues(const Completion &completion, co
     } else if (completion.kind == Completion::Kind::Commands) {
         for (const Command *command : m_line.listedCommands(m_group))
             offers.push_back(command->word() + '\t' + command->summary);
+    } else if (completion.kind == Completion::Kind::Contexts) {
+        if (const Result<ClientSettings, Error> settings = readSettings()) {
+            for (const auto &[name, context] : settings->contexts)
+                offers.push_back(name);
+        }
     } else if (completion.kind == Completion::Kind::Paths) {
         for (const std::string &path : completePath(usableNodes(), completion.words, completion.root + value))
             offers.push_back(path.substr(completion.root.size()));

@@ -37,6 +37,8 @@ int showCaller(CommonOptions &common)
         if (const ConfigValue *value = token.find(name))
             rows.push_back({label, value->text});
     }
+    if (!common.context.empty())
+        rows.push_back({"Context:", common.context});
     printTable(rows);
     printLines({""});
     rows = {{"PATH", "PERMISSION"}};

@@ -39,9 +39,16 @@ std::optional<Error> CredentialFile::open(std::string path)
     return read();
 }
 
+void CredentialFile::assign(std::string origin, std::string_view bytes)
+{
+    m_path = std::move(origin);
+    m_isAssigned = true;
+    parse(bytes);
+}
+
 void CredentialFile::refresh()
 {
-    if (std::error_code error; std::filesystem::is_regular_file(m_path, error))
+    if (std::error_code error; !m_isAssigned && std::filesystem::is_regular_file(m_path, error))
         read();
 }
 
@@ -52,7 +59,13 @@ std::optional<Error> CredentialFile::read()
         return bytes.error();
     if (bytes->empty())
         return Error{m_path + " is empty."};
-    const std::string content = normalizeUnicode(*bytes);
+    parse(*bytes);
+    return std::nullopt;
+}
+
+void CredentialFile::parse(std::string_view bytes)
+{
+    const std::string content = normalizeUnicode(bytes);
     m_lines.clear();
     for (std::size_t begin = 0; begin < content.size();) {
         const std::size_t end = std::min(content.find_first_of("\r\n", begin), content.size());
@@ -60,7 +73,6 @@ std::optional<Error> CredentialFile::read()
         m_lines.emplace_back(line.starts_with('#') ? "" : line);
         begin = end + (content.compare(end, 2, "\r\n") == 0 ? 2 : 1);
     }
-    return std::nullopt;
 }
 
 std::string CredentialFile::text() const
@@ -88,16 +100,23 @@ std::optional<std::string> CredentialFile::currentToken()
 std::string CredentialFile::tokenHint() const
 {
     if (!isOpen())
-        return "With nesoi, use --token-file.";
+        return "With nesoi, use --token-file, NESOI_TOKEN or --context.";
     const auto line = std::ranges::find_if(m_lines, [](const std::string &candidate) { return !candidate.empty(); });
     if (line == m_lines.end())
         return m_path + " has no token: add a line with one.";
-    const std::string place = "line " + std::to_string(line - m_lines.begin() + 1) + " of " + m_path;
-    const bool isJwt = line->starts_with("ey") && std::ranges::count(token(), '.') == 2;
-    if (isJwt || (line->starts_with("nesoi_") && isName(token())))
+    const std::string place
+        = m_isAssigned ? m_path : "line " + std::to_string(line - m_lines.begin() + 1) + " of " + m_path;
+    if (isJwt(*line) || (line->starts_with("nesoi_") && isName(token())))
         return "The token is from " + place + '.';
     return "Correct " + place
         + ": it must contain only the token, which begins with nesoi_ or is a JWT of at most 16 KiB.";
+}
+
+bool isJwt(std::string_view text)
+{
+    constexpr std::string_view characters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.";
+    return text.size() <= maxTokenBytes && text.starts_with('e') && std::ranges::count(text, '.') == 2
+        && text.find_first_not_of(characters) == std::string_view::npos;
 }
 
 std::string permissionOn(const ConfigValue &rules, std::string_view path)

@@ -14,6 +14,8 @@ class CredentialFile
 public:
     /// Reads a file for the first time. Returns why this failed.
     std::optional<Error> open(std::string path);
+    /// Uses a text that is in no file. origin: names it in messages.
+    void assign(std::string origin, std::string_view bytes);
     /// Reads a regular file again. Keeps the text if that fails, or if it came from a pipe.
     void refresh();
     [[nodiscard]] bool isOpen() const { return !m_path.empty(); }
@@ -29,10 +31,15 @@ public:
 
 private:
     std::optional<Error> read();
+    void parse(std::string_view bytes);
 
-    std::string m_path;
+    std::string m_path; ///< Or the origin of an assigned text
+    bool m_isAssigned = false;
     std::vector<std::string> m_lines; ///< Trimmed. Comments are empty lines.
 };
+
+/// Returns whether a text has the form of a signed JWT, and fits into a request.
+bool isJwt(std::string_view text);
 
 /// Returns "read", "write" or "none" for a path. rules: the field `allow` of a token.
 std::string permissionOn(const ConfigValue &rules, std::string_view path);

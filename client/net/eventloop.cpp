@@ -188,7 +188,7 @@ void HttpTransfer::setOptions()
         m_fields = curl_slist_append(m_fields, field.c_str());
     curl_easy_setopt(m_handle, CURLOPT_HTTPHEADER, m_fields);
 
-    if (m_request.purpose != HttpRequest::Purpose::Data) {
+    if (m_request.isCheck()) {
         curl_easy_setopt(m_handle, CURLOPT_SSL_VERIFYPEER, 0L);
         curl_easy_setopt(m_handle, CURLOPT_SSL_VERIFYHOST, 0L);
         curl_easy_setopt(m_handle, CURLOPT_FRESH_CONNECT, 1L);
@@ -253,7 +253,7 @@ std::size_t HttpTransfer::receive(const char *data, std::size_t size, std::size_
     auto *self = static_cast<HttpTransfer *>(transfer);
     HttpResponse &response = self->m_response;
     const std::size_t bytes = size * count;
-    if (self->m_request.purpose != HttpRequest::Purpose::Data)
+    if (self->m_request.isCheck())
         return bytes;
     if (bytes > self->m_request.maxResponse - response.body.size())
         return 0;
@@ -307,16 +307,19 @@ void HttpTransfer::finish(CURLcode result)
     curl_easy_getinfo(m_handle, CURLINFO_REQUEST_SIZE, &sentBytes);
     response.wasSent = sentBytes > 0;
 
+    const bool isIssuer = m_request.purpose == HttpRequest::Purpose::Issuer;
     if (response.hasUnreadableFile) {
         response.error = "The file cannot be read to its end, or has become shorter. Nothing was written.";
         response.isFinal = true;
     } else if (result == CURLE_SSL_CACERT_BADFILE && m_request.certificates) {
-        response.error = "The --ca file must contain certificates in PEM format";
+        response.error
+            = std::string(isIssuer ? "The --issuer-ca" : "The --ca") + " file must contain certificates in PEM format";
     } else if (result == CURLE_WRITE_ERROR) {
         if (response.error.empty())
             response.error = "The response is too large";
     } else if (result == CURLE_PEER_FAILED_VERIFICATION && m_errorDetails.front() != '\0') {
-        response.error = m_errorDetails.data() + std::string("; use --ca if you trust this node");
+        response.error = m_errorDetails.data();
+        response.error += isIssuer ? "; use --issuer-ca if you trust this issuer" : "; use --ca if you trust this node";
     } else if (result != CURLE_OK) {
         response.error = curl_easy_strerror(result); // Without times, so that repeated errors are equal.
     }

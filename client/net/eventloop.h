@@ -97,6 +97,7 @@ private:
 struct HttpRequest {
     enum class Purpose {
         Data,
+        Issuer, ///< Like Data, but for an OpenID provider
         Check, ///< Accepts each certificate, uses a new connection and no proxy, and ignores the body of the response
         Connect, ///< Like Check, but only connects
     };
@@ -124,6 +125,8 @@ struct HttpRequest {
     /// After the first node has failed, the request waits for a random time up to this one. All long polls of a node
     /// break together.
     std::chrono::milliseconds maxFailoverDelay{};
+
+    [[nodiscard]] bool isCheck() const { return purpose == Purpose::Check || purpose == Purpose::Connect; }
 };
 
 struct HttpResponse {

@@ -158,7 +158,7 @@ void NodeRequest::prepare(HttpRequest request)
     m_nodes.certificates.refresh();
     if (m_nodes.certificates.isOpen())
         m_request.certificates = m_nodes.certificates.text();
-    m_token = m_nodes.tokenFile.currentToken();
+    m_token = m_nodes.currentToken();
     m_tokenRetries = 0;
 }
 
@@ -263,7 +263,7 @@ bool NodeRequest::retryForToken(const HttpResponse &response)
     const bool isAboutToken = response.status == 401 || lacksKeys || hasProblemType(response, "token-changed");
     if (!isAboutToken || m_tokenRetries == maxTokenRetries)
         return false;
-    const std::optional<std::string> sent = std::exchange(m_token, m_nodes.tokenFile.currentToken());
+    const std::optional<std::string> sent = std::exchange(m_token, m_nodes.currentToken());
     if (response.status == 401 && m_token == sent)
         return false;
     ++m_tokenRetries;
@@ -325,7 +325,7 @@ void NodeRequest::fail()
     HttpResponse result;
     if (m_failures.refusal) {
         result = *std::move(m_failures.refusal);
-        result.hint = m_nodes.tokenFile.tokenHint();
+        result.hint = m_nodes.tokenHint();
         m_nodes.localAddress = result.localAddress;
     } else if (m_failures.kind == Failures::Kind::TooOld) { // Compat(0.1.0): These nodes know no configuration files.
         result.status = 501; // Not 404, which would mean that the application does not exist.

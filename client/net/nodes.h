@@ -5,6 +5,7 @@
 
 #include "net/credentials.h"
 #include "net/eventloop.h"
+#include "net/login.h"
 #include "net/nodechoice.h"
 
 #include <cstddef>
@@ -25,6 +26,7 @@ enum class Freshness { Current, CutOff, Stale };
 struct Nodes {
     std::vector<std::string> urls; ///< Such as "http://127.0.0.1:6553"; at least one
     CredentialFile tokenFile; ///< Read for each request, so that a new token needs no restart
+    std::optional<LoginSession> login; ///< Takes the place of tokenFile
     CredentialFile certificates; ///< The trusted authorities. If it is not open, those of the system are trusted.
     std::string copies; ///< The value of --copies: a number or "majority"; empty if the node decides
     std::string reason; ///< The value of --reason, which each write carries; may be empty
@@ -32,6 +34,13 @@ struct Nodes {
     std::string localAddress; ///< The address of this machine when a node responded last
     Clock::time_point nextSearch; ///< Until then, a node that is cut off or stale is used without a search.
     Freshness freshness = Freshness::Current; ///< Of the last response
+
+    [[nodiscard]] std::optional<std::string> currentToken()
+    {
+        return login ? login->currentToken() : tokenFile.currentToken();
+    }
+    /// Returns a sentence that says what to do if a node refuses the token.
+    [[nodiscard]] std::string tokenHint() const { return login ? login->hint() : tokenFile.tokenHint(); }
 };
 
 /// Returns a sentence that says why a request failed.

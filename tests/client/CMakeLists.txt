@@ -12,6 +12,7 @@ foreach(case
     Commands
     Connections
     ConsulImport
+    Contexts
     Differences
     DirectWrites
     Editing
@@ -20,6 +21,7 @@ foreach(case
     FishCompletion
     FolderWarnings
     HiddenChanges
+    LoggingIn
     Members
     NodeChoice
     Offers

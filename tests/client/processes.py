@@ -44,7 +44,7 @@ def free_port() -> int:
 def clean_environment(additional: Mapping[str, str] | None = None) -> dict[str, str]:
     inherited = {name: value for name, value in os.environ.items()
                  if not name.startswith("NESOI_") and not name.lower().endswith("_proxy")}
-    return inherited | {"XDG_CACHE_HOME": "/proc/no-cache"} | dict(additional or {})
+    return inherited | {"XDG_CACHE_HOME": "/proc/no-cache", "XDG_CONFIG_HOME": "/proc/none"} | dict(additional or {})
 
 
 def is_running(pid: int) -> bool:

@@ -44,8 +44,9 @@ class CommandTableTest : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
-        for (const char *name : {"NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_CA"})
+        for (const char *name : {"NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_CA", "NESOI_CONTEXT"})
             qunsetenv(name);
+        qputenv("XDG_CONFIG_HOME", "/proc/no-settings");
     }
 
     void eachCommandHasExamplesThatPassItsChecks()

@@ -19,7 +19,7 @@ namespace nesoi
 
 /// What a shell offers for a value.
 struct Completion {
-    enum class Kind : std::uint8_t { Nothing, Words, Commands, Files, Folders, Paths };
+    enum class Kind : std::uint8_t { Nothing, Words, Commands, Contexts, Files, Folders, Paths };
 
     Kind kind = Kind::Nothing;
     /// For Words, these words. For Paths, patterns such as "/app/*/config", in which an asterisk stands for the names
@@ -51,7 +51,6 @@ struct Option {
     Range range{}; ///< The limits for an int or a double
     bool refusesEmptyValue = false; ///< An unset variable of a script must not select the default.
     bool hasCommas = false; ///< Commas separate several values.
-    std::string variable{}; ///< The environment variable that counts if the option is missing
     /// Optional; returns what is wrong with a value as a phrase, or an empty text. The parser calls it.
     std::function<std::string(const std::string &)> checkValue{};
     /// Optional; checks the target before Command::check, also if the option is missing.
@@ -72,8 +71,10 @@ struct Option {
 /// The values of the options that all commands have.
 struct CommonOptions {
     Nodes nodes; ///< Complete when Command::check is called
-    std::string tokenFile;
-    std::string certificates;
+    // chooseNodes() completes these three from the variables and the settings.
+    std::optional<std::string> tokenFile;
+    std::optional<std::string> certificates;
+    std::string context; ///< The name of the context in use; empty if there is none
     bool printsJson = false;
     std::vector<std::string> program; ///< The words after "--"
 };

@@ -6,6 +6,7 @@
 #include "commands/common/commandline.h"
 #include "base/output.h"
 #include "buildversion.h"
+#include "commands/common/nodeoptions.h"
 #include "commands/common/options.h"
 #include "config/duration.h"
 #include "config/spelling.h"
@@ -43,7 +44,7 @@ std::string footerOf(const Command &command)
 {
     std::string footer = std::ranges::any_of(command.options, &Option::takesSeconds) ? secondsHelp : "";
     if (command.usesNodes)
-        footer += "All commands also have the options --node, --token-file, --ca and --json: nesoi --help\n";
+        footer += "All commands also have --node, --token-file, --ca, --context and --json: nesoi --help\n";
     footer += footer.empty() ? "Examples:" : "\nExamples:";
     for (const auto &[purpose, line] : command.examples)
         footer.append("\n  # ").append(purpose).append("\n  $ ").append(line);
@@ -188,7 +189,6 @@ void addOptions(CLI::App &app, const std::vector<Option> &options)
             added->allow_extra_args(false);
         if (option.hasCommas)
             added->delimiter(',');
-        added->envname(option.variable);
         if (!option.needs.empty())
             added->needs(app.get_option(option.needs));
         for (const std::string &name : option.excludes)
@@ -206,8 +206,9 @@ void addCommands(CLI::App &app, const std::vector<Command> &commands)
         added->group(command.summary.empty() ? "" : "Commands")->footer(footerOf(command));
         addOptions(*added, command.options);
     }
-    app.footer("Instead of --node, --token-file and --ca, you can set the variables NESOI_NODE (with\n"
-               "commas between several URLs), NESOI_TOKEN_FILE and NESOI_CA.\n"
+    app.footer("Instead of --node, --token-file, --ca and --context, you can set the variables NESOI_NODE\n"
+               "(with commas between several URLs), NESOI_TOKEN_FILE, NESOI_CA and NESOI_CONTEXT.\n"
+               "NESOI_TOKEN can hold the token itself.\n"
                + std::string(secondsHelp)
                + "`nesoi help COMMAND` shows the options of a command, and more examples.\n\n"
                  "Examples:\n"
@@ -294,7 +295,9 @@ std::optional<Error> CommandLine::check()
         }
         return Error{"Only " + listNames(names, " and ") + " accept \"--\" followed by a command."};
     }
-    std::optional<Error> problem = m_chosen->usesNodes ? prepareNodes(m_common) : std::nullopt;
+    std::optional<Error> problem = m_chosen->usesNodes ? chooseNodes(m_common) : std::nullopt;
+    if (m_chosen->usesNodes && !problem)
+        problem = openCredentialFiles(m_common);
     for (const Option &option : m_chosen->options) {
         if (!problem && option.check)
             problem = option.check();

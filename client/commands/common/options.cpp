@@ -4,7 +4,6 @@
 #include "commands/common/options.h"
 #include "base/apipath.h"
 #include "base/output.h"
-#include "base/proxy.h"
 #include "config/encoding.h"
 #include "config/format.h"
 #include "config/names.h"
@@ -12,7 +11,6 @@
 #include "net/copies.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 namespace nesoi
@@ -98,40 +96,23 @@ std::vector<Option> generalOptions(CommonOptions &common)
         {.synopsis = "--node URL",
          .target = &common.nodes.urls,
          .help = "A node of the cluster. If there are several, they\nare tried in turn. Default: http://127.0.0.1:6553",
-         .hasCommas = true,
-         .variable = "NESOI_NODE"},
+         .hasCommas = true},
         {.synopsis = "--token-file FILE",
          .target = &common.tokenFile,
          .help = "A file with the token for the nodes",
-         .completion = {Completion::Kind::Files},
-         .variable = "NESOI_TOKEN_FILE"},
+         .completion = {Completion::Kind::Files}},
         {.synopsis = "--ca FILE",
          .target = &common.certificates,
          .help = "A file with the certificate of the nodes or of\ntheir CA. No other certificate is then trusted",
-         .completion = {Completion::Kind::Files},
-         .variable = "NESOI_CA"},
+         .completion = {Completion::Kind::Files}},
+        {.synopsis = "--context NAME",
+         .target = &common.context,
+         .help
+         = "Uses the nodes and credentials of this context, and\nignores the variables. Default: the current context",
+         .completion = {Completion::Kind::Contexts},
+         .refusesEmptyValue = true},
         {"--json", &common.printsJson, "Prints responses as the REST API sends them"},
     };
-}
-
-std::optional<Error> prepareNodes(CommonOptions &common)
-{
-    Nodes &nodes = common.nodes;
-    if (nodes.urls.empty())
-        nodes.urls = {"http://127.0.0.1:6553"};
-    for (std::string &url : nodes.urls) {
-        const std::size_t scheme = url.starts_with("https://") ? 8 : 7;
-        if ((!url.starts_with("http://") && scheme == 7) || url.size() == scheme
-            || url.find_first_of("?# ") != std::string::npos)
-            return Error{"--node must be a URL such as http://127.0.0.1:6553, not \"" + withoutPassword(url) + "\"."};
-        url.erase(url.find_last_not_of('/') + 1);
-    }
-    for (const auto &[option, path, file] : {std::tuple("--token-file", common.tokenFile, &nodes.tokenFile),
-                                             std::tuple("--ca", common.certificates, &nodes.certificates)}) {
-        if (const std::optional<Error> problem = path.empty() ? std::nullopt : file->open(path))
-            return Error{std::string(option) + ": " + problem->text};
-    }
-    return std::nullopt;
 }
 
 Option pathArgument(std::string &path, std::string help, std::vector<std::string> patterns)

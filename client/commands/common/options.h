@@ -20,9 +20,6 @@ namespace nesoi
 /// Returns the options that all commands have. They can stand before or after the command.
 std::vector<Option> generalOptions(CommonOptions &common);
 
-/// Checks the URLs of the nodes, and reads the files of --token-file and --ca.
-std::optional<Error> prepareNodes(CommonOptions &common);
-
 /// Returns the argument PATH. patterns: as in Completion::words.
 Option pathArgument(std::string &path, std::string help, std::vector<std::string> patterns);
 /// Returns the arguments that limit an export or a restore.

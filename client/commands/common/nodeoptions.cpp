@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/common/nodeoptions.h"
+#include "base/output.h"
+#include "base/proxy.h"
+#include "net/contexts.h"
+
+#include <cstdlib>
+#include <filesystem>
+#include <sstream>
+#include <tuple>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+std::string valueOfVariable(const char *name)
+{
+    const char *value = std::getenv(name);
+    return value != nullptr ? value : "";
+}
+
+void setIfMissing(std::optional<std::string> &option, std::string value)
+{
+    if (!option && !value.empty())
+        option = std::move(value);
+}
+
+void applyVariables(CommonOptions &common)
+{
+    std::istringstream urls(common.nodes.urls.empty() ? valueOfVariable("NESOI_NODE") : "");
+    for (std::string url; std::getline(urls, url, ',');) {
+        if (!url.empty())
+            common.nodes.urls.push_back(url);
+    }
+    setIfMissing(common.tokenFile, valueOfVariable("NESOI_TOKEN_FILE"));
+    setIfMissing(common.certificates, valueOfVariable("NESOI_CA"));
+    // Compat(0.2.0): The file wins, because a script may set NESOI_TOKEN for another program.
+    if (const std::string token = valueOfVariable("NESOI_TOKEN"); !token.empty() && !common.tokenFile)
+        common.nodes.tokenFile.assign("NESOI_TOKEN", token);
+    common.context = valueOfVariable("NESOI_CONTEXT");
+}
+
+void applyContext(CommonOptions &common, const Context &context)
+{
+    Nodes &nodes = common.nodes;
+    if (nodes.urls.empty())
+        nodes.urls = context.nodes;
+    setIfMissing(common.certificates, context.certificates);
+    if (common.tokenFile || nodes.tokenFile.isOpen())
+        return;
+    if (!context.login.idToken.empty())
+        nodes.login.emplace(common.context, nodes.urls, context.login);
+    else if (!context.token.empty())
+        nodes.tokenFile.assign("the context " + common.context, context.token);
+    else
+        setIfMissing(common.tokenFile, context.tokenFile);
+}
+
+/// Applies the named context, or else the current one. yields: nodes of other clusters are no error.
+std::optional<Error> selectContext(CommonOptions &common, bool yields)
+{
+    const Result<ClientSettings, Error> settings = readSettings();
+    if (!settings)
+        return settings.error();
+    if (common.context.empty())
+        common.context = settings->current;
+    if (common.context.empty())
+        return std::nullopt;
+    const auto found = settings->contexts.find(common.context);
+    if (found == settings->contexts.end())
+        return unknownContext(common.context);
+    if (found->second.nodes.empty())
+        return Error{"The context " + common.context + " has no nodes. Add them with `nesoi context set`."};
+    if (found->second.hasNodes(common.nodes.urls))
+        applyContext(common, found->second);
+    else if (yields)
+        common.context.clear();
+    else
+        return Error{"--node or NESOI_NODE names a node that is not in the context " + common.context
+                     + ". Name either the nodes or the context."};
+    return std::nullopt;
+}
+
+} // namespace
+
+std::optional<Error> normalizeNodeUrls(std::vector<std::string> &urls)
+{
+    for (std::string &url : urls) {
+        const std::size_t scheme = url.starts_with("https://") ? 8 : 7;
+        if ((!url.starts_with("http://") && scheme == 7) || url.size() == scheme
+            || url.find_first_of("?# ") != std::string::npos)
+            return Error{"--node must be a URL such as http://127.0.0.1:6553, not \"" + withoutPassword(url) + "\"."};
+        url.erase(url.find_last_not_of('/') + 1);
+    }
+    return std::nullopt;
+}
+
+std::optional<Error> chooseNodes(CommonOptions &common)
+{
+    std::vector<std::string> &urls = common.nodes.urls;
+    const bool hasNodeOption = !urls.empty();
+    const bool hasContextOption = !common.context.empty();
+    if (!hasContextOption) // Otherwise the variables may belong to another cluster.
+        applyVariables(common);
+    std::optional<Error> problem = normalizeNodeUrls(urls);
+    if (!problem && (urls.empty() || !common.context.empty()))
+        problem = selectContext(common, hasNodeOption && !hasContextOption);
+    if (urls.empty())
+        urls = {"http://127.0.0.1:6553"};
+    return problem;
+}
+
+std::optional<Error> openCredentialFiles(CommonOptions &common)
+{
+    for (const auto &[option, path, file] :
+         {std::tuple("--token-file", common.tokenFile.value_or(""), &common.nodes.tokenFile),
+          std::tuple("--ca", common.certificates.value_or(""), &common.nodes.certificates)}) {
+        if (const std::optional<Error> problem = path.empty() ? std::nullopt : file->open(path))
+            return Error{std::string(option) + ": " + problem->text};
+    }
+    return std::nullopt;
+}
+
+void warnOfVariables(std::initializer_list<const char *> names)
+{
+    for (const char *name : names) {
+        if (!valueOfVariable(name).empty())
+            log(std::string("Warning: ") + name + " takes precedence over the current context. Unset it.");
+    }
+}
+
+std::optional<Error> makeLastingPath(const std::string &option, std::string &path)
+{
+    if (path.empty())
+        return std::nullopt;
+    std::error_code error;
+    if (isNamelessFile(path) || !std::filesystem::is_regular_file(path, error))
+        return Error{option + ": " + path + " must be a regular file, because the context remembers its path."};
+    if (const std::optional<Error> problem = CredentialFile().open(path))
+        return Error{option + ": " + problem->text};
+    path = std::filesystem::absolute(path, error); // Symbolic links stay, because their targets can change.
+    return std::nullopt;
+}
+
+} // namespace nesoi

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "commands/common/command.h"
+
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Checks the URLs of nodes, and removes the slashes at their ends.
+std::optional<Error> normalizeNodeUrls(std::vector<std::string> &urls);
+
+/// Completes the options for the nodes: first from the variables, and then from a context. A context is used only for
+/// its own nodes.
+std::optional<Error> chooseNodes(CommonOptions &common);
+
+/// Reads the files of --token-file and --ca. Call it after chooseNodes().
+std::optional<Error> openCredentialFiles(CommonOptions &common);
+
+/// Warns of each of these variables that is set, because it takes precedence over the current context.
+void warnOfVariables(std::initializer_list<const char *> names);
+
+/// Replaces the path in an option by an absolute one, which a context can remember. Refuses pipes, and files that
+/// cannot be read. Keeps an empty path.
+std::optional<Error> makeLastingPath(const std::string &option, std::string &path);
+
+} // namespace nesoi

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/login.h"
+#include "base/output.h"
+#include "commands/common/nodeoptions.h"
+#include "net/contexts.h"
+#include "net/refusal.h"
+
+#include <memory>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Completes the options from the last login of the context, if that was at the same issuer.
+Result<Login, Error> completeLoginOptions(const std::string &context, Login options)
+{
+    if (context.empty())
+        return Error{"login needs a context. Add one with `nesoi context set NAME --node URL`, and name it in "
+                     "--context."};
+    Result<ClientSettings, Error> settings = readSettings();
+    if (!settings)
+        return settings.error();
+    if (const std::optional<Error> problem = makeLastingPath("--issuer-ca", options.certificates))
+        return *problem;
+    Login login = settings->contexts[context].login;
+    if (!options.issuer.empty() && options.issuer != login.issuer) {
+        login = {};
+        login.clientId = "nesoi";
+        login.scope = "openid email profile offline_access";
+    }
+    for (const auto option : {&Login::issuer, &Login::certificates, &Login::clientId, &Login::scope}) {
+        if (!(options.*option).empty())
+            login.*option = options.*option;
+    }
+    if (!login.issuer.starts_with("https://"))
+        return Error{"Name your OpenID provider with HTTPS, such as --issuer https://id.example.org."};
+    return login;
+}
+
+std::optional<Error> saveLogin(const CommonOptions &common, const Login &login)
+{
+    return changeSettings([&](ClientSettings &settings) -> std::optional<Error> {
+        Context &context = settings.contexts[common.context];
+        if (!context.hasNodes(common.nodes.urls))
+            return Error{"The context " + common.context + " has changed in the meantime. Run nesoi login again."};
+        context.forgetCredentials();
+        context.login = login;
+        return std::nullopt;
+    });
+}
+
+/// Shows whether the nodes accept the login, and returns the exit code.
+int tryLogin(CommonOptions &common, const Login &login)
+{
+    common.nodes.login.emplace(common.context, common.nodes.urls, login);
+    EventLoop loop;
+    HttpResponse response = sendAndWait(loop, common.nodes, commandRequest("GET", "/"));
+    if (common.printsJson)
+        printBody(response.body);
+    if (response.status != 200) {
+        response.hint.clear(); // Signing in again would not help.
+        return logRefusal(response,
+                          response.status != 401 ? "The login is saved."
+                                                 : "The login is saved. Ask an administrator for a token with --issuer "
+                                  + login.issuer + " --audience " + login.clientId + '.');
+    }
+    const ConfigValue token = memberOf(parseResponse(response.body), "token");
+    const std::string identity
+        = " as " + stringMember(token, "subject") + ", with the token " + stringMember(token, "name");
+    if (!common.printsJson)
+        printLines({"signed in to " + common.context + (token.find("subject") != nullptr ? identity : "")});
+    return Success;
+}
+
+int logIn(CommonOptions &common, const Login &options)
+{
+    Result<Login, Error> login = completeLoginOptions(common.context, options);
+    if (!login) {
+        log(login.error().text);
+        return WrongUsage;
+    }
+    std::optional<Error> problem = signIn(*login);
+    if (!problem)
+        problem = saveLogin(common, *login);
+    if (problem) {
+        log(problem->text);
+        return Failure;
+    }
+    if (login->refreshToken.empty())
+        log("Warning: The issuer has sent no refresh token, so you must sign in again when the ID token expires.");
+    warnOfVariables({"NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_TOKEN"});
+    return tryLogin(common, *login);
+}
+
+} // namespace
+
+Command makeLoginCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<Login>();
+    Command command;
+    command.name = "login";
+    command.summary = "Signs in at an OpenID provider, and saves that in the context";
+    command.options = {
+        {"--issuer URL", &options->issuer, "The provider. The context remembers these options"},
+        {"--issuer-ca FILE",
+         &options->certificates,
+         "The certificate of the provider or of its CA",
+         {Completion::Kind::Files}},
+        {"--client-id ID", &options->clientId, "The name of Nesoi at the provider. Default: nesoi"},
+        {"--scope SCOPES", &options->scope, "Default: \"openid email profile offline_access\""},
+    };
+    command.examples = {
+        {"Sign in for the first time", "nesoi login --issuer https://id.example.org"},
+        {"Sign in again", "nesoi login"},
+    };
+    command.run = [options, &common] { return logIn(common, *options); };
+    return command;
+}
+
+} // namespace nesoi

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// An OpenID provider on 127.0.0.1. It rotates refresh tokens, and ends a session if it gets one twice.
+//
+//   node provider.mjs MODULES PORT CERTIFICATE KEY SECONDS-OF-AN-ID-TOKEN
+
+import { generateKeyPairSync } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:https';
+
+const [modules, port, certificate, key, lifetime] = process.argv.slice(2);
+const { default: Provider } = await import(`${modules}/oidc-provider/lib/index.js`);
+
+const provider = new Provider(`https://127.0.0.1:${port}`, {
+  clients: [{
+    client_id: 'nesoi',
+    token_endpoint_auth_method: 'none',
+    grant_types: ['urn:ietf:params:oauth:grant-type:device_code', 'refresh_token'],
+    response_types: [],
+    redirect_uris: [],
+  }],
+  claims: { email: ['email'], profile: ['groups'] },
+  conformIdTokenClaims: false,
+  findAccount: (_, name) => ({
+    accountId: name,
+    claims: () => ({ sub: name, email: `${name}@example.org`, groups: name === 'alice' ? ['ops'] : [] }),
+  }),
+  features: { deviceFlow: { enabled: true } },
+  jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
+  ttl: { IdToken: Number(lifetime) },
+});
+provider.use(async (context, next) => {
+  await next();
+  if (context.body?.device_code) context.body.interval = 1; // The default is five seconds.
+});
+provider.on('grant.success', (context) => console.log(`granted ${context.oidc.params.grant_type}`));
+provider.on('grant.revoked', () => console.log('revoked'));
+
+createServer({ cert: readFileSync(certificate), key: readFileSync(key) }, provider.callback())
+  .listen(Number(port), '127.0.0.1', () => console.log('listening'));
