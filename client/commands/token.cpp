@@ -5,12 +5,14 @@
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "commands/tokendocument.h"
+#include "config/duration.h"
 #include "config/names.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 
 #include <unistd.h>
 
+#include <chrono>
 #include <cstdio>
 #include <memory>
 #include <utility>
@@ -101,10 +103,12 @@ int rotateToken(CommonOptions &common, const std::string &name, int overlap)
         return Failure;
     }
     if (response.status / 100 != 2)
-        return reportTokenRefusal(common, response, {});
-    const std::string end = overlap > 0 ? stringMember(parseResponse(response.body), "previous_expires") : "";
+        return reportTokenRefusal(
+            common, response,
+            hasProblemType(response, "too-few-copies") ? "The new secret is lost, so rotate the token again." : "");
     log("The token " + name + " has a new secret, which is shown only now. The old one "
-        + (end.empty() ? "no longer works." : "works until " + end + " UTC."));
+        + (overlap > 0 ? "works for another " + formatDuration(std::chrono::seconds(overlap)) + '.'
+                       : "no longer works."));
     return printSecret(common, response);
 }
 

@@ -180,7 +180,7 @@ class Tokens(TokenTest):
     def test_both_secrets_work_during_the_overlap_and_revoke_ends_both(self):
         old = self.create("shop", "--preset", "reader")
         rotated = self.expect(0, "token", "rotate", "shop", "--overlap", "1h")
-        self.assertRegex(rotated.stderr, "works until .* UTC")
+        self.assertIn("works for another 1h.", rotated.stderr)
         new = self.write("new", rotated.stdout)
         for token in (old, new):
             self.expect(0, "get", SHOP, token=token)
