@@ -29,7 +29,9 @@ std::string applicationOfPath(const std::string &path)
 
 bool mayReadAllHosts(const ConfigValue &rules)
 {
-    const auto hidesHosts = [](const ConfigValue &rule) { return rule.key.starts_with("/srv") && rule.text == "none"; };
+    const auto hidesHosts = [](const ConfigValue &rule) {
+        return rule.key.starts_with("/srv") && rule.text == "none" && !matchesPath(rule.key, {"/srv/*/web-hooks"});
+    };
     return permissionOn(rules, "/srv") != "none" && std::ranges::none_of(rules.children, hidesHosts);
 }
 

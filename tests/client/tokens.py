@@ -177,6 +177,10 @@ class Tokens(TokenTest):
         self.assertIn("no write permission", self.expect(1, "enable", "/srv/shop/web1", token=one).stderr)
         self.assertEqual(self.document("--preset", "reader")["allow"], {"/app": "read", "/srv": "read"})
 
+    def test_hidden_web_hooks_do_not_keep_a_job_from_counting_instances(self):
+        job = self.create("job", "--preset", "ci", "--app", "shop", "--srv", "shop", "--allow", "/srv=read")
+        self.assertEqual(self.expect(0, "put", f"{SHOP}/config", self.write("next.json", "2"), token=job).stderr, "")
+
     def test_both_secrets_work_during_the_overlap_and_revoke_ends_both(self):
         old = self.create("shop", "--preset", "reader")
         rotated = self.expect(0, "token", "rotate", "shop", "--overlap", "1h")
