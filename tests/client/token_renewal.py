@@ -3,7 +3,10 @@
 
 """nesoi run and watch while their token is replaced."""
 
+import base64
 import json
+import subprocess
+import time
 from pathlib import Path
 
 from patience import eventually
@@ -11,6 +14,14 @@ from processes import LIMIT
 from tokens import SHOP, JsonHandler, TokenTest
 
 INSTANCE = ("--preset", "instance", "--app", "shop", "--srv", "shop/web1", "--elect")
+
+
+def encode(data: bytes) -> str:
+    return base64.urlsafe_b64encode(data).decode().rstrip("=")
+
+
+def openssl(*arguments: object, data: bytes = b"") -> bytes:
+    return subprocess.run(["openssl", *arguments], input=data, check=True, capture_output=True).stdout
 
 
 class TokenRenewal(TokenTest):
@@ -52,6 +63,27 @@ class TokenRenewal(TokenTest):
         self.assert_no_gap(2)
         self.mount("second", secret)
         self.assert_no_gap(3)
+
+    def test_an_instance_that_has_only_jwts_outlives_the_first_one(self):
+        key = self.write("issuer.key", openssl("genrsa", "2048").decode())
+        modulus = bytes.fromhex(openssl("rsa", "-in", key, "-noout", "-modulus").decode().partition("=")[2])
+        keys = self.write("keys", json.dumps({"keys": [{"kty": "RSA", "n": encode(modulus), "e": "AQAB"}]}))
+        self.create("pods", "--preset", "instance", "--app", "shop", "--srv", "shop/{/pod/name}", "--elect",
+                    "--issuer", "https://127.0.0.1:9", "--jwks", keys, "--claim", "ready=true")
+
+        def make_jwt(lifetime: int) -> str:
+            claims = {"iss": "https://127.0.0.1:9", "aud": "nesoi", "sub": "web", "exp": int(time.time()) + lifetime,
+                      "ready": True, "pod": {"name": "web1"}, "padding": 11000 * "x"}
+            signed = ".".join(encode(json.dumps(part).encode()) for part in ({"alg": "RS256"}, claims))
+            return signed + "." + encode(openssl("dgst", "-sha256", "-sign", key, data=signed.encode()))
+
+        first, second = self.write("first.jwt", make_jwt(15)), make_jwt(3600)
+        self.start_clients(first.read_text())
+        token = self.mount("second", second)
+        eventually("the first JWT has expired",
+                   lambda: self.call(self.node, "whoami", "--token-file", first).returncode == 1, LIMIT)
+        self.assert_no_gap(2)
+        self.assertIn("no write permission", self.expect(1, "delete", "/srv/shop/web2", token=token).stderr)
 
     def test_a_refused_write_is_repeated_with_a_new_token_of_16_kib(self):
         token, large = self.write("token", "ey.old.jwt"), "ey.new.".ljust(16384, "x")
