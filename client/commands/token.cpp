@@ -30,7 +30,8 @@ Option tokenNameArgument(std::string &name, bool exists)
             .help = "The name of the token",
             .completion = exists ? Completion{Completion::Kind::Paths, {"/tokens/*"}, "/tokens/"} : Completion{},
             .check = [&name]() -> std::optional<Error> {
-                if (isName(name) && !(name.starts_with("nesoi_") && name.size() > 32))
+                const bool isSecret = name.starts_with("nesoi_") && name.size() > 32;
+                if (isName(name) && !isSecret)
                     return std::nullopt;
                 // The value is not quoted, because it may be a secret.
                 return Error{"NAME must be the name of a token, such as shop, and not its path or its secret."};
