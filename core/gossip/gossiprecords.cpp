@@ -74,7 +74,7 @@ bool GossipNode::Private::needsNoRelay(std::span<const RecordPointer> what, cons
 {
     const auto responds = [this](NodeId peer) {
         const KnownMember &member = *members.find(peer);
-        return member.level >= keepAliveLevel && member.respondedAt >= 0
+        return member.level >= keepAliveLevel && formatFor(peer) == WireFormat::V3 && member.respondedAt >= 0
             && now - member.respondedAt <= recentResponse * settings.intervalMs;
     };
     const auto canWait = [this](const RecordPointer &record) {
