@@ -71,7 +71,7 @@ void CutOffChecker::received(const SimulatedNode &node, const QByteArray &datagr
         return;
     State &state = stateOf(node);
     // A node starts cut off, and this datagram may end that before its first tick.
-    if (state.heardAt.empty() && node.level() != oldLevel && node.gossip().isCutOff())
+    if (!state.hasTicked && node.level() != oldLevel && node.gossip().isCutOff())
         state.cutAt = state.cutAt.value_or(m_timeline.now());
     state.heardAt[qFromBigEndian<quint64>(datagram.constData() + senderOffset)] = m_timeline.now();
 }
@@ -85,6 +85,7 @@ void CutOffChecker::ticked(const SimulatedNode &node)
     const int majority = node.gossip().majority();
     const ExpiryHorizon horizon = node.gossip().expiryHorizon();
     state.isCutOff = node.gossip().isCutOff();
+    state.hasTicked = true;
     if (majority == 1)
         state.aloneAt = now;
     if (horizon.isHeld)

@@ -48,6 +48,7 @@ private:
         VirtualTime aloneAt = 0; ///< When it was last a majority of one.
         VirtualTime heldAt = 0;
         std::optional<VirtualTime> cutAt{}; ///< Until it has caught up.
+        bool hasTicked = false;
         bool isCutOff = false;
         int majority = 0; ///< When it was last cut off.
         struct Others {

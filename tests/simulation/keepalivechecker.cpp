@@ -37,6 +37,13 @@ void KeepAliveChecker::committed(const SimulatedNode &node, const Commit &commit
 {
     for (const Change &change : commit.changes)
         checkChange(node, change);
+    // If a keep-alive overtakes the record of an expiry, that is not stored.
+    for (const RecordPointer &host : commit.revived) {
+        auto &deaths = m_deaths[node.number()];
+        if (const auto death = deaths.find(host->path());
+            death != deaths.end() && !death->second.isStored && death->second.life == node.life())
+            deaths.erase(death);
+    }
     for (const RecordPointer &host : commit.expired) {
         if (isKeptAlive(*host) && node.level() != oldLevel)
             m_deaths[node.number()][host->path()] = {.host = host, .at = m_timeline.now(), .life = node.life()};
