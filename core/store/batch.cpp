@@ -357,7 +357,7 @@ Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current, Q
                               replaces, fields);
 
     if (document.path.traits().hasIssuedSecret && current && !current->isTombstone())
-        fields += printPreviousSecrets(passOnSecrets(request, *current, time));
+        fields += printPreviousSecrets(passOnSecrets(request, *current, time), {time, m_context.author});
     const bool isRefresh = repeatsHost(request, current) && isWithinTtl(*current, time);
     document.stamp(time.toUpdatedAt());
     if (isRefresh) {

@@ -78,8 +78,13 @@ void RevocationSearch::add(const RecordPointer &record)
 {
     if (record->pathKind() == ResourceKind::Token)
         m_versions[record->path()].push_back(record);
-    else if (record->pathKind() == ResourceKind::Revocation)
-        m_revocations.emplace(record->path(), record);
+    if (record->pathKind() != ResourceKind::Revocation)
+        return;
+    // An overlap may disregard the later of two revocations. That must not undo the earlier one.
+    const auto [known, isNew] = m_revocations.emplace(record->path(), record);
+    const RecordPointer earlier = isNew ? m_store.findIncludingTombstone(record->path()) : known->second;
+    if (earlier && earlier->version() < record->version() && record->fields().isEmpty())
+        m_derived.push_back(asFinalRevocation(*record));
 }
 
 std::vector<RecordPointer> RevocationSearch::finish()

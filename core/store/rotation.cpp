@@ -10,6 +10,7 @@
 #include <QtEndian>
 
 #include <algorithm>
+#include <ranges>
 
 namespace nesoi
 {
@@ -18,8 +19,16 @@ namespace
 {
 
 constexpr char previousSecretsTag = 4;
+constexpr char finalRevocationTag = 5;
 constexpr qsizetype secretHashSize = 32;
-constexpr qsizetype previousSecretSize = secretHashSize + 8 + 8;
+constexpr qsizetype previousSecretSize = secretHashSize + 8 + 1; ///< Without its versions.
+constexpr size_t maxOverlapVersions = 16;
+
+void appendNumber(QByteArray &bytes, quint64 number)
+{
+    bytes.resize(bytes.size() + 8);
+    qToBigEndian(number, bytes.data() + bytes.size() - 8);
+}
 
 } // namespace
 
@@ -27,10 +36,15 @@ std::vector<PreviousSecret> previousSecretsOf(const Record &token)
 {
     std::vector<PreviousSecret> secrets;
     QByteArrayView rest = recordFieldIn(token.fields(), previousSecretsTag);
-    for (; rest.size() >= previousSecretSize; rest = rest.sliced(previousSecretSize)) {
-        secrets.push_back({.hash = rest.first(secretHashSize).toByteArray().toHex(),
-                           .rotatedAt = {qFromBigEndian<quint64>(rest.data() + secretHashSize)},
-                           .until = qFromBigEndian<qint64>(rest.data() + secretHashSize + 8)});
+    while (rest.size() >= previousSecretSize) {
+        PreviousSecret &secret = secrets.emplace_back();
+        secret.hash = rest.first(secretHashSize).toByteArray().toHex();
+        secret.until = qFromBigEndian<qint64>(rest.data() + secretHashSize);
+        const auto count = static_cast<quint8>(rest[previousSecretSize - 1]);
+        rest = rest.sliced(previousSecretSize);
+        for (; secret.versions.size() < count && rest.size() >= 16; rest = rest.sliced(16))
+            secret.versions.push_back(
+                {{qFromBigEndian<quint64>(rest.data())}, {qFromBigEndian<quint64>(rest.data() + 8)}});
     }
     return secrets;
 }
@@ -39,11 +53,20 @@ std::vector<PreviousSecret> unrevokedPreviousSecrets(const Store &store, const R
 {
     std::vector<PreviousSecret> secrets = previousSecretsOf(token);
     std::erase_if(secrets, [&store](const PreviousSecret &secret) {
-        // Compat(0.2.0): Such a node takes the rotation itself for the end of the secret.
+        // Compat(0.2.0): Such a node takes a version with the new secret for the end of the old one. So does a node
+        // that receives it in format 2, without its fields.
         const RecordPointer revocation = store.findIncludingTombstone(*ResourcePath::revocation(secret.hash));
-        return revocation && revocation->time != secret.rotatedAt;
+        return revocation
+            && (!revocation->fields().isEmpty() || std::ranges::count(secret.versions, revocation->version()) == 0);
     });
     return secrets;
+}
+
+RecordPointer asFinalRevocation(const Record &revocation)
+{
+    return RecordPointer(Record::create(revocation.path(), revocation.time, revocation.author, revocation.kind,
+                                        revocation.body(), {}, revocation.client(), revocation.replaces,
+                                        printRecordField(finalRevocationTag, {})));
 }
 
 std::vector<PreviousSecret> previousSecretsAfterRotation(const Record &token, HybridTime time, qint64 overlap)
@@ -51,21 +74,26 @@ std::vector<PreviousSecret> previousSecretsAfterRotation(const Record &token, Hy
     const qint64 now = time.toMicroseconds();
     std::vector<PreviousSecret> secrets = previousSecretsOf(token);
     if (const QByteArrayView hash = secretHashIn(token.body()); !hash.isEmpty())
-        secrets.push_back({hash.toByteArray(), time, now + overlap});
+        secrets.push_back({hash.toByteArray(), now + overlap});
     for (PreviousSecret &secret : secrets)
         secret.until = std::min(secret.until, now + overlap);
     std::erase_if(secrets, [now](const PreviousSecret &secret) { return secret.until <= now; });
     return secrets;
 }
 
-QByteArray printPreviousSecrets(const std::vector<PreviousSecret> &secrets)
+QByteArray printPreviousSecrets(const std::vector<PreviousSecret> &secrets, RecordVersion version)
 {
     QByteArray value;
-    for (const PreviousSecret &secret : secrets) {
-        QByteArray one = QByteArray::fromHex(secret.hash).leftJustified(previousSecretSize, '\0', true);
-        qToBigEndian(secret.rotatedAt.ticks, one.data() + secretHashSize);
-        qToBigEndian(secret.until, one.data() + secretHashSize + 8);
-        value += one;
+    for (PreviousSecret secret : secrets | std::views::take(maxPreviousSecrets)) {
+        secret.versions.push_back(version);
+        secret.versions.resize(std::min(secret.versions.size(), maxOverlapVersions));
+        value += QByteArray::fromHex(secret.hash).leftJustified(secretHashSize, '\0', true);
+        appendNumber(value, static_cast<quint64>(secret.until));
+        value += static_cast<char>(secret.versions.size());
+        for (const auto &[time, author] : secret.versions) {
+            appendNumber(value, time.ticks);
+            appendNumber(value, author.value);
+        }
     }
     return value.isEmpty() ? value : printRecordField(previousSecretsTag, value);
 }

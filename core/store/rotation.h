@@ -21,8 +21,8 @@ constexpr size_t maxPreviousSecrets = 8;
 
 struct PreviousSecret {
     QByteArray hash; ///< In hexadecimal.
-    HybridTime rotatedAt; ///< The time of the version that has replaced it.
     qint64 until = 0; ///< In microseconds since 1970.
+    std::vector<RecordVersion> versions{}; ///< The first versions that have it as a previous secret.
 };
 
 /// Returns the previous secrets that a version of a token names, also those that have ended.
@@ -30,10 +30,13 @@ struct PreviousSecret {
 /// Returns those of them that the store does not know to be revoked.
 [[nodiscard]] std::vector<PreviousSecret> unrevokedPreviousSecrets(const Store &store, const Record &token);
 
+/// Returns the same revocation in a form that no overlap disregards.
+[[nodiscard]] RecordPointer asFinalRevocation(const Record &revocation);
+
 /// Returns the previous secrets after a rotation at this time. overlap: in microseconds; no secret lasts longer.
 [[nodiscard]] std::vector<PreviousSecret> previousSecretsAfterRotation(const Record &token, HybridTime time,
                                                                        qint64 overlap);
-/// Returns the last part of Record::fields().
-[[nodiscard]] QByteArray printPreviousSecrets(const std::vector<PreviousSecret> &secrets);
+/// Returns the last part of Record::fields() for a version, and adds this version to each secret.
+[[nodiscard]] QByteArray printPreviousSecrets(const std::vector<PreviousSecret> &secrets, RecordVersion version);
 
 } // namespace nesoi

@@ -148,7 +148,7 @@ void WriteCoordinator::tick()
         if (write.outcome && !write.outcome->newSecret.isEmpty()) // A repeated write would not show the secret.
             problem.detail = "Only " + QByteArray::number(write.copies()) + " of " + QByteArray::number(write.required)
                 + " disks have confirmed the new token. It exists, but its secret cannot be shown: see /cluster, "
-                  "then delete the token and create it again.";
+                + (write.outcome->created ? "then delete the token and create it again." : "then rotate the token.");
         finish(
             id,
             {.problem = std::move(problem), .decidedBy = write.outcome ? write.outcome->decidedBy : DecidedBy::None});

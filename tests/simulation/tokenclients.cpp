@@ -7,6 +7,7 @@
 #include "resource/document.h"
 #include "resource/token.h"
 #include "store/revocation.h"
+#include "store/rotation.h"
 
 #include <algorithm>
 #include <span>
@@ -19,42 +20,65 @@ namespace
 
 constexpr double meanTokenPause = 8 * second;
 
-bool haveSameSecret(const Record &left, const Record &right)
+/// How a version of a token has a secret.
+enum class Hold : quint8 { None, Previous, Own };
+
+Hold holdOf(const Record &version, QByteArrayView hash)
 {
-    return secretHashIn(left.body()) == secretHashIn(right.body());
+    if (secretHashIn(version.body()) == hash)
+        return Hold::Own;
+    const auto isIt = [hash](const PreviousSecret &secret) { return secret.hash == hash; };
+    return std::ranges::any_of(previousSecretsOf(version), isIt) ? Hold::Previous : Hold::None;
 }
 
-/// Returns whether a version ends a secret that this one has: it is later, or it deletes what this one has replaced.
-bool endsSecret(const Record &version, const Record &withSecret)
+/// Returns whether a version ends a secret that another one has: it is later, or it deletes what that has replaced.
+bool endsSecret(const Record &version, const Record &withSecret, QByteArrayView hash)
 {
+    const Hold before = holdOf(withSecret, hash);
+    const Hold after = holdOf(version, hash);
     const bool isSibling = version.isTombstone() && version.replaces == withSecret.replaces;
-    return !haveSameSecret(version, withSecret) && (isSibling || supersedes(version, withSecret));
+    const bool ends = before == Hold::Own ? version.client() != "nesoi" && after == Hold::None
+                                          : before == Hold::Previous && after != Hold::Previous;
+    return ends && (isSibling || supersedes(version, withSecret));
 }
 
-/// Returns the version with which the node has once stopped to accept the secret of a token. It uses no revocation.
-/// isMixed: only deletions count, because the node may have been old when a late edit won for a while.
-RecordPointer findEndOfSecret(const SimulatedNode &node, const Record &token, bool isMixed)
+/// Returns the version with which the node has once stopped to accept a secret, or to accept it for ever if it does so
+/// now. It uses no revocation. isMixed: only deletions count, because the node may have been old when a late edit won
+/// for a while.
+RecordPointer findEndOfSecret(const SimulatedNode &node, std::span<const RecordPointer> writes, const Record &token,
+                              QByteArrayView hash, bool isMixed)
 {
+    const Hold present = holdOf(token, hash);
     bool wasValid = false;
     for (const Row &row : std::span(node.dataFile()).first(node.synced())) {
         if (!row.written || row.written->pathText() != token.pathText())
             continue;
-        if (haveSameSecret(*row.written, token))
-            wasValid = true;
-        else if (wasValid && (row.written->isTombstone() || !isMixed))
+        // A version may arrive without its fields first.
+        const auto original = std::ranges::find(writes, row.written->version(), &Record::version);
+        const Hold hold = holdOf(original == writes.end() ? *row.written : **original, hash);
+        wasValid = wasValid || hold != Hold::None;
+        // A revocation that the overlap disregards may arrive before the rotation.
+        const bool isPause = present == Hold::Previous && row.written->client() == "nesoi";
+        if (wasValid && hold < present && !isPause && (row.written->isTombstone() || !isMixed))
             return row.written;
     }
     return {};
 }
 
-std::optional<QByteArray> revokedButValid(const SimulatedNode &node, const ResourcePath &token, bool isMixed)
+std::optional<QByteArray> revokedButValid(const SimulatedNode &node, const WriteChecker &checker,
+                                          const ResourcePath &token, bool isMixed)
 {
     const RecordPointer current = node.store().find(token);
     if (!current || secretHashIn(current->body()).isEmpty())
         return {};
-    const QByteArray fact = node.name() + " accepts the secret of " + WriteChecker::toText(*current);
-    if (const RecordPointer end = findEndOfSecret(node, *current, isMixed))
-        return fact + " after " + WriteChecker::toText(*end);
+    const QByteArray fact = node.name() + " accepts a secret of " + WriteChecker::toText(*current);
+    QByteArrayList accepted{secretHashIn(current->body()).toByteArray()};
+    for (const PreviousSecret &secret : unrevokedPreviousSecrets(node.store(), *current))
+        accepted.append(secret.hash);
+    for (const QByteArray &hash : accepted) {
+        if (const RecordPointer end = findEndOfSecret(node, checker.writes().at(token.text()), *current, hash, isMixed))
+            return fact + " after " + WriteChecker::toText(*end);
+    }
     return isSecretRevoked(node.store(), *current) ? std::optional(fact + ", which is revoked") : std::nullopt;
 }
 
@@ -84,7 +108,7 @@ void TokenClients::writeOne()
         const ResourcePath &token = m_tokens[m_random.below(m_tokens.size())];
         SimulatedNode &node = *nodes[m_random.below(nodes.size())];
         // An upgraded node has not checked its data file until its first batch.
-        if (const auto found = isMixed() ? std::nullopt : revokedButValid(node, token, false))
+        if (const auto found = isMixed() ? std::nullopt : revokedButValid(node, m_cluster.writeChecker(), token, false))
             m_cluster.writeChecker().violated(*found);
         const bool deletes = m_random.chance(0.4);
         if (deletes)
@@ -100,8 +124,12 @@ void TokenClients::writeOne()
 void TokenClients::put(SimulatedNode &node, const ResourcePath &token)
 {
     const QByteArray body = R"({"allow": {}, "name": )" + jsonString(token.name()) + '}';
+    WriteRequest request{.document
+                         = *parseDocument(token, body, {}, {.newSecret = QByteArray::number(m_random.next())})};
+    if (node.level() >= identityLevel && m_random.chance(0.4))
+        request.overlap = static_cast<qint64>(m_random.below(3)) * 30'000'000;
     if (!node.isLeaving())
-        node.submit({.document = *parseDocument(token, body, {}, {.newSecret = QByteArray::number(m_random.next())})});
+        node.submit(std::move(request));
 }
 
 std::optional<QByteArray> TokenClients::trouble() const
@@ -122,18 +150,24 @@ std::optional<QByteArray> TokenClients::troubleWith(const ResourcePath &token) c
     const std::vector<SimulatedNode *> nodes = m_cluster.live();
     const Store &store = nodes.front()->store();
     for (const SimulatedNode *node : nodes) {
-        if (auto found = node->level() == oldLevel ? std::nullopt : revokedButValid(*node, token, isMixed()))
+        if (auto found = node->level() == oldLevel ? std::nullopt
+                                                   : revokedButValid(*node, m_cluster.writeChecker(), token, isMixed()))
             return found;
     }
 
     const std::vector<RecordPointer> &writes = written->second;
     for (const RecordPointer &write : writes) {
-        const auto isEnded = [&](const RecordPointer &same) {
-            return haveSameSecret(*same, *write) && std::ranges::any_of(writes, [&](const RecordPointer &other) {
-                       return other->client() != "nesoi" && endsSecret(*other, *same);
-                   });
+        const QByteArrayView hash = secretHashIn(write->body());
+        if (!isSecretRevoked(store, *write))
+            continue;
+        const RecordPointer revocation = store.findIncludingTombstone(*ResourcePath::revocation(hash));
+        const auto isReason = [&](const RecordPointer &other) {
+            // A rotation that arrives without its fields causes a revocation, which nodes then disregard.
+            return (other->version() == revocation->version() && holdOf(*other, hash) == Hold::Previous)
+                || std::ranges::any_of(writes,
+                                       [&](const RecordPointer &same) { return endsSecret(*other, *same, hash); });
         };
-        if (isSecretRevoked(store, *write) && std::ranges::none_of(writes, isEnded))
+        if (std::ranges::none_of(writes, isReason))
             return "the secret of " + WriteChecker::toText(*write) + " is revoked without a reason";
     }
     return {};

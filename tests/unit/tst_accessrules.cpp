@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "resource/rules.h"
+#include "resource/token.h"
 
 #include <QTest>
 
@@ -42,7 +42,61 @@ private Q_SLOTS:
     void refusesWhatIsNoRule_data();
     void refusesWhatIsNoRule();
     void a100RulesAreTheLimit();
+    void aClaimCannotWidenARule_data();
+    void aClaimCannotWidenARule();
+    void placeholdersStandOnlyForNames();
+    void thePathOfAHostShowsTheClaimsOfItsWriter();
 };
+
+void TestAccessRules::aClaimCannotWidenARule_data()
+{
+    QTest::addColumn<QByteArray>("allow");
+    QTest::addColumn<QByteArray>("value");
+    QTest::addColumn<QByteArray>("path");
+    QTest::addColumn<bool>("isWritable");
+    const auto row = [](const char *name, const char *allow, const char *value, const char *path, bool isWritable) {
+        QTest::newRow(name) << QByteArray(allow) << QByteArray(value) << QByteArray(path) << isWritable;
+    };
+    const char *host = R"({"/srv": "read", "/srv/shop/{/pod/name}": "write"})";
+    row("its host", host, "web1", "/srv/shop/web1", true);
+    row("a neighbour", host, "web1", "/srv/shop/web10", false);
+    row("a star", host, "*", "/srv/shop/web1", false);
+    row("nothing", host, "", "/srv/shop/web1", false);
+    row("web-hooks", host, "web-hooks", "/srv/shop/web-hooks/h", false);
+    row("a slash", host, "web1/maintenance", "/srv/shop/web1/maintenance", false);
+    row("the end of web-hooks", R"({"/srv/shop/web-{n}": "write"})", "hooks", "/srv/shop/web-hooks/h", false);
+    row("an exception", R"({"/app/{a}": "write", "/app/bank": "none"})", "bank", "/app/bank", false);
+    row("a prefix as exception", R"({"/app/{a}": "write", "/app/bank*": "read"})", "bank-eu", "/app/bank-eu", false);
+    row("a service as exception", R"({"/srv/{a}/{a}": "write", "/srv/db": "none"})", "db", "/srv/db/db", false);
+    row("two claims", R"({"/app/{a}": "write", "/app/{b}": "read"})", "shop", "/app/shop", false);
+    row("an exception with a claim", R"({"/app": "write", "/app/{a}": "none"})", "..", "/app/shop", false);
+}
+
+void TestAccessRules::aClaimCannotWidenARule()
+{
+    QFETCH(QByteArray, allow);
+    QFETCH(QByteArray, value);
+    QFETCH(QByteArray, path);
+    QFETCH(bool, isWritable);
+    const auto filled = rules(allow).withClaims([&value](const QByteArray &) { return value; });
+    QCOMPARE(filled && filled->allows(Right::Write, path), isWritable);
+    QCOMPARE(rules(rules(allow).print()).print(), rules(allow).print());
+}
+
+void TestAccessRules::placeholdersStandOnlyForNames()
+{
+    for (const QByteArray path :
+         {"/{a}", "/app/{a}*", "/app/{}", "/app/{a", "/app/a}", "/app/{a}{b}", "/app/a/{b}", "/tokens/{a}"})
+        QVERIFY2(!parse("{\"" + path + "\": \"read\"}"), path);
+}
+
+void TestAccessRules::thePathOfAHostShowsTheClaimsOfItsWriter()
+{
+    const Token token{.name = "pods", .rules = rules(R"({"/app/prod-{ns}": "read", "/srv/{ns}/{pod}": "write"})")};
+    QVERIFY(mayReadAsWriterOf(token, "/srv/shop/web1", "/app/prod-shop"));
+    QVERIFY(!mayReadAsWriterOf(token, "/srv/shop/web1", "/app/prod-bank"));
+    QVERIFY(!mayReadAsWriterOf(token, "/srv/shop/web1", "/app/shop"));
+}
 
 void TestAccessRules::theLongestPathDecides_data()
 {
@@ -66,6 +120,12 @@ void TestAccessRules::theLongestPathDecides_data()
     row("a beginning covers itself", R"({"/app/shop*": "read"})", "/app/shop", true);
     row("all members", R"({"/srv/shop/*": "read"})", "/srv/shop/web1", true);
     row("all members are not the collection", R"({"/srv/shop/*": "read"})", "/srv/shop", false);
+    row("hosts are no web-hooks", R"({"/srv/shop/web*": "read"})", "/srv/shop/web-hooks/h", false);
+    row("all hosts are no web-hooks", R"({"/srv/shop/*": "read"})", "/srv/shop/web-hooks", false);
+    row("a host like web-hooks", R"({"/srv/shop/web*": "read"})", "/srv/shop/web-hooks2", true);
+    row("web-hooks by name", R"({"/srv/shop/web-hooks*": "read"})", "/srv/shop/web-hooks/h", true);
+    row("web-hooks by the service", R"({"/srv/shop": "read", "/srv/shop/*": "write"})", "/srv/shop/web-hooks/h", true);
+    row("a prefix still hides web-hooks", R"({"/srv": "read", "/srv/shop/*": "none"})", "/srv/shop/web-hooks/h", false);
     row("an exception", R"({"/app": "read", "/app/shop": "none"})", "/app/shop", false);
     row("beside an exception", R"({"/app": "read", "/app/shop": "none"})", "/app/shops", true);
     row("an exception of an exception", R"({"/app": "read", "/app/shop": "none", "/app/shop/web-hooks": "read"})",

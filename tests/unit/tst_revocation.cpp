@@ -6,6 +6,7 @@
 #include "resource/token.h"
 #include "store/batch.h"
 #include "store/revocation.h"
+#include "store/rotation.h"
 
 #include <QTest>
 
@@ -43,6 +44,14 @@ RecordPointer version(quint64 time, const QByteArray &secret, quint64 replaces =
                        secret.isEmpty() ? QByteArray() : documentWith(secret).text, {}, {}, {replaces}));
 }
 
+/// Returns a version that continues a rotation from the secret "old" to "new" at the time 20.
+RecordPointer rotated(quint64 time, quint64 replaces)
+{
+    const PreviousSecret old{hashOf("old").toHex(), std::numeric_limits<qint64>::max(), {{{20}, {20}}}};
+    return RecordPointer(Record::create(tokenPath(), {time}, {time}, Record::Kind::Value, documentWith("new").text, {},
+                                        {}, {replaces}, printPreviousSecrets({old}, {{time}, {time}})));
+}
+
 /// A Store that is written like that of a node.
 struct Node {
     /// Returns the derived records.
@@ -64,7 +73,12 @@ struct Node {
     [[nodiscard]] bool accepts(const QByteArray &secret) const
     {
         const RecordPointer token = store.find(tokenPath());
-        return token && parseToken(token->body())->hash == hashOf(secret);
+        if (!token || isRevokedToken(token->body()))
+            return false;
+        return parseToken(token->body())->hash == hashOf(secret)
+            || std::ranges::count(unrevokedPreviousSecrets(store, *token), hashOf(secret).toHex(),
+                                  &PreviousSecret::hash)
+            > 0;
     }
 
     Batch begin()
@@ -132,6 +146,62 @@ private Q_SLOTS:
         QVERIFY(node.accepts("new"));
         node.merge({version(30, "old", 10)});
         QVERIFY(!node.accepts("old"));
+    }
+
+    void bothSecretsOfAnOverlapAreValidInAnyOrder()
+    {
+        const Records versions{version(10, "old"), rotated(20, 10), rotated(30, 20)};
+        QCOMPARE(ordersThatAccept(versions, "old"), 6);
+        QCOMPARE(ordersThatAccept(versions, "new"), 6);
+    }
+
+    void aLateEditDoesNotMakeAPreviousSecretPermanent()
+    {
+        QCOMPARE(ordersThatAccept({version(10, "old"), rotated(20, 10), version(30, "old", 10)}, "old"), 0);
+    }
+
+    void anOverlapDoesNotBringADeletedSecretBack()
+    {
+        QCOMPARE(ordersThatAccept({version(10, "old"), version(15, {}, 10), rotated(20, 10)}, "old"), 0);
+        for (const quint64 deletedAt : {15U, 25U}) { // The other side has not seen the edit at 12.
+            Node node;
+            for (const RecordPointer &each : {version(12, "old", 10), version(deletedAt, {}, 12), rotated(30, 20)})
+                node.merge({each});
+            QVERIFY(!node.accepts("old"));
+        }
+    }
+
+    void theRevocationThatAnOldNodeDerivesDoesNotEndAnOverlap()
+    {
+        for (const RecordPointer &seen : {rotated(20, 10), rotated(30, 20)}) {
+            Node node;
+            for (const RecordPointer &each :
+                 {version(10, "old"), revocationOf(*version(10, "old"), *seen), rotated(30, 20)})
+                node.merge({each});
+            QVERIFY(node.accepts("old") && node.accepts("new"));
+        }
+    }
+
+    void aDisregardedRevocationDoesNotReplaceThatOfADeletion()
+    {
+        Node node;
+        for (const RecordPointer &each : {version(12, "old", 10), version(15, {}, 12),
+                                          revocationOf(*version(10, "old"), *rotated(20, 10)), rotated(20, 10)})
+            node.merge({each});
+        QVERIFY(!node.accepts("old"));
+    }
+
+    void anEditKeepsAnOverlapAndARotationWithoutOneEndsIt()
+    {
+        Node node;
+        node.write({.document = documentWith("first")});
+        QCOMPARE(node.write({.document = documentWith("second"), .overlap = 1'000'000}).newSecret, "second");
+        node.write({.document = documentWith("third"), .overlap = 1'000'000});
+        QCOMPARE(node.write({.document = documentWith("unused")}).newSecret, "");
+        QVERIFY(node.accepts("first") && node.accepts("second") && node.accepts("third"));
+        node.write({.document = documentWith("last"), .overlap = 0});
+        QVERIFY(!node.accepts("first") && !node.accepts("second") && !node.accepts("third") && node.accepts("last"));
+        QCOMPARE(node.store.size().revocations, 3);
     }
 
     void aNewSecretSurvivesOlderVersionsInAnyOrder()
