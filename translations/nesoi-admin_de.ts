@@ -5053,6 +5053,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A node is too old for batches, so all instances of a step change at once.</source>
         <translation>Ein Knoten ist zu alt für Gruppen, daher wechseln alle Instanzen eines Schritts gleichzeitig.</translation>
     </message>
+    <message>
+        <source>Skipped because its token may not read the application: %1</source>
+        <translation>Übersprungen, weil das Token die Anwendung nicht lesen darf: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

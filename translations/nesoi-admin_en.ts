@@ -5053,6 +5053,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A node is too old for batches, so all instances of a step change at once.</source>
         <translation>A node is too old for batches, so all instances of a step change at once.</translation>
     </message>
+    <message>
+        <source>Skipped because its token may not read the application: %1</source>
+        <translation>Skipped because its token may not read the application: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

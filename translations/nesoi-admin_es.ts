@@ -5053,6 +5053,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A node is too old for batches, so all instances of a step change at once.</source>
         <translation>Un nodo es demasiado antiguo para usar lotes, así que todas las instancias de un paso cambian a la vez.</translation>
     </message>
+    <message>
+        <source>Skipped because its token may not read the application: %1</source>
+        <translation>Omitidos porque su token no puede leer la aplicación: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

@@ -5053,6 +5053,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A node is too old for batches, so all instances of a step change at once.</source>
         <translation>Un nœud est trop ancien pour les lots, donc toutes les instances d’une étape changent en même temps.</translation>
     </message>
+    <message>
+        <source>Skipped because its token may not read the application: %1</source>
+        <translation>Ignorés car leur jeton ne peut pas lire l’application&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

@@ -4974,6 +4974,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A node is too old for batches, so all instances of a step change at once.</source>
         <translation>バッチに対応していない古いノードがあるため、ステップ内のすべてのインスタンスが同時に切り替わります。</translation>
     </message>
+    <message>
+        <source>Skipped because its token may not read the application: %1</source>
+        <translation>トークンにアプリケーションの読み取り権限がないためスキップ: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

@@ -5053,6 +5053,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A node is too old for batches, so all instances of a step change at once.</source>
         <translation>En nod är för gammal för omgångar, så alla instanser i ett steg ändras samtidigt.</translation>
     </message>
+    <message>
+        <source>Skipped because its token may not read the application: %1</source>
+        <translation>Hoppas över (token får inte läsa applikationen): %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

@@ -4974,6 +4974,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A node is too old for batches, so all instances of a step change at once.</source>
         <translation>有节点版本过旧，不支持分批，因此同一步骤的所有实例会同时变更。</translation>
     </message>
+    <message>
+        <source>Skipped because its token may not read the application: %1</source>
+        <translation>因令牌无权读取该应用而跳过：%1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

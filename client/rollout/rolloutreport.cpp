@@ -50,6 +50,7 @@ std::string describeSkipping(const RolloutRecord::HostCause &skipped)
         {"dead", "not alive"},
         {"stopped", "stopped during the rollout"},
         {"maintenance", "out of service"},
+        {"no-permission", "its token may not read the application"},
     };
     const auto found = phrases.find(skipped.cause);
     return found != phrases.end() ? found->second : skipped.cause;

@@ -59,11 +59,13 @@ QStringList skippedHostTexts(const Rollout &rollout)
 {
     // Compat(0.1.0): only a client of that release is an "old-client".
     //: %1: names of hosts.
-    const QHash<QByteArray, QString> texts{{"dead", RolloutView::tr("Skipped because not alive: %1")},
-                                           {"stopped", RolloutView::tr("Skipped because stopped: %1")},
-                                           {"maintenance", RolloutView::tr("Skipped because out of service: %1")},
-                                           {"old-client", RolloutView::tr("Skipped because nesoi is too old: %1")},
-                                           {"no-reload", RolloutView::tr("Skipped because it does not reload: %1")}};
+    const QHash<QByteArray, QString> texts{
+        {"dead", RolloutView::tr("Skipped because not alive: %1")},
+        {"stopped", RolloutView::tr("Skipped because stopped: %1")},
+        {"maintenance", RolloutView::tr("Skipped because out of service: %1")},
+        {"no-permission", RolloutView::tr("Skipped because its token may not read the application: %1")},
+        {"old-client", RolloutView::tr("Skipped because nesoi is too old: %1")},
+        {"no-reload", RolloutView::tr("Skipped because it does not reload: %1")}};
     std::map<QByteArray, QStringList> namesByCause;
     for (const RolloutHost &host : rollout.skipped)
         namesByCause[host.cause] << nameOfHostPath(host.path);
