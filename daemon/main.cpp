@@ -164,6 +164,7 @@ int run(const Options &options)
         return fail(port.error());
     QObject::connect(&signals, &StopSignals::stopRequested, &node, &Node::stop);
     QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reloadCertificate);
+    QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reopenAuditLog);
     QObject::connect(&node, &Node::stopped, QCoreApplication::instance(), &QCoreApplication::quit);
     notifySystemd(node);
     std::optional<KeyFile> keyFile;

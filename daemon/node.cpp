@@ -27,6 +27,8 @@
 #include "live/expirythread.h"
 #include "live/liveness.h"
 #include "live/serviceindex.h"
+#include "rest/access/auditlog.h"
+#include "rest/access/jwtverifier.h"
 #include "rest/access/tokenindex.h"
 #include "rest/consul/consulcache.h"
 #include "rest/handlers/collectionhandler.h"
@@ -171,11 +173,13 @@ struct Node::Private {
     ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
     QObject mainThread; ///< Takes calls from other threads.
     HttpBudget budget;
+    std::unique_ptr<AuditLog> audit; ///< Null without --audit-log.
     std::unique_ptr<ArrivalHorizon> arrivals; ///< Outlives the threads that its marker passes.
     std::vector<std::unique_ptr<HttpWorker>> workers;
     std::unique_ptr<Listener> listener;
     std::unique_ptr<UdpTransport> transport; ///< Until GossipService takes it.
     std::unique_ptr<TokenIndex> tokens;
+    std::unique_ptr<JwtVerifier> jwts; ///< Null in open mode.
     std::unique_ptr<Writer> writer;
     std::unique_ptr<GossipService> gossip;
     std::unique_ptr<SchemaChecker> schemaChecker;
@@ -226,6 +230,11 @@ Result<quint16, QString> Node::start()
     if (!d->options.tlsCertificate.isEmpty()) {
         d->tlsFilesHash = hashTlsFiles(d->options);
         if (const auto error = d->budget.tls.load(d->options.tlsCertificate, d->options.tlsKey))
+            return *error;
+    }
+    if (!d->options.auditLog.isEmpty()) {
+        d->audit = std::make_unique<AuditLog>(d->options.auditLog);
+        if (const auto error = d->audit->start())
             return *error;
     }
     d->makeWorkers();
@@ -348,6 +357,8 @@ std::optional<QString> Node::Private::open()
                   "This node has stored records while it was alone. It serves them without waiting for its seeds, and "
                   "merges them with the cluster's data. To join without them, stop it and delete its data file.");
     tokens = std::make_unique<TokenIndex>(store, security.keys()->adminTokens());
+    if (!tokens->isOpen())
+        jwts = std::make_unique<JwtVerifier>(*tokens, options.dataFile + u"-issuers"_s, [this] { return clock.now(); });
     return std::nullopt;
 }
 
@@ -510,7 +521,9 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .consul = consul.get(),
                                                         .prometheus = prometheus.get(),
                                                         .backups = backups.get(),
-                                                        .dns = dns.get()});
+                                                        .dns = dns.get(),
+                                                        .jwts = jwts.get(),
+                                                        .audit = audit.get()});
     for (const auto &worker : workers) {
         context->workers.push_back(worker.get());
         auto &live = context->live[worker.get()] = std::make_unique<LiveState>();
@@ -528,6 +541,12 @@ void Node::setKeys(const ClusterKeys &keys)
 {
     d->security.setKeys(keys);
     d->tokens->setAdministrators(keys.adminTokens());
+}
+
+void Node::reopenAuditLog()
+{
+    if (d->audit)
+        d->audit->reopen();
 }
 
 void Node::reloadCertificate()

@@ -36,6 +36,7 @@ public:
     void reloadCertificate();
     /// Calls reloadCertificate() if the certificate or its key has changed since the last attempt.
     void reloadChangedCertificate();
+    void reopenAuditLog();
 
     /// Returns whether the event loops of all HTTP workers have run since the last call. Never waits for them.
     [[nodiscard]] bool checkWorkers();

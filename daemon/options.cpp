@@ -147,7 +147,9 @@ QProcessEnvironment withoutServiceLinks(const QProcessEnvironment &environment)
 Result<Source, QString> fromEnvironment(const QProcessEnvironment &environment)
 {
     const QStringList known = names(&Setting::variableName, isVariable);
-    const QStringList ofClient{u"NESOI_NODE"_s, u"NESOI_TOKEN_FILE"_s, u"NESOI_CA"_s}; // Those of the program `nesoi`
+    // Those of the program `nesoi`
+    const QStringList ofClient{u"NESOI_NODE"_s, u"NESOI_TOKEN"_s, u"NESOI_TOKEN_FILE"_s, u"NESOI_CA"_s,
+                               u"NESOI_CONTEXT"_s};
     const QStringList variables = environment.keys();
     for (const QString &variable : variables) {
         if (variable.startsWith("NESOI_"_L1) && !known.contains(variable) && !ofClient.contains(variable))

@@ -69,6 +69,7 @@ struct Options {
     QString backupDir; ///< Empty: no scheduled backups.
     qint64 backupEverySeconds = 6 * 3600;
     int backupKeep = 28;
+    QString auditLog; ///< Empty: none. "-": the standard error.
     LogFormat logFormat = LogFormat::Text;
     LogLevel logLevel = LogLevel::Info;
 

@@ -504,6 +504,10 @@ const std::vector<Setting> &settings()
 
         {"Logging"_L1, "log-format"_L1, "FORMAT"_L1, u"text or json; one line per event, on standard error."_s,
          choice(&Options::logFormat, {{u"text"_s, LogFormat::Text}, {u"json"_s, LogFormat::Json}})},
+        {"Logging"_L1, "audit-log"_L1, "FILE"_L1,
+         u"Append a JSON line for each write, refusal and bulk read to this file; - is standard error. By default, "
+         "there is no audit log."_s,
+         filePath(&Options::auditLog)},
         {"Logging"_L1, "log-level"_L1, "LEVEL"_L1, u"Minimum severity to log: debug, info, warning or error."_s,
          choice(&Options::logLevel,
                 {{u"debug"_s, Level::Debug},

@@ -4,13 +4,12 @@
 #include "hooks/hooksender.h"
 
 #include "clocks.h"
+#include "hooks/authorities.h"
 #include "hooks/socksguard.h"
-#include "http/textfile.h"
 #include "logging.h"
 #include "resource/hookregistration.h"
 
 #include <QDateTime>
-#include <QDir>
 #include <QElapsedTimer>
 #include <QMessageAuthenticationCode>
 #include <QNetworkAccessManager>
@@ -29,36 +28,6 @@ namespace
 {
 
 using namespace Qt::StringLiterals;
-
-/// Returns the certificates in a PEM file, or in all files of a folder.
-QList<QSslCertificate> readAuthorities(const QString &path)
-{
-    const QFileInfo named(path);
-    const QFileInfoList files = named.isDir() ? QDir(path).entryInfoList(QDir::Files) : QFileInfoList{named};
-    QList<QSslCertificate> found;
-    for (const QFileInfo &file : files) {
-        if (const auto text = readTextFile(file.filePath()))
-            found += QSslCertificate::fromData(*text);
-    }
-    if (found.isEmpty())
-        qCWarning(lcNode, "%ls has no PEM certificate that this user may read. Correct SSL_CERT_FILE or SSL_CERT_DIR.",
-                  qUtf16Printable(path));
-    return found;
-}
-
-/// Returns the authorities of the system and of OpenSSL's variables, which Qt ignores. Returns none if no variable is
-/// set.
-QList<QSslCertificate> authoritiesOfEnvironment()
-{
-    QStringList paths = qEnvironmentVariable("SSL_CERT_DIR").split(u':') << qEnvironmentVariable("SSL_CERT_FILE");
-    paths.removeAll(QString());
-    if (paths.isEmpty())
-        return {};
-    QList<QSslCertificate> all = QSslConfiguration::systemCaCertificates();
-    for (const QString &path : paths)
-        all += readAuthorities(path);
-    return QSet<QSslCertificate>(all.cbegin(), all.cend()).values();
-}
 
 /// key: nothing: the request is not signed.
 void prepareNotification(QNetworkRequest &network, const HookRequest &request, const std::optional<QByteArray> &key)
@@ -79,10 +48,8 @@ void prepareNotification(QNetworkRequest &network, const HookRequest &request, c
     network.setAttribute(QNetworkRequest::ConnectionCacheExpiryTimeoutSecondsAttribute, 30);
     if (network.url().scheme() != "https"_L1)
         return;
-    static const QList<QSslCertificate> authorities = authoritiesOfEnvironment();
     QSslConfiguration configuration = network.sslConfiguration();
-    if (!authorities.isEmpty())
-        configuration.addCaCertificates(authorities);
+    addAuthoritiesOfEnvironment(configuration);
     network.setSslConfiguration(configuration);
 }
 

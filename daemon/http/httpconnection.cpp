@@ -244,18 +244,29 @@ std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &
 /// Lets a request wait if the handler wants this. Returns whether it does.
 bool HttpConnection::postpone(const RequestHead &head)
 {
-    if (!m_worker.m_handler->isStarting() || m_wasPostponed || m_worker.m_draining)
+    RequestHandler &handler = *m_worker.m_handler;
+    const bool mayPostpone = handler.isStarting() && !m_wasPostponed;
+    const bool mayPrepare = !m_isPrepared && handler.mayPrepare(head);
+    if ((!mayPostpone && !mayPrepare) || m_worker.m_draining)
         return false;
     std::optional<Clock::time_point> until;
+    const auto ask = [&](const Request &request) {
+        until = mayPostpone ? handler.postpone(request) : std::nullopt;
+        m_isPrepared = !until && mayPrepare && handler.prepare(request);
+    };
     if (const auto target = Target::parse(head.target))
-        route(head, *target, {}, [&](const Request &request) { until = m_worker.m_handler->postpone(request); });
-    if (!until)
+        route(head, *target, {}, ask);
+    if (!until && !m_isPrepared)
         return false;
     m_state = State::Postponed;
     m_wasPostponed = true;
     m_unfinished = false;
-    setDeadline(*until);
-    m_worker.m_hasPostponed = true;
+    if (until) {
+        setDeadline(*until);
+        m_worker.m_hasPostponed = true;
+    } else {
+        setDeadline(m_worker.m_budget.limits.requestTimeoutMs);
+    }
     return true;
 }
 
@@ -407,6 +418,7 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
 {
     m_unfinished = false;
     m_wasPostponed = false;
+    m_isPrepared = false;
     Upload upload{std::move(spool), head.isGzip};
     if (std::exchange(head.isGzip, false) && !body.isEmpty()) {
         const auto decompressed = decompressGzip(body, allowance(head).maxBody);
@@ -541,6 +553,8 @@ void HttpConnection::answerLater(Response &&response)
 {
     if (m_state != State::Handling)
         return;
+    if (const auto review = std::exchange(m_handling.review, {}))
+        review(response);
     send(std::move(response), std::exchange(m_request, QByteArray()));
     if (m_state == State::Reading)
         resumeSoon();

@@ -70,6 +70,7 @@ public:
 
     void checkIsDue(Clock::time_point now); ///< Its entry in HttpWorker::m_checks is due.
     void resumeIfPostponed();
+    [[nodiscard]] bool isPrepared() const { return m_isPrepared; } ///< See RequestHandler::prepare().
     // Its turn has come in a queue of the worker:
     void handleQueued();
     void sendQueued();
@@ -87,7 +88,7 @@ private:
     enum class State : quint8 {
         Handshaking, ///< The handshake of TLS is not finished.
         Reading, ///< Waiting for a request or the rest of one.
-        Postponed, ///< The request stays in the input for now (RequestHandler::postpone()).
+        Postponed, ///< The request stays in the input for now (RequestHandler::postpone() or prepare()).
         Queued, ///< The request is in m_request, and waits for its turn or for room for its response.
         Handling, ///< The API is handling the request.
         Sending, ///< The client has not read the whole response yet.
@@ -181,6 +182,7 @@ private:
     bool m_mustReportWritable = false;
     bool m_continueSent = false;
     bool m_wasPostponed = false; ///< A request waits only once.
+    bool m_isPrepared = false;
     bool m_isBatched = false;
     bool m_hasYielded = false; ///< Other connections come first, before the rest of m_input.
     bool m_unfinished = false; ///< A part of a request has arrived, so a deadline applies.

@@ -189,6 +189,12 @@ void HttpWorker::endStream(quint64 token)
         connection->second->endStream();
 }
 
+void HttpWorker::resume(quint64 token)
+{
+    if (const auto connection = m_connections.find(token); connection != m_connections.end())
+        connection->second->resumeIfPostponed();
+}
+
 void HttpWorker::resumeSource(quint64 token)
 {
     if (const auto connection = m_connections.find(token); connection != m_connections.end())
@@ -371,8 +377,10 @@ void HttpWorker::resumePostponed()
     if (!m_hasPostponed || m_handler->isStarting())
         return;
     m_hasPostponed = false;
-    for (HttpConnection *connection : connections())
-        connection->resumeIfPostponed();
+    for (HttpConnection *connection : connections()) {
+        if (!connection->isPrepared())
+            connection->resumeIfPostponed();
+    }
 }
 
 void HttpWorker::checkDeadlines(HttpConnection::Clock::time_point now)

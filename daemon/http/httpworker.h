@@ -112,6 +112,7 @@ public:
     bool stream(quint64 token, const QByteArray &bytes);
     /// Ends a stream after all its data, including buffered data. Its connection can then serve the next request.
     void endStream(quint64 token);
+    void resume(quint64 token); ///< Ends the wait of RequestHandler::prepare().
     void resumeSource(quint64 token); ///< Reply::resume()
     /// Returns whether the slice for bulk work lasts.
     [[nodiscard]] bool hasTime() const { return HttpConnection::Clock::now() < m_sliceEnd; }

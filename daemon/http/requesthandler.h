@@ -13,6 +13,7 @@
 #include <QByteArray>
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -58,7 +59,9 @@ struct Handling {
     /// If HttpLimits::maxOutputBuffered has no room for the response, it is dropped, and the request is handled again
     /// later. Otherwise it is refused.
     bool isRepeatable = false;
+    bool isHeartbeat = false; ///< It repeats what a host is.
     bool isKeepAlive = false; ///< Of a host. The next request is probably another one, and may wait a little.
+    std::function<void(Response &)> review{}; ///< Has the last word on a response that is sent later.
 };
 
 /// What a route allows beyond HttpLimits.
@@ -83,6 +86,11 @@ public:
     [[nodiscard]] virtual bool isStarting() { return false; }
     /// Returns until when a request waits at most; nothing: not at all. Called first, and only while isStarting().
     [[nodiscard]] virtual std::optional<Clock::time_point> postpone(const Request &) { return std::nullopt; }
+    /// Returns whether to call prepare(). It is asked for each request, so it must be quick.
+    [[nodiscard]] virtual bool mayPrepare(const RequestHead &) { return false; }
+    /// Returns whether the request must wait for work of another thread: until HttpWorker::resume(), or at most for
+    /// HttpLimits::requestTimeoutMs. Called after postpone(), and once.
+    [[nodiscard]] virtual bool prepare(const Request &) { return false; }
     /// Called before the body is read, if the request needs more than HttpLimits allow.
     [[nodiscard]] virtual Allowance allowance(const Request &) const { return {}; }
     /// Returns why a request is refused, judging by its head alone. Called before the client has sent the whole body,

@@ -29,6 +29,7 @@
 namespace nesoi
 {
 
+class AuditLog;
 class BackupService;
 class CompareServer;
 class ConsulCache;
@@ -39,6 +40,7 @@ class HistoryService;
 class HookService;
 template <typename Value>
 class HostTables;
+class JwtVerifier;
 class PeerSecurity;
 struct PrometheusHost;
 class RepresentationCache;
@@ -97,6 +99,8 @@ struct NodeContext {
     HostTables<PrometheusHost> *prometheus = nullptr;
     const BackupService *backups = nullptr; ///< Null without --backup-dir.
     const DnsServer *dns = nullptr; ///< Null without --dns-port.
+    JwtVerifier *jwts = nullptr; ///< Null in open mode.
+    AuditLog *audit = nullptr; ///< Null without --audit-log.
     std::vector<const HttpWorker *> workers{};
     std::map<const HttpWorker *, std::unique_ptr<LiveState>> live{}; ///< Of each worker.
     QByteArray address{}; ///< "ADDRESS:PORT" that the node listens on.

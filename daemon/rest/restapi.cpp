@@ -4,6 +4,8 @@
 #include "rest/restapi.h"
 
 #include "live/serviceindex.h"
+#include "rest/access/requestnote.h"
+#include "rest/handlers/checkhandler.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/writes/httpwrite.h"
 #include "rollout/rolloutservice.h"
@@ -18,7 +20,7 @@ namespace nesoi
 namespace
 {
 
-/// How long a client may still receive changes after its token has changed.
+/// How long a client may still wait after its token has changed.
 constexpr auto accessCheckInterval = std::chrono::milliseconds(500);
 constexpr qint64 addedToResponses = 1024; ///< Bytes of a web-hook's delivery state, at most.
 
@@ -37,6 +39,42 @@ bool isList(const RouteMatch &match)
     return handler == getPrometheusTargets || handler == getHistory || handler == getSearch;
 }
 
+/// Returns what a request is for the audit log. The requests of a batch have their own notes.
+RequestNote::Kind auditKindOf(const ApiCall &call, const Route &route)
+{
+    using enum RequestNote::Kind;
+    if (route.method != Route::Method::Get) {
+        const bool changesNothing = call.handling.isHeartbeat || route.access == Access::Members
+            || route.handler == postKeepAlive || route.handler == postCheck;
+        if (route.handler == postBatch)
+            return BulkRead;
+        return changesNothing ? Other : Write;
+    }
+    if (const auto &path = call.resource) // Services are left out, because each instance follows them.
+        return path->isRecord() || path->text().startsWith("/srv") ? Other : BulkRead;
+    const bool isBulk = route.access == Access::Selection || route.access == Access::WholeSelection
+        || route.access == Access::History;
+    return isBulk ? BulkRead : Other;
+}
+
+/// Returns whether a late response of a route can show what others have written after the request was allowed.
+bool showsStoredData(const Route &route)
+{
+    if (route.method == Route::Method::Get)
+        return route.access != Access::Everybody && route.access != Access::EverybodyWithoutTls;
+    return route.method == Route::Method::Patch || route.access == Access::Reading || route.handler == postBatch
+        || QByteArrayView(route.pattern).contains("/rollout");
+}
+
+Problem tokenEndedMeanwhile(bool isReading)
+{
+    if (isReading)
+        return tokenChanged();
+    return {
+        403, "token-changed",
+        "The token of this request changed or expired while it ran. A write may have been stored: read the resource."};
+}
+
 Response hookLoop()
 {
     return Response::of(
@@ -49,7 +87,6 @@ Response hookLoop()
 RestApi::RestApi(const NodeContext &node, HttpWorker &worker)
     : m_node(node)
     , m_worker(worker)
-    , m_access(node)
     , m_crossOrigin(node.corsOrigins)
     , m_transfers(node)
     , m_searches(node.store)
@@ -80,7 +117,8 @@ EventStreams::Callbacks RestApi::streamCallbacks()
 {
     return {.stream = [this](quint64 token, const QByteArray &bytes) { return m_worker.stream(token, bytes); },
             .endStream = [this](quint64 token) { m_worker.endStream(token); },
-            .hasTime = [this] { return m_worker.hasTime(); }};
+            .hasTime = [this] { return m_worker.hasTime(); },
+            .isCurrent = [this](const TokenPointer &token) { return m_authenticator.isCurrent(token); }};
 }
 
 /// Returns whether the node lacks the cluster's data, and the request needs it. Tokens are data, too.
@@ -98,6 +136,11 @@ bool RestApi::lacksDataFor(const Request &request, const RouteMatch &match)
 std::optional<RestApi::Clock::time_point> RestApi::postpone(const Request &request)
 {
     return lacksDataFor(request, matchRoute(request)) ? std::optional(m_gate.endOfWait()) : std::nullopt;
+}
+
+bool RestApi::prepare(const Request &request)
+{
+    return m_authenticator.verify(request, [this, token = request.token] { m_worker.resume(token); });
 }
 
 Allowance RestApi::allowance(const Request &request) const
@@ -125,7 +168,41 @@ Result<TokenPointer, Problem> RestApi::checkAccess(const Request &request, const
 {
     if (lacksDataFor(request, match))
         return DataGate::problem();
-    return m_access.check(request, match.route ? match.route->access : Access::AnyToken, match.resource);
+    auto access = m_access.authorize(request, match.route ? match.route->access : Access::AnyToken, match.resource);
+    if (!access) {
+        const QByteArray authorization = authorizationOf(request);
+        const auto token = m_authenticator.findToken(authorization);
+        const bool isKnown = token && !authorization.isEmpty();
+        RequestNote(m_node.audit, request, isKnown ? (*token)->client() : m_authenticator.findName(authorization),
+                    RequestNote::Kind::Other)
+            .finish(Response::of(access.error()));
+    }
+    return access;
+}
+
+/// Logs a request that a handler has got. If the response follows later, its token is checked again before it is sent.
+void RestApi::review(const ApiCall &call, const RouteMatch &match, const std::optional<Response> &response)
+{
+    const auto kind = m_node.audit ? auditKindOf(call, *match.route) : RequestNote::Kind::Other;
+    if (response) {
+        if (kind != RequestNote::Kind::Other || isAccessRefusal(response->status))
+            RequestNote(m_node.audit, call.request, call.identity(), kind).finish(*response);
+        return;
+    }
+    const TokenPointer token = call.access && showsStoredData(*match.route) ? call.access : nullptr;
+    const bool mayBeRefused = match.route->maxBody == Route::upload;
+    const auto note = kind != RequestNote::Kind::Other || mayBeRefused
+        ? std::make_shared<RequestNote>(m_node.audit, call.request, call.identity(), kind)
+        : nullptr;
+    if (!token && !note)
+        return;
+    call.handling.review = [this, token, note, isReading = call.request.head.isReading()](Response &late) {
+        const bool isCurrent = m_authenticator.isCurrent(token);
+        if (note && (isCurrent || !isReading))
+            note->finish(late);
+        if (!isCurrent)
+            late = Response::refusal(tokenEndedMeanwhile(isReading));
+    };
 }
 
 std::optional<Response> RestApi::handle(const Request &request, Handling &handling)
@@ -147,8 +224,10 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
     }
     if (handling.isList && request.listsMustWait)
         return std::nullopt;
-    auto response = match.route->handler({m_node, m_context, request, request.target, match.resource, *access, handling,
-                                          match.consulQuery ? &*match.consulQuery : nullptr});
+    const ApiCall call{m_node,         m_context, request,  request.target,
+                       match.resource, *access,   handling, match.consulQuery ? &*match.consulQuery : nullptr};
+    auto response = match.route->handler(call);
+    review(call, match, response);
     if (handling.isLongPoll) // The duration of a wait says nothing about the node's speed.
         handling.route = waitingLabel;
     if (handling.isLongPoll && request.isRepeated)
@@ -225,7 +304,7 @@ void RestApi::deadlineReached(Clock::time_point now)
 {
     if (!m_node.tokens.isOpen() && now >= m_nextAccessCheck) {
         m_nextAccessCheck = now + accessCheckInterval;
-        const auto isCurrent = [this](const TokenPointer &token) { return m_access.isCurrent(token); };
+        const auto isCurrent = [this](const TokenPointer &token) { return m_authenticator.isCurrent(token); };
         m_waiting.endOutdated(isCurrent);
         m_streams.endOutdated(isCurrent);
     }

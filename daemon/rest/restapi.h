@@ -34,6 +34,8 @@ public:
     [[nodiscard]] std::vector<RouteRule> rules() const override { return routeRules(); }
     [[nodiscard]] bool isStarting() override { return !m_gate.isOpen(); }
     [[nodiscard]] std::optional<Clock::time_point> postpone(const Request &request) override;
+    [[nodiscard]] bool mayPrepare(const RequestHead &head) override { return m_authenticator.mayHaveNewJwt(head); }
+    [[nodiscard]] bool prepare(const Request &request) override;
     [[nodiscard]] Allowance allowance(const Request &request) const override;
     [[nodiscard]] std::optional<Problem> refuse(const Request &request) override;
     std::optional<Response> handle(const Request &request, Handling &handling) override;
@@ -48,6 +50,7 @@ public:
 
 private:
     [[nodiscard]] Result<TokenPointer, Problem> checkAccess(const Request &request, const RouteMatch &match);
+    void review(const ApiCall &call, const RouteMatch &match, const std::optional<Response> &response);
     [[nodiscard]] bool lacksDataFor(const Request &request, const RouteMatch &match);
     [[nodiscard]] Response respondWithoutRoute(const Request &request, const RouteMatch &match) const;
     [[nodiscard]] LongPolls::Callbacks longPollCallbacks();
@@ -56,7 +59,8 @@ private:
     const NodeContext &m_node;
     HttpWorker &m_worker;
     DataGate m_gate{m_node};
-    AccessControl m_access;
+    Authenticator m_authenticator{m_node};
+    AccessControl m_access{m_node, m_authenticator};
     Clock::time_point m_nextAccessCheck{}; ///< When to look for clients whose tokens have changed.
     bool m_wasStale = false; ///< HttpBudget::isStale at the last woken().
     bool m_areStreamsFirst = false; ///< At the last deadlineReached().

@@ -94,8 +94,10 @@ constexpr auto routeTable = [] {
         {Get, "/openapi.json", Access::AnyToken, getOpenApi},
         {Get, "/tokens", Access::Resource, getResource},
         {Get, "/tokens/{name}", Access::Resource, getResource},
-        {Put, "/tokens/{name}", Access::Resource, putRecord, large},
+        {Put, "/tokens/{name}", Access::Resource, putToken, large},
+        {Post, "/tokens/{name}/rotate", Access::Resource, postRotation},
         {Delete, "/tokens/{name}", Access::Resource, deleteRecord},
+        {Get, "/leftovers", Access::Administrator, getLeftovers},
         {Get, "/", Access::AnyToken, getIndex},
     });
 }();

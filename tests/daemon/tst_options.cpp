@@ -433,6 +433,7 @@ void OptionsTest::badValuesAreRefused_data()
     rows("backup-dir", {""});
     rows("backup-every", {"", "0", "0s", "h", "366d", "1.5h", "1h30m", "1M", "-1h", "1 h", "9223372036854775807d"});
     rows("backup-keep", {"", "0", "100001"});
+    rows("audit-log", {"", "logs/"});
     rows("log-format", {"", "xml", "JSON", "text,json"});
     rows("log-level", {"", "warn", "trace", "Info"});
 }
@@ -574,6 +575,7 @@ void OptionsTest::foreignVariablesAreIgnored()
     QVERIFY(parse(required, {{u"PORT"_s, u"x"_s}, {u"MY_NESOI_X"_s, u"x"_s}, {u"nesoi_port"_s, u"x"_s}}));
     // Those of the client `nesoi`
     QVERIFY(parse(required, {{u"NESOI_NODE"_s, u"x"_s}, {u"NESOI_TOKEN_FILE"_s, u"x"_s}, {u"NESOI_CA"_s, u"x"_s}}));
+    QVERIFY(parse(required, {{u"NESOI_TOKEN"_s, u"x"_s}, {u"NESOI_CONTEXT"_s, u"x"_s}}));
 }
 
 void OptionsTest::variablesOfKubernetesServicesAreIgnored()

@@ -495,6 +495,18 @@ class NodeWithKey(ApiTest):
         self.assert_both_refuse("PUT", "/tokens/ci", {"name": "ci"}, TOKEN | {"other": 1}, TOKEN | {"expires": "soon"},
                                 TOKEN | {"allow": {"/app": "all"}}, TOKEN | {"allow": {"app": "read"}})
 
+    def test_rotation_and_leftovers(self) -> None:
+        self.send(404, "POST", "/tokens/ci/rotate")
+        self.send(201, "PUT", "/tokens/ci", TOKEN | {"quota": 100_000})
+        self.send(200, "POST", "/tokens/ci/rotate?copies=1", {"overlap": 60}, {"Nesoi-Reason": "routine"})
+        self.assert_both_refuse("POST", "/tokens/ci/rotate", {"overlap": -1}, {"overlap": "1h"}, {"other": 1})
+        trust = {"issuer": "https://127.0.0.1:1", "audience": "nesoi", "claims": {"sub": "ci"}}
+        self.send(201, "PUT", "/tokens/jobs", {"name": "jobs", "allow": {"/app/{sub}": "read"}, "trust": trust})
+        self.send(409, "POST", "/tokens/jobs/rotate")
+        self.assert_both_refuse("PUT", "/tokens/ci", TOKEN | {"quota": 0}, TOKEN | {"trust": trust | {"claims": {}}})
+        self.send(201, "PUT", "/srv/shop/web1", {"name": "web1", "endpoints": {}})
+        self.assertEqual(self.send(200, "GET", "/leftovers?token=admin").json()["admin"]["hosts"], 1)
+
     def test_only_operations_without_security_work_without_a_token(self) -> None:
         self.node.token = None
         for method, template, operation in self.description.operations():

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Exports, imports and restores of real nodes, at sizes that do not fit into one response or request. Also
-# batches, merge patches, reasons, schemas, and the limits of the storage.
+# batches, merge patches, reasons, schemas, the limits of the storage, the end of a token, and the audit log.
 foreach(module batches edited_files exports hidden_parts imports limits merge_patches reasons restores schema_files
-        schemas)
+        schemas token_endings)
     add_test(NAME transfer_${module} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run
         --nesoid $<TARGET_FILE:nesoid> ${module})
     set_tests_properties(transfer_${module} PROPERTIES TIMEOUT 900)

@@ -3,8 +3,6 @@
 
 #include "rest/access/accesscontrol.h"
 
-#include "logging.h"
-#include "rest/consul/consulquery.h"
 #include "rest/streams/eventfilter.h"
 
 #include <QHostInfo>
@@ -12,21 +10,12 @@
 #include <QUrl>
 
 #include <algorithm>
-#include <chrono>
-#include <limits>
-#include <mutex>
-#include <utility>
-
-#include <sodium.h>
 
 namespace nesoi
 {
 
 namespace
 {
-
-constexpr int maxLogged = 10; ///< Refused requests per second.
-constexpr qsizetype maxLoggedPath = 200;
 
 Problem foreignPage()
 {
@@ -39,42 +28,6 @@ Problem unknownHostName(QByteArrayView host)
             "This node does not know the name " + host.toByteArray()
                 + ", so the request may come from a web page that should not have access: use the node's address, or "
                   "start it with --public-url and this name."};
-}
-
-Problem missingToken()
-{
-    return {401, "no-token", "This request needs a token: send it as \"Authorization: Bearer TOKEN\"."};
-}
-
-Problem unknownToken()
-{
-    return {401, "unknown-token", "This token is unknown or has expired: ask an administrator for another one."};
-}
-
-/// Returns the token in the value of Authorization: "Bearer TOKEN", or "Basic …" with the token as the password.
-QByteArray secretOf(QByteArrayView authorization)
-{
-    const qsizetype space = std::max<qsizetype>(authorization.indexOf(' '), 0);
-    const QByteArrayView scheme = authorization.first(space);
-    QByteArray credentials = authorization.sliced(space).trimmed().toByteArray();
-    if (scheme.compare("Bearer", Qt::CaseInsensitive) == 0)
-        return credentials;
-    if (scheme.compare("Basic", Qt::CaseInsensitive) != 0)
-        return {};
-    const QByteArray pair = QByteArray::fromBase64(credentials);
-    return pair.sliced(pair.indexOf(':') + 1);
-}
-
-/// Returns the value of Authorization. Consul's clients have two more ways, which take precedence as in Consul.
-QByteArray authorizationOf(const Request &request)
-{
-    if (isConsulPath(request.target.path)) {
-        for (const auto &secret : {request.target.value("token"), request.field("X-Consul-Token")}) {
-            if (secret && !secret->isEmpty())
-                return "Bearer " + *secret;
-        }
-    }
-    return request.head.authorization.toByteArray();
 }
 
 /// Returns the name in a Host field if it is a DNS name with a dot, in lower case. Otherwise it is an address or a name
@@ -200,21 +153,6 @@ std::optional<QByteArray> missingRight(const Token &token, const Request &reques
     return unless(token.name != anonymousToken || rules.allows(Right::Read, "/"), Right::Read, "/");
 }
 
-/// Limits the log to maxLogged refused requests per second, so that no client can fill the disk.
-bool mayLog()
-{
-    static std::mutex mutex;
-    static std::chrono::steady_clock::time_point begin;
-    static int count = 0;
-    const std::lock_guard lock(mutex);
-    const auto now = std::chrono::steady_clock::now();
-    if (now >= begin + std::chrono::seconds(1)) {
-        begin = now;
-        count = 0;
-    }
-    return ++count <= maxLogged;
-}
-
 } // namespace
 
 std::optional<QByteArray> missingRightTo(Right right, const AccessRules &rules, const ResourcePath &path)
@@ -236,22 +174,11 @@ Problem forbidden(const Token &token, const QByteArray &right)
     return {403, "forbidden", "The token \"" + token.name + "\" has no " + right + ": ask an administrator for it."};
 }
 
-AccessControl::AccessControl(const NodeContext &node)
+AccessControl::AccessControl(const NodeContext &node, Authenticator &authenticator)
     : m_node(node)
+    , m_authenticator(authenticator)
     , m_ownNames(ownNames(node.publicUrl))
-    , m_tokens(node.tokens.snapshot())
 {
-}
-
-Result<TokenPointer, Problem> AccessControl::check(const Request &request, Access needed,
-                                                   const std::optional<ResourcePath> &resource)
-{
-    auto token = authorize(request, needed, resource);
-    if (!token && mayLog())
-        qCInfo(lcAccess, "Refused %s %s of %s: %s", request.head.method.toByteArray().left(16).constData(),
-               request.target.path.left(maxLoggedPath).constData(), request.client.constData(),
-               token.error().detail.constData());
-    return token;
 }
 
 Result<TokenPointer, Problem> AccessControl::authorize(const Request &request, Access needed,
@@ -266,19 +193,19 @@ Result<TokenPointer, Problem> AccessControl::authorize(const Request &request, A
     const bool needsToken = !m_node.tokens.isOpen() && !isPublic;
     const QByteArray authorization = needsToken ? authorizationOf(request) : QByteArray();
     const bool hasToken = !authorization.isEmpty();
-    const TokenPointer token = needsToken ? findToken(authorization) : TokenPointer();
-    if (needsToken && !token)
-        return hasToken ? unknownToken() : missingToken();
+    auto token = needsToken ? m_authenticator.findToken(authorization) : TokenPointer();
+    if (!token)
+        return token;
     if (!hasToken && isMisdirected(request))
         return unknownHostName(head.host);
     if (!needsToken)
         return m_node.tokens.isOpen() ? TokenPointer() : withoutRights;
-    const auto missing = missingRight(*token, request, needed, resource);
+    const auto missing = missingRight(**token, request, needed, resource);
     if (!missing)
         return token;
     if (!hasToken)
         return missingToken();
-    return needed == Access::Administrator ? noAdministrator(*token) : forbidden(*token, *missing);
+    return needed == Access::Administrator ? noAdministrator(**token) : forbidden(**token, *missing);
 }
 
 /// Returns whether the request may come from a web page that pretends that this node is its own origin (DNS rebinding):
@@ -295,55 +222,6 @@ bool AccessControl::isMisdirected(const Request &request) const
         return false;
     const QByteArray name = dnsNameOf(request.head.host);
     return !name.isEmpty() && !m_ownNames.contains(name);
-}
-
-/// Returns null if the token is unknown, or if there is none and requests need one.
-TokenPointer AccessControl::findToken(const QByteArray &authorization)
-{
-    update();
-    if (authorization.isEmpty())
-        return isValid(m_tokens->anonymous) ? m_tokens->anonymous : TokenPointer();
-    // The time of this comparison does not depend on the content, so a token cannot be guessed byte by byte.
-    const bool isSame = authorization.size() == m_lastAuthorization.size()
-        && sodium_memcmp(authorization.data(), m_lastAuthorization.constData(),
-                         static_cast<size_t>(m_lastAuthorization.size()))
-            == 0;
-    if (!isSame) {
-        TokenPointer token = m_tokens->byHash.value(hashOf(secretOf(authorization)));
-        if (!token)
-            return {};
-        m_lastAuthorization = authorization;
-        m_lastToken = std::move(token);
-    }
-    return isValid(m_lastToken) ? m_lastToken : TokenPointer();
-}
-
-/// Returns whether there is a token and it has not expired.
-bool AccessControl::isValid(const TokenPointer &token) const
-{
-    constexpr qint64 never = std::numeric_limits<qint64>::max();
-    return token && (token->expires == never || token->expires > m_node.liveness.now());
-}
-
-bool AccessControl::isCurrent(const TokenPointer &token)
-{
-    if (!token)
-        return true;
-    update();
-    const TokenPointer known
-        = token->name == anonymousToken ? m_tokens->anonymous : m_tokens->byHash.value(token->hash);
-    return known == token && isValid(token);
-}
-
-void AccessControl::update()
-{
-    const quint64 revision = m_node.tokens.revision();
-    if (revision == m_revision)
-        return;
-    m_tokens = m_node.tokens.snapshot();
-    m_revision = revision;
-    m_lastAuthorization.clear();
-    m_lastToken.reset();
 }
 
 } // namespace nesoi

@@ -5,13 +5,12 @@
 
 #include "http/requesthandler.h"
 #include "resource/problem.h"
-#include "rest/access/tokenindex.h"
+#include "rest/access/authenticator.h"
 #include "rest/nodecontext.h"
 #include "result.h"
 
 #include <QByteArray>
 
-#include <memory>
 #include <optional>
 
 namespace nesoi
@@ -50,32 +49,18 @@ enum class Access : quint8 {
 class AccessControl
 {
 public:
-    explicit AccessControl(const NodeContext &node);
+    AccessControl(const NodeContext &node, Authenticator &authenticator);
 
-    /// Returns the token of a request that is allowed, or why it is refused. A refused request is logged.
-    [[nodiscard]] Result<TokenPointer, Problem> check(const Request &request, Access needed,
-                                                      const std::optional<ResourcePath> &resource);
-    /// The same without the log.
+    /// Returns the token of a request that is allowed, or why it is refused.
     [[nodiscard]] Result<TokenPointer, Problem> authorize(const Request &request, Access needed,
                                                           const std::optional<ResourcePath> &resource);
 
-    /// Returns whether a token is still valid and has the same rules as before.
-    [[nodiscard]] bool isCurrent(const TokenPointer &token);
-
 private:
     [[nodiscard]] bool isMisdirected(const Request &request) const;
-    [[nodiscard]] TokenPointer findToken(const QByteArray &authorization);
-    [[nodiscard]] bool isValid(const TokenPointer &token) const;
-    void update();
 
     const NodeContext &m_node;
+    Authenticator &m_authenticator;
     const QByteArrayList m_ownNames; ///< DNS names of this node, in lower case.
-    std::shared_ptr<const TokenIndex::Snapshot> m_tokens;
-    quint64 m_revision = 0; ///< TokenIndex::revision() of m_tokens.
-    /// The last Authorization with a known token, and this token. Many clients send the same one again and again, so
-    /// this saves most hashes.
-    QByteArray m_lastAuthorization;
-    TokenPointer m_lastToken;
 };
 
 } // namespace nesoi

@@ -4,9 +4,11 @@
 #include "rest/access/tokenindex.h"
 
 #include "logging.h"
+#include "rest/access/jwt.h"
+#include "store/rotation.h"
 
 #include <algorithm>
-#include <utility>
+#include <tuple>
 
 namespace nesoi
 {
@@ -15,22 +17,40 @@ namespace
 {
 
 constexpr char administrator[] = "admin";
+constexpr qsizetype maxFormerNames = 10'000;
 
-bool isToken(const Change &change)
+bool concernsTokens(const Change &change)
 {
-    return change.after->pathKind() == ResourcePath::Kind::Token && change.isVisible();
+    return change.after->traits().needsClusterKey && change.kind != Change::Kind::Stale;
+}
+
+/// token: null to remove it.
+void setTrustingToken(TokenIndex::Snapshot &tokens, const QByteArray &name, const TokenPointer &token)
+{
+    auto issuers = std::make_shared<TrustedIssuers>(*tokens.issuers);
+    if (token)
+        issuers->byName.insert(name, token);
+    else
+        issuers->byName.remove(name);
+    tokens.issuers = std::move(issuers);
 }
 
 void remove(TokenIndex::Snapshot &tokens, const QByteArray &name)
 {
     if (name == anonymousToken)
         tokens.anonymous.reset();
-    else
-        tokens.byHash.removeIf(
-            [&name](std::pair<const QByteArray &, TokenPointer &> entry) { return entry.second->name == name; });
+    if (tokens.issuers->byName.contains(name))
+        setTrustingToken(tokens, name, nullptr);
+    if (tokens.formerNames.size() >= maxFormerNames)
+        tokens.formerNames.clear();
+    tokens.byHash.removeIf([&](std::pair<const QByteArray &, TokenPointer &> entry) {
+        if (entry.second->name == name)
+            tokens.formerNames.insert(entry.first, name);
+        return entry.second->name == name;
+    });
 }
 
-void add(TokenIndex::Snapshot &tokens, const Record &record)
+void add(TokenIndex::Snapshot &tokens, const Store &store, const Record &record)
 {
     const auto token = parseToken(record.body());
     if (!token) {
@@ -40,26 +60,81 @@ void add(TokenIndex::Snapshot &tokens, const Record &record)
                   record.name().toByteArray().constData());
         return;
     }
-    if (token->isRevoked)
+    const auto pointer = std::make_shared<const Token>(*token);
+    if (token->isRevoked) {
         qCWarning(lcAccess,
                   "The token %s has no valid secret, because it was changed on one node and deleted or created on "
                   "another one. Delete it, or write it again to get a new secret.",
                   record.name().toByteArray().constData());
-    const auto pointer = std::make_shared<const Token>(*token);
-    if (token->name == anonymousToken)
+    } else if (token->name == anonymousToken) {
         tokens.anonymous = pointer;
-    else if (!token->hash.isEmpty())
+    } else if (token->trust) {
+        setTrustingToken(tokens, token->name, pointer);
+    } else if (!token->hash.isEmpty()) {
         tokens.byHash.insert(token->hash, pointer);
+        for (const PreviousSecret &secret : unrevokedPreviousSecrets(store, record)) {
+            Token previous = *token;
+            previous.hash = QByteArray::fromHex(secret.hash);
+            previous.expires = std::min(token->expires, secret.until);
+            tokens.byHash.insert(previous.hash, std::make_shared<const Token>(previous));
+        }
+    }
+}
+
+/// Returns the name of the token that a record changes, or an empty text.
+QByteArray changedTokenName(const TokenIndex::Snapshot &tokens, const Record &record)
+{
+    const QByteArrayView name = record.name();
+    if (record.pathKind() != ResourceKind::Revocation)
+        return record.pathKind() == ResourceKind::Token ? name.toByteArray() : QByteArray();
+    const QByteArray hash = QByteArray::fromHex(name.sliced(name.lastIndexOf('.') + 1).toByteArray());
+    const TokenPointer token = tokens.byHash.value(hash);
+    return token && token->name != administrator ? token->name : QByteArray();
 }
 
 } // namespace
 
+TokenPointer TrustedIssuers::findToken(const Jwt &jwt, qint64 now) const
+{
+    TokenPointer best;
+    std::tuple<bool, bool, qsizetype, QByteArray> bestRank; // The lowest wins.
+    for (const TokenPointer &token : byName) {
+        const Trust &trust = token->trust.value();
+        if (trust.issuer != jwt.issuer() || token->expires <= now)
+            continue;
+        const std::tuple rank(!trust.isAudienceOf(jwt.claims()), trust.findWrongClaim(jwt.claims()).has_value(),
+                              -trust.claims.size(), token->name);
+        if (!best || rank < bestRank) {
+            best = token;
+            bestRank = rank;
+        }
+    }
+    return best;
+}
+
+SigningKeys TrustedIssuers::keysOf(const Trust &trust) const
+{
+    const auto found = trust.keys.isEmpty() ? fetched.find({trust.issuer, trust.ca}) : fetched.end();
+    return found == fetched.end() ? trust.keys : found->second;
+}
+
+std::set<KeySource> TrustedIssuers::sources() const
+{
+    std::set<KeySource> all;
+    for (const TokenPointer &token : byName) {
+        if (const Trust &trust = token->trust.value(); trust.keys.isEmpty())
+            all.emplace(trust.issuer, trust.ca);
+    }
+    return all;
+}
+
 TokenIndex::TokenIndex(const Store &store, const QByteArrayList &administrators)
-    : m_isOpen(administrators.isEmpty())
+    : m_store(store)
+    , m_isOpen(administrators.isEmpty())
 {
     auto tokens = std::make_shared<Snapshot>();
     for (const RecordPointer &record : store.members(ResourcePath::tokens(), {}).records)
-        add(*tokens, *record);
+        add(*tokens, store, *record);
     m_snapshot = std::move(tokens);
     setAdministrators(administrators);
 }
@@ -73,8 +148,21 @@ void TokenIndex::setAdministrators(const QByteArrayList &tokens)
         const Token access{.name = administrator, .rules = AccessRules::everything(), .hash = hashOf(token)};
         changed->byHash.insert(access.hash, std::make_shared<const Token>(access));
     }
-    m_snapshot = std::move(changed);
-    m_revision.fetch_add(1, std::memory_order_release);
+    publish(std::move(changed));
+}
+
+void TokenIndex::setFetchedKeys(const std::map<KeySource, SigningKeys> &keys)
+{
+    const std::lock_guard lock(m_mutex);
+    auto changed = std::make_shared<Snapshot>(*m_snapshot);
+    changed->issuers = std::make_shared<const TrustedIssuers>(TrustedIssuers{changed->issuers->byName, keys});
+    publish(std::move(changed));
+}
+
+void TokenIndex::setTrustListener(std::function<void()> listener)
+{
+    const std::lock_guard lock(m_mutex);
+    m_trustListener = std::move(listener);
 }
 
 std::shared_ptr<const TokenIndex::Snapshot> TokenIndex::snapshot() const
@@ -85,18 +173,30 @@ std::shared_ptr<const TokenIndex::Snapshot> TokenIndex::snapshot() const
 
 void TokenIndex::committed(const Commit &commit)
 {
-    if (std::ranges::none_of(commit.changes, isToken))
+    if (std::ranges::none_of(commit.changes, concernsTokens))
         return;
     const std::lock_guard lock(m_mutex);
-    auto changed = std::make_shared<Snapshot>(*m_snapshot);
+    std::set<QByteArray> names;
     for (const Change &change : commit.changes) {
-        if (!isToken(change))
-            continue;
-        remove(*changed, change.after->name().toByteArray());
-        if (!change.after->isTombstone())
-            add(*changed, *change.after);
+        if (concernsTokens(change))
+            names.insert(changedTokenName(*m_snapshot, *change.after));
     }
-    m_snapshot = std::move(changed);
+    names.erase(QByteArray());
+    auto changed = std::make_shared<Snapshot>(*m_snapshot);
+    for (const QByteArray &name : names) {
+        remove(*changed, name);
+        if (const RecordPointer record = m_store.find(*ResourcePath::tokens().member(name)))
+            add(*changed, m_store, *record);
+    }
+    const bool changesTrust = changed->issuers != m_snapshot->issuers;
+    publish(std::move(changed));
+    if (changesTrust && m_trustListener)
+        m_trustListener();
+}
+
+void TokenIndex::publish(std::shared_ptr<const Snapshot> snapshot)
+{
+    m_snapshot = std::move(snapshot);
     m_revision.fetch_add(1, std::memory_order_release);
 }
 

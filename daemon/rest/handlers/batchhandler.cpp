@@ -8,6 +8,7 @@
 #include "http/httpworker.h"
 #include "resource/canonicaljson.h"
 #include "rest/access/accesscontrol.h"
+#include "rest/access/requestnote.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
@@ -227,8 +228,16 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
     std::map<ResourcePath, Write> writes;
     qint64 textBytes = 0;
     for (const BatchEntry &entry : *entries) {
-        const auto done = [responses, index = responses->texts.size()](const WriteOutcome &outcome) {
-            responses->texts[index] = printBatchResponse(responseTo(outcome));
+        const auto note = std::make_shared<RequestNote>(m_node.audit, call.request, call.identity(),
+                                                        entry.method == "GET" ? RequestNote::Kind::Other
+                                                                              : RequestNote::Kind::Write);
+        note->setEntry(entry.method, entry.path.text());
+        const auto finish = [note](const Response &response) {
+            note->finish(response);
+            return printBatchResponse(response);
+        };
+        const auto done = [responses, finish, index = responses->texts.size()](const WriteOutcome &outcome) {
+            responses->texts[index] = finish(responseTo(outcome));
             for (const std::string &warning : splitWarnings(asStd(outcome.warning)))
                 responses->warnings.push_back(std::string(asStd(outcome.record->pathText())) + ": " + warning);
             if (--responses->missing == 0)
@@ -236,7 +245,7 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
         };
         QByteArray &text = responses->texts.emplace_back();
         if (const auto problem = checkBatchEntry(entry, call.access, textBytes)) {
-            text = printBatchResponse(Response::of(*problem));
+            text = finish(Response::of(*problem));
         } else if (entry.method == "GET") {
             text = printBatchResponse(getRecord(m_node.store, {.path = entry.path, .conditions = entry.conditions}));
             textBytes += text.size();
@@ -244,7 +253,7 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
             textBytes += write->document.text.size();
             writes.emplace(entry.path, Write{*std::move(write), done});
         } else {
-            text = printBatchResponse(Response::of(write.error()));
+            text = finish(Response::of(write.error()));
         }
     }
     if (writes.empty())

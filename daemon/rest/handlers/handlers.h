@@ -49,7 +49,10 @@ struct ApiCall {
     [[nodiscard]] QByteArrayView rest() const;
     /// Returns whether the client wants the bare file of an application.
     [[nodiscard]] bool isOfFile() const { return rest().startsWith("/config"); }
-    [[nodiscard]] QByteArray client() const { return access ? access->name : request.client; } ///< Record::client.
+    /// Returns Token::client(), or an empty text in open mode.
+    [[nodiscard]] QByteArray identity() const { return access ? access->client() : QByteArray(); }
+    /// Returns Record::client.
+    [[nodiscard]] QByteArray client() const { return access ? access->client() : request.client; }
     /// Returns what the URIs in a response begin with, such as "https://nesoi.example/config": a scheme, a host and
     /// perhaps a path, without a slash at the end.
     ///
@@ -73,6 +76,10 @@ std::optional<Response> deleteRecord(const ApiCall &call);
 std::optional<Response> postHook(const ApiCall &call);
 // applicationhandler.cpp
 std::optional<Response> putFile(const ApiCall &call);
+// tokenhandler.cpp
+std::optional<Response> putToken(const ApiCall &call);
+std::optional<Response> postRotation(const ApiCall &call);
+std::optional<Response> getLeftovers(const ApiCall &call);
 // hookhandler.cpp
 std::optional<Response> getDeliveries(const ApiCall &call);
 std::optional<Response> testHook(const ApiCall &call);

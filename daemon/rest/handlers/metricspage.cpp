@@ -12,6 +12,7 @@
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
 #include "resource/canonicaljson.h"
+#include "rest/access/auditlog.h"
 #include "rest/routes.h"
 #include "rollout/rolloutservice.h"
 
@@ -453,6 +454,8 @@ std::optional<Response> getMetrics(const ApiCall &call)
     addStorage(node, text);
     if (node.backups)
         addBackups(node.backups->status(), text);
+    text.single("nesoi_audit_dropped_total", "counter", "Lines that are missing from the audit log.",
+                node.audit ? double(node.audit->dropped()) : 0);
     addReplication(node, text);
     addStore(node, text);
     std::vector<Account> accounts = node.store.accounts();

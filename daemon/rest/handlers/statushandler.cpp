@@ -28,8 +28,14 @@ std::optional<Response> getIndex(const ApiCall &call)
     }
     QJsonObject index{{u"name"_s, u"nesoi"_s}, {u"version"_s, u"" NESOI_VERSION ""_s}, {u"resources"_s, resources}};
     if (call.access) {
-        index[u"token"_s] = QJsonObject{{u"allow"_s, QJsonDocument::fromJson(call.access->rules.print()).object()},
-                                        {u"name"_s, QString::fromUtf8(call.access->name)}};
+        const Token &token = *call.access;
+        QJsonObject shown{{u"allow"_s, QJsonDocument::fromJson(token.rules.print()).object()},
+                          {u"name"_s, QString::fromUtf8(token.name)}};
+        if (token.expires != Token().expires)
+            shown[u"expires"_s] = QString::fromLatin1(printExpiry(token.expires));
+        if (token.trust)
+            shown[u"subject"_s] = QString::fromLatin1(token.subject);
+        index[u"token"_s] = shown;
     }
     return Response{.body = toText(index)};
 }

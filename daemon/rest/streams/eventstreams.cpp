@@ -208,6 +208,10 @@ void EventStreams::send(quint64 token, const QByteArray &bytes, Clock::time_poin
 {
     if (!m_streams.contains(token))
         return;
+    if (!m_callbacks.isCurrent(m_streams.at(token).group->first.first.access)) {
+        clientDisconnected(token);
+        return m_callbacks.endStream(token);
+    }
     const bool isTaken = m_callbacks.stream(token, bytes);
     const auto place = m_streams.find(token);
     if (place == m_streams.end())

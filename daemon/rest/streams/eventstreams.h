@@ -49,6 +49,8 @@ public:
         std::function<bool(quint64 token, const QByteArray &bytes)> stream;
         std::function<void(quint64 token)> endStream;
         std::function<bool()> hasTime = [] { return true; };
+        /// Authenticator::isCurrent(). A stream ends before it would get anything with an outdated token.
+        std::function<bool(const TokenPointer &)> isCurrent = [](const TokenPointer &) { return true; };
     };
 
     EventStreams(const EventBuffer &events, LiveState &state, Callbacks callbacks);

@@ -190,10 +190,8 @@ void LongPolls::endOutdated(const std::function<bool(const TokenPointer &)> &isC
     }
     for (const quint64 token : tokens) {
         const auto place = m_waiting.find(token);
-        Response response = Response::refusal(
-            {503, "token-changed", "The token of this request changed or expired while it waited: send it again."});
         remove(place);
-        m_callbacks.answer(token, std::move(response));
+        m_callbacks.answer(token, Response::refusal(tokenChanged()));
     }
 }
 

@@ -135,6 +135,7 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
     write.warning = takeWarningHeader(call, write.document, newSchema);
     write.hasHiddenCounterpart = hasHiddenCounterpart(call.access, write.document.path);
     write.isHeartbeat = isHeartbeat(write, call.node.store);
+    call.handling.isHeartbeat = write.isHeartbeat;
     // The master is the claimant with the latest heartbeat, so a crash must not lose that of a claimant.
     write.asksForKeepAlives = write.isHeartbeat
         && hasPreference(call.request.field("Prefer").value_or(QByteArray()), "keep-alive")

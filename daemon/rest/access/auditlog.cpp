@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/access/auditlog.h"
+
+#include "logging.h"
+
+#include <QDateTime>
+#include <QFile>
+
+#include <fcntl.h>
+#include <pthread.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <chrono>
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qsizetype maxPendingAuditBytes = 8 * 1024 * 1024;
+constexpr auto droppedLinesInterval = std::chrono::seconds(1); ///< Dropped lines are reported within this time.
+
+} // namespace
+
+QByteArray beginAuditLine()
+{
+    return R"({"time": ")" + QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs).toLatin1() + '"';
+}
+
+AuditLog::AuditLog(QString file)
+    : m_file(std::move(file))
+{
+}
+
+AuditLog::~AuditLog()
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        m_isStopping = true;
+    }
+    m_changed.notify_one();
+    if (m_thread.joinable())
+        m_thread.join();
+    if (m_descriptor >= 0)
+        ::close(m_descriptor);
+}
+
+std::optional<QString> AuditLog::start()
+{
+    if (!open())
+        return u"Cannot write the audit log %1: %2. Choose another --audit-log."_s.arg(m_file, qt_error_string(errno));
+    m_thread = std::thread([this] { run(); });
+    pthread_setname_np(m_thread.native_handle(), "audit");
+    return std::nullopt;
+}
+
+void AuditLog::add(const QByteArray &line)
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_pending.size() > maxPendingAuditBytes)
+        return drop();
+    m_pending += line;
+    m_changed.notify_one();
+}
+
+/// Keeps the previous file if it fails.
+bool AuditLog::open()
+{
+    const int opened = m_file == u"-"
+        ? fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)
+        : ::open(QFile::encodeName(m_file).constData(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
+    if (opened >= 0 && m_descriptor >= 0)
+        ::close(m_descriptor);
+    if (opened >= 0)
+        m_descriptor = opened;
+    return opened >= 0;
+}
+
+void AuditLog::run()
+{
+    for (bool isLast = false; !isLast;) {
+        std::unique_lock lock(m_mutex);
+        m_changed.wait_for(lock, droppedLinesInterval, [this] { return m_isStopping || !m_pending.isEmpty(); });
+        const QByteArray lines = std::exchange(m_pending, {});
+        isLast = m_isStopping;
+        lock.unlock();
+        if (m_mustReopen.exchange(false) && !open())
+            qCWarning(lcAccess, "Cannot open the audit log %ls again, so the previous file stays in use: %ls.",
+                      qUtf16Printable(m_file), qUtf16Printable(qt_error_string(errno)));
+        write(lines);
+    }
+}
+
+void AuditLog::write(const QByteArray &lines)
+{
+    const auto writeLine = [this](const QByteArray &line) {
+        // One line at a time, so that other lines on the standard error do not end up inside it.
+        const QByteArray bytes = m_isInLine ? '\n' + line : line;
+        const ssize_t written = ::write(m_descriptor, bytes.constData(), static_cast<size_t>(bytes.size()));
+        const bool isWhole = written == bytes.size();
+        if (written > 0)
+            m_isInLine = !isWhole;
+        if (!std::exchange(m_isFailing, !isWhole) && !isWhole)
+            qCWarning(lcAccess, "Cannot write the audit log %ls, so lines are dropped. Check its disk.",
+                      qUtf16Printable(m_file));
+        return isWhole;
+    };
+    const quint64 dropped = m_dropped;
+    if (dropped > m_reported
+        && writeLine(beginAuditLine() + R"(, "event": "dropped", "lines": )" + QByteArray::number(dropped - m_reported)
+                     + "}\n"))
+        m_reported = dropped;
+    for (qsizetype begin = 0; begin < lines.size();) {
+        const qsizetype end = lines.indexOf('\n', begin) + 1;
+        if (!writeLine(lines.sliced(begin, end - begin)))
+            drop();
+        begin = end;
+    }
+}
+
+} // namespace nesoi

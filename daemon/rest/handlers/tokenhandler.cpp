@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "gossip/gossipservice.h"
+#include "gossip/level.h"
+#include "rest/handlers/handlers.h"
+#include "rest/jsontext.h"
+#include "rest/writes/httpwrite.h"
+#include "rest/writes/parsebody.h"
+#include "rollout/rollout.h"
+#include "store/batch.h"
+#include "store/rotation.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+#include <map>
+#include <memory>
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qint64 defaultOverlapSeconds = 3600;
+constexpr qint64 maxOverlapSeconds = 30 * 24 * 3600;
+
+/// Has the leader confirm that a write builds on the latest version. Otherwise it could bring back a secret that
+/// another node has just replaced, which would revoke the new one.
+std::optional<Response> submitTokenWrite(const ApiCall &call, Result<WriteRequest, Problem> &&write,
+                                         WriteRequest::Derivation derivation)
+{
+    if (write) {
+        write->derivation = std::make_shared<WriteRequest::Derivation>(std::move(derivation));
+        write->buildsOnLatest = true;
+    }
+    return submitWrite(call.node, std::move(write), call.request.isAlone);
+}
+
+/// Returns the overlap in microseconds.
+Result<qint64, Problem> parseOverlap(QByteArrayView body)
+{
+    const auto object = parseCanonicalObject(body.trimmed().isEmpty() ? "{}" : body, 2);
+    if (!object)
+        return object.error();
+    const JsonMember *member = object->find("overlap");
+    bool isNumber = true;
+    const double seconds = member ? member->text.toDouble(&isNumber) : defaultOverlapSeconds;
+    if (object->members.size() > (member ? 1U : 0U) || !isNumber || seconds < 0 || seconds > maxOverlapSeconds)
+        return Problem{400, "bad-overlap",
+                       R"(Send only the seconds for which the old secret stays valid, such as {"overlap": 3600}. The )"
+                       "maximum is 30 days.",
+                       "/overlap"};
+    return static_cast<qint64>(seconds * 1e6);
+}
+
+/// Returns the document of a token with a new secret. token: null if there is none.
+Result<Document, Problem> rotatedDocument(const NodeContext &node, const ResourcePath &path, const RecordPointer &token,
+                                          qint64 overlap)
+{
+    if (!token)
+        return Problem{404, "not-found", path.text() + " does not exist, so it cannot be rotated: create it with PUT."};
+    auto document = parseBody(node, path, token->body(), storedLimits);
+    if (document && document->newSecret.isEmpty())
+        return Problem{409, "no-secret", path.text() + " has no secret, so there is nothing to rotate."};
+    if (isRevokedToken(token->body()))
+        return Problem{409, "no-secret", path.text() + " is revoked: review it, and PUT it to get a new secret."};
+    const auto now = HybridTime::fromMicroseconds(node.liveness.now());
+    if (previousSecretsAfterRotation(*token, now, overlap).size() > maxPreviousSecrets)
+        return Problem{409, "too-many-secrets",
+                       path.text() + " already has 8 previous secrets: wait until one ends, or rotate with overlap 0."};
+    return document;
+}
+
+/// What one token has written and is still there.
+struct Leftovers {
+    int hosts = 0;
+    QJsonArray rollouts;
+    QJsonArray hooks;
+};
+
+/// Returns them by the names of the tokens. In open mode, these are addresses.
+std::map<QByteArray, Leftovers, std::less<>> findLeftovers(const Store &store)
+{
+    std::map<QByteArray, Leftovers, std::less<>> all;
+    const auto of = [&all](QByteArrayView client) -> Leftovers & { return all[tokenNameOf(client).toByteArray()]; };
+    for (const RecordPointer &host : store.liveRecords(ResourceKind::Host))
+        ++of(host->client()).hosts;
+    for (const RecordPointer &hook : store.liveRecords(ResourceKind::Hook))
+        of(hook->client()).hooks.append(QString::fromLatin1(hook->pathText()));
+    for (const RecordPointer &record : store.liveRecords(ResourceKind::Rollout)) {
+        const bool isRunning = rolloutStateOf(record->body()) <= RolloutState::Promoting;
+        if (const auto rollout = isRunning ? Rollout::parse(*record) : std::nullopt)
+            of(rollout->client).rollouts.append(QString::fromLatin1(record->pathText()));
+    }
+    return all;
+}
+
+bool hasTokenEnded(const NodeContext &node, const QByteArray &name)
+{
+    const auto path = ResourcePath::tokens().member(name);
+    const RecordPointer record = path ? node.store.findIncludingTombstone(*path) : RecordPointer();
+    if (!record || record->isTombstone())
+        return record != nullptr;
+    const auto token = parseToken(record->body());
+    return token && (token->isRevoked || token->expires <= node.liveness.now());
+}
+
+} // namespace
+
+std::optional<Response> putToken(const ApiCall &call)
+{
+    const ResourcePath &path = *call.resource;
+    const auto document = parseBody(call.node, path, call.request.body, documentLimits(call.node));
+    for (const QByteArrayView field : {"quota", "trust"}) {
+        const bool isUsed = document && !topLevelMember(document->text, field).isNull();
+        const QByteArray feature = "A token with `" + field.toByteArray() + '`';
+        if (auto problem = isUsed ? checkLevel(call.node.gossip.view()->members, identityLevel, feature) : std::nullopt)
+            return Response::of(*problem);
+    }
+    auto write = prepareWrite(call, WriteRequest::Operation::Put, Result(document));
+    const auto derive = [path, document, precondition = write ? write->precondition : Precondition()](
+                            const RecordPointer &base) -> Result<Document, Problem> {
+        if (!base && !precondition.allowsWrite({}))
+            return preconditionFailed(path);
+        return document;
+    };
+    return submitTokenWrite(call, std::move(write), {{}, derive});
+}
+
+std::optional<Response> postRotation(const ApiCall &call)
+{
+    const auto overlap = parseOverlap(call.request.body);
+    if (!overlap)
+        return Response::of(overlap.error());
+    if (auto problem
+        = *overlap > 0 ? checkLevel(call.node.gossip.view()->members, identityLevel, "An overlap") : std::nullopt)
+        return Response::of(*problem);
+    const ResourcePath &path = *call.resource;
+    auto write = prepareWrite(call, WriteRequest::Operation::Put, Document{.path = path, .text = {}});
+    if (write)
+        write->overlap = *overlap;
+    const auto derive = [&node = call.node, path, overlap = *overlap](const RecordPointer &base) {
+        return rotatedDocument(node, path, base, overlap);
+    };
+    return submitTokenWrite(call, std::move(write), {{}, derive});
+}
+
+std::optional<Response> getLeftovers(const ApiCall &call)
+{
+    const auto wanted = call.target.value("token");
+    QJsonObject listed;
+    for (const auto &[name, left] : findLeftovers(call.node.store)) {
+        if (wanted ? name == *wanted : hasTokenEnded(call.node, name)) {
+            listed[QString::fromLatin1(name)]
+                = QJsonObject{{u"hosts"_s, left.hosts}, {u"rollouts"_s, left.rollouts}, {u"web_hooks"_s, left.hooks}};
+        }
+    }
+    return Response{.body = toText(listed)};
+}
+
+} // namespace nesoi
