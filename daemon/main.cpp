@@ -9,6 +9,7 @@
 #include "logging.h"
 #include "node.h"
 #include "options.h"
+#include "rest/access/auditlog.h"
 #include "stopsignals.h"
 #include "storage/sqlitelog.h"
 
@@ -94,6 +95,8 @@ int check(const Options &options)
             return fail(*error);
     }
     if (const auto error = options.backupDir.isEmpty() ? std::nullopt : BackupFolder::check(options.backupDir))
+        return fail(*error);
+    if (const auto error = options.auditLog.isEmpty() ? std::nullopt : AuditLog::check(options.auditLog))
         return fail(*error);
     const SqliteLog::Settings file{.file = options.dataFile,
                                    .historyBytes = options.historyBytes,

@@ -261,7 +261,7 @@ Command makeTokenCommand(CommonOptions & /*common*/)
     command.summary = "Creates, lists, rotates and revokes tokens";
     command.examples = {
         {"Create a token for instances", "nesoi token create shop --preset instance --app shop --srv shop >shop.token"},
-        {"Replace its secret without an outage", "nesoi token rotate shop --overlap 1h >shop.token"},
+        {"Replace its secret without an outage", "nesoi token rotate shop --overlap 1h >new.token"},
     };
     return command;
 }
@@ -341,8 +341,8 @@ Command makeTokenRotateCommand(CommonOptions &common)
         copiesOption(common),
     };
     command.examples = {
-        {"Leave a day to deliver the new secret", "nesoi token rotate shop --overlap 1d >shop.token"},
-        {"End a leaked secret at once", "nesoi token rotate shop --overlap 0 >shop.token"},
+        {"Leave a day to deliver the new secret", "nesoi token rotate shop --overlap 1d >new.token"},
+        {"End a leaked secret at once", "nesoi token rotate shop --overlap 0 >new.token"},
     };
     command.run = [name, overlap, &common] { return rotateToken(common, *name, *overlap); };
     return command;

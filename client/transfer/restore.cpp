@@ -49,7 +49,7 @@ constexpr std::array<ChangeKind, 7> changeKinds{{
     {"replaced", "", true},
     {"deleted", ": not in the backup", true},
     {"kept", ": not in the backup, or hosts that are alive", false},
-    {"revoked", ": tokens that stay deleted", false},
+    {"revoked", ": tokens whose secret stays revoked", false},
     {"expired", ": hosts whose ttl has passed", false},
     {"other", "", true}, // Those of a newer node
 }};
@@ -145,7 +145,7 @@ void RestoreReport::finish(const std::function<std::vector<std::string>(const st
         printSection("Changes to " + printable(path) + ':', lines);
     }
     printSection("Tokens that are restored:", m_returningTokens);
-    printSection("Tokens that are not restored, because they were deleted:", m_revokedTokens);
+    printSection("Tokens that are not restored, because they were deleted or rotated:", m_revokedTokens);
     printSection("Tokens that are not in the backup:", m_otherTokens);
     std::string summary;
     for (std::size_t kind = 0; kind < changeKinds.size(); ++kind) {

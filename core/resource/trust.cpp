@@ -30,12 +30,14 @@ QJsonArray asJsonArray(const QJsonValue &value)
     return value.isArray() ? value.toArray() : QJsonArray{value};
 }
 
-/// Returns whether two values, or arrays of values, have one in common.
+/// Returns whether two values, or arrays of values, have one in common. A given integer also counts as its digits.
 bool shareValue(const QJsonValue &wanted, const QJsonValue &given)
 {
     const QJsonArray values = asJsonArray(given);
     const QJsonArray choices = asJsonArray(wanted);
-    return std::any_of(choices.begin(), choices.end(), [&](const QJsonValue &one) { return values.contains(one); });
+    return std::any_of(values.begin(), values.end(), [&](const QJsonValue &one) {
+        return choices.contains(one) || (one.toInteger(-1) >= 0 && choices.contains(QString::number(one.toInteger())));
+    });
 }
 
 std::optional<Problem> checkRequiredClaims(const QJsonObject &claims)

@@ -34,8 +34,8 @@ Problem quotaExceeded(const Account &account, qint64 growth)
             .type = "storage-full",
             .detail = "This would exceed the token's quota of " + QByteArray::number(account.quota())
                 + " bytes: " + describeUsage(account) + ", and needs " + QByteArray::number(growth)
-                + " more. Delete or shorten resources, or ask an administrator to raise the quota. A deleted resource "
-                  "still uses a little space for up to 30 days.",
+                + " more. Ask an administrator to raise the quota, or shorten or delete live resources. What deleted "
+                  "resources use is only freed after up to 30 days.",
             .subtype = "quota"};
 }
 
@@ -43,8 +43,8 @@ Problem storageFull(const QByteArray &usage)
 {
     return {507, "storage-full",
             "The stored data has reached --max-storage: " + usage
-                + ". Delete or shorten resources, or raise the limit on every node. A deleted resource still uses a "
-                  "little space for up to 30 days."};
+                + ". Raise the limit on every node, or shorten or delete live resources. What deleted resources use is "
+                  "only freed after up to 30 days."};
 }
 
 } // namespace

@@ -44,8 +44,8 @@ RequestNote::Kind auditKindOf(const ApiCall &call, const Route &route)
 {
     using enum RequestNote::Kind;
     if (route.method != Route::Method::Get) {
-        const bool changesNothing = call.handling.isHeartbeat || route.access == Access::Members
-            || route.handler == postKeepAlive || route.handler == postCheck;
+        const bool changesNothing
+            = call.handling.isHeartbeat || route.handler == postKeepAlive || route.handler == postCheck;
         if (route.handler == postBatch)
             return BulkRead;
         return changesNothing ? Other : Write;
@@ -183,6 +183,10 @@ Result<TokenPointer, Problem> RestApi::checkAccess(const Request &request, const
 /// Logs a request that a handler has got. If the response follows later, its token is checked again before it is sent.
 void RestApi::review(const ApiCall &call, const RouteMatch &match, const std::optional<Response> &response)
 {
+    if (match.route->access == Access::Members) // Refusals are a part of the nodes' protocol.
+        return;
+    if (match.route->maxBody == Route::upload && (!response || response->source))
+        return; // The transfer logs its own result, which follows the status of a response with progress.
     const auto kind = m_node.audit ? auditKindOf(call, *match.route) : RequestNote::Kind::Other;
     if (response) {
         if (kind != RequestNote::Kind::Other || isAccessRefusal(response->status))
@@ -190,8 +194,7 @@ void RestApi::review(const ApiCall &call, const RouteMatch &match, const std::op
         return;
     }
     const TokenPointer token = call.access && showsStoredData(*match.route) ? call.access : nullptr;
-    const bool mayBeRefused = match.route->maxBody == Route::upload;
-    const auto note = kind != RequestNote::Kind::Other || mayBeRefused
+    const auto note = kind != RequestNote::Kind::Other
         ? std::make_shared<RequestNote>(m_node.audit, call.request, call.identity(), kind)
         : nullptr;
     if (!token && !note)
@@ -214,8 +217,11 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
     const auto access = checkAccess(request, match);
     if (!access)
         return Response::refusal(access.error());
-    if (isFromWebHook(request))
+    if (isFromWebHook(request)) {
+        RequestNote(m_node.audit, request, *access ? (*access)->client() : QByteArray(), RequestNote::Kind::Other)
+            .finish(hookLoop());
         return hookLoop();
+    }
     if (!request.rule || !match.route)
         return respondWithoutRoute(request, match);
     if (match.route->method == Route::Method::Get) {

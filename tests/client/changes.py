@@ -138,7 +138,7 @@ class Undoing(ChangeTest):
             with self.subTest(arguments=arguments):
                 screen = Screen(self, self.nesoi, *naming(self.node), *arguments)
                 self.assertEqual(screen.exit_code(), 0)
-                self.assertIn(r"a\u061c\u202e\u2029b", screen.text())
+                self.assertRegex(screen.text(), r"a\\u061c\\u202e(\\u2029| )b")  # A reason has only one line.
                 self.assertNotRegex(screen.text(), "[\u061c\u202e\u2029]")
         self.assertIn("\u061c\u202e", self.expect(0, "get", host).stdout)
 

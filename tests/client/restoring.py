@@ -80,11 +80,11 @@ class Restoring(RestoreTest):
         differences = 'Changes to /app/shop:\n  "bad" → "good"\n\n'
         self.assertEqual(preview, "created /app/gone\nkept /app/new\nreplaced /app/shop\n\n" + differences +
                                   "Tokens that are restored:\nreplaced /tokens/changed\n\n"
-                                  "Tokens that are not restored, because they were deleted:\n"
+                                  "Tokens that are not restored, because they were deleted or rotated:\n"
                                   "revoked /tokens/revoked\n\n"
                                   "Preview, nothing is written yet:\n  1 created\n  2 replaced\n"
                                   "  1 kept: not in the backup, or hosts that are alive\n"
-                                  "  1 revoked: tokens that stay deleted\n")
+                                  "  1 revoked: tokens whose secret stays revoked\n")
         self.assertEqual(self.configs(), {"shop": "bad", "new": 2})
         self.assertEqual(self.restore(),
                          preview.replace(differences, "").replace("Preview, nothing is written yet", "Restored"))

@@ -29,6 +29,16 @@ class Matching(IssuerTest):
             with self.subTest(changes):
                 self.assert_refused(self.issuer.jwt(**valid | changes), "claim")
 
+    def test_digits_match_a_number(self):
+        self.trust(claims={"project": "4711"})
+        self.assert_accepted(self.issuer.jwt(project=4711))
+        self.assert_refused(self.issuer.jwt(project=4711.5), "claim")
+
+    def test_a_refusal_names_the_claim_of_the_closest_token(self):
+        self.trust(name="a", claims={"project": "4711"})
+        self.trust(name="b", claims={"sub": "bob"})
+        self.assert_refused(self.issuer.jwt(), "`sub`")
+
     def test_a_list_means_any_of_its_values(self):
         self.trust(claims={"groups": ["ops", "sre"]})
         for groups in "ops", "sre", ["sales", "sre"]:

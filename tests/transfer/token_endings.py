@@ -75,6 +75,14 @@ class Endings(TokenTest):
         for secret in secrets:
             self.ask(401, secret, "GET", SHOP)
 
+    def test_a_rotation_is_in_the_history_and_needs_a_valid_token(self):
+        self.token("shop", {})
+        self.ask(200, None, "POST", "/tokens/shop/rotate", {"overlap": 60})
+        self.assertEqual(self.node.get("/tokens/shop/history")[0]["reason"], "Rotated, with an overlap of 60 s")
+        self.node.put("/tokens/shop", {"allow": {}, "expires": "2020-01-01 00:00:00"})
+        for name, advice in (("shop", "a later `expires`"), ("admin", "cluster key"), ("missing", "create it")):
+            self.assertIn(advice, self.node.request("POST", f"/tokens/{name}/rotate")[1].decode())
+
     def test_edits_on_other_nodes_do_not_revoke_a_new_secret(self):
         nodes = [self.node] + [self.start_with_key("--seed", f"127.0.0.1:{self.node.port}") for _ in range(2)]
         eventually("one leader", lambda: all(len(node.get("/cluster")["members"]) == 3 for node in nodes)
@@ -144,6 +152,13 @@ class Audit(TokenTest):
         self.assertIn("Refused POST /import", self.node.log())
         self.assertIn("Refused GET /app/bank", self.node.log())
 
+    def test_an_import_with_progress_is_logged_with_its_result(self):
+        for name in ("bank", "shop"):
+            self.ask(200, self.shop, "POST", "/import", export_of({f"/app/{name}": {"name": name, "config": 1}}),
+                     {"Accept": "application/x-ndjson"})
+        self.assertEqual([(line["event"], line["status"]) for line in self.lines()], [("refusal", 403), ("write", 200)])
+        self.assertIn("Refused POST /import", self.node.log())
+
     def test_strangers_cannot_crowd_out_the_refusals_of_a_token(self):
         self.ask(204, None, "DELETE", "/tokens/shop")
         sent = 0
@@ -173,8 +188,9 @@ class Audit(TokenTest):
         self.assertEqual(self.node.log().count("Cannot write the audit log"), 1)
 
     def test_a_node_does_not_start_without_its_audit_log(self):
-        ended = subprocess.run([self.nesoid, "--address", "127.0.0.1", "--port", "0", "--data-file", self.folder / "a.db",
-                                "--audit-log", self.folder / "missing/audit.log"],
-                               capture_output=True, text=True, timeout=LIMIT)
-        self.assertEqual(ended.returncode, 1)
-        self.assertIn("Choose another --audit-log", ended.stderr)
+        command = [self.nesoid, "--address", "127.0.0.1", "--port", "0", "--data-file", self.folder / "a.db",
+                   "--audit-log", self.folder / "missing/audit.log"]
+        for more in ([], ["--check"]):
+            ended = subprocess.run(command + more, capture_output=True, text=True, timeout=LIMIT)
+            self.assertEqual(ended.returncode, 1)
+            self.assertIn("Choose another --audit-log", ended.stderr)

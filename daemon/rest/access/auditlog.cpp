@@ -6,7 +6,7 @@
 #include "logging.h"
 
 #include <QDateTime>
-#include <QFile>
+#include <QFileInfo>
 
 #include <fcntl.h>
 #include <pthread.h>
@@ -26,6 +26,12 @@ namespace
 
 constexpr qsizetype maxPendingAuditBytes = 8 * 1024 * 1024;
 constexpr auto droppedLinesInterval = std::chrono::seconds(1); ///< Dropped lines are reported within this time.
+
+QString cannotWriteAuditLog(const QString &file)
+{
+    const QString reason = qt_error_string(errno);
+    return u"Cannot write the audit log %1: %2. Choose another --audit-log."_s.arg(file, reason);
+}
 
 } // namespace
 
@@ -52,10 +58,18 @@ AuditLog::~AuditLog()
         ::close(m_descriptor);
 }
 
+std::optional<QString> AuditLog::check(const QString &file)
+{
+    const QFileInfo info(file);
+    if (file == u"-" || access(QFile::encodeName(info.exists() ? file : info.path()).constData(), W_OK) == 0)
+        return std::nullopt;
+    return cannotWriteAuditLog(file);
+}
+
 std::optional<QString> AuditLog::start()
 {
     if (!open())
-        return u"Cannot write the audit log %1: %2. Choose another --audit-log."_s.arg(m_file, qt_error_string(errno));
+        return cannotWriteAuditLog(m_file);
     m_thread = std::thread([this] { run(); });
     pthread_setname_np(m_thread.native_handle(), "audit");
     return std::nullopt;

@@ -27,6 +27,8 @@ public:
     ~AuditLog();
     Q_DISABLE_COPY_MOVE(AuditLog)
 
+    /// Returns why start() would fail, without creating the file.
+    [[nodiscard]] static std::optional<QString> check(const QString &file);
     /// Opens the file and starts the thread. Returns why that has failed.
     [[nodiscard]] std::optional<QString> start();
     /// Makes the next lines go to the file that now has the name.

@@ -20,7 +20,7 @@ namespace nesoi
 /// What the logs say about a request, once its response is known: a refusal goes to the node's log and the AuditLog, a
 /// write or a bulk read only to the latter. A write whose client has left without a response is logged at the end.
 ///
-/// Threads: the worker's.
+/// Threads: one at a time.
 class RequestNote
 {
 public:

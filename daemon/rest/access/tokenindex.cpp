@@ -97,13 +97,16 @@ QByteArray changedTokenName(const TokenIndex::Snapshot &tokens, const Record &re
 TokenPointer TrustedIssuers::findToken(const Jwt &jwt, qint64 now) const
 {
     TokenPointer best;
-    std::tuple<bool, bool, qsizetype, QByteArray> bestRank; // The lowest wins.
+    std::tuple<bool, bool, bool, qsizetype, QByteArray> bestRank; // The lowest wins.
+    const QString issuer = jwt.issuer();
     for (const TokenPointer &token : byName) {
         const Trust &trust = token->trust.value();
-        if (trust.issuer != jwt.issuer() || token->expires <= now)
+        if (trust.issuer != issuer || token->expires <= now)
             continue;
-        const std::tuple rank(!trust.isAudienceOf(jwt.claims()), trust.findWrongClaim(jwt.claims()).has_value(),
-                              -trust.claims.size(), token->name);
+        const auto wrong = trust.findWrongClaim(jwt.claims());
+        const bool isForOthers = wrong && findClaim(jwt.claims(), *wrong).isUndefined();
+        const std::tuple rank(!trust.isAudienceOf(jwt.claims()), wrong.has_value(), isForOthers, -trust.claims.size(),
+                              token->name);
         if (!best || rank < bestRank) {
             best = token;
             bestRank = rank;

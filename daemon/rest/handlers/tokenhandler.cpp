@@ -9,6 +9,7 @@
 #include "rest/writes/parsebody.h"
 #include "rollout/rollout.h"
 #include "store/batch.h"
+#include "store/recordfields.h"
 #include "store/rotation.h"
 
 #include <QJsonArray>
@@ -62,6 +63,8 @@ Result<qint64, Problem> parseOverlap(QByteArrayView body)
 Result<Document, Problem> rotatedDocument(const NodeContext &node, const ResourcePath &path, const RecordPointer &token,
                                           qint64 overlap)
 {
+    if (path.name() == "admin")
+        return Problem{409, "no-secret", "The administrator's token follows from the cluster key: rotate that key."};
     if (!token)
         return Problem{404, "not-found", path.text() + " does not exist, so it cannot be rotated: create it with PUT."};
     auto document = parseBody(node, path, token->body(), storedLimits);
@@ -69,6 +72,8 @@ Result<Document, Problem> rotatedDocument(const NodeContext &node, const Resourc
         return Problem{409, "no-secret", path.text() + " has no secret, so there is nothing to rotate."};
     if (isRevokedToken(token->body()))
         return Problem{409, "no-secret", path.text() + " is revoked: review it, and PUT it to get a new secret."};
+    if (const auto parsed = parseToken(token->body()); parsed && parsed->expires <= node.liveness.now())
+        return Problem{409, "no-secret", path.text() + " has expired: PUT it with a later `expires` first."};
     const auto now = HybridTime::fromMicroseconds(node.liveness.now());
     if (previousSecretsAfterRotation(*token, now, overlap).size() > maxPreviousSecrets)
         return Problem{409, "too-many-secrets",
@@ -142,8 +147,12 @@ std::optional<Response> postRotation(const ApiCall &call)
         return Response::of(*problem);
     const ResourcePath &path = *call.resource;
     auto write = prepareWrite(call, WriteRequest::Operation::Put, Document{.path = path, .text = {}});
-    if (write)
+    if (write) {
         write->overlap = *overlap;
+        if (write->fields.isEmpty()) // Otherwise the history would show a change without a difference.
+            write->fields
+                = fieldsWithReason("Rotated, with an overlap of " + QByteArray::number(*overlap / 1'000'000) + " s");
+    }
     const auto derive = [&node = call.node, path, overlap = *overlap](const RecordPointer &base) {
         return rotatedDocument(node, path, base, overlap);
     };

@@ -5,6 +5,7 @@
 
 #include "http/requestbody.h"
 #include "resource/canonicaljson.h"
+#include "rest/access/requestnote.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/httpwrite.h"
 
@@ -138,6 +139,7 @@ struct TransferRequest {
     bool wantsProgress = false;
     Pass::Read read;
     Reply reply;
+    std::shared_ptr<RequestNote> note;
 };
 
 std::optional<Problem> decompressUpload(const NodeContext &node, Upload &upload, const Pass::Progress &progress)
@@ -179,6 +181,7 @@ void runTransfer(const NodeContext &node, TransferRequest &request, Transfer &tr
             result = copies.error();
     }
     request.upload = {}; // The file is gone when the client gets the response.
+    request.note->finish(result ? Response() : Response::of(result.error()));
     if (!request.wantsProgress)
         return request.reply.then(reportResponse)(std::move(result));
     const std::lock_guard lock(transfer.mutex);
@@ -231,8 +234,10 @@ std::optional<Response> Transfers::begin(const ApiCall &call, Pass::Read read)
             return Response::refusal(*problem);
     }
     const bool wantsProgress = call.request.field("Accept").value_or(QByteArray()).contains(jsonLines);
-    TransferRequest request{std::move(upload), call.client(), *fields,         *isDryRun,
-                            *copies,           wantsProgress, std::move(read), call.request.reply()};
+    auto note = std::make_shared<RequestNote>(m_node.audit, call.request, call.identity(),
+                                              *isDryRun ? RequestNote::Kind::Other : RequestNote::Kind::Write);
+    TransferRequest request{std::move(upload), call.client(),        *fields,        *isDryRun, *copies, wantsProgress,
+                            std::move(read),   call.request.reply(), std::move(note)};
     const auto transfer = std::make_shared<Transfer>();
     m_transfers.emplace(call.request.token, transfer);
     m_pool.start(
