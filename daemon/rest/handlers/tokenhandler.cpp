@@ -132,7 +132,7 @@ std::optional<Response> putToken(const ApiCall &call)
                             const RecordPointer &base) -> Result<Document, Problem> {
         if (!base && !precondition.allowsWrite({}))
             return preconditionFailed(path);
-        return document;
+        return Result(document);
     };
     return submitTokenWrite(call, std::move(write), {{}, derive});
 }
