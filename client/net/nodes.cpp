@@ -256,7 +256,7 @@ void NodeRequest::receive(HttpResponse response)
 }
 
 /// Sends the request to the same node again if its token has been replaced or edited in the meantime, or if the node is
-/// fetching the keys for a JWT. In these cases, the node has written nothing. Returns false for all other responses.
+/// fetching the keys for a JWT. Returns false for all other responses.
 bool NodeRequest::retryForToken(const HttpResponse &response)
 {
     const bool lacksKeys = hasProblemType(response, "issuer-keys");
@@ -267,6 +267,7 @@ bool NodeRequest::retryForToken(const HttpResponse &response)
     if (response.status == 401 && m_token == sent)
         return false;
     ++m_tokenRetries;
+    m_failures.isRepeated |= response.status == 403; // The token has changed while the node was writing.
     if (lacksKeys)
         m_failoverTimer.start(issuerKeysInterval);
     else

@@ -99,6 +99,18 @@ class TokenRenewal(TokenTest):
         self.assertEqual((result.returncode, seen), (1, ["ey.old.jwt", large]))
         self.assertEqual(result.stderr, f"nesoi: The JWT has expired. The token is from line 1 of {token}.\n")
 
+    def test_a_write_that_may_have_been_stored_counts_as_repeated(self):
+        for first, code in (403, 0), (503, 1):
+            responses = [(first, {"type": "urn:nesoi:problem:token-changed"}),
+                         (404, {"type": "urn:nesoi:problem:not-found"})]
+
+            class Node(JsonHandler):
+                def do_DELETE(self):
+                    self.respond(*responses.pop(0))
+
+            result = self.call(None, "--node", self.serve(Node), "delete", "/srv/shop/web1")
+            self.assertEqual((result.returncode, responses), (code, []), result.stderr)
+
     def test_a_request_waits_briefly_for_the_keys_of_an_issuer(self):
         statuses = [503, 503, 200]
 
