@@ -147,16 +147,15 @@ bool Authenticator::verify(const Request &request, std::function<void()> resume)
 const SignInCache::Entry *Authenticator::findSignIn(QByteArrayView authorization)
 {
     SignInCache::Entry *entry = m_signIns.find(authorization);
-    if (!entry || (entry->issuers == m_tokens->issuers && isValid(entry->signIn.get())))
+    if (!entry || (entry->signIn->issuers == m_tokens->issuers && isValid(entry->signIn.get())))
         return entry;
     const auto result
-        = signIn(*m_tokens->issuers, *Jwt::parse(secretOf(authorization)), entry->signIn->key, m_node.liveness.now());
+        = signIn(m_tokens->issuers, *Jwt::parse(secretOf(authorization)), entry->signIn->key, m_node.liveness.now());
     if (!result) {
         m_signIns.remove(authorization);
         return nullptr;
     }
     entry->signIn = *result;
-    entry->issuers = m_tokens->issuers;
     return entry;
 }
 

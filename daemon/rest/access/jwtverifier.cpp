@@ -31,6 +31,15 @@ Problem missingIssuerKeys()
             "says why."};
 }
 
+SignInResult makeSignIn(const std::shared_ptr<const TrustedIssuers> &issuers, const TokenPointer &stored,
+                        const Jwt &jwt, const SigningKey &key, qint64 now)
+{
+    auto token = jwt.signInAs(*stored, now);
+    if (!token)
+        return token.error();
+    return std::make_shared<const SignIn>(SignIn{*std::move(token), stored, key, issuers});
+}
+
 } // namespace
 
 Problem untrustedIssuer()
@@ -38,17 +47,15 @@ Problem untrustedIssuer()
     return refusedJwt("No token trusts the issuer of this JWT: ask an administrator for a token with `trust`.");
 }
 
-SignInResult signIn(const TrustedIssuers &issuers, const Jwt &jwt, const SigningKey &key, qint64 now)
+SignInResult signIn(const std::shared_ptr<const TrustedIssuers> &issuers, const Jwt &jwt, const SigningKey &key,
+                    qint64 now)
 {
-    const TokenPointer stored = issuers.findToken(jwt, now);
+    const TokenPointer stored = issuers->findToken(jwt, now);
     if (!stored)
         return untrustedIssuer();
-    if (!issuers.keysOf(stored->trust.value()).contains(key))
+    if (!issuers->keysOf(stored->trust.value()).contains(key))
         return wrongSignature();
-    auto token = jwt.signInAs(*stored, now);
-    if (!token)
-        return token.error();
-    return std::make_shared<const SignIn>(SignIn{*std::move(token), stored, key});
+    return makeSignIn(issuers, stored, jwt, key, now);
 }
 
 JwtVerifier::JwtVerifier(TokenIndex &tokens, const QString &keyFile, std::function<qint64()> now)
@@ -100,7 +107,7 @@ void JwtVerifier::check(const Jwt &jwt, bool mayFetch, const Done &done)
     const Trust &trust = token->trust.value();
     const SigningKeys keys = issuers->keysOf(trust);
     if (const auto key = jwt.findSigningKey(keys))
-        return done(signIn(*issuers, jwt, *key, m_now()));
+        return done(makeSignIn(issuers, token, jwt, *key, m_now()));
     if (!trust.keys.isEmpty() || jwt.namesKeyIn(keys))
         return done(wrongSignature());
     if (!mayFetch)

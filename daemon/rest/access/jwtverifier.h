@@ -19,12 +19,14 @@ namespace nesoi
 struct SignIn : Token {
     TokenPointer stored; ///< The token that trusts the JWT.
     SigningKey key; ///< The key that has signed it.
+    std::shared_ptr<const TrustedIssuers> issuers; ///< Those among which `stored` was chosen.
 };
 using SignInResult = Result<std::shared_ptr<const SignIn>, Problem>;
 
 [[nodiscard]] Problem untrustedIssuer();
 /// Returns the sign-in of a JWT whose signature was made with this key, if a token trusts both.
-[[nodiscard]] SignInResult signIn(const TrustedIssuers &issuers, const Jwt &jwt, const SigningKey &key, qint64 now);
+[[nodiscard]] SignInResult signIn(const std::shared_ptr<const TrustedIssuers> &issuers, const Jwt &jwt,
+                                  const SigningKey &key, qint64 now);
 
 /// Checks JWTs that a worker has not seen before. It has a thread with a low priority, so that a flood of them delays
 /// no other request.

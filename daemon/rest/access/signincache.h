@@ -22,7 +22,6 @@ public:
     struct Entry {
         QByteArray authorization;
         std::shared_ptr<const SignIn> signIn;
-        std::shared_ptr<const TrustedIssuers> issuers{}; ///< For which signIn is right. Null: unknown.
     };
 
     /// Returns null if there is none. The result is valid until the next change.
