@@ -3,10 +3,9 @@
 
 #include "net/login.h"
 #include "base/apipath.h"
+#include "base/base64.h"
 #include "base/output.h"
 #include "net/credentials.h"
-
-#include <openssl/evp.h>
 
 #include <algorithm>
 #include <chrono>
@@ -97,12 +96,8 @@ ConfigValue parseJwtClaims(const std::string &jwt)
     std::string encoded = jwt.substr(begin, jwt.rfind('.') - begin);
     std::ranges::replace(encoded, '-', '+');
     std::ranges::replace(encoded, '_', '/');
-    const std::size_t size = encoded.size() * 3 / 4;
     encoded.append((4 - encoded.size() % 4) % 4, '=');
-    std::string decoded(encoded.size(), '\0');
-    EVP_DecodeBlock(reinterpret_cast<unsigned char *>(decoded.data()),
-                    reinterpret_cast<const unsigned char *>(encoded.data()), static_cast<int>(encoded.size()));
-    return parseResponse(decoded.substr(0, size));
+    return parseResponse(decodeBase64(encoded).value_or(""));
 }
 
 /// Copies the tokens from a successful response of the token endpoint.

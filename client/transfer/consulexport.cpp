@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "transfer/consulexport.h"
+#include "base/base64.h"
 #include "base/document.h"
 #include "config/encoding.h"
-
-#include <openssl/evp.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -41,21 +40,6 @@ std::optional<std::string> readWithoutComments(const UploadFile &file, std::uint
         at += length;
     }
     return text;
-}
-
-std::optional<std::string> decodeBase64(const std::string &text)
-{
-    const std::size_t padding = text.size() - std::min(text.find('='), text.size());
-    if (text.size() % 4 != 0 || padding > 2 || !text.ends_with(std::string(padding, '=')))
-        return std::nullopt;
-    const std::vector<unsigned char> encoded(text.begin(), text.end());
-    std::vector<unsigned char> bytes(text.size() / 4 * 3);
-    if (!text.empty()
-        && std::cmp_not_equal(EVP_DecodeBlock(bytes.data(), encoded.data(), static_cast<int>(encoded.size())),
-                              bytes.size()))
-        return std::nullopt;
-    bytes.resize(bytes.size() - padding); // OpenSSL decodes the padding as zeros.
-    return std::string(bytes.begin(), bytes.end());
 }
 
 /// Returns a member of an entry. `consul kv import` also accepts the capital letters of Consul's HTTP API.

@@ -36,7 +36,7 @@ bool addMissing(CompareResponse &response, const std::vector<RecordPointer> &rec
     for (const RecordPointer &record : records) {
         if (std::ranges::binary_search(listed, fingerprintOf(*record, response.format).low))
             continue;
-        const qint64 size = storedSize(record->pathText(), record->body()) + record->fields().size();
+        const qint64 size = storedSizeOf(*record);
         if (size > room && !response.records.empty())
             return false;
         room -= size;

@@ -184,10 +184,7 @@ std::optional<Problem> checkHook(const CanonicalObject &object)
 QByteArray withoutControlCharacters(const QByteArray &text)
 {
     QString line = QString::fromUtf8(text);
-    const auto isControl = [](QChar character) {
-        return (character.category() == QChar::Other_Control && character != QChar::Tabulation)
-            || character == QChar::LineSeparator || character == QChar::ParagraphSeparator;
-    };
+    const auto isControl = [](QChar character) { return isControlOrLineBreak(character.unicode()); };
     std::ranges::replace_if(line, isControl, QChar(QChar::Space));
     return line.toUtf8();
 }
@@ -309,6 +306,12 @@ Document printDocument(const ResourcePath &path, CanonicalObject &&object)
     const QByteArrayView quoted = topLevelMember(document.text, "updated_at");
     document.updatedAtOffset = quoted.data() - document.text.constData() + 1;
     return document;
+}
+
+bool isControlOrLineBreak(char32_t character)
+{
+    return (character < 0x20 && character != '\t') || (character >= 0x7F && character <= 0x9F) || character == 0x2028
+        || character == 0x2029;
 }
 
 bool isMaster(QByteArrayView hostText)

@@ -79,6 +79,9 @@ KindTraits::Parse parseMaintenanceDocument;
 /// Prints a checked object, with a placeholder for updated_at.
 [[nodiscard]] Document printDocument(const ResourcePath &path, CanonicalObject &&object);
 
+/// Returns whether a reason must not have this character. Tabs are allowed.
+[[nodiscard]] bool isControlOrLineBreak(char32_t character);
+
 /// Returns whether the host with this canonical text has `"master": true`.
 [[nodiscard]] bool isMaster(QByteArrayView hostText);
 

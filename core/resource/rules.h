@@ -48,6 +48,8 @@ public:
     [[nodiscard]] bool allowsAllBelow(QByteArrayView path, Right right) const;
     /// Returns whether the right could hold for something below a path, whether or not it exists.
     [[nodiscard]] bool allowsSomeBelow(QByteArrayView path, Right right) const;
+    /// Returns whether the rules allow writing all tokens. Such a client can give itself every right.
+    [[nodiscard]] bool areOfAdministrator() const { return allowsAllBelow("/tokens", Right::Write); }
 
     [[nodiscard]] bool usesClaims() const;
     /// Returns the rules with the values of the claims, or a claim whose value cannot stand in its place. A value never

@@ -4,6 +4,7 @@
 #include "store/recordfields.h"
 
 #include "config/encoding.h"
+#include "resource/document.h"
 
 #include <algorithm>
 #include <string_view>
@@ -18,12 +19,6 @@ constexpr char reasonTag = 1; ///< The lowest tag, so this field is the first on
 constexpr char ownerTag = 3;
 constexpr qsizetype varintBase = 128;
 static_assert(maxReasonSize < varintBase * varintBase, "The size of a reason takes at most two bytes.");
-
-bool isControlOrLineBreak(char32_t character)
-{
-    return (character < 0x20 && character != '\t') || (character >= 0x7F && character <= 0x9F) || character == 0x2028
-        || character == 0x2029;
-}
 
 } // namespace
 

@@ -17,7 +17,7 @@ namespace
 
 bool isOfAdministrator(const Account &account)
 {
-    return account.name == "admin" || (account.token && account.token->rules.allowsAllBelow("/tokens", Right::Write));
+    return account.name == "admin" || (account.token && account.token->rules.areOfAdministrator());
 }
 
 QByteArray describeUsage(const Account &account)

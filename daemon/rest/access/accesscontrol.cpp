@@ -135,7 +135,7 @@ std::optional<QByteArray> missingRight(const Token &token, const Request &reques
     case Access::Metrics:
         return unless(rules.allows(Right::Read, "/metrics"), Right::Read, "/metrics");
     case Access::Administrator:
-        return unless(rules.allowsAllBelow("/tokens", Right::Write), Right::Write, "/tokens");
+        return unless(rules.areOfAdministrator(), Right::Write, "/tokens");
     case Access::Consul:
         if (resource)
             return missingRight(rules, request.head, *resource);

@@ -12,7 +12,6 @@
 #include <map>
 #include <vector>
 
-class QNetworkAccessManager;
 class QTimer;
 
 namespace nesoi

@@ -3,6 +3,8 @@
 
 #include "rest/access/jwt.h"
 
+#include "store/record.h"
+
 #include <QJsonDocument>
 #include <QRegularExpression>
 
@@ -24,7 +26,6 @@ namespace
 
 constexpr double maxIssuerLeadSeconds = 60; ///< How far the clock of an issuer may be ahead.
 constexpr double lastJwtSecond = 253'402'300'799; ///< The end of the year 9999.
-constexpr qsizetype maxSubjectClient = 128; ///< Record::maxClientSize.
 
 using JanssonValue = std::unique_ptr<json_t, decltype(&json_delete)>;
 
@@ -150,8 +151,8 @@ Result<Token, Problem> Jwt::signInAs(Token token, qint64 now) const
     QByteArray subject = claimText(m_claims, trust.subject);
     if (subject.isEmpty())
         subject = claimText(m_claims, u"sub"_s);
-    token.subject
-        = subject.toPercentEncoding("/:@|+=,").left(std::max<qsizetype>(maxSubjectClient - token.name.size() - 1, 0));
+    token.subject = subject.toPercentEncoding("/:@|+=,").left(
+        std::max<qsizetype>(Record::maxClientSize - token.name.size() - 1, 0));
     return token;
 }
 

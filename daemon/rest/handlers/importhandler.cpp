@@ -243,7 +243,7 @@ Result<Document, Problem> Import::parse(const QByteArray &key, QByteArrayView te
     if (path->kind() == ResourceKind::Hook && writable != text)
         m_unsigned.add(key);
     auto document = parseBody(m_node, *path, writable, storedLimits);
-    const bool isAdministrator = !m_access || m_access->rules.allowsAllBelow("/tokens", Right::Write);
+    const bool isAdministrator = !m_access || m_access->rules.areOfAdministrator();
     if (!document || isAdministrator || isStored(*document))
         return document;
     // Other tokens must not get around the limits of a PUT.
