@@ -17,6 +17,8 @@ namespace
 
 constexpr char reasonTag = 1; ///< The lowest tag, so this field is the first one.
 constexpr char ownerTag = 3;
+constexpr char approversTag = 6;
+constexpr char emergencyTag = 7;
 constexpr qsizetype varintBase = 128;
 static_assert(maxReasonSize < varintBase * varintBase, "The size of a reason takes at most two bytes.");
 
@@ -72,12 +74,37 @@ QByteArray withoutReason(const QByteArray &fields)
 
 QByteArray withOwner(const QByteArray &fields, QByteArrayView owner)
 {
-    return owner.isEmpty() ? fields : fields + printRecordField(ownerTag, owner);
+    if (owner.isEmpty())
+        return fields;
+    const QByteArray later = withoutReason(fields);
+    return fields.chopped(later.size()) + printRecordField(ownerTag, owner) + later;
 }
 
 QByteArrayView ownerIn(QByteArrayView fields)
 {
     return recordFieldIn(fields, ownerTag);
+}
+
+QByteArray withApprovers(const QByteArray &fields, const QByteArrayList &approvers)
+{
+    return approvers.isEmpty() ? fields : fields + printRecordField(approversTag, approvers.join(' '));
+}
+
+QByteArrayList approversIn(QByteArrayView fields)
+{
+    const QByteArrayView names = recordFieldIn(fields, approversTag);
+    const bool isValid = !names.isEmpty() && std::ranges::all_of(names, [](char c) { return c >= ' ' && c <= '~'; });
+    return isValid ? names.toByteArray().split(' ') : QByteArrayList();
+}
+
+QByteArray withEmergency(const QByteArray &fields)
+{
+    return fields + printRecordField(emergencyTag, "1");
+}
+
+bool isEmergency(QByteArrayView fields)
+{
+    return !recordFieldIn(fields, emergencyTag).isEmpty();
 }
 
 } // namespace nesoi

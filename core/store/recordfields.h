@@ -6,6 +6,7 @@
 #include "store/record.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 #include <QByteArrayView>
 
 namespace nesoi
@@ -33,10 +34,18 @@ constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
 [[nodiscard]] QByteArray withoutReason(const QByteArray &fields);
 
 /// Returns fields with the name of the account for which their record counts (ownerOf()). An empty name adds nothing.
-/// fields: empty, or only a reason.
+/// fields: those of a client's write.
 [[nodiscard]] QByteArray withOwner(const QByteArray &fields, QByteArrayView owner);
 /// Returns that name; empty if there is none.
 [[nodiscard]] QByteArrayView ownerIn(QByteArrayView fields);
+
+/// Returns fields with the clients that have approved the change. fields: empty, or only a reason.
+[[nodiscard]] QByteArray withApprovers(const QByteArray &fields, const QByteArrayList &approvers);
+[[nodiscard]] QByteArrayList approversIn(QByteArrayView fields);
+
+/// Returns fields with the mark of a write that goes around its application's policy. fields: empty, or only a reason.
+[[nodiscard]] QByteArray withEmergency(const QByteArray &fields);
+[[nodiscard]] bool isEmergency(QByteArrayView fields);
 
 [[nodiscard]] inline QByteArray reasonOf(const Record &record)
 {
