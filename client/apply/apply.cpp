@@ -141,6 +141,29 @@ public:
         return hasAll;
     }
 
+    /// Logs each change that a policy would refuse. Returns true if there is none, or if the node does not tell.
+    bool checkPolicies()
+    {
+        bool allowsAll = true;
+        for (const PlannedChange &change : m_changes) {
+            const bool isDirect = change.action == PlannedAction::Delete
+                || (change.action == PlannedAction::Replace && !m_options.rollout);
+            if (!isDirect || isSchemaPath(change.path) || m_nodes.isEmergency)
+                continue;
+            const HttpResponse response = sendAndWait(m_loop, m_nodes, commandRequest("GET", change.path + "/policy"));
+            if (response.status == 0 || isUnknownRoute(response)) // Compat(0.2.0): These nodes have no policies.
+                break;
+            if (response.status != 200)
+                continue;
+            log("The policy " + stringMember(parseResponse(response.body), "name") + " protects " + change.path
+                + (change.action == PlannedAction::Delete
+                       ? ". To delete it: nesoi delete " + change.path + " --emergency --reason TEXT"
+                       : ". To roll out this change, repeat the command with --rollout."));
+            allowsAll = false;
+        }
+        return allowsAll;
+    }
+
     /// Returns the exit code.
     int run()
     {
@@ -243,7 +266,8 @@ private:
         } else if (!response.isRepeated || !isStored(change, path)) {
             const bool isUnsafe = hasProblemType(response, "too-few-copies");
             log(change.path + ':');
-            m_exitCode = logRefusal(response, response.status == 412 ? "It has changed since it was compared." : "");
+            m_exitCode = logRefusal(
+                response, response.status == 412 ? "It has changed since it was compared." : rolloutAdvice(response));
             m_isUnknown = response.isRepeated && !isUnsafe;
             return isUnsafe;
         }
@@ -344,7 +368,7 @@ int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
         plan.exitCode = Failure;
     if (plan.exitCode == Success && !printsJson)
         printPlan(plan);
-    if (plan.exitCode == Success && !isPlanAcceptable(plan, options))
+    if (plan.exitCode == Success && (!isPlanAcceptable(plan, options) || !writer.checkPolicies()))
         plan.exitCode = Failure;
     if (plan.exitCode != Success || std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
         log("Nothing was written.");

@@ -35,7 +35,8 @@ bool isSchemaPath(std::string_view path)
 bool hasOwnHistory(std::string_view path)
 {
     return matchesPath(path,
-                       {"/app/*", "/app/*/schema", "/srv/*/*", "/srv/*/*/maintenance", "/*/*/web-hooks/*", "/tokens/*"})
+                       {"/app/*", "/app/*/schema", "/srv/*/*", "/srv/*/*/maintenance", "/*/*/web-hooks/*", "/tokens/*",
+                        "/policies/*"})
         && !matchesPath(path, {"/srv/*/web-hooks"}) && path.find_first_of("?#") == std::string_view::npos;
 }
 

@@ -39,7 +39,8 @@ Command makeApplyCommand(CommonOptions &common)
         folderOptions(options->apply),
         {Option{"--rollout", &options->rollsOut, "Rolls out each changed application in steps"}},
         rolloutOptions(options->rollout, "--rollout"),
-        {reasonOption(common), copiesOption(common), showSecretsOption(options->apply.plan.showsSecrets)},
+        {reasonOption(common), emergencyOption(common, {"--rollout"}), copiesOption(common),
+         showSecretsOption(options->apply.plan.showsSecrets)},
     });
     command.examples = {
         {"Write the files that differ", "nesoi apply config --reason \"release 12\""},

@@ -35,8 +35,8 @@ Command makeDeleteCommand(CommonOptions &common)
     command.name = "delete";
     command.synonyms = {"del", "remove", "rm"};
     command.summary = "Deletes a resource";
-    command.options
-        = {pathArgument(*path, "Such as /app/shop", resourcePatterns()), reasonOption(common), copiesOption(common)};
+    command.options = {pathArgument(*path, "Such as /app/shop", resourcePatterns()), reasonOption(common),
+                       emergencyOption(common), copiesOption(common)};
     command.examples = {{"Delete an application", "nesoi delete /app/shop --reason \"moved to /app/store\""}};
     command.check = [path, &common] { return checkCopies(common, *path); };
     command.run = [path, &common] { return deleteResource(common, *path); };

@@ -93,6 +93,7 @@ public:
     int run();
 
 private:
+    [[nodiscard]] std::string resumeCommand() const;
     void catchSignals();
     void receiveSignal(const signalfd_siginfo &info);
     HttpResponse send(HttpRequest request);
@@ -149,9 +150,16 @@ int EditCommand::run()
     if (code == Success || (!isEdited && !m_draft.hasEditorFiles()))
         m_draft.remove();
     else
-        log("Your text is kept. To continue: nesoi edit " + m_path + (m_options.rollsOut ? " --rollout" : "")
-            + " --resume " + quotedForShell(m_draft.file));
+        log("Your text is kept. To continue: " + resumeCommand());
     return code;
+}
+
+std::string EditCommand::resumeCommand() const
+{
+    const Nodes &nodes = m_common.nodes;
+    return "nesoi edit " + m_path + (m_options.rollsOut ? " --rollout" : "")
+        + (nodes.isEmergency ? " --emergency --reason " + quotedForShell(nodes.reason) : "") + " --resume "
+        + quotedForShell(m_draft.file);
 }
 
 void EditCommand::catchSignals()
@@ -316,6 +324,7 @@ int EditCommand::store(const std::string &text)
             explainConflict();
         return Failure;
     }
+    m_options.rollsOut = needsRollout(response); // For the command that continues
     if (response.status / 100 != 2)
         return fail(response);
     logWarnings(response.warning);
@@ -380,6 +389,7 @@ Command makeEditCommand(CommonOptions &common)
          "Continues with a text that could not be stored",
          {Completion::Kind::Files}},
         reasonOption(common),
+        emergencyOption(common),
         copiesOption(common),
     };
     command.options = joinOptions({own, optionalRolloutOptions(options->rollsOut, options->rollout)});

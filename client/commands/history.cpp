@@ -75,7 +75,12 @@ std::string entryText(const ConfigValue &entry, std::string_view name)
 /// Returns what is special about an entry, such as " (overwritten)".
 std::string remarksOn(const ConfigValue &entry)
 {
-    return std::string(entryText(entry, "overwritten") == "true" ? " (overwritten)" : "")
+    std::vector<std::string> approvers;
+    for (const ConfigValue &approver : memberOf(entry, "approved_by").children)
+        approvers.push_back(approver.text);
+    return (approvers.empty() ? "" : " (approved by " + listOf(approvers) + ')')
+        + (entryText(entry, "emergency") == "true" ? " (emergency)" : "")
+        + (entryText(entry, "overwritten") == "true" ? " (overwritten)" : "")
         + (entryText(entry, "follows_gap") == "true" ? " (after a gap)" : "");
 }
 

@@ -34,6 +34,7 @@ Command makeImportCommand(CommonOptions &common)
         {"--replace", &options->replaces,
          "Lets Consul's keys replace a configuration even\nif it loses keys, types or its file"},
         reasonOption(common),
+        emergencyOption(common),
         copiesOption(common),
     };
     command.examples = {

@@ -132,6 +132,7 @@ Command makePutCommand(CommonOptions &common)
         {"[FILE]", &options->file, "The new text. Default: the standard input", {Completion::Kind::Files}},
         formatOption(options->format, "by the extension of FILE, or else\nthe current format"),
         reasonOption(common),
+        emergencyOption(common),
         copiesOption(common),
     };
     command.examples = {

@@ -28,6 +28,7 @@ Command makeRestoreCommand(CommonOptions &common)
         {"--prune", &options->prunes, "Also deletes what is not in the backup"},
         {"--yes", &options->isConfirmed, "Restores without a preview and without asking"},
         reasonOption(common),
+        emergencyOption(common),
         copiesOption(common),
         showSecretsOption(options->showsSecrets),
     };

@@ -26,16 +26,11 @@ struct RolloutArguments {
 
 std::optional<Error> checkRollout(const CommonOptions &common, RolloutArguments &options)
 {
-    std::string &path = options.path;
     if (std::optional<Error> problem = checkInput(common, options.file, "FILE"))
         return problem;
-    if (std::optional<Error> problem = normalizeResourcePath("rollout", path))
-        return problem;
-    if (matchesPath(path, {"/app/*/rollout"}))
-        path.erase(path.rfind('/'));
-    if (!namesApplication(path))
-        return wrongValue("rollout needs an application, such as /app/shop", path);
-    return std::nullopt;
+    if (common.nodes.isEmergency && options.file.empty() && !options.promotes)
+        return Error{"--emergency needs a FILE, or --promote."};
+    return normalizeRolloutPath("rollout", options.path);
 }
 
 int runRollout(CommonOptions &common, RolloutArguments &options)
@@ -57,6 +52,12 @@ int runRollout(CommonOptions &common, RolloutArguments &options)
 Command makeRolloutCommand(CommonOptions &common)
 {
     const auto options = std::make_shared<RolloutArguments>();
+    const std::vector<Option> stepOptions = rolloutOptions(options->rollout, "FILE");
+    Option emergency = emergencyOption(common, {"--no-wait", "--abort"});
+    for (const Option &option : stepOptions)
+        emergency.excludes.push_back(option.name());
+    Option copies = copiesOption(common);
+    copies.needs = "--emergency"; // Otherwise the leader writes the application, and not this client.
     Command command;
     command.name = "rollout";
     command.summary = "Changes a configuration in steps, and rolls back if an instance fails";
@@ -70,28 +71,32 @@ Command makeRolloutCommand(CommonOptions &common)
              .refusesEmptyValue = true},
             formatOption(options->format, "as for put", "FILE"),
         },
-        rolloutOptions(options->rollout, "FILE"),
+        stepOptions,
         {
-            {"--no-wait", &options->rollout.returnsAtOnce, "Does not wait for the end of the rollout"},
+            {"--no-wait", &options->rollout.returnsAtOnce, "Does not wait for approvals or the end of the rollout"},
             {.synopsis = "--promote",
              .target = &options->promotes,
              .help = "Stores the change without the remaining steps",
              .excludes = {"FILE"}},
             {.synopsis = "--abort",
              .target = &options->aborts,
-             .help = "Rolls back the change, in batches",
+             .help = "Rolls back the change in batches, or withdraws it\nif it waits for approvals",
              .excludes = {"FILE", "--promote"}},
             {.synopsis = "--now",
              .target = &options->skipsBatches,
              .help = "Rolls back all instances at once, even if the\nrollback has already begun",
              .needs = "--abort"},
-            reasonOption(common), // There is no --copies: the leader writes the application, and not this client.
+            reasonOption(common),
+            emergency,
+            copies,
             showSecretsOption(options->rollout.showsSecrets),
         },
     });
     command.examples = {
         {"Roll out a file", "nesoi rollout /app/shop application.yml --reason \"larger pool\""},
         {"Try it on the canaries for five minutes", "nesoi rollout /app/shop application.yml --label canary --bake 5m"},
+        {"Also let Prometheus decide",
+         "nesoi rollout /app/shop application.yml --metric shop:error_ratio --metric-limit 0.01"},
         {"Roll back the running rollout", "nesoi rollout /app/shop --abort"},
     };
     command.check = [options, &common] { return checkRollout(common, *options); };

@@ -191,7 +191,7 @@ int setValues(CommonOptions &common, const SetOptions &options)
             return reportRefusal(response, common.printsJson,
                                  "The change may be stored. See: nesoi history " + options.path);
         if (response.status != 412 || attempt == maxAttempts)
-            return reportRefusal(response, common.printsJson);
+            return reportRefusal(response, common.printsJson, rolloutAdvice(response));
     }
 }
 
@@ -211,6 +211,7 @@ Command makeSetCommand(CommonOptions &common)
          "a string stays a string. KEY:=JSON changes the type,\n"
          "and KEY=null removes KEY"},
         reasonOption(common),
+        emergencyOption(common),
         copiesOption(common),
         showSecretsOption(options->showsSecrets),
     };

@@ -37,7 +37,7 @@ std::optional<Error> checkUndo(UndoOptions &options)
     if (std::optional<Error> problem = normalizeResourcePath("undo", options.path))
         return problem;
     if (!hasOwnHistory(options.path))
-        return wrongValue("undo needs one application, schema, host, web-hook or token, such as /app/shop",
+        return wrongValue("undo needs one application, schema, host, web-hook, token or policy, such as /app/shop",
                           options.path);
     if (options.rollsOut && !namesApplication(options.path))
         return wrongValue("--rollout changes only a configuration, so it needs a path such as /app/shop", options.path);
@@ -202,7 +202,7 @@ int UndoCommand::store(const HttpResponse &current)
             response, m_common.printsJson,
             response.isRepeated
                 ? "The undo may have been stored, and a second undo would reverse it. See: nesoi history " + m_path
-                : "");
+                : rolloutAdvice(response));
     }
     printResult(response, current.status != 200);
     affected.logChange(m_path);
@@ -237,6 +237,7 @@ Command makeUndoCommand(CommonOptions &common)
          .refusesEmptyValue = true},
         dryRunOption(options->isDryRun),
         reasonOption(common),
+        emergencyOption(common),
         copiesOption(common),
         showSecretsOption(options->showsSecrets),
     };

@@ -30,9 +30,9 @@ namespace
 /// Returns a text that is equal for two responses if only the `updated_at` that Nesoi sets differs.
 std::string comparableText(const std::string &path, const std::string &body)
 {
-    const bool isCollection = matchesPath(path, {"/app", "/srv/*", "/tokens"});
-    const bool isResource
-        = matchesPath(path, {"/app/*", "/srv/*/*", "/tokens/*"}) && !matchesPath(path, {"/srv/*/web-hooks"});
+    const bool isCollection = matchesPath(path, {"/app", "/srv/*", "/tokens", "/policies"});
+    const bool isResource = matchesPath(path, {"/app/*", "/srv/*/*", "/tokens/*", "/policies/*"})
+        && !matchesPath(path, {"/srv/*/web-hooks"});
     if (!isCollection && !isResource)
         return body;
     const auto removeTime = [](ConfigValue &resource) { resource.remove("updated_at"); };

@@ -65,7 +65,7 @@ int confirmUnchangedCopies(Nodes nodes, std::size_t node)
     const std::string problem
         = "--copies " + nodes.copies + " is not confirmed for what is unchanged. " + problemOf(response);
     // A client that may only read cannot ask for copies. But neither has it left a write with too few of them.
-    if (response.status == 401 || response.status == 403) {
+    if (isRefusedAccess(response)) {
         log("Warning: " + problem);
         return Success;
     }

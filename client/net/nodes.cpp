@@ -76,6 +76,11 @@ bool isUnavailable(const HttpResponse &response)
     return response.status >= 502 && response.status <= 504;
 }
 
+bool isRefusedAccess(const HttpResponse &response)
+{
+    return response.status == 401 || response.status == 403;
+}
+
 bool isUnknownRoute(const HttpResponse &response)
 {
     if (response.status != 404)
@@ -155,6 +160,10 @@ void NodeRequest::prepare(HttpRequest request)
         m_request.contentType = "application/octet-stream"; // It names no format.
     if (m_request.method != "GET" && !m_nodes.reason.empty())
         m_request.fields.push_back("Nesoi-Reason: " + m_nodes.reason);
+    if (m_request.method != "GET" && m_nodes.isEmergency)
+        m_request.fields.emplace_back("Nesoi-Emergency: true");
+    if (m_nodes.isEmergency) // A node stays stale if it has lost all other nodes.
+        m_request.needsCurrentData = false;
     m_nodes.certificates.refresh();
     if (m_nodes.certificates.isOpen())
         m_request.certificates = m_nodes.certificates.text();

@@ -30,6 +30,8 @@ struct Nodes {
     CredentialFile certificates; ///< The trusted authorities. If it is not open, those of the system are trusted.
     std::string copies; ///< The value of --copies: a number or "majority"; empty if the node decides
     std::string reason; ///< The value of --reason, which each write carries; may be empty
+    /// --emergency: each write passes a policy. A stale node is then used like one that is cut off.
+    bool isEmergency = false;
     std::size_t current = 0; ///< Index of the node that gets the next request
     std::string localAddress; ///< The address of this machine when a node responded last
     Clock::time_point nextSearch; ///< Until then, a node that is cut off or stale is used without a search.
@@ -53,6 +55,9 @@ std::string describe(Freshness freshness);
 
 /// Returns whether a node or its proxy says that it cannot work at the moment, so that another node may be better.
 bool isUnavailable(const HttpResponse &response);
+
+/// Returns whether a node refuses the token, or the token lacks a permission.
+bool isRefusedAccess(const HttpResponse &response);
 
 /// Returns whether a node says that it does not know the path of the request.
 bool isUnknownRoute(const HttpResponse &response);

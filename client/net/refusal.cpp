@@ -42,4 +42,15 @@ int reportRefusal(const HttpResponse &response, bool printsJson, std::string_vie
     return Failure;
 }
 
+bool needsRollout(const HttpResponse &response)
+{
+    return hasProblemType(response, "protected")
+        && stringMember(parseResponse(response.body), "subtype") == "needs-rollout";
+}
+
+std::string rolloutAdvice(const HttpResponse &response)
+{
+    return needsRollout(response) ? "To roll out this change, repeat the command with --rollout." : "";
+}
+
 } // namespace nesoi

@@ -17,4 +17,10 @@ int logRefusal(const HttpResponse &response, std::string_view advice = {});
 /// Like logRefusal(), for a request that older nodes do not know. printsJson: also prints the response.
 int reportRefusal(const HttpResponse &response, bool printsJson, std::string_view advice = {});
 
+/// Returns whether a policy has refused a write that a rollout could make.
+bool needsRollout(const HttpResponse &response);
+
+/// Returns the advice for a command that has --rollout if needsRollout(), and otherwise an empty text.
+std::string rolloutAdvice(const HttpResponse &response);
+
 } // namespace nesoi

@@ -96,10 +96,10 @@ std::string newestVersion(const MemberVersions &members)
 
 WatchPosition::WatchPosition(std::string path, const std::string &text)
     : m_path(std::move(path))
-    , m_isSingle(
-          matchesPath(m_path,
-                      {"/app/*", "/app/*/config", "/srv/*/*", "/tokens/*", "/app/*/web-hooks/*", "/srv/*/web-hooks/*"})
-          && !matchesPath(m_path, {"/srv/*/web-hooks"}))
+    , m_isSingle(matchesPath(m_path,
+                             {"/app/*", "/app/*/config", "/srv/*/*", "/tokens/*", "/policies/*", "/app/*/web-hooks/*",
+                              "/srv/*/web-hooks/*"})
+                 && !matchesPath(m_path, {"/srv/*/web-hooks"}))
 {
     std::istringstream words(text);
     std::string savedPath;
@@ -132,7 +132,7 @@ MemberVersions WatchPosition::versionsIn(const HttpResponse &response) const
         if (version.empty() && !isConfigPath(m_path)) // A proxy has removed or replaced the ETag.
             version = versionOfTime(memberOf(parseResponse(response.body), "updated_at").text);
         add(singleName, std::move(version));
-    } else if (response.status == 200 && matchesPath(m_path, {"/app", "/srv/*", "/tokens"})) {
+    } else if (response.status == 200 && matchesPath(m_path, {"/app", "/srv/*", "/tokens", "/policies"})) {
         const ConfigValue collection = parseResponse(response.body);
         for (const ConfigValue &member : collection.children)
             add(member.key, versionOfTime(memberOf(member, "updated_at").text));

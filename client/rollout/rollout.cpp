@@ -7,9 +7,13 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "base/proxy.h"
+#include "config/configfile.h"
 #include "net/refusal.h"
-#include "net/resourcechanges.h"
+#include "rollout/origin.h"
+#include "rollout/proposalfollower.h"
+#include "rollout/review.h"
 #include "rollout/rolloutfollower.h"
+#include "rollout/rolloutstart.h"
 
 #include <algorithm>
 #include <optional>
@@ -30,20 +34,21 @@ bool reportNoRollout(const HttpResponse &response, const std::string &path, cons
     return true;
 }
 
-/// Prints who has started a rollout, and what it changes if the history has the version before it.
-void printOrigin(RolloutFollower &follower, const std::string &path, const RolloutRecord &state,
-                 const ResourceChanges &changes)
+void printOrigin(const Origin &origin)
 {
-    const ConfigValue rollout = parseResponse(state.text);
-    const std::string &reason = memberOf(rollout, "reason").text;
-    printLines({"Started at " + state.version.substr(0, state.version.find('.')) + " UTC by "
-                + memberOf(rollout, "client").text + (reason.empty() ? "." : ": " + reason)});
-    const std::string base = versionName(memberOf(rollout, "base_tag").text).value_or("unknown");
-    const HttpResponse response = follower.send(commandRequest("GET", path + "/history/" + base));
-    if (response.status == 200)
-        printLines(changes.describe(parseResponse(response.body), memberOf(rollout, "application")));
-    else
-        log("The differences are unknown: " + problemOf(response));
+    printLines(origin.lines);
+    if (origin.failure)
+        log("The differences are unknown: " + problemOf(*origin.failure));
+}
+
+/// Returns whether a proposal has come after the last rollout, and has started none itself.
+bool isLatest(const ProposalRecord &proposal, const std::optional<RolloutRecord> &rollout)
+{
+    if (proposal.state == ProposalRecord::State::Started)
+        return false;
+    return !rollout
+        || (rollout->hasEnded() && rollout->proposal != proposal.id
+            && (proposal.isWaiting() || proposal.createdAt > rollout->version));
 }
 
 /// Returns whether instances are still returning in batches. A write of the application ends that.
@@ -51,6 +56,39 @@ bool isRollingBack(RolloutFollower &follower, const std::string &path, const Rol
 {
     return state.isRolledBack() && state.hasTurns && follower.readTurns().isReturning(state.version)
         && follower.send(commandRequest("GET", path)).etag == state.baseTag;
+}
+
+/// Withdraws the waiting proposal, and returns the exit code. Returns nothing if the abort is for a rollout.
+std::optional<int> abortProposal(RolloutFollower &follower, RolloutEnd end)
+{
+    const std::string &path = follower.application();
+    const std::optional<ProposalRecord> proposal
+        = ProposalRecord::parse(follower.send(comparisonRequest(path + "/rollout/proposal")).body);
+    if (!proposal || !proposal->isWaiting())
+        return std::nullopt;
+    const std::optional<RolloutRecord> state = RolloutRecord::parse(follower.fetch().body);
+    if (!isLatest(*proposal, state) || (end == RolloutEnd::AbortNow && state && isRollingBack(follower, path, *state)))
+        return std::nullopt;
+    if (follower.nodes().reason.empty())
+        follower.nodes().reason = "Withdrawn with --abort.";
+    return withdrawProposal(follower, *proposal);
+}
+
+/// Writes the candidate of the running rollout, which promotes it without the leader. Returns the exit code.
+int promoteInEmergency(Nodes &nodes, const std::string &application, const RolloutOptions &options)
+{
+    const std::string path = "/app/" + application;
+    EventLoop loop;
+    const HttpResponse response = sendAndWait(loop, nodes, comparisonRequest(path + "/rollout"));
+    if (response.status != 200 && response.status != 404)
+        return reportRefusal(response, options.printsJson);
+    const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
+    const std::optional<EffectiveFile> file = effectiveFile(memberOf(parseResponse(response.body), "application"));
+    if (!state || !file || state->hasEnded()) {
+        log(path + " has no running rollout. To write a file directly, name it instead of --promote.");
+        return Failure;
+    }
+    return startRollout(nodes, {application, file->file.bytes(), file->file.format, state->baseTag}, options).exitCode;
 }
 
 } // namespace
@@ -79,13 +117,21 @@ int followRollout(Nodes &nodes, const std::string &application, const RolloutOpt
     const std::string path = "/app/" + application;
     RolloutFollower follower(nodes, application, options.printsJson);
     const HttpResponse response = follower.fetch();
+    const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
+    const std::optional<ProposalRecord> proposal
+        = state || response.status == 404 ? follower.fetchProposal() : std::nullopt;
+    if (proposal && isLatest(*proposal, state)) {
+        if (!options.printsJson)
+            printOrigin(describeOrigin(nodes, path, *proposal, options.showsSecrets));
+        ProposalFollower proposalFollower(follower, *proposal);
+        return options.returnsAtOnce ? proposalFollower.show() : proposalFollower.follow();
+    }
     if (reportNoRollout(response, path, options))
         return Failure;
-    const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
     if (!state)
         return follower.reportMissingRollout(response);
     if (!options.printsJson)
-        printOrigin(follower, path, *state, ResourceChanges(nodes, path, options.showsSecrets));
+        printOrigin(describeOrigin(nodes, path, *state, options.showsSecrets));
     follower.warn(*state);
     const bool follows = !options.returnsAtOnce && (!state->hasEnded() || isRollingBack(follower, path, *state));
     return follows ? follower.follow(*state) : follower.show(*state);
@@ -94,7 +140,11 @@ int followRollout(Nodes &nodes, const std::string &application, const RolloutOpt
 int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, const RolloutOptions &options)
 {
     const bool aborts = end != RolloutEnd::Promote;
+    if (nodes.isEmergency)
+        return promoteInEmergency(nodes, application, options);
     RolloutFollower follower(nodes, application, options.printsJson);
+    if (const std::optional<int> code = aborts ? abortProposal(follower, end) : std::nullopt)
+        return *code;
     HttpRequest request = commandRequest("POST", "/app/" + application + "/rollout/" + (aborts ? "abort" : "promote"));
     if (end == RolloutEnd::AbortNow)
         request.url = withParameter(request.url, "now=true");

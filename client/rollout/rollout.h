@@ -18,6 +18,9 @@ struct RolloutOptions {
     std::string timeout;
     std::string maxUnavailable;
     std::string tolerate;
+    std::string metric;
+    std::string metricLimit;
+    std::string metricName;
     bool allowsUntested = false; ///< Stores a change that no instance can try.
     bool returnsAtOnce = false; ///< Does not wait for the end.
     bool showsSecrets = false; ///< In differences
@@ -29,12 +32,13 @@ struct RolloutOptions {
 int reportRolloutRefusal(HttpResponse response, const Nodes &nodes, bool printsJson, const std::string &newOptions,
                          std::string advice = {});
 
-/// Follows the last rollout of an application, or shows it if it has ended. Returns the exit code.
+/// Follows the last rollout or proposal of an application, or shows it if it has ended. Returns the exit code.
 int followRollout(Nodes &nodes, const std::string &application, const RolloutOptions &options);
 
 enum class RolloutEnd { Promote, Abort, AbortNow };
 
-/// Ends the running rollout of an application. Returns the exit code, which is 0 if it has ended in this way.
+/// Ends the running rollout of an application. Without one, an abort withdraws the waiting proposal. Returns the exit
+/// code, which is 0 if it has ended in this way.
 int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, const RolloutOptions &options);
 
 } // namespace nesoi

@@ -25,18 +25,12 @@ using namespace std::chrono_literals;
 namespace
 {
 
-constexpr std::chrono::seconds rolloutPoll = 5s; ///< Short, because only its end shows that a machine was switched off
 constexpr std::chrono::milliseconds rolloutRequestInterval = 500ms; ///< Also if a node does not wait
 constexpr std::chrono::seconds batchMargin = 10s; ///< The leader may release a batch this much later than the timeout.
 /// Between two inspections of the hosts, for each of them. Each inspection reads their whole services.
 constexpr std::chrono::milliseconds inspectionPausePerHost = 1ms;
 constexpr std::chrono::milliseconds maxInspectionPause = 30s;
 constexpr std::size_t maxReportLookups = 50; ///< In one inspection of the hosts
-
-bool isRefusedAccess(const HttpResponse &response)
-{
-    return response.status == 401 || response.status == 403;
-}
 
 } // namespace
 
@@ -46,6 +40,8 @@ RolloutFollower::RolloutFollower(Nodes &nodes, std::string application, bool pri
     , m_printsJson(printsJson)
     , m_turnsWatch(m_loop, nodes, m_application + "/rollout/turns",
                    [this](const HttpResponse &response) { receiveTurns(response); })
+    , m_readingsWatch(m_loop, nodes, m_application + "/rollout/readings",
+                      [this](const HttpResponse &response) { receiveReadings(response); })
 {
     sigprocmask(SIG_SETMASK, nullptr, &m_earlierSignalMask);
     sigset_t signals;
@@ -94,13 +90,23 @@ HttpResponse RolloutFollower::fetch()
     return send(commandRequest("GET", m_application + "/rollout"));
 }
 
+std::optional<ProposalRecord> RolloutFollower::fetchProposal()
+{
+    return ProposalRecord::parse(send(commandRequest("GET", m_application + "/rollout/proposal")).body);
+}
+
 int RolloutFollower::reportMissingRollout(const HttpResponse &response) const
 {
     if (response.status / 100 == 2) {
         log("The response is not a rollout. Check --node, and any proxy in front of the node.");
         return Failure;
     }
-    const int code = reportRefusal(response, m_printsJson);
+    return reportRefusal(response);
+}
+
+int RolloutFollower::reportRefusal(const HttpResponse &response, std::string_view advice) const
+{
+    const int code = nesoi::reportRefusal(response, m_printsJson, advice);
     return m_signal != 0 ? interruption() : code;
 }
 
@@ -122,6 +128,24 @@ void RolloutFollower::receiveTurns(const HttpResponse &response)
         notify(RolloutReport(m_state).substituteLine(turns.count));
 }
 
+void RolloutFollower::receiveReadings(const HttpResponse &response)
+{
+    m_readings.update(response.body, m_state.version);
+    if (!m_state.hasEnded())
+        notify(m_readings.explainHold(m_state.step));
+}
+
+/// Returns the end of the line of a step that has passed or is running. It is empty if the step has no readings.
+std::string RolloutFollower::describeReadings(std::size_t step)
+{
+    const bool hasPassed = step < m_state.step || m_state.phase == RolloutState::Promoted;
+    if (!m_state.hasMetrics || m_printsJson || (!hasPassed && m_state.hasEnded()))
+        return {};
+    receiveReadings(get(m_application + "/rollout/readings"));
+    const std::string readings = m_readings.describe(step, hasPassed);
+    return readings.empty() ? "" : " Last reading: " + readings + '.';
+}
+
 void RolloutFollower::warn(const RolloutRecord &state)
 {
     if (!state.hasEnded() && !std::exchange(m_hasWarned, true)) {
@@ -130,16 +154,15 @@ void RolloutFollower::warn(const RolloutRecord &state)
     }
 }
 
-/// Waits for another state than that of the last response.
-HttpResponse RolloutFollower::poll(std::chrono::seconds wait)
+HttpResponse RolloutFollower::poll(const std::string &part, std::string &etag, std::chrono::seconds wait)
 {
-    HttpRequest request = commandRequest("GET", m_application + "/rollout");
+    HttpRequest request = commandRequest("GET", m_application + part);
     request.timeout = 2 * rolloutPoll;
-    if (!m_etag.empty())
-        request.fields = {"Prefer: wait=" + std::to_string(wait.count()), "If-None-Match: " + m_etag};
+    if (!etag.empty())
+        request.fields = {"Prefer: wait=" + std::to_string(wait.count()), "If-None-Match: " + etag};
     HttpResponse response = send(std::move(request));
     if (response.status != 304)
-        m_etag = response.status == 200 ? response.etag : std::string();
+        etag = response.status == 200 ? response.etag : std::string();
     return response;
 }
 
@@ -167,9 +190,12 @@ int RolloutFollower::follow(RolloutRecord state)
         readTurns(); // After an abort, they soon forget which hosts were absent.
         m_turnsWatch.start();
     }
+    if (m_state.hasMetrics)
+        m_readingsWatch.start();
     showProgress();
     if (const std::optional<int> code = awaitEnd())
         return *code;
+    m_readingsWatch.stop();
     awaitRecovery();
     m_turnsWatch.stop();
     const int code = finish(m_recovery);
@@ -181,12 +207,13 @@ int RolloutFollower::follow(RolloutRecord state)
 /// Returns an exit code if the end is not known.
 std::optional<int> RolloutFollower::awaitEnd()
 {
+    const auto isNotLater = [this](const RolloutRecord &state) { return state.version <= m_state.version; };
     Clock::time_point lastContact = Clock::now();
     bool isKnown = true; // The node that has responded last has this rollout.
     for (Clock::time_point sentAt; !m_state.hasEnded();) {
         waitUntil(sentAt + rolloutRequestInterval);
         sentAt = Clock::now();
-        const HttpResponse response = poll(rolloutPoll);
+        const HttpResponse response = poll("/rollout", m_etag, rolloutPoll);
         const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
         if (response.status != 304)
             isKnown = state && state->version == m_state.version;
@@ -194,7 +221,7 @@ std::optional<int> RolloutFollower::awaitEnd()
             lastContact = Clock::now();
         const bool isReplaced = state && state->version > m_state.version;
         // A 404 comes from a node that lags, or the rollout has ended and was deleted.
-        advanceTo(isReplaced || response.status == 404 ? findInHistory() : state);
+        advanceTo(isReplaced || response.status == 404 ? findInHistory(isNotLater) : state);
         const bool givesUp
             = m_signal != 0 || isReplaced || isRefusedAccess(response) || Clock::now() > lastContact + commandTimeout;
         if (givesUp && !m_state.hasEnded())
@@ -221,8 +248,7 @@ int RolloutFollower::giveUp(const HttpResponse &response, bool isReplaced)
     return isRefusedAccess(response) ? Failure : NoNode;
 }
 
-/// Returns the last state of this rollout that the history has.
-std::optional<RolloutRecord> RolloutFollower::findInHistory()
+std::optional<RolloutRecord> RolloutFollower::findInHistory(const std::function<bool(const RolloutRecord &)> &accepts)
 {
     const std::string history = m_application + "/rollout/history";
     const ConfigValue versions = parseResponse(get(history + "?limit=50").body);
@@ -230,7 +256,7 @@ std::optional<RolloutRecord> RolloutFollower::findInHistory()
         const std::optional<std::string> name = versionName(memberOf(version, "etag").text);
         std::optional<RolloutRecord> state
             = name ? RolloutRecord::parse(get(history + '/' + *name).body) : std::nullopt;
-        if (state && state->version <= m_state.version)
+        if (state && accepts(*state))
             return state;
     }
     return std::nullopt;
@@ -262,7 +288,7 @@ void RolloutFollower::awaitRecovery()
         turns = m_turns;
         printPassedSteps();
         // Another node may have promoted it at the same time, and that wins.
-        advanceTo(RolloutRecord::parse(poll(0s).body));
+        advanceTo(RolloutRecord::parse(poll("/rollout", m_etag, 0s).body));
         const bool isSettled = m_recovery.missing.empty() && (m_recovery.unknown.empty() || m_lacksRights);
         if (isSettled || Clock::now() > lastProgress + m_state.timeout + (awaitsBatches() ? batchMargin : 0s))
             break;
@@ -375,6 +401,8 @@ std::string RolloutFollower::describeWaiting() const
     const std::size_t end = m_state.hostsInSteps(m_state.step);
     if (m_turns.isTrying(m_state.version, m_state.step) && m_turns.count >= begin && m_turns.count < end)
         return step + ": " + share(m_turns.count - begin, end - begin) + " instances have had their turn";
+    if (const std::string readings = m_readings.describe(m_state.step); !readings.empty())
+        return step + ": " + readings;
     return step + " must be healthy for " + m_state.bake.substr(0, 10) + " s";
 }
 
@@ -419,7 +447,7 @@ void RolloutFollower::printPassedSteps()
     for (const std::string &line : report.skippedLines(takeUnnamed(m_state.skipped)))
         printLine(line);
     for (; m_step < m_state.step; ++m_step) {
-        printLine(report.stepLine(m_step));
+        printLine(report.stepLine(m_step) + describeReadings(m_step));
         m_waitingSince = Clock::now();
     }
     for (const std::string &line : report.toleratedLines(takeUnnamed(m_state.tolerated)))
@@ -429,7 +457,7 @@ void RolloutFollower::printPassedSteps()
 int RolloutFollower::finish(const Recovery &recovery)
 {
     const RolloutReport report(m_state);
-    printLine(report.stepLine(m_state.step, recovery));
+    printLine(report.stepLine(m_state.step, recovery) + describeReadings(m_state.step));
     if (m_state.hasEnded())
         printLine(report.endLine(recovery));
     if (m_printsJson)
@@ -440,7 +468,7 @@ int RolloutFollower::finish(const Recovery &recovery)
 void RolloutFollower::logHowToGoOn() const
 {
     log("The rollout continues in the cluster. To follow it: nesoi rollout " + m_application
-        + ". To end it, add --abort or --promote.");
+        + ". To roll it back, add --abort.");
 }
 
 } // namespace nesoi

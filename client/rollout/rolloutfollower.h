@@ -7,18 +7,26 @@
 #include "base/progress.h"
 #include "config/rolloutturns.h"
 #include "net/nodes.h"
+#include "rollout/proposalrecord.h"
+#include "rollout/readings.h"
 #include "rollout/rolloutrecord.h"
 #include "rollout/rolloutreport.h"
 
+#include <chrono>
 #include <csignal>
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace nesoi
 {
+
+/// The length of a long poll. It is short, because only its end shows that a machine was switched off.
+inline constexpr std::chrono::seconds rolloutPoll{5};
 
 /// Prints the steps of one rollout until it ends, whichever nodes respond. Functions that return an int return an exit
 /// code.
@@ -33,8 +41,14 @@ public:
     RolloutFollower(const RolloutFollower &) = delete;
     RolloutFollower &operator=(const RolloutFollower &) = delete;
 
+    [[nodiscard]] Nodes &nodes() const { return m_nodes; }
+    [[nodiscard]] const std::string &application() const { return m_application; } ///< Such as "/app/shop"
+    [[nodiscard]] bool printsJson() const { return m_printsJson; }
+
     /// Sends a request and waits for the response or a signal.
     HttpResponse send(HttpRequest request);
+    /// Waits until a part of the application, such as "/rollout", has another ETag than this one, and updates it.
+    HttpResponse poll(const std::string &part, std::string &etag, std::chrono::seconds wait);
     /// Waits until this time or a signal.
     void waitUntil(Clock::time_point time);
     /// Returns the exit code if a signal has come, and otherwise 0.
@@ -42,12 +56,20 @@ public:
 
     /// Reads the last rollout of the application.
     HttpResponse fetch();
+    /// Reads its last proposal. Returns nothing if there is none, or if the request fails.
+    std::optional<ProposalRecord> fetchProposal();
+    /// Returns the newest state of a rollout in the history that the function accepts.
+    std::optional<RolloutRecord> findInHistory(const std::function<bool(const RolloutRecord &)> &accepts);
+    /// Reports a request that has failed, or that a signal has interrupted.
+    [[nodiscard]] int reportRefusal(const HttpResponse &response, std::string_view advice = {}) const;
     /// Reports a response that has no rollout.
     [[nodiscard]] int reportMissingRollout(const HttpResponse &response) const;
     /// Reads which instances have had their turn.
     const RolloutTurns &readTurns();
     /// Logs what weakens the trial. Only the first call has an effect.
     void warn(const RolloutRecord &state);
+    /// Prints a line, unless the output is JSON.
+    void printLine(const std::string &line);
 
     /// Prints the rollout as it is. The exit code is 0 if it runs or was promoted.
     int show(RolloutRecord state);
@@ -57,12 +79,12 @@ public:
 
 private:
     HttpResponse get(const std::string &path);
-    HttpResponse poll(std::chrono::seconds wait);
     std::optional<int> awaitEnd();
     int giveUp(const HttpResponse &response, bool isReplaced);
-    std::optional<RolloutRecord> findInHistory();
     void advanceTo(const std::optional<RolloutRecord> &state);
     void receiveTurns(const HttpResponse &response);
+    void receiveReadings(const HttpResponse &response);
+    std::string describeReadings(std::size_t step);
     void awaitRecovery();
     [[nodiscard]] bool awaitsBatches() const;
     std::vector<std::string> skipGoneHosts(const std::vector<std::string> &absent);
@@ -71,7 +93,6 @@ private:
     [[nodiscard]] std::string describeWaiting() const;
     void showProgress();
     void notify(const std::string &message);
-    void printLine(const std::string &line);
     std::vector<RolloutRecord::HostCause> takeUnnamed(const std::vector<RolloutRecord::HostCause> &hosts);
     void printPassedSteps();
     int finish(const Recovery &recovery);
@@ -92,6 +113,8 @@ private:
     ResourceWatch m_turnsWatch;
     RolloutTurns m_turns; ///< The furthest ones that a node has sent
     RolloutTurns m_lastTrial; ///< The furthest ones of the phase Trying
+    ResourceWatch m_readingsWatch;
+    RolloutReadings m_readings;
     Recovery m_recovery; ///< The last findings during a rollback
     Clock::time_point m_waitingSince; ///< For the present step, or for the recovery
     std::string m_serviceProblem; ///< Why the hosts could not be read; may be empty

@@ -29,13 +29,13 @@ bool isHostPath(const std::string &path)
     return matchesPath(path, {"/srv/*/*"}) && isName(nameInPath(path));
 }
 
-std::vector<std::string> parseHostPaths(const ConfigValue &array)
+std::vector<std::string> parseTexts(const ConfigValue &array)
 {
-    std::vector<std::string> hosts;
-    hosts.reserve(array.children.size());
-    for (const ConfigValue &host : array.children)
-        hosts.push_back(host.text);
-    return hosts;
+    std::vector<std::string> texts;
+    texts.reserve(array.children.size());
+    for (const ConfigValue &element : array.children)
+        texts.push_back(element.text);
+    return texts;
 }
 
 /// turns: the field `reached`, or null.
@@ -69,7 +69,7 @@ std::optional<RolloutRecord> RolloutRecord::parse(std::string_view text)
     state.version = memberOf(json, "version").text;
     state.step = std::strtoul(memberOf(json, "step").text.c_str(), nullptr, 10);
     for (const ConfigValue &step : memberOf(json, "steps").children) {
-        const std::vector<std::string> &hosts = state.steps.emplace_back(parseHostPaths(step));
+        const std::vector<std::string> &hosts = state.steps.emplace_back(parseTexts(step));
         if (hosts.empty() || !std::ranges::all_of(hosts, isHostPath))
             return std::nullopt;
     }
@@ -79,10 +79,15 @@ std::optional<RolloutRecord> RolloutRecord::parse(std::string_view text)
     for (const ConfigValue &host : memberOf(json, "skipped").children)
         state.skipped.push_back(parseHostCause(host));
     state.failure = parseHostCause(memberOf(json, "failure"));
+    if (state.hasFailedByMetric()) // The record names the first host of the step, for older clients.
+        state.failure.host.clear();
+    state.proposal = memberOf(json, "proposal").text;
+    state.approvedBy = parseTexts(memberOf(json, "approved_by"));
+    state.hasMetrics = !memberOf(json, "metrics").children.empty();
     for (const ConfigValue &host : memberOf(json, "tolerated").children)
         state.tolerated.push_back(parseHostCause(host));
-    state.unproven = parseHostPaths(memberOf(json, "unproven"));
-    state.oldClients = parseHostPaths(memberOf(json, "old_clients"));
+    state.unproven = parseTexts(memberOf(json, "unproven"));
+    state.oldClients = parseTexts(memberOf(json, "old_clients"));
     state.reached = findReachedHosts(state, json.find("reached"));
     state.hasTurns = turnLimitOf(json).has_value();
     state.returnsNow = memberOf(json, "now").text == "true";

@@ -37,7 +37,10 @@ struct RolloutRecord {
     bool hasTurns = false; ///< Compat(0.2.0): See turnLimitOf().
     bool returnsNow = false; ///< It was aborted without batches.
     std::string baseTag; ///< The ETag of the application that the candidate replaces
-    HostCause failure; ///< Empty unless it was taken back
+    HostCause failure; ///< Empty unless it was taken back. If a metric was the cause, it names no host.
+    std::string proposal; ///< The id of the proposal that it comes from; may be empty
+    std::vector<std::string> approvedBy;
+    bool hasMetrics = false;
     std::string bake; ///< Seconds
     std::chrono::seconds timeout{60}; ///< How long an instance may take to be healthy with another version
     std::string endedAt;
@@ -51,6 +54,7 @@ struct RolloutRecord {
     {
         return phase == RolloutState::Aborted || phase == RolloutState::TakenBack;
     }
+    [[nodiscard]] bool hasFailedByMetric() const { return failure.cause == "metric" || failure.cause == "no-data"; }
     /// Returns whether this is the same rollout as the other one, and has come further.
     [[nodiscard]] bool isAheadOf(const RolloutRecord &other) const;
     /// Returns the hosts of all steps, without those that have gone during the rollout.

@@ -167,6 +167,8 @@ std::string RolloutReport::outcomeOfLastStep(const Recovery &recovery) const
         return m_state.phase == Promoting ? "being promoted." : "running.";
     if (m_state.phase != TakenBack)
         return m_state.phase == Promoted && m_state.step == m_state.steps.size() ? "done." : "not finished.";
+    if (m_state.hasFailedByMetric())
+        return m_state.failure.detail.substr(0, 1000);
     // The leader may have seen only that the host was gone. The host knows why.
     const RolloutRecord::HostCause &failure = recovery.refusal.cause.empty() ? m_state.failure : recovery.refusal;
     const bool isOnlyHost = m_state.steps[m_state.step - 1] == std::vector{m_state.failure.host};
@@ -179,7 +181,7 @@ std::string RolloutReport::healthOf(const Recovery &recovery) const
         return namesOf(hosts) + (hosts.size() == 1 ? " is" : " are");
     };
     std::string text;
-    if (!recovery.healthy.empty())
+    if (!recovery.healthy.empty() && !m_state.hasFailedByMetric()) // Otherwise they have never been unhealthy.
         text += ' ' + subject(recovery.healthy) + " healthy again.";
     if (!recovery.missing.empty())
         text += ' ' + subject(recovery.missing) + " not back with the old version yet.";

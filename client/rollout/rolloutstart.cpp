@@ -13,6 +13,7 @@
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
+#include "rollout/proposalfollower.h"
 #include "rollout/rolloutfollower.h"
 
 #include <cstdio>
@@ -61,41 +62,55 @@ public:
 private:
     [[nodiscard]] HttpRequest fileRequest(std::string method, const std::string &path) const;
     HttpResponse sendStart(bool isDryRun);
-    [[nodiscard]] bool triesCandidate(const RolloutRecord &state) const;
+    RolloutResult start();
+    [[nodiscard]] bool triesCandidate(const std::string &record) const;
     [[nodiscard]] bool isPending(const RolloutRecord &state) const;
     RolloutResult follow(const RolloutRecord &state);
-    std::optional<RolloutRecord> findLostStart(const std::string &earlier);
-    RolloutResult handleRefusal(HttpResponse response, const HttpResponse &preview);
+    RolloutResult follow(const ProposalRecord &proposal);
+    std::optional<ProposalRecord> findSameProposal();
+    std::optional<RolloutResult> followLostStart();
+    RolloutResult handleRefusal(HttpResponse response);
     RolloutResult report(const HttpResponse &response, const std::string &advice = {});
-    RolloutResult storeUntested();
+    RolloutResult store();
 
     Nodes &m_nodes;
     const Candidate &m_candidate;
     const RolloutOptions &m_options;
     std::string m_path; ///< Of the application
     RolloutFollower m_follower;
+    std::string m_earlierVersion; ///< Of the last rollout before the start; may be empty
+    HttpResponse m_preview; ///< The response to the dry run
+    bool m_proposesUntested = false; ///< No instance can try the candidate, and a policy forbids to write it.
 };
 
 RolloutResult RolloutStarter::run()
 {
+    if (m_nodes.isEmergency)
+        return store();
     const HttpResponse earlier = m_follower.fetch();
     if (earlier.status != 200 && earlier.status != 404)
         return {m_follower.reportMissingRollout(earlier)};
+    m_earlierVersion = memberOf(parseResponse(earlier.body), "version").text;
     // If the dry run fails, the real request tells why. Compat(0.2.0): These nodes refuse each dry run.
-    const HttpResponse preview = sendStart(true);
-    if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(preview.body))
+    m_preview = sendStart(true);
+    if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body))
         m_follower.warn(*plan);
+    return start();
+}
 
+RolloutResult RolloutStarter::start()
+{
     const HttpResponse response = sendStart(false);
     logWarnings(response.warning);
-    std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
-    const bool isUnclear = response.isRepeated || response.status == 500 || m_follower.interruption() != 0;
-    if (!state && isUnclear)
-        state = findLostStart(memberOf(parseResponse(earlier.body), "version").text);
-    if (state)
+    if (const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body))
         return follow(*state);
+    if (const std::optional<ProposalRecord> proposal = ProposalRecord::parse(response.body))
+        return follow(*proposal);
+    const bool isUnclear = response.isRepeated || response.status == 500 || m_follower.interruption() != 0;
+    if (const std::optional<RolloutResult> result = isUnclear ? followLostStart() : std::nullopt)
+        return *result;
     if (!isUnclear && response.status / 100 != 2)
-        return handleRefusal(response, preview);
+        return handleRefusal(response);
     const int code = logRefusal(response);
     log("The rollout may have started anyway. To find out: nesoi rollout " + m_path);
     return {m_follower.interruption() != 0 ? m_follower.interruption() : code};
@@ -118,6 +133,9 @@ HttpResponse RolloutStarter::sendStart(bool isDryRun)
          {std::pair("steps=", m_options.steps), std::pair("label=", m_options.label),
           std::pair("bake=", m_options.bake), std::pair("timeout=", m_options.timeout),
           std::pair("max_unavailable=", m_options.maxUnavailable), std::pair("tolerate=", m_options.tolerate),
+          std::pair("metric=", m_options.metric), std::pair("metric_limit=", m_options.metricLimit),
+          std::pair("metric_name=", m_options.metricName),
+          std::pair("allow_untested=", std::string(m_proposesUntested ? "true" : "")),
           std::pair("dry_run=", std::string(isDryRun ? "true" : ""))}) {
         if (!value.empty())
             request.url = withParameter(request.url, name + percentEncoded(value));
@@ -126,9 +144,10 @@ HttpResponse RolloutStarter::sendStart(bool isDryRun)
     return m_follower.send(std::move(request));
 }
 
-bool RolloutStarter::triesCandidate(const RolloutRecord &state) const
+/// record: the text of a rollout or a proposal.
+bool RolloutStarter::triesCandidate(const std::string &record) const
 {
-    return hasCandidate(memberOf(parseResponse(state.text), "application"), m_candidate);
+    return hasCandidate(memberOf(parseResponse(record), "application"), m_candidate);
 }
 
 /// Returns whether a rollout replaces the same version as the candidate, or has just done so.
@@ -143,22 +162,46 @@ RolloutResult RolloutStarter::follow(const RolloutRecord &state)
     return {m_options.returnsAtOnce ? m_follower.show(state) : m_follower.follow(state)};
 }
 
-/// Returns the rollout that a request has started whose response was lost. earlier: the version of the last rollout
-/// before that request.
-std::optional<RolloutRecord> RolloutStarter::findLostStart(const std::string &earlier)
+RolloutResult RolloutStarter::follow(const ProposalRecord &proposal)
+{
+    if (m_proposesUntested)
+        log("Warning: no instance of " + m_path + " can try the change, so it will be stored without a rollout.");
+    ProposalFollower follower(m_follower, proposal);
+    return {m_options.returnsAtOnce ? follower.show() : follower.follow()};
+}
+
+/// Returns the waiting proposal if it has this candidate and replaces the same version.
+std::optional<ProposalRecord> RolloutStarter::findSameProposal()
+{
+    std::optional<ProposalRecord> proposal = m_follower.fetchProposal();
+    const bool isSame
+        = proposal && proposal->isWaiting() && proposal->baseTag == m_candidate.etag && triesCandidate(proposal->text);
+    return isSame ? proposal : std::nullopt;
+}
+
+/// Follows the rollout or the proposal of a request whose response was lost. Returns nothing if there is none.
+std::optional<RolloutResult> RolloutStarter::followLostStart()
 {
     for (int lookup = 0; lookup < maxStartLookups && m_follower.interruption() == 0; ++lookup) {
         m_follower.waitUntil(Clock::now() + (lookup == 0 ? 0s : 1s));
-        std::optional<RolloutRecord> state = RolloutRecord::parse(m_follower.fetch().body);
-        if (state && (state->version > earlier || isPending(*state)) && triesCandidate(*state))
-            return state;
+        const std::optional<RolloutRecord> state = RolloutRecord::parse(m_follower.fetch().body);
+        if (state && (state->version > m_earlierVersion || isPending(*state)) && triesCandidate(state->text))
+            return follow(*state);
+        if (const std::optional<ProposalRecord> proposal = findSameProposal())
+            return follow(*proposal);
     }
     return std::nullopt;
 }
 
-/// preview: the response to the dry run.
-RolloutResult RolloutStarter::handleRefusal(HttpResponse response, const HttpResponse &preview)
+RolloutResult RolloutStarter::handleRefusal(HttpResponse response)
 {
+    if (hasProblemType(response, "proposal-waiting")) {
+        const std::optional<ProposalRecord> proposal = findSameProposal();
+        if (!proposal)
+            return report(response, "To see it: nesoi rollout " + m_path + " --no-wait");
+        log("The same change has already been proposed, so this command follows it. Its options stay as they are.");
+        return follow(*proposal);
+    }
     const bool lacksInstances = hasProblemType(response, "no-instances");
     if (!lacksInstances && !hasProblemType(response, "rollout-running") && response.status != 412)
         return report(response);
@@ -168,7 +211,7 @@ RolloutResult RolloutStarter::handleRefusal(HttpResponse response, const HttpRes
         return {m_follower.reportMissingRollout(last)};
     const std::optional<RolloutRecord> state = RolloutRecord::parse(last.body);
     const bool isBusy = state && isPending(*state);
-    if (isBusy && triesCandidate(*state)) {
+    if (isBusy && triesCandidate(state->text)) {
         log("A rollout of the same change has already started, so this command follows it. Its options stay as they "
             "are.");
         return follow(*state);
@@ -176,14 +219,16 @@ RolloutResult RolloutStarter::handleRefusal(HttpResponse response, const HttpRes
     if (lacksInstances && isBusy)
         response.error = "A rollout of another change of " + m_path + " has not ended yet.";
     if (!lacksInstances || isBusy)
-        return report(response, "To follow it: nesoi rollout " + m_path + ". To end it, add --abort or --promote.");
+        return report(response, "To follow it: nesoi rollout " + m_path + ". To roll it back, add --abort.");
 
     // Compat(0.2.0): These nodes do not say whether only the label is wrong. They also refuse the dry run.
-    const bool mayLackLabel = !m_options.label.empty() && !hasProblemType(preview, "no-instances");
+    const bool mayLackLabel = !m_options.label.empty() && !hasProblemType(m_preview, "no-instances");
     if (mayLackLabel || stringMember(parseResponse(response.body), "subtype") == "no-label")
         return report(response, "Check --label, or leave it out.");
+    if (m_proposesUntested)
+        return report(response);
     return m_options.allowsUntested
-        ? storeUntested()
+        ? store()
         : report(response, "To store a change that no instance can try, add --allow-untested.");
 }
 
@@ -194,22 +239,32 @@ RolloutResult RolloutStarter::report(const HttpResponse &response, const std::st
     if (response.status == 412) {
         if (m_options.printsJson)
             printBody(response.body);
-        log(m_path + " has changed since it was compared, so no rollout has started. Repeat the command.");
+        log(m_path + " has changed since it was compared, so "
+            + (m_nodes.isEmergency ? "nothing is written" : "no rollout has started") + ". Repeat the command.");
         return {.exitCode = Failure, .hasConflict = true};
     }
-    std::string newOptions = m_options.maxUnavailable.empty() ? "" : "--max-unavailable";
-    if (!m_options.tolerate.empty())
-        newOptions += newOptions.empty() ? "--tolerate" : " and --tolerate";
+    std::string newOptions;
+    for (const auto &[name, value] :
+         {std::pair("--max-unavailable", m_options.maxUnavailable), std::pair("--tolerate", m_options.tolerate),
+          std::pair("--metric", m_options.metric)}) {
+        if (!value.empty())
+            newOptions.append(newOptions.empty() ? "" : " and ").append(name);
+    }
     const int code = reportRolloutRefusal(response, m_nodes, m_options.printsJson, newOptions, advice);
     return {m_follower.interruption() != 0 ? m_follower.interruption() : code};
 }
 
-RolloutResult RolloutStarter::storeUntested()
+/// Writes the candidate without a rollout: in an emergency, or because no instance can try it.
+RolloutResult RolloutStarter::store()
 {
     AffectedInstances affected(m_nodes, {m_path});
     HttpRequest request = fileRequest("PUT", m_path + "/config");
     request.url = withCopies(request.url, m_nodes);
     HttpResponse response = m_follower.send(std::move(request));
+    if (needsRollout(response) && !m_nodes.isEmergency) {
+        m_proposesUntested = true;
+        return start();
+    }
     if (response.status == 412 && response.isRepeated) { // An earlier node may have stored it.
         const HttpResponse current = m_follower.send(comparisonRequest(m_path));
         if (hasCandidate(parseResponse(current.body), m_candidate)) {
@@ -219,8 +274,11 @@ RolloutResult RolloutStarter::storeUntested()
     }
     if (response.status / 100 != 2)
         return report(response, response.isRepeated ? "The change may be stored. See: nesoi history " + m_path : "");
-    log("Warning: no instance of " + m_path + " could try the change, so it was stored without a rollout.");
-    printBody(m_options.printsJson ? response.body : "The change is stored untested.\n");
+    if (!m_nodes.isEmergency)
+        log("Warning: no instance of " + m_path + " could try the change, so it was stored without a rollout.");
+    m_follower.printLine(m_nodes.isEmergency ? "replaced " + m_path : "The change is stored untested.");
+    if (m_options.printsJson)
+        printBody(response.body);
     affected.logChange(m_path);
     logWarnings(response.warning);
     return {confirmCopies(response, m_nodes) ? Success : Failure};

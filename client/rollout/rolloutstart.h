@@ -27,7 +27,8 @@ struct RolloutResult {
     bool hasConflict = false; ///< It has not started, because the application has another version by now.
 };
 
-/// Starts a rollout, or joins the running one if it has this candidate. Prints its steps and its end.
+/// Starts or proposes a rollout, or joins the one that has this candidate already. Prints its steps and its end. In an
+/// emergency, it writes the candidate instead.
 RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const RolloutOptions &options);
 
 /// Checks a candidate, shows how it differs from the document of its application, and rolls it out.

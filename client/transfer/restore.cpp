@@ -307,6 +307,7 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
         return WrongUsage;
     }
     Upload upload{.target = restoreTarget(options), .isDryRun = true, .printsJson = printsJson, .changed = {}};
+    upload.previewsRollout = options.rollsOut;
     const int terminal = options.isDryRun || options.isConfirmed ? -1 : openTerminal(options);
     if (terminal >= 0) {
         RestoreReport preview(stderr, maxListedOnTerminal);

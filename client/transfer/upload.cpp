@@ -203,6 +203,16 @@ bool isOldNode(EventLoop &loop, Nodes nodes)
     return isUnknownRoute(sendAndWait(loop, nodes, std::move(request)));
 }
 
+/// Returns what to do if a policy has refused an upload, and otherwise an empty text.
+std::string_view protectionAdvice(const HttpResponse &response, const Upload &upload)
+{
+    if (!hasProblemType(response, "protected"))
+        return {};
+    if (needsRollout(response) && upload.target.starts_with("/restore"))
+        return "To roll out this application from the backup, name only its path, and add --rollout.";
+    return "To write everything directly, repeat the command with --emergency --reason TEXT.";
+}
+
 struct Attempt {
     HttpResponse response;
     bool mayHaveWritten = false;
@@ -226,6 +236,11 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
     request.fields.push_back("Accept: " + std::string(linesType) + ", application/json");
     if (upload.previewed)
         request.fields.emplace_back("Prefer: return=representation");
+    if (upload.isDryRun && upload.previewsRollout) {
+        request.fields.emplace_back("Nesoi-Emergency: true");
+        if (nodes.reason.empty())
+            request.fields.emplace_back("Nesoi-Reason: Preview of a rollout");
+    }
     request.file = &file;
     request.needsCurrentData = true; // The node writes only what differs from its own data.
     request.sent = [&](std::uint64_t bytes) {
@@ -297,7 +312,7 @@ int sendUpload(Nodes &nodes, const UploadFile &file, const Upload &upload)
             log("Warning: " + response.warning);
         if (upload.printsJson && response.status != 0)
             printBody(response.body);
-        logRefusal(response, needsRepeatHint ? repeatHint : "");
+        logRefusal(response, needsRepeatHint ? repeatHint : protectionAdvice(response, upload));
         if (response.hasUnreadableFile)
             return WrongUsage;
         return response.status == 0 || isUnavailable(response) ? NoNode : Failure;

@@ -28,6 +28,7 @@ struct Upload {
     std::function<void()> finished{}; ///< Called after the last change, unless the node has failed
     /// Asks for the documents that a restore would write. Called for each of them before its change.
     std::function<void(const std::string &path, const ConfigValue &document)> previewed{};
+    bool previewsRollout = false; ///< The dry run prepares a rollout, so a policy must not refuse it.
 };
 
 /// Sends a file to a node, and shows the progress and warnings. Says why it has failed, and returns the exit code.

@@ -33,7 +33,7 @@ class CommandLine(ClientTest):
     def test_an_unknown_command_gets_a_suggestion(self):
         for arguments in (["histroy", "/app"], ["--json", "histroy", "--diff"], ["help", "histroy"]):
             self.assertIn('There is no command "histroy". Did you mean history?', self.refusal(*arguments))
-        self.assertIn("Did you mean render or restore?", self.refusal("re"))
+        self.assertIn("Did you mean reject, render or restore?", self.refusal("re"))
         for name, meant in (("GET", "get"), ("rm", "delete"), ("rollback", "undo")):
             self.assertIn(f"Did you mean {meant}?", self.refusal(name))
         for name in ("frobnicate", "", "__complet"):

@@ -54,7 +54,7 @@ class Offers(CompletionTest):
 
     def test_commands_options_and_values_come_from_the_table(self):
         for words, expected in [
-            (["re"], ["words", "render", "restore"]),
+            (["re"], ["words", "reject", "render", "restore"]),
             (["_"], ["words"]),
             (["--node", "get", "he"], ["words", "help"]),
             (["help", "ro"], ["words", "rollout"]),

@@ -27,14 +27,6 @@ std::string checkSeconds(const std::string &value)
     return "Use seconds or a duration such as 90s, 5m or 1h30m, not \"" + value + '"';
 }
 
-std::string checkInstanceShare(const std::string &value, int min)
-{
-    if (const std::optional<InstanceShare> share = InstanceShare::parse(value); share && share->number >= min)
-        return {};
-    return std::string("Use a number of instances or a percentage") + (min > 0 ? " above 0" : "")
-        + ", such as 2 or 25%, not \"" + value + '"';
-}
-
 std::optional<Error> checkPaths(const std::vector<std::string> &paths)
 {
     for (const std::string &path : paths) {
@@ -135,15 +127,17 @@ Option pathsArgument(std::vector<std::string> &paths)
 
 std::vector<std::string> resourcePatterns(std::initializer_list<std::string> others)
 {
-    std::vector<std::string> patterns{"/app/*",   "/app/*/config",        "/app/*/schema",      "/app/*/web-hooks/*",
-                                      "/srv/*/*", "/srv/*/*/maintenance", "/srv/*/web-hooks/*", "/tokens/*"};
+    std::vector<std::string> patterns{"/app/*",     "/app/*/config",        "/app/*/schema",      "/app/*/web-hooks/*",
+                                      "/srv/*/*",   "/srv/*/*/maintenance", "/srv/*/web-hooks/*", "/tokens/*",
+                                      "/policies/*"};
     patterns.insert(patterns.end(), others);
     return patterns;
 }
 
 std::vector<std::string> readablePatterns()
 {
-    return resourcePatterns({"/app/*/rollout", "/srv/*", "/cluster", "/maintenance", "/web-hooks"});
+    return resourcePatterns({"/app/*/policy", "/app/*/rollout", "/app/*/rollout/proposal", "/app/*/rollout/readings",
+                             "/srv/*", "/cluster", "/maintenance", "/web-hooks"});
 }
 
 Option reasonOption(CommonOptions &common)
@@ -152,6 +146,19 @@ Option reasonOption(CommonOptions &common)
             .target = &common.nodes.reason,
             .help = "The reason for the change, which the history shows",
             .check = [&common] { return readReason(common.nodes.reason); }};
+}
+
+Option emergencyOption(CommonOptions &common, std::vector<std::string> excludes)
+{
+    return {.synopsis = "--emergency",
+            .target = &common.nodes.isEmergency,
+            .help = "Writes directly even if a policy protects the\napplication. Needs --reason",
+            .excludes = std::move(excludes),
+            .check = [&common]() -> std::optional<Error> {
+                if (common.nodes.isEmergency && common.nodes.reason.empty())
+                    return Error{"--emergency needs --reason TEXT, which the history and the web-hooks show."};
+                return std::nullopt;
+            }};
 }
 
 Option copiesOption(CommonOptions &common)
@@ -223,10 +230,25 @@ std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &n
          .target = &options.tolerate,
          .help = "How many instances may fail after the first step\nwithout a rollback. Default: 0",
          .checkValue = [](const std::string &value) { return checkInstanceShare(value, 0); }},
+        {.synopsis = "--metric QUERY",
+         .target = &options.metric,
+         .help = "A PromQL query that also decides on each step",
+         .check = [&options]() -> std::optional<Error> {
+             if (!options.metric.empty() && options.metricLimit.empty())
+                 return Error{"--metric needs --metric-limit, the highest good value of the query."};
+             return std::nullopt;
+         }},
+        {.synopsis = "--metric-limit NUMBER",
+         .target = &options.metricLimit,
+         .help = "The highest good value of the query",
+         .needs = "--metric",
+         .checkValue = checkNumber},
+        {"--metric-name TEXT", &options.metricName, "What messages call the metric", {}, "--metric"},
         {"--allow-untested", &options.allowsUntested, "Stores the change if no live instance can try it"},
     };
     for (Option &option : all) {
-        option.needs = needs;
+        if (option.needs.empty())
+            option.needs = needs;
         option.refusesEmptyValue = !option.isFlag();
     }
     return all;
@@ -237,7 +259,8 @@ std::vector<Option> optionalRolloutOptions(bool &rollsOut, RolloutOptions &optio
     const Option rollout{.synopsis = "--rollout",
                          .target = &rollsOut,
                          .help = "Rolls out the change in steps",
-                         .excludes = {"--copies"}}; // The leader writes the application, and not this client.
+                         .excludes
+                         = {"--emergency", "--copies"}}; // The leader writes the application, and not this client.
     return joinOptions({{rollout}, rolloutOptions(options, "--rollout")});
 }
 
@@ -271,6 +294,21 @@ std::vector<Option> joinOptions(std::initializer_list<std::vector<Option>> group
     return all;
 }
 
+std::string checkInstanceShare(const std::string &value, int min)
+{
+    if (const std::optional<InstanceShare> share = InstanceShare::parse(value); share && share->number >= min)
+        return {};
+    return std::string("Use a number of instances or a percentage") + (min > 0 ? " above 0" : "")
+        + ", such as 2 or 25%, not \"" + value + '"';
+}
+
+std::string checkNumber(const std::string &value)
+{
+    if (parseResponse(value).type == ConfigValue::Type::Number)
+        return {};
+    return "Use a number such as 2 or 0.01, not \"" + value + '"';
+}
+
 std::optional<Error> normalizeResourcePath(const std::string &command, std::string &path)
 {
     if (path.find_first_of("?#") != std::string::npos)
@@ -288,6 +326,17 @@ std::optional<Error> normalizeHostPath(const std::string &command, std::string &
         return problem;
     if (!namesHost(path))
         return wrongValue(command + " needs a host, such as /srv/shop/web1", path);
+    return std::nullopt;
+}
+
+std::optional<Error> normalizeRolloutPath(const std::string &command, std::string &path)
+{
+    if (std::optional<Error> problem = normalizeResourcePath(command, path))
+        return problem;
+    if (matchesPath(path, {"/app/*/rollout", "/app/*/rollout/proposal"}))
+        path = "/app/" + nameInPath(path);
+    if (!namesApplication(path))
+        return wrongValue(command + " needs an application, such as /app/shop", path);
     return std::nullopt;
 }
 

@@ -31,6 +31,8 @@ std::vector<std::string> resourcePatterns(std::initializer_list<std::string> oth
 std::vector<std::string> readablePatterns();
 
 Option reasonOption(CommonOptions &common);
+/// Put it after reasonOption(). excludes: as in Option.
+Option emergencyOption(CommonOptions &common, std::vector<std::string> excludes = {});
 Option copiesOption(CommonOptions &common);
 Option showSecretsOption(bool &showsSecrets);
 Option dryRunOption(bool &isDryRun);
@@ -40,17 +42,25 @@ Option formatOption(std::string &format, const std::string &defaultHelp, std::st
 
 /// Returns the options that say how a rollout runs. Each of them needs another option.
 std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &needs);
-/// Returns --rollout and rolloutOptions(), for a command that changes one application. Put them after copiesOption().
+/// Returns --rollout and rolloutOptions(), for a command that changes one application. Put them after
+/// emergencyOption() and copiesOption().
 std::vector<Option> optionalRolloutOptions(bool &rollsOut, RolloutOptions &options);
 /// Returns FOLDER, --prefix, --prune and --strict.
 std::vector<Option> folderOptions(ApplyOptions &options);
 
 std::vector<Option> joinOptions(std::initializer_list<std::vector<Option>> groups);
 
+// Functions for Option::checkValue
+std::string checkInstanceShare(const std::string &value, int min);
+std::string checkNumber(const std::string &value); ///< Accepts the numbers of JSON.
+
 /// Refuses a path with parameters, and removes a slash at its end. A configuration file stands for its application.
 std::optional<Error> normalizeResourcePath(const std::string &command, std::string &path);
 /// Like normalizeResourcePath(), and refuses all paths but that of a host.
 std::optional<Error> normalizeHostPath(const std::string &command, std::string &path);
+/// Like normalizeResourcePath(), and refuses all paths but those of an application, its rollout and its proposal. They
+/// become the path of the application.
+std::optional<Error> normalizeRolloutPath(const std::string &command, std::string &path);
 [[nodiscard]] bool namesApplication(const std::string &path);
 [[nodiscard]] bool namesHost(const std::string &path);
 /// Returns the error "EXPECTATION, not "VALUE".".

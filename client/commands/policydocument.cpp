@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/policydocument.h"
+
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// parse: makes the value of the field from the text.
+void changeField(ConfigValue &object, const char *key, const std::optional<std::string> &text,
+                 ConfigValue (*parse)(std::string_view))
+{
+    if (text && text->empty())
+        object.remove(key);
+    else if (text)
+        object.set(key, parse(*text));
+}
+
+void changeClients(ConfigValue &policy, const char *key, std::vector<std::string> clients)
+{
+    if (clients.empty())
+        return;
+    std::erase(clients, "");
+    if (clients.empty())
+        policy.remove(key);
+    else
+        policy.set(key, jsonArray(clients));
+}
+
+} // namespace
+
+Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArguments &arguments)
+{
+    policy.type = ConfigValue::Type::Object;
+    policy.remove("updated_at");
+    policy.set("name", jsonString(arguments.name));
+    changeField(policy, "covers", arguments.covers, jsonString);
+    if (policy.find("covers") == nullptr)
+        return Error{"There is no policy " + arguments.name + ". To create it, add --covers, such as '/app/prod-*'."};
+    changeField(policy, "approvals", arguments.approvals, parseResponse);
+    changeField(policy, "min_bake", arguments.minBake, parseResponse);
+    changeField(policy, "max_first_step", arguments.maxFirstStep, jsonString);
+    changeField(policy, "max_unavailable", arguments.maxUnavailable, jsonString);
+    changeField(policy, "max_tolerate", arguments.maxTolerate, jsonString);
+    changeClients(policy, "approvers", arguments.approvers);
+    changeClients(policy, "emergency", arguments.emergencyClients);
+
+    ConfigValue metric = arguments.metric == "" ? ConfigValue() : policy.at("metric");
+    metric.type = ConfigValue::Type::Object;
+    changeField(metric, "query", arguments.metric, jsonString);
+    changeField(metric, "limit", arguments.metricLimit, parseResponse);
+    changeField(metric, "name", arguments.metricName, jsonString);
+    if (metric.children.empty())
+        policy.remove("metric");
+    else if (metric.find("query") != nullptr && metric.find("limit") != nullptr)
+        policy.set("metric", std::move(metric));
+    else
+        return Error{"A metric needs both --metric and --metric-limit. To remove it, use --metric \"\"."};
+    return policy;
+}
+
+} // namespace nesoi

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The options of `nesoi policy set`. One that is missing keeps its field, and an empty value removes it.
+struct PolicyArguments {
+    std::string name;
+    std::optional<std::string> covers;
+    std::optional<std::string> approvals;
+    std::optional<std::string> minBake;
+    std::optional<std::string> maxFirstStep;
+    std::optional<std::string> maxUnavailable;
+    std::optional<std::string> maxTolerate;
+    std::optional<std::string> metric;
+    std::optional<std::string> metricLimit;
+    std::optional<std::string> metricName;
+    std::vector<std::string> approvers;
+    std::vector<std::string> emergencyClients;
+};
+
+/// Returns a policy with the changes that the options name. policy: null for a new one.
+Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArguments &arguments);
+
+} // namespace nesoi

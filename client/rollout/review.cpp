@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/review.h"
+#include "base/document.h"
+#include "base/exitcode.h"
+#include "base/output.h"
+#include "net/copies.h"
+#include "net/refusal.h"
+#include "rollout/origin.h"
+#include "rollout/proposalfollower.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns the last proposal of an application, or reports why there is none and returns the exit code.
+Result<ProposalRecord, int> readProposal(Nodes &nodes, const std::string &path, bool printsJson)
+{
+    EventLoop loop;
+    const HttpResponse response = sendAndWait(loop, nodes, comparisonRequest(path + "/rollout/proposal"));
+    if (std::optional<ProposalRecord> proposal = ProposalRecord::parse(response.body))
+        return *std::move(proposal);
+    if (response.status / 100 != 2)
+        return reportRefusal(response, printsJson);
+    log("The response is not a proposal. Check --node, and any proxy in front of the node.");
+    return static_cast<int>(Failure);
+}
+
+/// verdict: "approve" or "reject".
+HttpResponse sendReview(RolloutFollower &follower, const std::string &verdict, const ProposalRecord &proposal)
+{
+    const std::string path = follower.application() + "/rollout/" + verdict + "?proposal=" + proposal.id;
+    return follower.send(commandRequest("POST", withCopies(path, follower.nodes())));
+}
+
+/// Reports that a review has no effect, and returns the exit code.
+int reportLateReview(const ProposalRecord &proposal, const std::string &path, bool printsJson)
+{
+    if (printsJson)
+        printBody(proposal.text);
+    log("The last proposal of " + path + " is no longer waiting. " + proposal.stateLine(path));
+    return Failure;
+}
+
+} // namespace
+
+int approveProposal(Nodes &nodes, const std::string &application, const ReviewOptions &options)
+{
+    const std::string path = "/app/" + application;
+    const Result<ProposalRecord, int> shown = readProposal(nodes, path, options.printsJson);
+    if (!shown)
+        return shown.error();
+    if (!shown->isWaiting())
+        return reportLateReview(*shown, path, options.printsJson);
+    const Origin origin = describeOrigin(nodes, path, *shown, options.showsSecrets);
+    for (const std::string &line : origin.lines)
+        std::fputs((printable(line) + '\n').c_str(), options.printsJson ? stderr : stdout);
+    std::fflush(stdout);
+    if (origin.failure)
+        return logRefusal(*origin.failure, "Nothing is approved, because the differences are unknown.");
+    if (!options.isConfirmed && isatty(STDIN_FILENO) == 0) {
+        log("Nothing is approved, because there is no terminal to ask on. To approve this change, add --yes.");
+        return Failure;
+    }
+    if (!options.isConfirmed && !confirm(STDIN_FILENO, "Approve this change of " + path + '?')) {
+        log("Nothing is approved. To reject the change: nesoi reject " + path + " --reason TEXT");
+        return Failure;
+    }
+
+    RolloutFollower follower(nodes, application, options.printsJson); // Not earlier: Ctrl+C must end the question.
+    const HttpResponse response = sendReview(follower, "approve", *shown);
+    if (response.status != 200)
+        return follower.reportRefusal(
+            response,
+            response.isRepeated ? "An earlier node may have stored the approval. See: nesoi rollout " + path : "");
+    const std::string client = stringMember(parseResponse(response.body), "client");
+    const auto isCounted
+        = [&client](const ProposalRecord &state) { return std::ranges::count(state.approvedBy, client) > 0; };
+    ProposalFollower proposal(follower, *shown);
+    proposal.awaitLeader([&](const ProposalRecord &state) { return isCounted(state) && state.missingApprovals() > 0; });
+    if (proposal.isReplaced()) {
+        log("A later proposal has replaced this one, and needs its own approvals.");
+        return Failure;
+    }
+    if (proposal.proposal().isWaiting() && !isCounted(proposal.proposal()))
+        log("The approval is stored, but the leader has not counted it yet.");
+    const int code = proposal.show();
+    return confirmCopies(response, nodes) ? code : Failure;
+}
+
+int rejectProposal(Nodes &nodes, const std::string &application, bool printsJson)
+{
+    const std::string path = "/app/" + application;
+    const Result<ProposalRecord, int> proposal = readProposal(nodes, path, printsJson);
+    if (!proposal)
+        return proposal.error();
+    RolloutFollower follower(nodes, application, printsJson);
+    if (const std::optional<int> code = withdrawProposal(follower, *proposal))
+        return *code;
+    log("The rejection comes too late, because the rollout has started. To roll it back: nesoi rollout " + path
+        + " --abort");
+    return Failure;
+}
+
+std::optional<int> withdrawProposal(RolloutFollower &follower, const ProposalRecord &proposal)
+{
+    using enum ProposalRecord::State;
+    const std::string &path = follower.application();
+    const HttpResponse response = sendReview(follower, "reject", proposal);
+    if (response.status != 200 && !hasProblemType(response, "proposal-ended"))
+        return follower.reportRefusal(response);
+    ProposalFollower rejected(follower, proposal);
+    rejected.awaitLeader([](const ProposalRecord &) { return false; });
+    const ProposalRecord &last = rejected.proposal();
+    if (rejected.findRollout() || last.state == Started)
+        return std::nullopt;
+    if (rejected.isReplaced()) {
+        log("A later proposal has replaced this one, and is not rejected. To see it: nesoi rollout " + path);
+        return Failure;
+    }
+    if (last.isWaiting() && response.status != 200)
+        return follower.reportRefusal(response);
+    if (!last.isWaiting() && last.state != Rejected)
+        return reportLateReview(last, path, follower.printsJson());
+    follower.printLine(last.isWaiting()
+                           ? "The rejection is stored, but the leader has not seen it yet. Check it: nesoi rollout "
+                               + path
+                           : last.stateLine(path));
+    if (follower.printsJson())
+        printBody(last.text);
+    return response.status != 200 || confirmCopies(response, follower.nodes()) ? Success : Failure;
+}
+
+} // namespace nesoi
