@@ -6,6 +6,7 @@
 #include "resource/application.h"
 #include "resource/document.h"
 #include "resource/hookregistration.h"
+#include "resource/policy.h"
 #include "resource/schemadocument.h"
 #include "resource/token.h"
 
@@ -93,6 +94,30 @@ constexpr std::array<KindTraits, kindCount> resourceKinds{{
      .parse = refuseRolloutDocument,
      .isListed = false,
      .isBulkEditable = false},
+    {.kind = Kind::Readings,
+     .part = "readings",
+     .owner = Kind::Rollout,
+     .label = "rollout_readings",
+     .level = 2,
+     .parse = refuseRolloutDocument,
+     .isListed = false,
+     .isBulkEditable = false},
+    {.kind = Kind::Proposal,
+     .part = "proposal",
+     .owner = Kind::Rollout,
+     .label = "rollout_proposal",
+     .level = 2,
+     .parse = refuseRolloutDocument,
+     .keyOrder = KeyOrder::Kept,
+     .isListed = false,
+     .isBulkEditable = false},
+    {.kind = Kind::Reviews, .member = Kind::Review, .part = "reviews", .owner = Kind::Rollout},
+    {.kind = Kind::Review,
+     .label = "rollout_review",
+     .level = 2,
+     .parse = refuseRolloutDocument,
+     .isListed = false,
+     .isBulkEditable = false},
     {.kind = Kind::Report,
      .part = "report",
      .owner = Kind::Host,
@@ -112,6 +137,13 @@ constexpr std::array<KindTraits, kindCount> resourceKinds{{
      .isExported = true,
      .isBulkEditable = false},
     {.kind = Kind::AllMaintenance, .root = "/maintenance", .listed = Kind::Maintenance},
+    {.kind = Kind::Policies, .root = "/policies", .member = Kind::Policy},
+    {.kind = Kind::Policy,
+     .label = "policy",
+     .level = 2,
+     .parse = parsePolicyDocument,
+     .addedMembers = addedToAll,
+     .isBulkEditable = false},
     {.kind = Kind::Revocation, .isKnown = false, .needsClusterKey = true, .keepsTombstone = true},
     {.kind = Kind::Unknown, .isKnown = false, .level = 1},
     {.kind = Kind::UnknownBelowTokens, .isKnown = false, .level = 1, .needsClusterKey = true, .keepsTombstone = true},

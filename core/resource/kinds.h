@@ -37,9 +37,15 @@ enum class ResourceKind : quint8 {
     Schema,
     Rollout,
     Turns, ///< Of a Rollout: which instances may change their version.
+    Readings, ///< Of the metrics of a Rollout.
+    Proposal, ///< A Rollout that the leader has yet to start. No instance sees it.
+    Reviews,
+    Review, ///< One approval or rejection of a Proposal.
     Report, ///< What the instance of a host tells the leader of a rollout, even if the host is not registered.
     Maintenance, ///< While it exists, its host is out of service.
     AllMaintenance,
+    Policies,
+    Policy,
     Revocation, ///< Of the secret of a token (store/revocation.h). Clients never see it.
     Unknown, ///< A record of a later version. Nodes store it and pass it on, but clients never see it.
     UnknownBelowTokens ///< The same; like a token, it needs a cluster key, and its tombstone stays for ever.

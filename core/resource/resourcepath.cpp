@@ -220,7 +220,8 @@ std::vector<ResourcePath> ResourcePath::shownAt() const
 
 ResourcePath ResourcePath::subject() const
 {
-    const bool isBelow = m_kind == Kind::Host || m_kind == Kind::Hooks || m_kind == Kind::Hook || isPart();
+    const bool isBelow
+        = m_kind == Kind::Host || m_kind == Kind::Hooks || m_kind == Kind::Hook || m_kind == Kind::Review || isPart();
     return isBelow ? collection().subject() : *this;
 }
 
@@ -231,7 +232,10 @@ ResourcePath ResourcePath::hooks() const
 
 ResourcePath ResourcePath::part(Kind kind) const
 {
-    return {kind, joined(m_kind == traitsOf(kind).owner ? m_text : subject().text(), traitsOf(kind).part)};
+    const KindTraits &wanted = traitsOf(kind);
+    if (m_kind == wanted.owner)
+        return {kind, joined(m_text, wanted.part)};
+    return {kind, joined((wanted.owner == Kind::Rollout ? part(Kind::Rollout) : subject()).text(), wanted.part)};
 }
 
 std::strong_ordering ResourcePath::operator<=>(const ResourcePath &other) const

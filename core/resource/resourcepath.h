@@ -27,6 +27,10 @@ namespace nesoi
 ///     /app/NAME/schema          Schema
 ///     /app/NAME/rollout         Rollout
 ///     /app/NAME/rollout/turns   Turns
+///     /app/NAME/rollout/readings  Readings
+///     /app/NAME/rollout/proposal  Proposal
+///     /app/NAME/rollout/reviews   Reviews (collection)
+///     /app/NAME/rollout/reviews/NAME  Review
 ///     /app/NAME/web-hooks       Hooks (collection)
 ///     /app/NAME/web-hooks/HOOK  Hook
 ///     /srv                      Services (collection of collections)
@@ -38,6 +42,8 @@ namespace nesoi
 ///     /srv/NAME/web-hooks       Hooks (collection)
 ///     /srv/NAME/web-hooks/HOOK  Hook
 ///     /web-hooks                AllHooks (collection: the hooks of all subjects, which stand in their own Hooks, too)
+///     /policies                 Policies (collection)
+///     /policies/NAME            Policy
 ///     /tokens                   Tokens (collection)
 ///     /tokens/NAME              Token
 ///     /tokens/_revoked.HASH     Revocation (not from parse()). Version 0.1.0 takes it for a deleted token.
@@ -45,7 +51,7 @@ namespace nesoi
 ///     /NAME/…                   Unknown (the same): any other path of 2 to 8 names
 ///
 /// Invariant: every name matches [0-9A-Za-z._-]{1,128} and is neither "." nor ".."; no host is called "web-hooks". So
-/// the text needs no escaping in a URL, in JSON or in a log, and is at most 275 bytes long; an unknown one 300.
+/// the text needs no escaping in a URL, in JSON or in a log, and is at most 300 bytes long.
 class ResourcePath
 {
 public:
@@ -71,6 +77,7 @@ public:
     [[nodiscard]] static ResourcePath services() { return ResourcePath(Kind::Services); }
     [[nodiscard]] static ResourcePath allHooks() { return ResourcePath(Kind::AllHooks); }
     [[nodiscard]] static ResourcePath allMaintenance() { return ResourcePath(Kind::AllMaintenance); }
+    [[nodiscard]] static ResourcePath policies() { return ResourcePath(Kind::Policies); }
     [[nodiscard]] static ResourcePath tokens() { return ResourcePath(Kind::Tokens); }
     /// Returns the path of a Revocation, or nothing if the hash is not 64 lower-case hexadecimal digits.
     [[nodiscard]] static std::optional<ResourcePath> revocation(QByteArrayView hash);
@@ -109,7 +116,7 @@ public:
 
     /// Returns …/web-hooks of subject().
     [[nodiscard]] ResourcePath hooks() const;
-    /// Returns the Schema or the Rollout of subject(), which must be an Application, or the Maintenance of a Host.
+    /// Returns a part of a Host, or of subject(), which must then be an Application, or of its Rollout.
     [[nodiscard]] ResourcePath part(Kind kind) const;
     [[nodiscard]] bool isPart() const { return !traits().part.isEmpty(); } ///< Such as Schema or Maintenance.
 

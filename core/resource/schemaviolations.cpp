@@ -254,7 +254,7 @@ Result<JsonSchema, Problem> compileSchemaText(QByteArrayView text)
 std::optional<Problem> findViolations(const JsonSchema &schema, const ResourcePath &path, QByteArrayView text,
                                       SchemaBudget &budget)
 {
-    const bool isCandidate = path.kind() == ResourceKind::Rollout;
+    const bool isCandidate = path.kind() == ResourceKind::Rollout || path.kind() == ResourceKind::Proposal;
     const QByteArray subject = (isCandidate ? "The candidate in " : "The configuration of ") + path.text();
     const auto document = parseStrictJson(asStd(text), {.maxDepth = ParseLimits().maxDepth + 1});
     const ConfigValue *application = !document ? nullptr : isCandidate ? document->find("application") : &*document;

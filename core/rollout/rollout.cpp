@@ -4,15 +4,15 @@
 #include "rollout/rollout.h"
 
 #include "config/format.h"
-#include "config/jsonsyntax.h"
+#include "resource/policy.h"
+#include "rollout/recordmembers.h"
 #include "store/entitytag.h"
 #include "store/version.h"
-
-#include <QDate>
 
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <functional>
 #include <set>
 
 namespace nesoi
@@ -24,32 +24,11 @@ namespace
 using JsonType = JsonMember::Type;
 using ValueType = ConfigValue::Type;
 
-constexpr std::array<QByteArrayView, 23> rolloutMembers{
-    "application", "bake",        "base",      "base_tag",   "client",   "ended_at",   "failure", "max_unavailable",
-    "now",         "old_clients", "reached",   "reason",     "skipped",  "state",      "step",    "steps",
-    "timeout",     "tolerate",    "tolerated", "turns_step", "unproven", "updated_at", "version"};
-
-QByteArray momentText(qint64 moment)
-{
-    return HybridTime::fromMicroseconds(moment).toUpdatedAt();
-}
-
-QByteArray stringIn(const CanonicalObject &object, QByteArrayView key)
-{
-    const JsonMember *member = object.find(key);
-    return member ? member->string : QByteArray();
-}
-
-std::optional<qint64> momentIn(const CanonicalObject &object, QByteArrayView key)
-{
-    const QByteArray text = stringIn(object, key);
-    const auto number = [&text](qsizetype at, qsizetype size) { return text.mid(at, size).toInt(); };
-    const qint64 days = QDate(1970, 1, 1).daysTo(QDate(number(0, 4), number(5, 2), number(8, 2)));
-    const qint64 seconds = ((days * 24 + number(11, 2)) * 60 + number(14, 2)) * 60 + number(17, 2);
-    const qint64 moment = seconds * 1'000'000 + number(20, 6);
-    const bool hasRoom = moment > 0 && moment + 2 * Rollout::rankSpan < HybridTime::max.toMicroseconds();
-    return hasRoom && momentText(moment) == text ? std::optional(moment) : std::nullopt;
-}
+constexpr std::array<QByteArrayView, 26> rolloutMembers{
+    "application", "approved_by", "metrics",         "proposal", "bake",        "base",      "base_tag",   "client",
+    "ended_at",    "failure",     "max_unavailable", "now",      "old_clients", "reached",   "reason",     "skipped",
+    "state",       "step",        "steps",           "timeout",  "tolerate",    "tolerated", "turns_step", "unproven",
+    "updated_at",  "version"};
 
 std::optional<qint64> durationIn(const CanonicalObject &object, QByteArrayView key)
 {
@@ -57,14 +36,6 @@ std::optional<qint64> durationIn(const CanonicalObject &object, QByteArrayView k
     const double duration = member && member->type == JsonType::Number ? member->text.toDouble() * 1e6 : -1;
     return duration >= 0 && duration <= double(Rollout::maxDuration) ? std::optional(qint64(std::llround(duration)))
                                                                      : std::nullopt;
-}
-
-/// Returns null, as JSON, if the member is missing.
-ConfigValue valueIn(const CanonicalObject &object, QByteArrayView key)
-{
-    const JsonMember *member = object.find(key);
-    auto value = parseStrictJson(member ? asStd(member->text) : "null");
-    return value ? *std::move(value) : ConfigValue();
 }
 
 RolloutHost parseRolloutHost(const ConfigValue &object)
@@ -95,27 +66,34 @@ RolloutSteps parseRolloutSteps(const ConfigValue &array)
     return steps;
 }
 
-std::vector<QByteArray> pathsIn(const CanonicalObject &object, QByteArrayView key)
-{
-    const ConfigValue array = valueIn(object, key);
-    std::vector<QByteArray> paths;
-    paths.reserve(array.children.size());
-    for (const ConfigValue &path : array.children)
-        paths.push_back(toByteArray(path.text));
-    return paths;
-}
-
 void parsePace(const CanonicalObject &object, Rollout &rollout)
 {
     if (rollout.maxUnavailable)
         rollout.tolerate = InstanceShare::parse(asStd(stringIn(object, "tolerate"))).value_or(InstanceShare());
     const ConfigValue tolerated = valueIn(object, "tolerated");
     std::ranges::transform(tolerated.children, std::back_inserter(rollout.tolerated), parseRolloutHost);
-    rollout.oldClients = pathsIn(object, "old_clients");
-    rollout.unproven = pathsIn(object, "unproven");
+    rollout.oldClients = stringsIn(object, "old_clients");
+    rollout.unproven = stringsIn(object, "unproven");
     if (const JsonMember *reached = object.find("reached"))
         rollout.reached = reached->text.toUInt();
     rollout.returnsNow = valueIn(object, "now").text == "true";
+}
+
+/// Returns whether all metrics are valid.
+bool parseProtection(const CanonicalObject &object, Rollout &rollout)
+{
+    rollout.proposal = stringIn(object, "proposal");
+    const std::vector<QByteArray> approvers = stringsIn(object, "approved_by");
+    rollout.approvedBy = {approvers.begin(), approvers.end()};
+    const ConfigValue metrics = valueIn(object, "metrics");
+    for (const ConfigValue &metric : metrics.children) {
+        auto gate = MetricGate::parse(metric);
+        if (!gate)
+            return false;
+        rollout.metrics.push_back(*std::move(gate));
+    }
+    return rollout.approvedBy.size() <= Policy::maxApprovals
+        && std::ranges::all_of(approvers, [](const QByteArray &name) { return name.size() <= Record::maxClientSize; });
 }
 
 /// Reads all but the candidate and `max_unavailable`. Returns whether it is valid.
@@ -153,15 +131,6 @@ QByteArray printRolloutHost(const RolloutHost &host)
     return R"({"cause":)" + jsonString(host.cause) + detail + R"(,"host":)" + jsonString(host.path) + '}';
 }
 
-template <typename Element, typename Print>
-QByteArray printCompactArray(const std::vector<Element> &elements, Print print)
-{
-    QByteArray text = "[";
-    for (const Element &element : elements)
-        text.append(text.size() > 1 ? "," : "").append(print(element));
-    return text + ']';
-}
-
 QByteArray printStep(const std::vector<ResourcePath> &hosts)
 {
     return printCompactArray(hosts, [](const ResourcePath &host) { return jsonString(host.text()); });
@@ -170,16 +139,6 @@ QByteArray printStep(const std::vector<ResourcePath> &hosts)
 QByteArray printDuration(qint64 duration)
 {
     return QByteArray::number(double(duration) / 1e6, 'g', 15);
-}
-
-/// Returns the candidate as a member, without its updated_at.
-QByteArray printCandidate(const Document &candidate)
-{
-    const qsizetype begin = candidate.text.lastIndexOf(",\n", candidate.updatedAtOffset); // `name` comes before it.
-    const qsizetype end = candidate.text.indexOf('"', candidate.updatedAtOffset) + 1;
-    QByteArray member;
-    appendIndented(member, QByteArray(candidate.text).remove(begin, end - begin));
-    return member;
 }
 
 } // namespace
@@ -207,15 +166,12 @@ std::optional<Rollout> Rollout::parse(const Record &record)
     if (!knownState)
         return std::nullopt;
     auto object = parseCanonicalObject(record.body(), maxStoredDepth + 1, KeyOrder::Kept);
-    const JsonMember *application = object ? object->find("application") : nullptr;
-    if (!application)
-        return std::nullopt;
-    auto document = parseDocument(record.path().subject(), application->text, storedLimits);
+    auto document = object ? candidateIn(*object, record) : std::nullopt;
     if (!document)
         return std::nullopt;
     Rollout rollout{.candidate = *std::move(document), .state = *knownState};
     rollout.maxUnavailable = rolloutTurnLimitOf(record.body());
-    if (!parseProgress(*object, rollout))
+    if (!parseProgress(*object, rollout) || !parseProtection(*object, rollout))
         return std::nullopt;
     for (const QByteArrayView member : rolloutMembers)
         object->remove(member);
@@ -226,46 +182,45 @@ std::optional<Rollout> Rollout::parse(const Record &record)
 Document Rollout::print() const
 {
     CanonicalObject object = otherMembers;
-    const auto setString = [&object](const char *key, QByteArrayView text) {
-        object.set({key, JsonType::String, jsonString(text)});
-    };
-    const auto setCompact = [&object](const char *key, JsonType type, const QByteArray &json) {
-        object.set({key, type, toByteArray(indentJson(asStd(json), 1))});
-    };
-    object.set({"application", JsonType::Object, printCandidate(candidate)});
-    setString("version", version());
-    setString("base", base.time.toUpdatedAt());
-    setString("base_tag", entityTag(base));
-    setString("state", rolloutStateName(state));
-    setString("client", client);
-    setCompact("step", JsonType::Number, QByteArray::number(step));
-    setCompact("steps", JsonType::Array, printCompactArray(steps, printStep));
-    setCompact("skipped", JsonType::Array, printCompactArray(skipped, printRolloutHost));
-    setCompact("bake", JsonType::Number, printDuration(bake));
+    setCandidate(object, candidate);
+    setString(object, "version", version());
+    setString(object, "base", base.time.toUpdatedAt());
+    setString(object, "base_tag", entityTag(base));
+    setString(object, "state", rolloutStateName(state));
+    setString(object, "client", client);
+    setCompact(object, "step", JsonType::Number, QByteArray::number(step));
+    setCompact(object, "steps", JsonType::Array, printCompactArray(steps, printStep));
+    setCompact(object, "skipped", JsonType::Array, printCompactArray(skipped, printRolloutHost));
+    setCompact(object, "bake", JsonType::Number, printDuration(bake));
     if (timeout)
-        setCompact("timeout", JsonType::Number, printDuration(*timeout));
+        setCompact(object, "timeout", JsonType::Number, printDuration(*timeout));
     if (maxUnavailable) {
-        setString("max_unavailable", toByteArray(maxUnavailable->toText()));
-        setString("tolerate", toByteArray(tolerate.toText()));
-        setCompact("turns_step", JsonType::Number, QByteArray::number(step));
+        setString(object, "max_unavailable", toByteArray(maxUnavailable->toText()));
+        setString(object, "tolerate", toByteArray(tolerate.toText()));
+        setCompact(object, "turns_step", JsonType::Number, QByteArray::number(step));
     }
     if (!tolerated.empty())
-        setCompact("tolerated", JsonType::Array, printCompactArray(tolerated, printRolloutHost));
-    const auto printPath = [](const QByteArray &host) { return jsonString(host); };
+        setCompact(object, "tolerated", JsonType::Array, printCompactArray(tolerated, printRolloutHost));
     if (!oldClients.empty())
-        setCompact("old_clients", JsonType::Array, printCompactArray(oldClients, printPath));
+        setCompact(object, "old_clients", JsonType::Array, printCompactArray(oldClients, jsonString));
     if (!unproven.empty())
-        setCompact("unproven", JsonType::Array, printCompactArray(unproven, printPath));
+        setCompact(object, "unproven", JsonType::Array, printCompactArray(unproven, jsonString));
     if (reached)
-        setCompact("reached", JsonType::Number, QByteArray::number(qint64(*reached)));
+        setCompact(object, "reached", JsonType::Number, QByteArray::number(qint64(*reached)));
     if (returnsNow)
-        setCompact("now", JsonType::Boolean, "true");
+        setCompact(object, "now", JsonType::Boolean, "true");
     if (!reason.isEmpty())
-        setString("reason", reason);
+        setString(object, "reason", reason);
+    if (!proposal.isEmpty())
+        setString(object, "proposal", proposal);
+    if (!approvedBy.isEmpty())
+        setCompact(object, "approved_by", JsonType::Array, printCompactArray(approvedBy, jsonString));
+    if (!metrics.empty())
+        setCompact(object, "metrics", JsonType::Array, printCompactArray(metrics, std::mem_fn(&MetricGate::print)));
     if (failure)
-        setCompact("failure", JsonType::Object, printRolloutHost(*failure));
+        setCompact(object, "failure", JsonType::Object, printRolloutHost(*failure));
     if (hasEnded())
-        setString("ended_at", momentText(endedAt));
+        setString(object, "ended_at", momentText(endedAt));
 
     Document document = printDocument(path(), std::move(object));
     const int rank = state == RolloutState::Running ? step - 1 : maxSteps + int(state);
@@ -296,7 +251,7 @@ void Rollout::cutShort(RolloutState later, const RolloutTurns &turns)
     state = later;
 }
 
-bool Rollout::isCandidate(const Record &application) const
+bool hasContentOf(const Record &application, const Document &candidate)
 {
     return application.body().size() == candidate.text.size()
         && textHashOf(candidate.path, application.body()) == textHashOf(candidate.path, candidate.text);

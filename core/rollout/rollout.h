@@ -6,9 +6,10 @@
 #include "config/rolloutstate.h"
 #include "config/rolloutturns.h"
 #include "resource/document.h"
+#include "resource/metricgate.h"
 #include "store/record.h"
 
-#include <QByteArray>
+#include <QByteArrayList>
 
 #include <optional>
 #include <vector>
@@ -21,6 +22,9 @@ namespace nesoi
 [[nodiscard]] std::optional<RecordVersion> rolloutBaseOf(QByteArrayView text);
 /// Likewise, returns Rollout::maxUnavailable.
 [[nodiscard]] std::optional<InstanceShare> rolloutTurnLimitOf(QByteArrayView text);
+
+/// Returns whether this version of an application has the content of a candidate.
+[[nodiscard]] bool hasContentOf(const Record &application, const Document &candidate);
 
 /// A host that a rollout does not wait for, or the host that has ended it.
 struct RolloutHost {
@@ -62,6 +66,9 @@ struct Rollout {
     bool returnsNow = false; ///< The hosts return from the aborted candidate without waiting for their turns.
     QByteArray client{}; ///< Who has started it.
     QByteArray reason{};
+    QByteArray proposal{}; ///< RolloutProposal::id, if the leader has started it from one.
+    QByteArrayList approvedBy{};
+    std::vector<MetricGate> metrics{}; ///< Each step needs a good reading of each.
     std::optional<RolloutHost> failure{};
     qint64 endedAt = 0; ///< Valid if hasEnded().
     CanonicalObject otherMembers{}; ///< What later releases have added.
@@ -82,8 +89,7 @@ struct Rollout {
     [[nodiscard]] size_t turnsGiven(const RolloutTurns &turns) const;
     /// Gives it a later state. If it was running, this also notes how far it has come.
     void cutShort(RolloutState later, const RolloutTurns &turns);
-    /// Returns whether this version of the application has the content of the candidate.
-    [[nodiscard]] bool isCandidate(const Record &application) const;
+    [[nodiscard]] bool isCandidate(const Record &application) const { return hasContentOf(application, candidate); }
 };
 
 /// record: of a rollout's turns; may be null or a tombstone.

@@ -17,11 +17,6 @@ namespace
 
 constexpr qint64 moveRepeatPause = 1'000'000; // A move is lost if the disk fails.
 
-bool haveSameVersion(const RecordPointer &a, const RecordPointer &b)
-{
-    return a && b ? a->version() == b->version() : a == b;
-}
-
 /// Returns whether a rollout needs nothing from the leader. It parses nothing, because most rollouts have ended.
 bool isRolloutSettled(const Record &rollout, const RecordPointer &application, const RolloutTurns &turns)
 {
@@ -41,22 +36,10 @@ bool isRolloutSettled(const Record &rollout, const RecordPointer &application, c
 /// Returns the write of the application. Each leader that repeats it gives it the same time, so later writes win.
 WriteRequest promotionOf(const Rollout &rollout)
 {
-    WriteRequest request{
-        .document = rollout.candidate, .client = rollout.client, .fields = fieldsWithReason(rollout.reason)};
+    WriteRequest request{.document = rollout.candidate,
+                         .client = rollout.client,
+                         .fields = withApprovers(fieldsWithReason(rollout.reason), rollout.approvedBy)};
     request.document.ticks = HybridTime::fromMicroseconds(rollout.endedAt).ticks;
-    return request;
-}
-
-WriteRequest deletionAt(const ResourcePath &path)
-{
-    return {.operation = WriteRequest::Operation::Delete, .document = {.path = path, .text = {}}, .client = "nesoi"};
-}
-
-WriteRequest deletionOf(const Record &rollout, qint64 clusterNow)
-{
-    const qint64 time = std::max(clusterNow, rollout.time.toMicroseconds() + Rollout::rankSpan);
-    WriteRequest request = deletionAt(rollout.path());
-    request.document.ticks = HybridTime::fromMicroseconds(time).ticks;
     return request;
 }
 
@@ -65,15 +48,9 @@ WriteRequest deletionOf(const Record &rollout, qint64 clusterNow)
 std::vector<RecordPointer> RolloutMove::apply(Batch &batch)
 {
     const ResourcePath path = from->path();
-    if (!haveSameVersion(batch.current(path), from) || !haveSameVersion(batch.current(path.subject()), application)
-        || !haveSameVersion(batch.current(path.part(ResourceKind::Turns)), turns))
-        return {};
-    std::vector<RecordPointer> records;
-    for (WriteRequest &write : writes) {
-        if (const WriteOutcome outcome = batch.decide(write); outcome.record)
-            records.push_back(outcome.record);
-    }
-    return records;
+    return LeaderWrites{{{path, from}, {path.subject(), application}, {path.part(ResourceKind::Turns), turns}},
+                        std::move(writes)}
+        .apply(batch);
 }
 
 std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit)
@@ -83,15 +60,18 @@ std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit)
         if (!change.isVisible())
             continue;
         const ResourceKind kind = change.after->pathKind();
-        if (kind == (change.after->isTombstone() ? ResourceKind::Application : ResourceKind::Rollout))
+        const bool isNews
+            = kind == ResourceKind::Rollout || kind == ResourceKind::Proposal || kind == ResourceKind::Review;
+        if (change.after->isTombstone() ? kind == ResourceKind::Application : isNews)
             paths.push_back(change.after->path().part(ResourceKind::Rollout));
     }
     return paths;
 }
 
-RolloutDriver::RolloutDriver(const Store &store, IsHostAlive isAlive)
+RolloutDriver::RolloutDriver(const Store &store, IsHostAlive isAlive, AskMetric askMetric)
     : m_store(store)
     , m_isAlive(std::move(isAlive))
+    , m_askMetric(std::move(askMetric))
 {
 }
 
@@ -105,33 +85,39 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
 {
     const qint64 now = situation.steadyNow;
     // Messages that have waited in a socket during a pause look new, so the horizon does not show it.
-    if (now - std::exchange(m_lastCall, now) > maxPause && !m_watches.empty())
+    if (now - std::exchange(m_lastCall, now) > maxPause && (!m_watches.empty() || !m_proposals.empty()))
         m_recoversAt = now + recovery;
     const bool isWaiting = situation.horizon.isHeld || now < m_recoversAt;
     const bool hasLed = std::exchange(m_leads, situation.leads && !isWaiting);
     if (!m_leads) {
         // After a pause, the parsed rollouts stay. Otherwise a large one could cause the next pause, and so on.
-        if (!situation.leads)
+        if (!situation.leads) {
             m_watches.clear();
+            m_proposals.clear();
+        }
         m_noticed.clear();
-        return {.isBusy = situation.leads && m_store.size().of(ResourceKind::Rollout) > 0};
+        const Store::Size size = m_store.size();
+        return {.isBusy = situation.leads && size.of(ResourceKind::Rollout) + size.of(ResourceKind::Proposal) > 0};
     }
     if (!hasLed)
         beginToLead(now);
-    for (const ResourcePath &path : std::exchange(m_noticed, {}))
+    for (const ResourcePath &path : std::exchange(m_noticed, {})) {
         m_watches.try_emplace(path, Watch{.since = now});
+        m_proposals.try_emplace(path, m_store, m_isAlive, m_askMetric, path.subject()).first->second.notice();
+    }
 
     Progress progress;
     for (auto watch = m_watches.begin(); watch != m_watches.end();)
         watch = follow(watch->first, watch->second, situation, progress) ? std::next(watch) : m_watches.erase(watch);
-    progress.isBusy = !m_watches.empty();
+    followProposals(situation, progress);
+    progress.isBusy = !m_watches.empty() || !m_proposals.empty();
     qint64 hosts = 0;
     for (const auto &[path, watch] : m_watches) {
         for (size_t step = 0; watch.rollout && step < watch.rollout->steps.size(); ++step)
             hosts += std::ssize(watch.rollout->steps[step]);
     }
     if (!progress.needsHorizon)
-        progress.pause = std::clamp(hosts * intervalPerHost, interval, maxInterval);
+        progress.pause = m_watches.empty() ? maxInterval : std::clamp(hosts * intervalPerHost, interval, maxInterval);
     return progress;
 }
 
@@ -143,8 +129,27 @@ void RolloutDriver::beginToLead(qint64 now)
                  .record = watch.record,
                  .rollout = std::move(watch.rollout),
                  .rollback = std::move(watch.rollback)};
-    for (const RecordPointer &record : m_store.liveRecords(ResourceKind::Rollout))
-        m_noticed.insert(record->path());
+    for (auto &[path, proposal] : m_proposals)
+        proposal.restart();
+    for (const ResourceKind kind : {ResourceKind::Rollout, ResourceKind::Proposal}) {
+        for (const RecordPointer &record : m_store.liveRecords(kind))
+            m_noticed.insert(record->path().part(ResourceKind::Rollout));
+    }
+}
+
+void RolloutDriver::followProposals(const Situation &situation, Progress &progress)
+{
+    const ProposalWatch::Moment moment{.now = situation.steadyNow,
+                                       .clusterNow = situation.clusterNow,
+                                       .heardMajorityAt = situation.horizon.majorityUs,
+                                       .hasCaughtUp = situation.steadyNow >= m_leadsSince + catchUp};
+    for (auto watch = m_proposals.begin(); watch != m_proposals.end();) {
+        ProposalWatch::Step step = watch->second.advance(moment);
+        progress.needsHorizon = progress.needsHorizon || step.needsHorizon;
+        if (step.move)
+            progress.writes.push_back(*std::move(step.move));
+        watch = step.isOver ? m_proposals.erase(watch) : std::next(watch);
+    }
 }
 
 /// Returns whether the rollout must be watched further.
@@ -167,7 +172,9 @@ bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situati
     if (!watch.rollout && application && !application->isTombstone())
         return false;
 
-    const Finding finding = examine(watch, application, now);
+    const Finding finding = examine(watch, application, situation);
+    if (auto readings = watch.metrics ? watch.metrics->takeReadings(m_store, *watch.rollout) : std::nullopt)
+        progress.writes.push_back({.basis = {{path.subject(), application}}, .writes = {*std::move(readings)}});
     if (std::exchange(watch.finding, finding) != finding)
         watch.foundAt = now;
     if (finding == Finding::None || now < watch.nextMoveAt)
@@ -191,6 +198,7 @@ void RolloutDriver::read(Watch &watch, const RecordPointer &record, const Record
             && before->startedAt != watch.rollout->startedAt)
             watch.rollback.emplace(*before, now);
         watch.step.reset();
+        watch.metrics.reset();
         watch.finding = Finding::None;
         watch.nextMoveAt = 0;
     }
@@ -198,12 +206,16 @@ void RolloutDriver::read(Watch &watch, const RecordPointer &record, const Record
         watch.rollback.reset();
     if (!watch.rollback && watch.rollout && watch.rollout->isRolledBack())
         watch.rollback.emplace(*watch.rollout, now);
-    if (!watch.step && watch.rollout && watch.rollout->state == RolloutState::Running)
+    if (!watch.step && watch.rollout && watch.rollout->state == RolloutState::Running) {
         watch.step.emplace(*watch.rollout, watch.since);
+        watch.metrics.emplace(*watch.rollout, watch.rollout->step, m_askMetric);
+    }
 }
 
-RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer &application, qint64 now) const
+RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer &application,
+                                              const Situation &situation) const
 {
+    const qint64 now = situation.steadyNow;
     const std::optional<Rollout> &rollout = watch.rollout;
     // The rollout may have arrived before its base. If that never comes, the application is another one.
     const bool isBehind = !application || (rollout && application->version() < rollout->base);
@@ -217,6 +229,13 @@ RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer 
     if (!watch.step && !rollout->isRolledBack())
         return now >= m_leadsSince + catchUp ? Finding::Promote : Finding::None;
     watch.verdict = watch.step ? watch.step->update(m_store, m_isAlive, watch.turns, now) : StepWatch::Verdict();
+    if (watch.step && watch.metrics && !watch.verdict.failure) {
+        const auto hosts = [&step = *watch.step] { return step.metricHosts(); };
+        const MetricWatch::Verdict metrics
+            = watch.metrics->update(watch.verdict.bakingSince, hosts, now, situation.clusterNow);
+        watch.verdict.hasSucceeded = watch.verdict.hasSucceeded && metrics.hasPassed;
+        watch.verdict.failure = metrics.failure;
+    }
     if (watch.rollback) // No host gets a candidate before all have returned from the last one.
         watch.verdict.turns = watch.rollback->update(m_store, m_isAlive, watch.turns, now);
     if (watch.verdict.failure)
@@ -232,8 +251,10 @@ RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &appli
     if (watch.finding == Finding::Delete || !move.to) {
         move.to.reset();
         move.writes.push_back(deletionOf(*watch.record, clusterNow));
-        if (move.turns && !move.turns->isTombstone())
-            move.writes.push_back(deletionAt(move.turns->path()));
+        for (const ResourceKind kind : {ResourceKind::Turns, ResourceKind::Readings}) {
+            if (const ResourcePath part = watch.record->path().part(kind); m_store.holds(part))
+                move.writes.push_back(deletionAt(part));
+        }
         deleteReports(move);
         return move;
     }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "gossip/expiryhorizon.h"
+#include "rollout/proposalwatch.h"
 #include "rollout/returnwatch.h"
 #include "rollout/rollout.h"
 #include "rollout/stepwatch.h"
@@ -34,7 +35,7 @@ struct RolloutMove {
 /// Returns the rollouts for RolloutDriver::notice(). For most commits there are none. Any thread may call it.
 [[nodiscard]] std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit);
 
-/// Moves rollouts on while its node leads a majority (docs/internals/rollouts.md).
+/// Starts proposed rollouts and moves rollouts on, while its node leads a majority (docs/internals/rollouts.md).
 ///
 /// It acts on a finding only after it has heard from a majority since. It keeps its timers in memory, and begins them
 /// again after each break. Times are microseconds. Not thread-safe.
@@ -57,17 +58,19 @@ public:
     };
     struct Progress {
         std::vector<RolloutMove> moves{};
+        std::vector<LeaderWrites> writes{}; ///< Of proposals, and of the readings of metrics.
         bool needsHorizon = false; ///< Call GossipNode::advanceHorizon().
         bool isBusy = false; ///< Call advance() again after the pause.
         qint64 pause = interval; ///< Counted from Situation::steadyNow.
     };
 
-    RolloutDriver(const Store &store, IsHostAlive isAlive);
+    RolloutDriver(const Store &store, IsHostAlive isAlive, AskMetric askMetric);
 
-    /// Makes the next advance() read this rollout.
+    /// Makes the next advance() read this rollout and its proposal.
     void notice(const ResourcePath &rollout);
-    /// Call it after notice(), while it isBusy, and when Situation::leads may have changed. It
-    /// reads all rollouts when the node begins to lead, and from then on only those that run or were noticed.
+    /// Call it after notice() and after the answer to a query, while it isBusy, and when Situation::leads may have
+    /// changed. It reads all rollouts when the node begins to lead, and from then on only those that run or were
+    /// noticed.
     [[nodiscard]] Progress advance(const Situation &situation);
 
 private:
@@ -80,6 +83,7 @@ private:
         RecordPointer turnsRecord{};
         RolloutTurns turns{};
         std::optional<StepWatch> step{};
+        std::optional<MetricWatch> metrics{}; ///< Of the step.
         StepWatch::Verdict verdict{};
         Finding finding = Finding::None;
         qint64 foundAt = 0;
@@ -87,21 +91,24 @@ private:
     };
 
     void beginToLead(qint64 now);
+    void followProposals(const Situation &situation, Progress &progress);
     [[nodiscard]] bool follow(const ResourcePath &path, Watch &watch, const Situation &situation, Progress &progress);
     void read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now) const;
-    [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, qint64 now) const;
+    [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, const Situation &situation) const;
     [[nodiscard]] RolloutMove decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const;
     void beginNextStep(Rollout &rollout) const;
     void deleteReports(RolloutMove &move) const;
 
     const Store &m_store;
     const IsHostAlive m_isAlive;
+    const AskMetric m_askMetric;
     bool m_leads = false;
     qint64 m_leadsSince = 0;
     qint64 m_lastCall = 0;
     qint64 m_recoversAt = 0;
     std::set<ResourcePath> m_noticed;
     std::map<ResourcePath, Watch> m_watches; ///< The rollouts that may still need a move.
+    std::map<ResourcePath, ProposalWatch> m_proposals; ///< The same, by the paths of their rollouts.
 };
 
 } // namespace nesoi

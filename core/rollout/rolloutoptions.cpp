@@ -3,6 +3,7 @@
 
 #include "rollout/rolloutoptions.h"
 
+#include "config/encoding.h"
 #include "rollout/rollout.h"
 
 #include <QList>
@@ -61,14 +62,28 @@ std::optional<qint64> parseRolloutSeconds(const QByteArray &text)
 
 } // namespace
 
+decltype(RolloutOptions::names) RolloutOptions::names{{{"steps", &Parameters::steps},
+                                                       {"label", &Parameters::label},
+                                                       {"bake", &Parameters::bake},
+                                                       {"timeout", &Parameters::timeout},
+                                                       {"max_unavailable", &Parameters::maxUnavailable},
+                                                       {"tolerate", &Parameters::tolerate},
+                                                       {"metric", &Parameters::metric},
+                                                       {"metric_limit", &Parameters::metricLimit},
+                                                       {"metric_name", &Parameters::metricName},
+                                                       {"allow_untested", &Parameters::allowUntested}}};
+
 Result<RolloutOptions, Problem> RolloutOptions::parse(const Parameters &parameters)
 {
     RolloutOptions options{.sizes = parseStepSizes(parameters.steps.value_or(parameters.label ? "100%" : "1,25%")),
-                           .label = parameters.label.value_or(QByteArray())};
+                           .label = parameters.label.value_or(QByteArray()),
+                           .allowsUntested = parameters.allowUntested == "true",
+                           .given = parameters};
     if (options.sizes.empty())
         return badRolloutOption("?steps must be up to 50 growing counts or percentages, such as 1,25%,100%. Each "
                                 "says how many instances have the change after that step. In a URL, write %25 for %.");
-    if (parameters.label && (options.label.isEmpty() || options.label.size() > maxLabelBytes))
+    if (parameters.label
+        && (options.label.isEmpty() || options.label.size() > maxLabelBytes || !isUtf8(asStd(options.label))))
         return badRolloutOption("?label must be a label of instances, of 1 to 256 bytes.");
     const std::optional<qint64> bakeTime = parameters.bake ? parseRolloutSeconds(*parameters.bake) : options.bake;
     if (!bakeTime)
@@ -89,6 +104,16 @@ Result<RolloutOptions, Problem> RolloutOptions::parse(const Parameters &paramete
         return badRolloutOption("?tolerate must be a number of instances or a percentage, such as 2 or 10%. In a URL, "
                                 "write %25 for %.");
     options.tolerate = *tolerance;
+    if (parameters.metric || parameters.metricLimit || parameters.metricName) {
+        auto gate
+            = MetricGate::make(parameters.metricName.value_or(QByteArray()), parameters.metric.value_or(QByteArray()),
+                               parameters.metricLimit.value_or(QByteArray()));
+        if (!gate)
+            return badRolloutOption(gate.error());
+        options.metric = *std::move(gate);
+    }
+    if (!options.allowsUntested && parameters.allowUntested.value_or("false") != "false")
+        return badRolloutOption("?allow_untested must be true or false.");
     return options;
 }
 

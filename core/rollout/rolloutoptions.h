@@ -4,12 +4,15 @@
 #pragma once
 
 #include "config/rolloutturns.h"
+#include "resource/metricgate.h"
 #include "resource/problem.h"
 #include "result.h"
 
 #include <QByteArray>
 
+#include <array>
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -25,7 +28,15 @@ struct RolloutOptions {
         std::optional<QByteArray> timeout{};
         std::optional<QByteArray> maxUnavailable{};
         std::optional<QByteArray> tolerate{};
+        std::optional<QByteArray> metric{};
+        std::optional<QByteArray> metricLimit{};
+        std::optional<QByteArray> metricName{};
+        std::optional<QByteArray> allowUntested{};
+
+        bool operator==(const Parameters &) const = default;
     };
+    /// The name of each parameter in a request and in a proposal.
+    static const std::array<std::pair<const char *, std::optional<QByteArray> Parameters::*>, 10> names;
 
     /// How many instances have the candidate after each step. A last step with all instances is implied.
     std::vector<InstanceShare> sizes{};
@@ -34,6 +45,9 @@ struct RolloutOptions {
     std::optional<qint64> timeout{};
     std::optional<InstanceShare> maxUnavailable = InstanceShare{25, true}; ///< Rollout::maxUnavailable
     InstanceShare tolerate{};
+    std::optional<MetricGate> metric{};
+    bool allowsUntested = false; ///< If no instance can try the change, the leader stores it without a rollout.
+    Parameters given{}; ///< For those that are missing, a policy may choose other defaults.
 
     /// Returns the options, or a 400 Problem.
     [[nodiscard]] static Result<RolloutOptions, Problem> parse(const Parameters &parameters);

@@ -124,7 +124,7 @@ QByteArray causeToSkip(const HostReport &report, bool isAlive)
     return report.support == HostReport::Support::OldClient ? "old-client" : "no-reload";
 }
 
-Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped)
+Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped, bool isProtected)
 {
     constexpr size_t maxNamed = 10;
     QByteArray names;
@@ -141,8 +141,8 @@ Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped
         names += ", and " + QByteArray::number(qint64(skipped.size() - maxNamed)) + " more";
     return {409, "no-instances",
             "Nothing was changed, because no instance " + what + " could try the change" + names
-                + (names.isEmpty() ? "" : ")")
-                + ": start one with `nesoi run --app NAME --srv SERVICE`, or write the change without a rollout."};
+                + (names.isEmpty() ? "" : ")") + ": start one with `nesoi run --app NAME --srv SERVICE`, or "
+                + (isProtected ? "allow an untested change." : "write the change without a rollout.")};
 }
 
 } // namespace
@@ -180,10 +180,11 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
                          .isChanged = change.reaches(report->labels, path.name().toByteArray()),
                          .isMaster = isMaster(host->body())});
     }
+    const bool isProtected = store.policyOf(candidate.path) != nullptr;
     if (hosts.empty())
-        return noInstances("of " + candidate.path.text(), plan.skipped);
+        return noInstances("of " + candidate.path.text(), plan.skipped, isProtected);
     if (!options.label.isEmpty() && std::ranges::none_of(hosts, &PlannedHost::hasLabel)) {
-        Problem problem = noInstances("of " + candidate.path.text() + " with this label", plan.skipped);
+        Problem problem = noInstances("of " + candidate.path.text() + " with this label", plan.skipped, isProtected);
         problem.subtype = "no-label";
         return problem;
     }

@@ -3,6 +3,8 @@
 
 #include "rollout/rolloutrequests.h"
 
+#include "rollout/policyrules.h"
+#include "rollout/reviews.h"
 #include "rollout/rolloutplan.h"
 #include "store/batch.h"
 #include "store/hash128.h"
@@ -48,30 +50,56 @@ Problem applicationHasChanged(const ResourcePath &application, bool isConditiona
     return {409, "conflict", application.text() + " has changed in the meantime: start the rollout again."};
 }
 
-/// Returns why a rollout of this base cannot replace the previous one.
-std::optional<Problem> checkPreviousRollout(const Record &previous, const RecordVersion &base)
+Problem alreadyDone(const ResourcePath &path)
 {
-    const std::optional<RolloutState> state = rolloutStateOf(previous.body());
-    const QByteArray path = previous.pathText().toByteArray();
-    const bool isOfLaterRelease = !state && !topLevelMember(previous.body(), "state").isNull();
-    const std::optional<Rollout> rollout = Rollout::parse(previous);
-    const bool isBaseCurrent = rollout && base <= rollout->base;
-    if (isBaseCurrent && state == RolloutState::Promoted)
-        return Problem{409, "rollout-running", path + " is being promoted right now: try again in a moment."};
-    if (isOfLaterRelease ? topLevelMember(previous.body(), "ended_at").isNull() : isBaseCurrent && !rollout->hasEnded())
-        return Problem{409, "rollout-running", path + " has not ended yet: wait for it, promote it or abort it."};
-    return std::nullopt;
+    return {409, asRequestedType.toByteArray(), "An earlier request has already done this: see " + path.text() + '.'};
 }
 
-/// Returns a time that is later than the base and than all ranks of the previous rollout, whatever the clocks say.
-qint64 startTimeAfter(const RecordPointer &previous, const Rollout &rollout, qint64 now)
+/// last: the record or tombstone of the last rollout; may be null.
+DeriveRollout deriveStart(Rollout &&planned, qint64 now, const RecordPointer &last)
 {
-    const qint64 taken = std::max(previous ? previous->time.toMicroseconds() + Rollout::rankSpan : 0,
-                                  rollout.base.time.toMicroseconds());
-    // Two nodes may start from the same time. Different candidates should still get different versions.
-    Hash128 hash;
-    hash.absorb(rollout.candidate.text);
-    return std::max(now, taken + 1) + qint64(hash.low % Rollout::rankSpan);
+    return [rollout = std::move(planned), now, last](const RecordPointer &previous) -> Result<Document, Problem> {
+        if (auto problem = checkPreviousRollout(previous, rollout.base))
+            return *std::move(problem);
+        Rollout started = rollout;
+        started.startedAt = startTimeAfter(previous ? previous : last, rollout, now);
+        return started.print();
+    };
+}
+
+/// Only its author may replace a proposal that waits. Repeating it must not drop its approvals.
+std::optional<Problem> checkPreviousProposal(const RecordPointer &record, const RolloutProposal &next)
+{
+    const std::optional<RolloutProposal> previous = record ? RolloutProposal::parse(*record) : std::nullopt;
+    if (!previous || previous->state != ProposalState::Waiting || previous->base != next.base)
+        return std::nullopt;
+    if (!isSameIdentity(previous->client, next.client))
+        return Problem{409, "proposal-waiting",
+                       "A change of " + next.candidate.path.text() + " that \"" + previous->client
+                           + "\" has proposed is still waiting: approve or reject it first."};
+    const bool isSame = previous->candidate.text == next.candidate.text && previous->options == next.options;
+    return isSame ? std::optional(alreadyDone(next.path())) : std::nullopt;
+}
+
+/// policy: may be null. last: the record or tombstone of the last proposal; may be null.
+DeriveRollout deriveProposal(const RolloutStart &start, const Policy *policy, const RolloutCaller &caller,
+                             const RecordPointer &last)
+{
+    const RolloutProposal proposal{.candidate = start.candidate,
+                                   .base = start.base->version(),
+                                   .options = start.options.given,
+                                   .client = caller.client,
+                                   .reason = caller.reason,
+                                   .policy = policy ? policy->name : QByteArray(),
+                                   .approvals = policy ? policy->approvals : 0};
+    return [proposal, now = caller.now, last](const RecordPointer &previous) -> Result<Document, Problem> {
+        if (auto problem = checkPreviousProposal(previous, proposal))
+            return *std::move(problem);
+        const RecordPointer &before = previous ? previous : last;
+        RolloutProposal created = proposal;
+        created.create(std::max(now, before ? before->time.toMicroseconds() + Rollout::rankSpan : 0));
+        return created.print();
+    };
 }
 
 Problem rolloutHasEnded(const ResourcePath &path, QByteArrayView state)
@@ -99,8 +127,7 @@ Result<Document, Problem> withRequestedState(const ResourcePath &path, const Rec
     if (!version.isEmpty() && version != rollout->version())
         return rolloutHasEnded(path, "not the latest one");
     if (rollout->state == state || (state == RolloutState::Promoting && rollout->state == RolloutState::Promoted))
-        return Problem{409, asRequestedType.toByteArray(),
-                       "An earlier request has already done this: see " + path.text() + '.'};
+        return alreadyDone(path);
     if (rollout->state == RolloutState::TakenBack)
         return rolloutHasEnded(path, "rolled back");
     if (rollout->hasEnded())
@@ -132,12 +159,38 @@ WriteRequest requestState(const Store &store, const ResourcePath &path, const Ro
 
 } // namespace
 
-Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive &isAlive, const RolloutStart &start,
-                                           const RolloutCaller &caller)
+std::optional<Problem> checkPreviousRollout(const RecordPointer &previous, const RecordVersion &base)
+{
+    if (!previous)
+        return std::nullopt;
+    const std::optional<RolloutState> state = rolloutStateOf(previous->body());
+    const QByteArray path = previous->pathText().toByteArray();
+    const bool isOfLaterRelease = !state && !topLevelMember(previous->body(), "state").isNull();
+    const std::optional<Rollout> rollout = Rollout::parse(*previous);
+    const bool isBaseCurrent = rollout && base <= rollout->base;
+    if (isBaseCurrent && state == RolloutState::Promoted)
+        return Problem{409, "rollout-running", path + " is being promoted right now: try again in a moment."};
+    if (isOfLaterRelease ? topLevelMember(previous->body(), "ended_at").isNull()
+                         : isBaseCurrent && !rollout->hasEnded())
+        return Problem{409, "rollout-running", path + " has not ended yet: wait for it, promote it or abort it."};
+    return std::nullopt;
+}
+
+/// Returns a time that is later than the base and than all ranks of the previous rollout, whatever the clocks say.
+qint64 startTimeAfter(const RecordPointer &previous, const Rollout &rollout, qint64 now)
+{
+    const qint64 taken = std::max(previous ? previous->time.toMicroseconds() + Rollout::rankSpan : 0,
+                                  rollout.base.time.toMicroseconds());
+    // Two nodes may start from the same time. Different candidates should still get different versions.
+    Hash128 hash;
+    hash.absorb(rollout.candidate.text);
+    return std::max(now, taken + 1) + qint64(hash.low % Rollout::rankSpan);
+}
+
+Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isAlive, const RolloutStart &start,
+                                      const RolloutCaller &caller)
 {
     const ResourcePath &application = start.candidate.path;
-    if (!start.precondition.allowsWrite(entityTag(*start.base)))
-        return applicationHasChanged(application, true);
     Rollout rollout{.candidate = start.candidate,
                     .base = start.base->version(),
                     .bake = start.options.bake,
@@ -155,16 +208,38 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
     rollout.skipped = std::move(plan->skipped);
     rollout.oldClients = std::move(plan->oldClients);
     rollout.unproven = std::move(plan->unproven);
+    if (start.options.metric)
+        rollout.metrics.push_back(*start.options.metric);
+    const PolicyPointer policy = store.policyOf(application);
+    if (auto problem = policy ? adaptToPolicy(*policy, start.options.given, rollout) : std::nullopt)
+        return *std::move(problem);
+    return rollout;
+}
 
-    const auto derive = [rollout, last = store.findIncludingTombstone(rollout.path()),
-                         now = caller.now](const RecordPointer &previous) -> Result<Document, Problem> {
-        if (auto problem = previous ? checkPreviousRollout(*previous, rollout.base) : std::nullopt)
-            return *std::move(problem);
-        Rollout started = rollout;
-        started.startedAt = startTimeAfter(previous ? previous : last, rollout, now);
-        return started.print();
-    };
-    const auto guard = [base = rollout.base, isConditional = start.precondition.ifMatch.has_value()](
+bool mayStoreUntested(const RolloutOptions &options, const Problem &problem)
+{
+    return options.allowsUntested && problem.type == "no-instances" && problem.subtype != "no-label";
+}
+
+Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive &isAlive, const RolloutStart &start,
+                                           const RolloutCaller &caller)
+{
+    const ResourcePath &application = start.candidate.path;
+    if (!start.precondition.allowsWrite(entityTag(*start.base)))
+        return applicationHasChanged(application, true);
+    auto rollout = draftRollout(store, isAlive, start, caller);
+    if (!rollout && (start.isPreview || !mayStoreUntested(start.options, rollout.error())))
+        return rollout.error();
+    const PolicyPointer policy = store.policyOf(application);
+    const bool proposes
+        = !start.isPreview && (!rollout || !rollout->metrics.empty() || (policy && policy->approvals > 0));
+    const ResourcePath path = application.part(proposes ? ResourceKind::Proposal : ResourceKind::Rollout);
+    const RecordVersion base = start.base->version();
+    if (auto problem = proposes ? checkPreviousRollout(store.find(path.collection()), base) : std::nullopt)
+        return *std::move(problem);
+
+    const RecordPointer last = store.findIncludingTombstone(path);
+    const auto guard = [base, isConditional = start.precondition.ifMatch.has_value()](
                            const Document &document, const Batch &batch) -> std::optional<Problem> {
         const RecordPointer current = batch.current(document.path.subject());
         const RecordPointer previous = batch.current(document.path); // The derivation does not see a new tombstone.
@@ -172,7 +247,10 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
             return applicationHasChanged(document.path.subject(), isConditional);
         return std::nullopt;
     };
-    WriteRequest request = confirmedWrite(store, rollout.path(), caller, derive, guard);
+    WriteRequest request = confirmedWrite(store, path, caller,
+                                          proposes ? deriveProposal(start, policy.get(), caller, last)
+                                                   : deriveStart(*std::move(rollout), caller.now, last),
+                                          guard);
     if (request.document.text.size() > maxRolloutBytes)
         return Problem{413, "body-too-large",
                        "With its indented values and its hosts, a rollout may have at most 24 MiB: split the file."};

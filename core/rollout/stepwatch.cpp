@@ -75,7 +75,8 @@ StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAl
     if (std::ranges::none_of(m_hosts, &Host::isOnTrial))
         return awaitAnyHost(now);
     m_emptySince.reset();
-    return {.hasSucceeded = bake(now)};
+    const bool hasBaked = bake(now);
+    return {.hasSucceeded = hasBaked, .bakingSince = m_bakingSince};
 }
 
 void StepWatch::follow(const RolloutTurns &turns)
@@ -269,6 +270,20 @@ bool StepWatch::hasOutlivedBake(const Host &host, qint64 bakeEnd)
         return true;
     // A heartbeat may be an old one that has arrived late. Or its time is early because a clock was set back.
     return host.heardAt > bakeEnd + (host.record->updatedAt().toMicroseconds() >= host.bakedAt ? 0 : *host.ttl);
+}
+
+MetricHosts StepWatch::metricHosts() const
+{
+    MetricHosts hosts;
+    for (const Host &host : m_hosts) {
+        if (host.isOnTrial())
+            hosts.candidates.push_back(host.path);
+        else if (!host.hasTurn && (host.isAlive || !host.takesTurns))
+            hosts.others.push_back(host.path);
+        if (host.isOnTrial() && host.step < m_step)
+            hosts.earlier.push_back(host.path);
+    }
+    return hosts;
 }
 
 void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const

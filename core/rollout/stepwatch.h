@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "rollout/metricwatch.h"
 #include "rollout/watchedhost.h"
 
 #include <optional>
@@ -28,6 +29,7 @@ public:
         bool hasSucceeded = false;
         std::optional<RolloutHost> failure{};
         std::optional<RolloutTurns> turns{}; ///< The record that releases the next batch.
+        std::optional<qint64> bakingSince{}; ///< Nothing unless all hosts on trial are healthy.
     };
 
     /// watchedSince: since when this node has watched the rollout without a break.
@@ -38,6 +40,7 @@ public:
     /// Notes the hosts that were skipped or tolerated in the rollout. After a success, the current step then lists the
     /// hosts that have passed it. verdict: the last one.
     void conclude(Rollout &rollout, const Verdict &verdict) const;
+    [[nodiscard]] MetricHosts metricHosts() const;
 
 private:
     struct Host : WatchedHost {

@@ -96,7 +96,7 @@ bool continuesRollout(const Document &document, const RecordPointer &live)
 {
     if (document.path.kind() == ResourceKind::Turns)
         return true;
-    return document.ticks != 0 && live
+    return document.ticks != 0 && live && document.path.kind() != ResourceKind::Proposal
         && (document.path.kind() != ResourceKind::Rollout
             || topLevelMember(document.text, "version") == topLevelMember(live->body(), "version"));
 }

@@ -11,11 +11,12 @@ namespace nesoi
 namespace
 {
 
-/// Returns whether the candidate of a rollout can still become the application.
+/// Returns whether the candidate of a rollout or a proposal can still become the application.
 bool mayBePromoted(const Record &rollout, const Record &application)
 {
     const std::optional<RolloutState> state = rolloutStateOf(rollout.body());
-    return (state == RolloutState::Running || state == RolloutState::Promoting)
+    const bool isWaiting = topLevelMember(rollout.body(), "state") == R"("waiting")";
+    return (isWaiting || state == RolloutState::Running || state == RolloutState::Promoting)
         && topLevelMember(rollout.body(), "base") == topLevelMember(application.body(), "updated_at");
 }
 
@@ -24,7 +25,8 @@ bool mayBePromoted(const Record &rollout, const Record &application)
 bool SchemaCheck::appliesTo(const ResourcePath &path)
 {
     const ResourceKind kind = path.kind();
-    return kind == ResourceKind::Application || kind == ResourceKind::Schema || kind == ResourceKind::Rollout;
+    return kind == ResourceKind::Application || kind == ResourceKind::Schema || kind == ResourceKind::Rollout
+        || kind == ResourceKind::Proposal;
 }
 
 SchemaCheck SchemaCheck::of(const Document &document, const Find &find, bool hasHiddenCounterpart)
@@ -40,9 +42,11 @@ SchemaCheck SchemaCheck::of(const Document &document, const Find &find, bool has
     if (const RecordPointer application = find(path.subject())) {
         check.counterparts.push_back(application);
         // Even the bare result of a check would reveal a hidden candidate, character by character.
-        const RecordPointer rollout = hasHiddenCounterpart ? RecordPointer() : find(path.part(ResourceKind::Rollout));
-        if (rollout && mayBePromoted(*rollout, *application))
-            check.counterparts.push_back(rollout);
+        for (const ResourceKind kind : {ResourceKind::Rollout, ResourceKind::Proposal}) {
+            const RecordPointer rollout = hasHiddenCounterpart ? RecordPointer() : find(path.part(kind));
+            if (rollout && mayBePromoted(*rollout, *application))
+                check.counterparts.push_back(rollout);
+        }
     }
     return check;
 }

@@ -21,9 +21,9 @@ struct SchemaCheck {
     /// Returns the live record at a path, or null.
     using Find = std::function<RecordPointer(const ResourcePath &path)>;
 
-    ResourcePath path; ///< Of what is written: an application, the start of a rollout, or a schema.
+    ResourcePath path; ///< Of what is written: an application, the start of a rollout, a proposal, or a schema.
     QByteArray text; ///< Empty if there is nothing to check.
-    /// For a schema, the application and the rollout that must agree with it. Otherwise the schema.
+    /// For a schema, the application and the candidates that must agree with it. Otherwise the schema.
     std::vector<RecordPointer> counterparts{};
     bool hasHiddenCounterpart = false; ///< See WriteRequest::hasHiddenCounterpart.
 

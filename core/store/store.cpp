@@ -125,6 +125,12 @@ RecordPointer Store::maintenanceOf(const ResourcePath &host) const
     return m_size.of(Kind::Maintenance) == 0 ? RecordPointer() : findLive(host.part(Kind::Maintenance));
 }
 
+PolicyPointer Store::policyOf(const ResourcePath &application) const
+{
+    const std::shared_lock lock(m_mutex);
+    return m_policies.find(application.text());
+}
+
 RecordPointer Store::firstWithSameSecret(const ResourcePath &token) const
 {
     const std::shared_lock lock(m_mutex);
@@ -452,6 +458,8 @@ void Store::count(const Record &live, qsizetype by)
     m_size.byKind[size_t(live.pathKind())] += by;
     m_size.live += by;
     m_size.bytes += by * live.body().size();
+    if (live.pathKind() == Kind::Policy)
+        by > 0 ? m_policies.add(live) : m_policies.remove(live);
 }
 
 /// Updates m_firstWithSecret with a new or outdated version of a token. current: before it is applied.

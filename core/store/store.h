@@ -6,6 +6,7 @@
 #include "store/accounts.h"
 #include "store/entitytag.h"
 #include "store/partindex.h"
+#include "store/policyindex.h"
 #include "store/record.h"
 #include "store/servicenames.h"
 #include "store/sortedrecords.h"
@@ -129,6 +130,8 @@ public:
     [[nodiscard]] RecordPointer findIncludingTombstone(const ResourcePath &path) const;
     /// Returns the Maintenance of a host, or null if the host is not out of service.
     [[nodiscard]] RecordPointer maintenanceOf(const ResourcePath &host) const;
+    /// Returns the policy that covers an application, whether or not that exists. Returns null if there is none.
+    [[nodiscard]] PolicyPointer policyOf(const ResourcePath &application) const;
     /// Returns the earliest known version of a token that has its present secret, or null if it has no secret.
     [[nodiscard]] RecordPointer firstWithSameSecret(const ResourcePath &token) const;
 
@@ -238,6 +241,7 @@ private:
     mutable PartIndex m_parts;
     Size m_size;
     Accounts m_accounts;
+    PolicyIndex m_policies;
 };
 
 } // namespace nesoi

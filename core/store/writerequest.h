@@ -33,7 +33,7 @@ struct WriteRequest {
     [[nodiscard]] bool isDeletion() const { return operation == Operation::Delete || operation == Operation::Reap; }
     [[nodiscard]] bool isConditional() const
     {
-        return precondition.ifMatch || precondition.ifNoneMatch || buildsOnLatest;
+        return precondition.ifMatch || precondition.ifNoneMatch || buildsOnLatest || asksLeader;
     }
 
     Operation operation = Operation::Put;
@@ -55,6 +55,7 @@ struct WriteRequest {
     /// Has the last word on the document, on the thread that writes. Null: there is nothing to check.
     std::function<std::optional<Problem>(const Document &document, const Batch &batch)> guard{};
     bool buildsOnLatest = false; ///< The leader confirms the base of the derivation, as it does for a condition.
+    bool asksLeader = false; ///< The leader confirms that the guard has seen the latest version of the resource.
     /// Makes the write a rotation: the token gets the secret of the document, and its previous ones stay valid for this
     /// many microseconds.
     std::optional<qint64> overlap{};

@@ -46,6 +46,11 @@ constexpr auto routeTable = [] {
         {Post, "/app/{name}/rollout/promote", Access::Resource, postPromotion},
         {Post, "/app/{name}/rollout/abort", Access::Resource, postAbort},
         {Get, "/app/{name}/rollout/turns", Access::Resource, getResource},
+        {Get, "/app/{name}/rollout/readings", Access::Resource, getResource},
+        {Get, "/app/{name}/rollout/proposal", Access::Resource, getResource},
+        {Post, "/app/{name}/rollout/approve", Access::Reading, postApproval},
+        {Post, "/app/{name}/rollout/reject", Access::Reading, postRejection},
+        {Get, "/app/{name}/policy", Access::Resource, getPolicyOfApplication},
         {Get, "/srv/{name}/{host}/report", Access::Resource, getResource},
         {Put, "/srv/{name}/{host}/report", Access::Resource, putRecord},
         {Get, "/app/{name}/schema", Access::Resource, getResource},
@@ -97,6 +102,10 @@ constexpr auto routeTable = [] {
         {Put, "/tokens/{name}", Access::Resource, putToken, large},
         {Post, "/tokens/{name}/rotate", Access::Resource, postRotation},
         {Delete, "/tokens/{name}", Access::Resource, deleteRecord},
+        {Get, "/policies", Access::Resource, getResource},
+        {Get, "/policies/{name}", Access::Resource, getResource},
+        {Put, "/policies/{name}", Access::ResourceOfAdministrator, putPolicy},
+        {Delete, "/policies/{name}", Access::ResourceOfAdministrator, deleteRecord},
         {Get, "/leftovers", Access::Administrator, getLeftovers},
         {Get, "/", Access::AnyToken, getIndex},
     });
@@ -111,10 +120,12 @@ QByteArrayList expandPattern(const QByteArray &pattern)
     const QByteArrayList forms = isOfResource ? QByteArrayList{"app/{name}",
                                                                "app/{name}/config",
                                                                "app/{name}/rollout",
+                                                               "app/{name}/rollout/proposal",
                                                                "app/{name}/schema",
                                                                "srv/{name}/{host}",
                                                                "srv/{name}/{host}/maintenance",
                                                                "{subject}/web-hooks/{hook}",
+                                                               "policies/{name}",
                                                                "tokens/{name}"}
                                               : QByteArrayList{"app/{name}", "srv/{name}"};
     QByteArrayList paths;
@@ -252,7 +263,8 @@ RouteMatch matchRoute(std::optional<size_t> rule, const QByteArray &path)
     match.route = &routeTable[*rule];
     match.label = labelOfRow[*rule];
     const Access access = match.route->access;
-    if (access == Access::Resource || access == Access::Registration || access == Access::Reading) {
+    if (access == Access::Resource || access == Access::Registration || access == Access::Reading
+        || access == Access::ResourceOfAdministrator) {
         match.resource = resourceIn(path);
         if (!match.resource)
             return {.problem = whyUnknown(path)};

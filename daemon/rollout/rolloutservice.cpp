@@ -53,7 +53,11 @@ RolloutService::RolloutService(const Store &store, Writer &writer, GossipService
     : m_writer(writer)
     , m_gossip(gossip)
     , m_liveness(liveness)
-    , m_driver(store, [&liveness](const ResourcePath &host) { return liveness.isAlive(host); })
+    , m_driver(
+          store, [&liveness](const ResourcePath &host) { return liveness.isAlive(host); },
+          [](const QByteArray &, const auto &done) {
+              done({.problem = "The leader has no --prometheus-url.", .isHopeless = true});
+          })
     , m_parts(store)
     , m_statistics{.running = std::ranges::count_if(store.liveRecords(ResourceKind::Rollout), isUnendedRollout)}
 {
@@ -141,6 +145,8 @@ std::optional<qint64> RolloutService::advance()
     // GossipService pushes all records that this node writes. The driver repeats a move that the disk has refused.
     for (RolloutMove &move : progress.moves)
         m_writer.addToBatch([own = std::move(move)](Batch &batch) mutable { std::ignore = own.apply(batch); }, {});
+    for (LeaderWrites &writes : progress.writes)
+        m_writer.addToBatch([own = std::move(writes)](Batch &batch) mutable { std::ignore = own.apply(batch); }, {});
     return progress.isBusy || isRecovering ? std::optional(progress.pause) : std::nullopt;
 }
 

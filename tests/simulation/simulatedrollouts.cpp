@@ -64,7 +64,7 @@ RolloutDriver &SimulatedRollouts::driverOf(const SimulatedNode &node)
 {
     Driver &driver = m_drivers[node.number()];
     if (std::exchange(driver.life, node.life()) != node.life())
-        driver.driver = std::make_unique<RolloutDriver>(node.store(), livenessOf(node));
+        driver.driver = std::make_unique<RolloutDriver>(node.store(), livenessOf(node), AskMetric());
     return *driver.driver;
 }
 

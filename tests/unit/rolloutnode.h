@@ -179,7 +179,7 @@ struct Node {
     Store store;
     HybridClock clock;
     std::set<QByteArray> dead;
-    RolloutDriver driver{store, isAlive()};
+    RolloutDriver driver{store, isAlive(), AskMetric()};
     qint64 steady = 0;
     qint64 skew = 0;
     qint64 maxStorage = std::numeric_limits<qint64>::max();

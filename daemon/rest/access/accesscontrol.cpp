@@ -135,6 +135,7 @@ std::optional<QByteArray> missingRight(const Token &token, const Request &reques
     case Access::Metrics:
         return unless(rules.allows(Right::Read, "/metrics"), Right::Read, "/metrics");
     case Access::Administrator:
+    case Access::ResourceOfAdministrator:
         return unless(rules.areOfAdministrator(), Right::Write, "/tokens");
     case Access::Consul:
         if (resource)
@@ -205,7 +206,8 @@ Result<TokenPointer, Problem> AccessControl::authorize(const Request &request, A
         return token;
     if (!hasToken)
         return missingToken();
-    return needed == Access::Administrator ? noAdministrator(**token) : forbidden(**token, *missing);
+    const bool needsAdministrator = needed == Access::Administrator || needed == Access::ResourceOfAdministrator;
+    return needsAdministrator ? noAdministrator(**token) : forbidden(**token, *missing);
 }
 
 /// Returns whether the request may come from a web page that pretends that this node is its own origin (DNS rebinding):

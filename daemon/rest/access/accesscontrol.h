@@ -33,6 +33,7 @@ enum class Access : quint8 {
     SomeWrite, ///< `write` on something. The handler checks each resource.
     Metrics, ///< `read` on /metrics.
     Administrator, ///< `write` on all of /tokens. Such a client can give itself every right.
+    ResourceOfAdministrator, ///< The same, and the path is that of a resource.
 };
 
 /// Returns this right on a resource if a client with these rules lacks it.

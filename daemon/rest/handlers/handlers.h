@@ -38,7 +38,7 @@ struct ApiCall {
     const WorkerContext &worker;
     const Request &request;
     const Target &target;
-    /// The resource or collection with which the path begins. Only routes with Access::Resource or Registration have
+    /// The resource or collection with which the path begins. Only routes whose Access refers to one have
     /// it. For Access::Consul, it is the scope of the query, if there is one.
     const std::optional<ResourcePath> &resource;
     const TokenPointer &access; ///< The client's token.
@@ -80,6 +80,9 @@ std::optional<Response> putFile(const ApiCall &call);
 std::optional<Response> putToken(const ApiCall &call);
 std::optional<Response> postRotation(const ApiCall &call);
 std::optional<Response> getLeftovers(const ApiCall &call);
+// policyhandler.cpp
+std::optional<Response> putPolicy(const ApiCall &call);
+std::optional<Response> getPolicyOfApplication(const ApiCall &call);
 // hookhandler.cpp
 std::optional<Response> getDeliveries(const ApiCall &call);
 std::optional<Response> testHook(const ApiCall &call);

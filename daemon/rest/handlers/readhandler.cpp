@@ -10,7 +10,7 @@
 #include "rest/handlers/rolloutparthandler.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
-#include "rollout/rolloutrequests.h"
+#include "rollout/reviews.h"
 
 #include <QStringBuilder>
 
@@ -81,6 +81,10 @@ Response notFound(const ResourcePath &path)
         return Response::of({404, "not-found", path.collection().text() + " is not out of service."});
     if (path.kind() == ResourceKind::Turns)
         return Response::of({404, "not-found", "No rollout of " + path.subject().text() + " has given any turns."});
+    if (path.kind() == ResourceKind::Readings)
+        return Response::of({404, "not-found", "No rollout of " + path.subject().text() + " has read a metric."});
+    if (path.kind() == ResourceKind::Proposal)
+        return Response::of(noProposal(path.subject()));
     if (path.kind() == ResourceKind::Rollout)
         return Response::of(noRollout(path));
     return Response::of({404, "not-found",

@@ -8,6 +8,7 @@
 #include "rest/schemas/schemachecker.h"
 #include "rest/streams/eventfilter.h"
 #include "rest/transfer/transfers.h"
+#include "rollout/policyrules.h"
 #include "storage/backupfile.h"
 #include "store/expiryindex.h"
 #include "store/exportdocument.h"
@@ -212,7 +213,8 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     const std::optional<qint64> ttl = ttlOf(*record);
     const bool isExpired = ttl && record->updatedAt().toMicroseconds() + *ttl < m_node.liveness.now();
     const QByteArrayView change = isExpired ? "expired" : exists ? "replaced" : "created";
-    if (!current || supersedes(*record, *current)) {
+    // A protected application is always written again, so that its history shows the emergency.
+    if (!current || (supersedes(*record, *current) && !enforcePolicy(m_node.store, *record))) {
         const auto problem = list(*record, isSecretRevoked(m_node.store, *record) ? "revoked" : change);
         // Without the mark, a node that has just started would give the host a whole ttl.
         return problem ? problem : m_pass.merge(isExpired && isKeptAlive(*record) ? markExpired(*record, 0) : record);
@@ -288,10 +290,12 @@ std::optional<Problem> Restore::handleOthers()
         if (problem)
             return problem;
     }
-    for (const RecordPointer &token : m_node.store.members(ResourcePath::tokens(), {}).records) {
-        const bool isOther = anySelects(m_options.withBelow, *token) && !m_present.contains(qHash(token->pathText()));
-        if (auto problem = isOther ? m_pass.list(token->pathText(), "kept") : std::nullopt)
-            return problem;
+    for (const ResourcePath &neverPruned : {ResourcePath::policies(), ResourcePath::tokens()}) {
+        for (const RecordPointer &one : m_node.store.members(neverPruned, {}).records) {
+            const bool isOther = anySelects(m_options.withBelow, *one) && !m_present.contains(qHash(one->pathText()));
+            if (auto problem = isOther ? m_pass.list(one->pathText(), "kept") : std::nullopt)
+                return problem;
+        }
     }
     return std::nullopt;
 }

@@ -9,7 +9,7 @@
 #include "rest/handlers/readhandler.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/httpwrite.h"
-#include "rollout/rolloutrequests.h"
+#include "rollout/reviews.h"
 
 #include <QByteArrayList>
 
@@ -76,7 +76,7 @@ Response rolloutResponse(const Store &store, const ResourcePath &path, WriteOutc
         if (!outcome.record)
             return notFound(path);
     }
-    outcome.created = status == 201; // Also if it replaces a rollout that has ended.
+    outcome.created = status == 201 || path.kind() == ResourceKind::Proposal; // Also if it replaces an earlier one.
     Response response = responseTo(outcome);
     if (!outcome.problem)
         response.status = status;
@@ -88,7 +88,9 @@ std::optional<Response> submitRollout(const ApiCall &call, WriteRequest &&write,
     const auto copies = requiredCopies(call.node, call.target, false);
     if (!copies)
         return Response::refusal(copies.error());
-    const auto respond = [&store = call.node.store, path = *call.resource, status](const WriteOutcome &outcome) {
+    const ResourcePath shown
+        = write.document.path.kind() == ResourceKind::Proposal ? write.document.path : *call.resource;
+    const auto respond = [&store = call.node.store, path = shown, status](const WriteOutcome &outcome) {
         return rolloutResponse(store, path, outcome, status);
     };
     auto listener = std::make_unique<SingleWriteListener>(call.request.reply().then(respond));
@@ -104,12 +106,10 @@ std::optional<Response> submitRollout(const ApiCall &call, WriteRequest &&write,
 Result<RolloutStart, Problem> parseRolloutStart(const ApiCall &call)
 {
     const Target &target = call.target;
-    auto options = RolloutOptions::parse({.steps = target.value("steps"),
-                                          .label = target.value("label"),
-                                          .bake = target.value("bake"),
-                                          .timeout = target.value("timeout"),
-                                          .maxUnavailable = target.value("max_unavailable"),
-                                          .tolerate = target.value("tolerate")});
+    RolloutOptions::Parameters parameters;
+    for (const auto &[name, member] : RolloutOptions::names)
+        parameters.*member = target.value(name);
+    auto options = RolloutOptions::parse(parameters);
     auto conditions = parseConditions(call.request);
     if (!options || !conditions)
         return options ? conditions.error() : options.error();
@@ -120,6 +120,12 @@ Result<RolloutStart, Problem> parseRolloutStart(const ApiCall &call)
         options->maxUnavailable.reset();
     }
     const ResourcePath path = call.resource->subject();
+    const PolicyPointer policy = call.node.store.policyOf(path);
+    if (policy && policy->approvals > 0 && (!call.access || call.access->name == anonymousToken))
+        return Problem{
+            403, call.access ? "forbidden" : "open-mode",
+            "The policy \"" + policy->name
+                + "\" needs approvals, so a change needs an author: send a token, on a node with a cluster key."};
     const RecordPointer base = call.node.store.find(path);
     if (!base)
         return Problem{404, "not-found", path.text() + " does not exist: store its first version with PUT."};
@@ -156,25 +162,62 @@ std::optional<Response> endRollout(const ApiCall &call, const QByteArrayList &pa
                          status);
 }
 
+std::optional<Response> submitReview(const ApiCall &call, bool approves)
+{
+    const auto caller = parseRolloutCaller(call, {"proposal", "copies"});
+    if (!caller)
+        return Response::of(caller.error());
+    const ResourcePath application = call.resource->subject();
+    const QByteArray proposal = call.target.value("proposal").value_or(QByteArray());
+    if (proposal.isEmpty())
+        return Response::of({400, "bad-query", "?proposal must be the `id` of the proposal that you have read."});
+    if (!approves && caller->reason.isEmpty())
+        return Response::of({400, "bad-reason", "Tell the author why, in the header Nesoi-Reason."});
+    if (approves && !call.access)
+        return Response::of({403, "open-mode", "In open mode, clients have no identity, so they cannot approve."});
+    const auto mayWrite = [&call](const ResourcePath &path) {
+        return !call.access || call.access->rules.allows(Right::Write, path.text());
+    };
+    auto write = reviewProposal(
+        call.node.store, {application, proposal, approves, mayWrite(application) && mayWrite(*call.resource)}, *caller);
+    if (const auto problem = write ? checkLevelFor(call.node, write->document.path) : write.error())
+        return Response::of(*problem);
+    return submitRollout(call, *std::move(write), 200);
+}
+
 } // namespace
 
 std::optional<Response> postRollout(const ApiCall &call)
 {
-    const auto caller = parseRolloutCaller(
-        call, {"format", "steps", "label", "bake", "timeout", "max_unavailable", "tolerate", "dry_run", "copies"});
+    QByteArrayList parameters{"format"};
+    for (const auto &[name, member] : RolloutOptions::names)
+        parameters.append(name);
+    const auto caller = parseRolloutCaller(call, parameters + QByteArrayList{"dry_run", "copies"});
     const auto isDryRun = call.target.flag("dry_run");
     if (!caller || !isDryRun)
         return Response::of(caller ? isDryRun.error() : caller.error());
     auto start = parseRolloutStart(call);
     if (!start)
         return Response::of(start.error());
+    start->isPreview = *isDryRun;
     const QByteArray warning = takeWarningHeader(call, start->candidate);
     const auto isAlive = [&liveness = call.node.liveness](const ResourcePath &host) { return liveness.isAlive(host); };
     auto write = startRollout(call.node.store, isAlive, *start, *caller);
-    if (!write)
-        return Response::of(write.error());
+    if (const auto problem = write ? checkLevelFor(call.node, write->document.path) : write.error())
+        return Response::of(*problem);
     write->warning = warning;
-    return *isDryRun ? previewRollout(*write, caller->now) : submitRollout(call, *std::move(write), 201);
+    const int status = write->document.path.kind() == ResourceKind::Proposal ? 202 : 201;
+    return *isDryRun ? previewRollout(*write, caller->now) : submitRollout(call, *std::move(write), status);
+}
+
+std::optional<Response> postApproval(const ApiCall &call)
+{
+    return submitReview(call, true);
+}
+
+std::optional<Response> postRejection(const ApiCall &call)
+{
+    return submitReview(call, false);
 }
 
 std::optional<Response> postPromotion(const ApiCall &call)

@@ -13,5 +13,7 @@ namespace nesoi
 std::optional<Response> postRollout(const ApiCall &call);
 std::optional<Response> postPromotion(const ApiCall &call);
 std::optional<Response> postAbort(const ApiCall &call);
+std::optional<Response> postApproval(const ApiCall &call);
+std::optional<Response> postRejection(const ApiCall &call);
 
 } // namespace nesoi

@@ -6,6 +6,7 @@
 #include "resource/hookregistration.h"
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
+#include "rollout/policyrules.h"
 #include "store/version.h"
 
 namespace nesoi
@@ -95,6 +96,9 @@ std::optional<Problem> Pass::write(WriteRequest &&request)
     request.fields = m_fields;
     if (m_writer)
         return m_writer->write(std::move(request));
+    request.client = m_client;
+    if (auto problem = enforcePolicy(m_node.store, request)) // The entrance would refuse it after other writes.
+        return problem;
     return count(request.document.path, request.document.text, request.isDeletion() ? QByteArray() : m_fields);
 }
 

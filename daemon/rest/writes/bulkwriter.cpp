@@ -66,8 +66,9 @@ std::optional<Problem> BulkWriter::flush()
         if (auto refusal = m_entrance.submit(std::move(request), WriteEntrance::Mode::Bulk))
             end(1, std::move(refusal->problem));
     }
-    if (!m_merges.empty())
-        m_entrance.restoreRecords(std::exchange(m_merges, {}), begin());
+    if (auto refusal
+        = m_merges.empty() ? std::nullopt : m_entrance.restoreRecords(std::exchange(m_merges, {}), begin()))
+        end(1, std::move(refusal));
     if (auto problem = wait(); problem || m_history.empty())
         return problem;
     m_entrance.restoreHistory(std::exchange(m_history, {}), begin());

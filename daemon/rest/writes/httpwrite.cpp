@@ -16,6 +16,8 @@
 #include "store/keepalive.h"
 #include "store/recordfields.h"
 
+#include <QVarLengthArray>
+
 #include <utility>
 
 namespace nesoi
@@ -69,19 +71,35 @@ std::optional<Problem> refuseKeepAlives(const NodeContext &node)
 Result<QByteArray, Problem> parseRecordFields(const Request &request)
 {
     const QByteArray reason = request.field("Nesoi-Reason").value_or(QByteArray());
-    if (isValidReason(reason))
+    if (!isValidReason(reason))
+        return Problem{400, "bad-reason",
+                       "Nesoi-Reason must be one line of UTF-8 without control characters, and at most "
+                           + QByteArray::number(maxReasonSize) + " bytes long."};
+    const std::optional<QByteArray> emergency = request.field("Nesoi-Emergency");
+    if (!emergency)
         return fieldsWithReason(reason);
-    return Problem{400, "bad-reason",
-                   "Nesoi-Reason must be one line of UTF-8 without control characters, and at most "
-                       + QByteArray::number(maxReasonSize) + " bytes long."};
+    if (*emergency != "true")
+        return Problem{400, "bad-emergency", "Nesoi-Emergency must be `true`, or be left out."};
+    if (reason.isEmpty())
+        return Problem{400, "bad-reason", "An emergency needs a reason: add the header Nesoi-Reason."};
+    return withEmergency(fieldsWithReason(reason));
 }
 
 bool hasHiddenCounterpart(const TokenPointer &access, const ResourcePath &path)
 {
     if (!access || !SchemaCheck::appliesTo(path))
         return false;
-    const ResourceKind counterpart = path.kind() == ResourceKind::Schema ? ResourceKind::Rollout : ResourceKind::Schema;
-    return !mayRead(access, path.part(counterpart).text());
+    const auto isHidden = [&](ResourceKind kind) { return !mayRead(access, path.part(kind).text()); };
+    if (path.kind() == ResourceKind::Schema)
+        return isHidden(ResourceKind::Rollout) || isHidden(ResourceKind::Proposal);
+    if (path.kind() != ResourceKind::Application)
+        return isHidden(ResourceKind::Schema);
+    // Each write of an application comes here, so this path is built without an allocation.
+    QVarLengthArray<char, ResourcePath::maxSize> schema(path.text().begin(), path.text().end());
+    const QByteArrayView part = traitsOf(ResourceKind::Schema).part;
+    schema.append('/');
+    schema.append(part.data(), part.size());
+    return !mayRead(access, QByteArrayView(schema.data(), schema.size()));
 }
 
 RecordPointer findReadableSchema(const Store &store, const TokenPointer &access, const ResourcePath &application)

@@ -17,7 +17,7 @@ namespace nesoi
 [[nodiscard]] std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath &path);
 /// Returns why this node accepts no keep-alives now.
 [[nodiscard]] std::optional<Problem> refuseKeepAlives(const NodeContext &node);
-/// Returns Record::fields() for the writes of a request: its Nesoi-Reason.
+/// Returns Record::fields() for the writes of a request: its Nesoi-Reason, and its claim of an emergency.
 [[nodiscard]] Result<QByteArray, Problem> parseRecordFields(const Request &request);
 /// Returns WriteRequest::hasHiddenCounterpart for a client's write to any path.
 [[nodiscard]] bool hasHiddenCounterpart(const TokenPointer &access, const ResourcePath &path);

@@ -4,6 +4,7 @@
 #include "rest/writes/writeentrance.h"
 
 #include "gossip/writeservice.h"
+#include "rollout/policyrules.h"
 
 #include <QSemaphore>
 
@@ -49,6 +50,8 @@ WriteEntrance::WriteEntrance(const Store &store, SchemaChecker &checker, WriteSe
 
 std::optional<WriteOutcome> WriteEntrance::submit(WriteRequest &&write, Mode mode)
 {
+    if (auto problem = enforcePolicy(m_store, write))
+        return WriteOutcome{.token = write.token, .problem = std::move(problem)};
     if (mode == Mode::Bulk)
         return m_writer.submit(std::move(write));
     const auto toWriter = mode == Mode::InlineIfIdle ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued;
@@ -57,9 +60,14 @@ std::optional<WriteOutcome> WriteEntrance::submit(WriteRequest &&write, Mode mod
     return checkAndSubmit(std::move(write), toWriter);
 }
 
-void WriteEntrance::restoreRecords(std::vector<RecordPointer> &&records, Done done)
+std::optional<Problem> WriteEntrance::restoreRecords(std::vector<RecordPointer> &&records, Done done)
 {
+    for (const RecordPointer &record : records) {
+        if (auto problem = enforcePolicy(m_store, *record))
+            return problem;
+    }
     m_writer.merge(std::move(records), std::move(done));
+    return std::nullopt;
 }
 
 void WriteEntrance::restoreHistory(std::vector<RecordPointer> &&records, Done done)

@@ -22,8 +22,8 @@ class WriteService;
 /// WriteService takes writes only from this class. So a rule for all writes of clients belongs into submit() and
 /// restoreRecords().
 ///
-/// A write is checked against its schema before it is passed on: with little effort on the calling thread, and if that
-/// is not enough, in the CheckQueue.
+/// Before a write is passed on, it is checked against the policy of its application, and then against its schema: with
+/// little effort on the calling thread, and if that is not enough, in the CheckQueue.
 ///
 /// Threads: any. It must outlive the last batch of the Writer, and the CheckQueue must stop before it is destroyed.
 class WriteEntrance final : private WriteListener
@@ -52,7 +52,8 @@ public:
     }
 
     // The parts of a backup that keep their own versions:
-    void restoreRecords(std::vector<RecordPointer> &&records, Done done); ///< See Writer::merge().
+    /// See Writer::merge(). If it returns a Problem, it stores nothing and does not call `done`.
+    [[nodiscard]] std::optional<Problem> restoreRecords(std::vector<RecordPointer> &&records, Done done);
     void restoreHistory(std::vector<RecordPointer> &&records, Done done); ///< See Writer::addHistory().
     void restoreHistoryBounds(const HistoryBounds &bounds, Done done); ///< See Writer::mergeHistoryBounds().
 

@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "resource/policy.h"
+
+#include "config/format.h"
+#include "resource/token.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr int maxPolicyDepth = 4;
+constexpr size_t maxNamedClients = 100;
+constexpr double maxMinBake = 7 * 24 * 3600;
+
+Problem badPolicyMember(const JsonMember &member, const QByteArray &expected)
+{
+    return {400, "bad-policy", '`' + member.key + "` must be " + expected + '.', pointerStep(member.key)};
+}
+
+bool isCoverable(const QByteArray &covers)
+{
+    const QByteArray example = covers.endsWith('*') ? covers.chopped(1) + 'x' : covers;
+    const auto path = ResourcePath::parse(example);
+    return path && path->kind() == ResourceKind::Application && path->text() == example;
+}
+
+bool isClientName(const ConfigValue &value)
+{
+    const QByteArrayView client(value.text);
+    const auto isVisible = [](char c) { return c > ' ' && c <= '~'; };
+    return value.type == ConfigValue::Type::String && ResourcePath::isName(tokenNameOf(client))
+        && client != anonymousToken && !client.endsWith('/') && std::ranges::all_of(client, isVisible);
+}
+
+std::optional<Problem> parseClientNames(const JsonMember &member, const ConfigValue &value, QByteArrayList &names)
+{
+    if (value.type != ConfigValue::Type::Array || value.children.empty() || value.children.size() > maxNamedClients
+        || !std::ranges::all_of(value.children, isClientName))
+        return badPolicyMember(
+            member, R"(a list of 1 to 100 tokens or people, such as ["oncall", "sso/alice"], or be left out)");
+    for (const ConfigValue &name : value.children)
+        names.append(toByteArray(name.text));
+    return std::nullopt;
+}
+
+std::optional<Problem> parsePolicyShare(const JsonMember &member, const ConfigValue &value, int least,
+                                        std::optional<InstanceShare> &share)
+{
+    share = InstanceShare::parse(value.text);
+    if (share && share->number >= least)
+        return std::nullopt;
+    return badPolicyMember(
+        member, "a number of instances or a percentage from " + QByteArray::number(least) + R"(, such as 2 or "25%")");
+}
+
+std::optional<Problem> parsePolicyMember(const JsonMember &member, Policy &policy)
+{
+    const auto parsed = parseStrictJson(asStd(member.text));
+    const ConfigValue value = parsed ? *parsed : ConfigValue();
+    const double number = member.type == JsonMember::Type::Number ? member.text.toDouble() : -1;
+    if (member.key == "name") {
+        policy.name = member.string;
+    } else if (member.key == "covers") {
+        if (!isCoverable(member.string))
+            return badPolicyMember(member, R"(an application such as "/app/shop", or a prefix such as "/app/prod-*")");
+        policy.covers = member.string;
+    } else if (member.key == "approvals") {
+        if (number < 0 || number > Policy::maxApprovals || number != std::floor(number))
+            return badPolicyMember(member, "a whole number from 0 to 10");
+        policy.approvals = int(number);
+    } else if (member.key == "min_bake") {
+        if (number < 0 || number > maxMinBake)
+            return badPolicyMember(member, "a number of seconds from 0 to 604800 (a week)");
+        policy.minBake = std::llround(number * 1000) * 1000;
+    } else if (member.key == "max_first_step") {
+        return parsePolicyShare(member, value, 1, policy.maxFirstStep);
+    } else if (member.key == "max_unavailable") {
+        return parsePolicyShare(member, value, 1, policy.maxUnavailable);
+    } else if (member.key == "max_tolerate") {
+        return parsePolicyShare(member, value, 0, policy.maxTolerate);
+    } else if (member.key == "metric") {
+        auto metric = MetricGate::parse(value);
+        if (!metric)
+            return Problem{400, "bad-policy", metric.error(), "/metric"};
+        policy.metric = *std::move(metric);
+    } else if (member.key == "approvers") {
+        return parseClientNames(member, value, policy.approvers);
+    } else if (member.key == "emergency") {
+        return parseClientNames(member, value, policy.emergency);
+    } else {
+        return Problem{
+            400, "unknown-member",
+            "A policy has only the fields `name`, `covers`, `approvals`, `min_bake`, `max_first_step`, "
+            "`max_unavailable`, `max_tolerate`, `metric`, `approvers` and `emergency`: leave out all others.",
+            pointerStep(member.key)};
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+std::optional<Policy> Policy::parse(QByteArrayView text)
+{
+    const auto object = parseCanonicalObject(text, maxStoredDepth);
+    if (!object)
+        return std::nullopt;
+    // What this release understands of a later one's policy still holds.
+    Policy policy;
+    for (const JsonMember &member : object->members)
+        parsePolicyMember(member, policy);
+    return policy.covers.isEmpty() ? std::nullopt : std::optional(policy);
+}
+
+bool namesClient(const QByteArrayList &list, QByteArrayView client)
+{
+    return list.contains(client) || list.contains(tokenNameOf(client));
+}
+
+Result<Document, Problem> parsePolicyDocument(const ResourcePath &path, QByteArrayView body,
+                                              const DocumentLimits &limits, const DocumentContext &)
+{
+    auto object = parseCanonicalObject(body, std::min(limits.maxDepth, maxPolicyDepth));
+    if (auto problem = object ? checkName(*object, path) : object.error())
+        return *std::move(problem);
+    object->remove("updated_at");
+    Policy policy;
+    for (const JsonMember &member : object->members) {
+        if (auto problem = parsePolicyMember(member, policy))
+            return *std::move(problem);
+    }
+    if (policy.covers.isEmpty())
+        return Problem{400, "missing-member",
+                       R"(Add the field `covers`: the applications to protect, such as "/app/prod-*".)", ""};
+    return printDocument(path, *std::move(object));
+}
+
+} // namespace nesoi

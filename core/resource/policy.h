@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/rolloutturns.h"
+#include "resource/document.h"
+#include "resource/metricgate.h"
+
+#include <QByteArrayList>
+
+#include <optional>
+
+namespace nesoi
+{
+
+/// The record /policies/NAME: how some applications may be changed (docs/reference/policies.md).
+struct Policy {
+    static constexpr int maxApprovals = 10;
+
+    QByteArray name{};
+    QByteArray covers{}; ///< The path of an application, or the beginning of such paths and a "*".
+    int approvals = 0;
+    qint64 minBake = 0; ///< In microseconds.
+    std::optional<InstanceShare> maxFirstStep{};
+    std::optional<InstanceShare> maxUnavailable{};
+    std::optional<InstanceShare> maxTolerate{};
+    std::optional<MetricGate> metric{};
+    QByteArrayList approvers{}; ///< Empty: each writer of the application.
+    QByteArrayList emergency{}; ///< Who may write directly, besides administrators.
+
+    /// Parses a stored text. Returns nothing if it is damaged.
+    [[nodiscard]] static std::optional<Policy> parse(QByteArrayView text);
+};
+
+/// Returns whether `approvers` or `emergency` names a Record::client, or its token.
+[[nodiscard]] bool namesClient(const QByteArrayList &list, QByteArrayView client);
+
+/// Accepts no unknown members, because a misspelt one would protect less than its author expects.
+KindTraits::Parse parsePolicyDocument;
+
+} // namespace nesoi

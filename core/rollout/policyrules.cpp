@@ -1,0 +1,216 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/policyrules.h"
+
+#include "resource/token.h"
+#include "store/batch.h"
+#include "store/recordfields.h"
+#include "store/schemacheck.h"
+#include "store/version.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr char howToWriteInEmergency[]
+    = "--emergency --reason TEXT (with curl, the headers `Nesoi-Emergency: true` and Nesoi-Reason).";
+
+Problem protectedBy(const Policy &policy, const ResourcePath &application, const char *subtype, const QByteArray &rest)
+{
+    return {.status = 409,
+            .type = "protected",
+            .detail = application.text() + " is protected by the policy \"" + policy.name + "\", so " + rest,
+            .subtype = subtype};
+}
+
+/// Returns whether two texts of an application differ in a field that a rollout keeps.
+bool differBesideFile(QByteArrayView one, QByteArrayView other)
+{
+    const auto besideFile = [](QByteArrayView text) {
+        auto object = parseCanonicalObject(text, maxStoredDepth);
+        for (const QByteArrayView key : {"config", "config_file", "updated_at"}) {
+            if (object)
+                object->remove(key);
+        }
+        return object ? object->members : std::vector<JsonMember>();
+    };
+    return !other.isEmpty() && besideFile(one) != besideFile(other);
+}
+
+/// text: the new one; empty for a deletion, or if it is not known.
+Problem refuseDirectWrite(const Policy &policy, const Record &application, bool isDeletion, QByteArrayView text)
+{
+    const ResourcePath path = application.path();
+    if (isDeletion)
+        return protectedBy(policy, path, "needs-emergency",
+                           "deleting it needs: nesoi delete " + path.text() + ' ' + howToWriteInEmergency);
+    if (differBesideFile(application.body(), text))
+        return protectedBy(policy, path, "needs-emergency",
+                           "its file changes only by a rollout: nesoi rollout " + path.text()
+                               + " FILE. This write changes `for` or another field, which needs "
+                               + howToWriteInEmergency);
+    return protectedBy(policy, path, "needs-rollout",
+                       "it changes only by a rollout: nesoi rollout " + path.text() + " FILE. In an emergency, add "
+                           + howToWriteInEmergency);
+}
+
+std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, const QByteArray &client)
+{
+    // A writer that never was a stored token is "admin", or a client of an open node.
+    const Account account = store.accountOf(client);
+    if (!account.isOfToken || (account.token && account.token->rules.areOfAdministrator())
+        || namesClient(policy.emergency, client))
+        return std::nullopt;
+    return Problem{.status = 403,
+                   .type = "forbidden",
+                   .detail = "The policy \"" + policy.name + "\" does not allow \"" + client
+                       + "\" to write in an emergency: ask an administrator"
+                       + (policy.emergency.isEmpty() ? "." : ", or one of those that the policy names."),
+                   .subtype = "no-emergency"};
+}
+
+size_t hostCountOf(const Rollout &rollout)
+{
+    size_t count = 0;
+    for (const std::vector<ResourcePath> &step : rollout.steps)
+        count += step.size();
+    return count;
+}
+
+bool exceedsUnavailable(const Policy &policy, const Rollout &rollout)
+{
+    if (!policy.maxUnavailable)
+        return false;
+    std::map<ResourcePath, size_t> services;
+    for (const std::vector<ResourcePath> &step : rollout.steps) {
+        for (const ResourcePath &host : step)
+            ++services[host.collection()];
+    }
+    const InstanceShare limit = rollout.maxUnavailable.value_or(InstanceShare{100, true});
+    return std::ranges::any_of(services, [&](const auto &service) {
+        return std::min(limit.batchOf(service.second), service.second) > policy.maxUnavailable->batchOf(service.second);
+    });
+}
+
+std::optional<Problem> checkPolicyLimits(const Policy &policy, const Rollout &rollout)
+{
+    const auto violation = [&policy](const QByteArray &rest) {
+        return Problem{409, "policy-violation", "The policy \"" + policy.name + "\" " + rest + '.'};
+    };
+    const auto above = [&violation](const char *what, const InstanceShare &limit, const char *option) {
+        const QByteArray text = toByteArray(limit.toText());
+        return violation("limits " + QByteArray(what) + " to " + text + ": use " + option + ' ' + text + " or less");
+    };
+    const size_t hosts = hostCountOf(rollout);
+    if (rollout.bake < policy.minBake) {
+        const QByteArray seconds = QByteArray::number(double(policy.minBake) / 1e6);
+        return violation("needs a bake time of at least " + seconds + " s: use --bake " + seconds
+                         + ", or leave it out");
+    }
+    if (policy.maxFirstStep && rollout.steps.front().size() > policy.maxFirstStep->batchOf(hosts))
+        return violation("limits the first step to " + QByteArray::number(policy.maxFirstStep->batchOf(hosts))
+                         + " of these instances, but it has " + QByteArray::number(rollout.steps.front().size())
+                         + ": change --steps or --label");
+    if (exceedsUnavailable(policy, rollout))
+        return above("the instances that change together", *policy.maxUnavailable, "--max-unavailable");
+    if (policy.maxTolerate && rollout.tolerate.of(hosts) > policy.maxTolerate->of(hosts))
+        return above("the instances that may fail", *policy.maxTolerate, "--tolerate");
+    return std::nullopt;
+}
+
+/// A client may abort a rollout, and start one that needs no proposal.
+std::optional<Problem> checkRolloutOfClient(const Policy &policy, const Document &document)
+{
+    const ResourcePath application = document.path.subject();
+    const std::optional<RolloutState> state = rolloutStateOf(document.text);
+    if (state == RolloutState::Aborted)
+        return std::nullopt;
+    if (state != RolloutState::Running)
+        return protectedBy(
+            policy, application, "needs-emergency",
+            "its rollout must pass all steps. In an emergency, write the candidate directly: nesoi rollout "
+                + application.text() + " --promote --emergency --reason TEXT");
+    const std::optional<Rollout> rollout = Rollout::parse(*unversionedRecord(document));
+    if (!rollout || policy.approvals > 0 || policy.metric) // The policy has changed since the rollout was planned.
+        return protectedBy(policy, application, "needs-rollout", "this rollout must be proposed: start it again.");
+    return checkPolicyLimits(policy, *rollout);
+}
+
+void addPolicyGuard(WriteRequest &write, decltype(WriteRequest::guard) guard)
+{
+    write.guard
+        = [earlier = std::move(write.guard), later = std::move(guard)](const Document &document, const Batch &batch) {
+              auto problem = earlier ? earlier(document, batch) : std::nullopt;
+              return problem ? problem : later(document, batch);
+          };
+}
+
+} // namespace
+
+std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write)
+{
+    const ResourcePath &path = write.document.path;
+    const bool isOfApplication = path.kind() == ResourceKind::Application;
+    const PolicyPointer policy = isOfApplication ? store.policyOf(path)
+        : path.kind() == ResourceKind::Rollout   ? store.policyOf(path.subject())
+                                                 : nullptr;
+    if (isEmergency(write.fields)) {
+        if (policy && isOfApplication)
+            return checkEmergency(store, *policy, write.client);
+        write.fields = fieldsWithReason(reasonIn(write.fields));
+    }
+    if (!policy)
+        return std::nullopt;
+    if (!isOfApplication) {
+        addPolicyGuard(write, [policy](const Document &document, const Batch &) {
+            return checkRolloutOfClient(*policy, document);
+        });
+        return std::nullopt;
+    }
+    if (const RecordPointer application = store.find(path))
+        return refuseDirectWrite(*policy, *application, write.isDeletion(), write.document.text);
+    // The application seems to be new, but this node may only be behind.
+    write.asksLeader = true;
+    addPolicyGuard(write,
+                   [policy, isDeletion = write.isDeletion()](const Document &document,
+                                                             const Batch &batch) -> std::optional<Problem> {
+                       const RecordPointer application = batch.current(document.path);
+                       if (!application || application->isTombstone())
+                           return std::nullopt;
+                       return refuseDirectWrite(*policy, *application, isDeletion, document.text);
+                   });
+    return std::nullopt;
+}
+
+std::optional<Problem> enforcePolicy(const Store &store, const Record &restored)
+{
+    if (restored.pathKind() != ResourceKind::Application)
+        return std::nullopt;
+    const ResourcePath path = restored.path();
+    const PolicyPointer policy = store.policyOf(path);
+    const RecordPointer current = policy ? store.find(path) : RecordPointer();
+    if (!current || !supersedes(restored, *current)
+        || textHashOf(path, restored.body()) == textHashOf(path, current->body()))
+        return std::nullopt;
+    return refuseDirectWrite(*policy, *current, restored.isTombstone(), restored.body());
+}
+
+std::optional<Problem> adaptToPolicy(const Policy &policy, const RolloutOptions::Parameters &chosen, Rollout &rollout)
+{
+    if (policy.metric && std::ranges::count(rollout.metrics, *policy.metric) == 0)
+        rollout.metrics.insert(rollout.metrics.begin(), *policy.metric);
+    if (!chosen.bake)
+        rollout.bake = std::max(rollout.bake, policy.minBake);
+    if (!chosen.maxUnavailable && rollout.maxUnavailable && exceedsUnavailable(policy, rollout))
+        rollout.maxUnavailable = policy.maxUnavailable;
+    return checkPolicyLimits(policy, rollout);
+}
+
+} // namespace nesoi

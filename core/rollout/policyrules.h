@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "resource/policy.h"
+#include "rollout/rollout.h"
+#include "rollout/rolloutoptions.h"
+#include "store/store.h"
+#include "store/writerequest.h"
+
+#include <optional>
+
+// What a policy means for writes and for rollouts (docs/reference/policies.md).
+
+namespace nesoi
+{
+
+/// Returns why a client's write may not go around the policy of its application. Otherwise it may give the write a
+/// guard, and leaves the mark of an emergency in its fields only if there is such a policy.
+[[nodiscard]] std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write);
+/// The same for a record of a backup that keeps its version.
+[[nodiscard]] std::optional<Problem> enforcePolicy(const Store &store, const Record &restored);
+
+/// Gives a planned rollout the metric of a policy, and its limits where the client has chosen nothing. Returns the 409
+/// Problem `policy-violation` if it still exceeds one.
+[[nodiscard]] std::optional<Problem> adaptToPolicy(const Policy &policy, const RolloutOptions::Parameters &chosen,
+                                                   Rollout &rollout);
+
+} // namespace nesoi

@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/recordmembers.h"
+
+#include "config/format.h"
+#include "config/jsonsyntax.h"
+#include "rollout/rollout.h"
+
+#include <QDate>
+
+namespace nesoi
+{
+
+QByteArray momentText(qint64 moment)
+{
+    return HybridTime::fromMicroseconds(moment).toUpdatedAt();
+}
+
+QByteArray stringIn(const CanonicalObject &object, QByteArrayView key)
+{
+    const JsonMember *member = object.find(key);
+    return member ? member->string : QByteArray();
+}
+
+std::optional<qint64> momentIn(const CanonicalObject &object, QByteArrayView key)
+{
+    const QByteArray text = stringIn(object, key);
+    const auto number = [&text](qsizetype at, qsizetype size) { return text.mid(at, size).toInt(); };
+    const qint64 days = QDate(1970, 1, 1).daysTo(QDate(number(0, 4), number(5, 2), number(8, 2)));
+    const qint64 seconds = ((days * 24 + number(11, 2)) * 60 + number(14, 2)) * 60 + number(17, 2);
+    const qint64 moment = seconds * 1'000'000 + number(20, 6);
+    const bool hasRoom = moment > 0 && moment + 2 * Rollout::rankSpan < HybridTime::max.toMicroseconds();
+    return hasRoom && momentText(moment) == text ? std::optional(moment) : std::nullopt;
+}
+
+ConfigValue valueIn(const CanonicalObject &object, QByteArrayView key)
+{
+    const JsonMember *member = object.find(key);
+    auto value = parseStrictJson(member ? asStd(member->text) : "null");
+    return value ? *std::move(value) : ConfigValue();
+}
+
+std::vector<QByteArray> stringsIn(const CanonicalObject &object, QByteArrayView key)
+{
+    const ConfigValue array = valueIn(object, key);
+    std::vector<QByteArray> strings;
+    strings.reserve(array.children.size());
+    for (const ConfigValue &string : array.children)
+        strings.push_back(toByteArray(string.text));
+    return strings;
+}
+
+std::optional<Document> candidateIn(const CanonicalObject &object, const Record &record)
+{
+    const JsonMember *application = object.find("application");
+    if (!application)
+        return std::nullopt;
+    auto document = parseDocument(record.path().subject(), application->text, storedLimits);
+    return document ? std::optional(*std::move(document)) : std::nullopt;
+}
+
+void setString(CanonicalObject &object, const char *key, QByteArrayView text)
+{
+    object.set({key, JsonMember::Type::String, jsonString(text)});
+}
+
+void setCompact(CanonicalObject &object, const char *key, JsonMember::Type type, const QByteArray &compactJson)
+{
+    object.set({key, type, toByteArray(indentJson(asStd(compactJson), 1))});
+}
+
+void setCandidate(CanonicalObject &object, const Document &candidate)
+{
+    const qsizetype begin = candidate.text.lastIndexOf(",\n", candidate.updatedAtOffset); // `name` comes before it.
+    const qsizetype end = candidate.text.indexOf('"', candidate.updatedAtOffset) + 1;
+    QByteArray member;
+    appendIndented(member, QByteArray(candidate.text).remove(begin, end - begin));
+    object.set({"application", JsonMember::Type::Object, member});
+}
+
+} // namespace nesoi
