@@ -3,7 +3,7 @@
 
 #include "rest/access/issuerkeys.h"
 
-#include "hooks/authorities.h"
+#include "hooks/boundedrequest.h"
 #include "logging.h"
 
 #include <QFile>
@@ -30,27 +30,11 @@ constexpr auto keyFetchPause = std::chrono::seconds(10);
 constexpr auto issuerTimeout = std::chrono::seconds(5); ///< For each of the two documents.
 constexpr qint64 maxIssuerDocumentBytes = 256 * 1024;
 
-QNetworkRequest requestToIssuer(const QString &url, const QByteArray &ca)
-{
-    QNetworkRequest request{QUrl(url)};
-    request.setRawHeader("User-Agent", "nesoi/" NESOI_VERSION);
-    request.setRawHeader("Accept-Encoding", "identity"); // With this field, Qt decompresses nothing.
-    request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
-    request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
-    QSslConfiguration configuration = request.sslConfiguration();
-    if (ca.isEmpty())
-        addAuthoritiesOfEnvironment(configuration);
-    else
-        configuration.setCaCertificates(QSslCertificate::fromData(ca));
-    request.setSslConfiguration(configuration);
-    return request;
-}
-
 /// Returns why a reply has no document, or an empty text.
 QString failureOfIssuer(const QNetworkReply &reply)
 {
     const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
-    if (reply.error() == QNetworkReply::OperationCanceledError || reply.bytesAvailable() > maxIssuerDocumentBytes)
+    if (isOutOfBounds(reply))
         return u"it took more than 5 s, or has more than 256 KiB"_s;
     if (status != 0 && status != 200)
         return u"the status is %1"_s.arg(status);
@@ -135,13 +119,8 @@ void IssuerKeys::fetch(const KeySource &source)
 void IssuerKeys::get(const KeySource &source, const QString &url, std::function<void(const QJsonObject &)> then)
 {
     auto *network = new QNetworkAccessManager(this); // Its own, because a connection depends on the trusted CA.
-    QNetworkReply *reply = network->get(requestToIssuer(url, source.second));
-    reply->setReadBufferSize(maxIssuerDocumentBytes + 1);
-    QTimer::singleShot(issuerTimeout, reply, &QNetworkReply::abort);
-    connect(reply, &QNetworkReply::readyRead, reply, [reply] {
-        if (reply->bytesAvailable() > maxIssuerDocumentBytes)
-            QTimer::singleShot(0, reply, &QNetworkReply::abort);
-    });
+    QNetworkReply *reply = network->get(plainRequest(QUrl(url), source.second));
+    boundReply(reply, issuerTimeout, maxIssuerDocumentBytes);
     connect(reply, &QNetworkReply::finished, this, [this, source, url, network, reply, then = std::move(then)] {
         network->deleteLater();
         if (const QString failure = failureOfIssuer(*reply); !failure.isEmpty())

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "hooks/boundedrequest.h"
+
+#include "hooks/authorities.h"
+
+#include <QNetworkReply>
+#include <QTimer>
+
+namespace nesoi
+{
+
+QNetworkRequest plainRequest(const QUrl &url, const QByteArray &ca)
+{
+    QNetworkRequest request(url);
+    request.setRawHeader("User-Agent", "nesoi/" NESOI_VERSION);
+    request.setRawHeader("Accept-Encoding", "identity"); // With this field, Qt decompresses nothing.
+    request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
+    request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
+    if (url.scheme() != u"https")
+        return request;
+    QSslConfiguration configuration = request.sslConfiguration();
+    if (ca.isEmpty())
+        addAuthoritiesOfEnvironment(configuration);
+    else
+        configuration.setCaCertificates(QSslCertificate::fromData(ca));
+    request.setSslConfiguration(configuration);
+    return request;
+}
+
+void boundReply(QNetworkReply *reply, std::chrono::milliseconds timeout, qint64 maxBytes)
+{
+    reply->setReadBufferSize(maxBytes + 1);
+    QTimer::singleShot(timeout, reply, &QNetworkReply::abort);
+    QObject::connect(reply, &QNetworkReply::readyRead, reply, [reply] {
+        if (isOutOfBounds(*reply))
+            QTimer::singleShot(0, reply, &QNetworkReply::abort);
+    });
+}
+
+bool isOutOfBounds(const QNetworkReply &reply)
+{
+    return reply.error() == QNetworkReply::OperationCanceledError || reply.bytesAvailable() >= reply.readBufferSize();
+}
+
+} // namespace nesoi
