@@ -227,9 +227,10 @@ std::optional<QString> apply(const Setting &setting, const Given &given, Options
     const QStringList texts = isList(setting) ? given.texts.join(u',').split(u',', Qt::SkipEmptyParts)
                                               : given.texts.mid(given.texts.size() - 1);
     for (const QString &text : texts) {
-        if (!setting.value.read(options, isList(setting) ? text.trimmed() : text))
-            return u"%1 must be %2, not %3. %4"_s.arg(given.where, setting.value.allowed, quoted(text), given.warning)
-                .trimmed();
+        if (setting.value.read(options, isList(setting) ? text.trimmed() : text))
+            continue;
+        const QString refused = setting.value.isSecret ? QString() : u", not "_s + quoted(text);
+        return u"%1 must be %2%3. %4"_s.arg(given.where, setting.value.allowed, refused, given.warning).trimmed();
     }
     if (!given.warning.isEmpty())
         options.warnings << u"%1: %2"_s.arg(given.where, given.warning);

@@ -59,6 +59,8 @@ struct Options {
     QByteArray publicUrl; ///< The beginning of links in responses and notifications; no slash at the end. May be empty.
     QByteArrayList corsOrigins; ///< CrossOrigin: origins whose web pages may read here.
 
+    QByteArray prometheusUrl; ///< No slash at the end. May be empty, and may contain a password.
+
     int dnsPort = 0; ///< 0: no DNS.
     QByteArray dnsDomain{"nesoi.internal"}; ///< In lower case.
 

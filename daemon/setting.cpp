@@ -285,6 +285,22 @@ Setting::Value publicUrl()
             }};
 }
 
+Setting::Value prometheusUrl()
+{
+    const auto read = [](Options &options, const QString &text) {
+        const QUrl url = QUrl::fromEncoded(text.toUtf8(), QUrl::StrictMode).adjusted(QUrl::StripTrailingSlash);
+        options.prometheusUrl = url.toEncoded();
+        if (options.prometheusUrl.endsWith('/')) // QUrl keeps the slash of the root.
+            options.prometheusUrl.chop(1);
+        // A slash in a password would turn its rest into the path.
+        return url.isValid() && isBaseUrl(url.toEncoded(QUrl::RemoveUserInfo)) && !url.path().contains(u'@');
+    };
+    return {.allowed = u"an http or https URL without a query, such as http://10.0.0.5:9090; write special characters "
+                       "of a password like %2F"_s,
+            .read = read,
+            .isSecret = true};
+}
+
 /// The format that browsers send: in lower case, with a port only if it is not the default of the scheme.
 QByteArray originOf(const QByteArray &text)
 {
@@ -457,6 +473,11 @@ const std::vector<Setting> &settings()
          u"Let web pages of this origin read here, such as https://console.example; * is any. By default, browsers let"
          " no page do so. May be given several times."_s,
          origin(), Repeatable},
+
+        {"Rollouts"_L1, "prometheus-url"_L1, "URL"_L1,
+         u"Ask this Prometheus for the metrics of rollouts, such as http://10.0.0.5:9090. The URL may have a path, and "
+         "USER:PASSWORD@ before the host. Set it on all nodes."_s,
+         prometheusUrl()},
 
         {"Discovery"_L1, "dns-port"_L1, "PORT"_L1,
          u"Answer DNS queries about services on this port, over UDP and TCP; 0 turns DNS off. DNS needs no token: "

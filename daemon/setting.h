@@ -34,6 +34,7 @@ struct Setting {
         QString allowed; ///< Ends the sentence "--port must be …".
         std::function<bool(Options &, const QString &text)> read; ///< Returns false if the text is not allowed.
         std::function<QString(const Options &)> print = {}; ///< For --help; empty if there is no default.
+        bool isSecret = false; ///< Errors do not quote the text.
     };
 
     QLatin1StringView group; ///< Heading in --help.

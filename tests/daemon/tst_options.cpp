@@ -73,6 +73,8 @@ QString valueOf(const QString &name, const Options &options)
         return printed(options.hookDeny);
     if (name == "public-url"_L1)
         return QString::fromUtf8(options.publicUrl);
+    if (name == "prometheus-url"_L1)
+        return QString::fromUtf8(options.prometheusUrl);
     const auto setting = std::find_if(settings().begin(), settings().end(),
                                       [&](const Setting &candidate) { return candidate.name == name; });
     return setting->value.print(options);
@@ -106,6 +108,7 @@ private Q_SLOTS:
     void badValuesAreRefused();
     void badValueSaysItsSourceAndWhatIsAllowed_data();
     void badValueSaysItsSourceAndWhatIsAllowed();
+    void badUrlWithAPasswordIsNotQuoted();
 
     void deprecatedSettingsCauseOneWarning_data();
     void deprecatedSettingsCauseOneWarning();
@@ -281,6 +284,8 @@ void OptionsTest::everySettingIsReadFromEverySource_data()
     row("public-url", "https://nesoi.example/", "https://nesoi.example");
     row("public-url", "http://[fd00::1]:6553", "http://[fd00::1]:6553");
     row("public-url", "https://nesoi.example:8443/cluster-a//", "https://nesoi.example:8443/cluster-a");
+    row("prometheus-url", "http://10.0.0.5:9090/", "http://10.0.0.5:9090");
+    row("prometheus-url", "https://me:a%2Fb@metrics.example/prom//", "https://me:a%2Fb@metrics.example/prom");
     row("threads", "0", "0");
     row("threads", "16", "16");
     row("max-head", "256", "256");
@@ -469,6 +474,15 @@ void OptionsTest::badValueSaysItsSourceAndWhatIsAllowed()
                                                : parse({u"--config"_s, file});
     QVERIFY(!options);
     QCOMPARE(options.error(), sentence.contains(u"%1"_s) ? sentence.arg(file) : sentence);
+}
+
+void OptionsTest::badUrlWithAPasswordIsNotQuoted()
+{
+    for (const QString &url : {u"me:hunter@host"_s, u"ftp://me:hunter@host"_s, u"http://me:hunter@host/?a"_s,
+                               u"http://me:1/hunter@host"_s, u"http://me:hunter%@host"_s}) {
+        const QString fault = faultOf(parse(required + QStringList{u"--prometheus-url"_s, url}));
+        QVERIFY2(fault.startsWith(u"--prometheus-url must be"_s) && !fault.contains(u"hunter"_s), qPrintable(url));
+    }
 }
 
 void OptionsTest::deprecatedSettingsCauseOneWarning_data()
