@@ -600,23 +600,6 @@ RecordList decodeRecordList(Decoder &in, qsizetype maxBodySize, WireFormat forma
     return list;
 }
 
-void encodeField(Encoder &out, quint64 tag, QByteArrayView value)
-{
-    out.varint(tag);
-    out.sized(value);
-}
-
-std::optional<QByteArrayView> findField(QByteArrayView fields, quint64 tag)
-{
-    for (Decoder in(fields); !in.atEnd() && !in.failed();) {
-        const quint64 found = in.varint();
-        const QByteArrayView value = in.sized(Record::maxFieldsSize);
-        if (found == tag && !in.failed())
-            return value;
-    }
-    return std::nullopt;
-}
-
 quint16 decodePartNumber(Decoder &in)
 {
     const quint16 part = in.fixed16();

@@ -107,11 +107,6 @@ struct RecordList {
 };
 [[nodiscard]] RecordList decodeRecordList(Decoder &in, qsizetype maxBodySize, WireFormat format);
 
-/// Writes one field of Record::fields(). Tags begin at 1, and must rise from field to field.
-void encodeField(Encoder &out, quint64 tag, QByteArrayView value);
-/// Returns the value of a field in Record::fields(), or nothing if it is missing. fields: may be any bytes.
-[[nodiscard]] std::optional<QByteArrayView> findField(QByteArrayView fields, quint64 tag);
-
 /// Reads the number of a part of the PartIndex. Fails if there is no such part.
 [[nodiscard]] quint16 decodePartNumber(Decoder &in);
 

@@ -347,7 +347,8 @@ void SimulatedNode::addWrite(Batch &batch, WriteRequest request)
     const size_t before = batch.records().size();
     for (const Record *plain : aside.records()) {
         Encoder fields;
-        encodeField(fields, 1000, QByteArray(m_random.chance(0.1) ? 2000 : 10, 'f'));
+        fields.varint(1000);
+        fields.sized(QByteArray(m_random.chance(0.1) ? 2000 : 10, 'f'));
         batch.add(RecordPointer(Record::create(plain->path(), plain->time, plain->author, plain->kind, plain->body(),
                                                plain->changedAt, plain->client(), plain->replaces, fields.take())));
     }

@@ -257,19 +257,6 @@ private Q_SLOTS:
         }
     }
 
-    void aFieldIsFoundAmongUnknownOnes()
-    {
-        Encoder out;
-        encodeField(out, 1, "one");
-        encodeField(out, 300, "");
-        encodeField(out, 301, "last");
-        const QByteArray fields = out.take();
-        QCOMPARE(findField(fields, 301).value_or("none").toByteArray(), "last");
-        QCOMPARE(findField(fields, 300).value_or("none").toByteArray(), "");
-        QVERIFY(!findField(fields, 2));
-        QVERIFY(!findField(fields.chopped(1), 301));
-    }
-
     void comparisonsInFormat2CoverOnlyWhatItCarries()
     {
         Store newer;

@@ -21,7 +21,8 @@ namespace
 QByteArray field(quint64 tag, QByteArrayView value)
 {
     Encoder out;
-    encodeField(out, tag, value);
+    out.varint(tag);
+    out.sized(value);
     return out.take();
 }
 
@@ -46,6 +47,15 @@ private Q_SLOTS:
             QCOMPARE(reasonIn(field(1, reason) + field(1000, "later")), reason);
         }
         QVERIFY(fieldsWithReason("").isEmpty());
+    }
+
+    void aFieldIsFoundAmongUnknownOnes()
+    {
+        const QByteArray fields = field(1, QByteArray(200, 'r')) + field(100, "") + field(101, "last");
+        QCOMPARE(recordFieldIn(fields + field(300, "later"), 101).toByteArray(), "last");
+        QVERIFY(recordFieldIn(fields + field(300, "later"), 102).isEmpty());
+        QVERIFY(recordFieldIn(fields, 2).isEmpty());
+        QVERIFY(recordFieldIn(fields.chopped(1), 101).isEmpty());
     }
 
     void anotherNodeCannotSendAnInvalidReason()
