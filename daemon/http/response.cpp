@@ -10,7 +10,10 @@ namespace nesoi
 
 Response Response::of(const Problem &problem)
 {
-    return {problem.status, "application/problem+json", problem.toJson()};
+    return {.status = problem.status,
+            .contentType = "application/problem+json",
+            .body = problem.toJson(),
+            .problem = std::make_shared<const Problem>(problem)};
 }
 
 Response Response::refusal(const Problem &problem)

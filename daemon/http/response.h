@@ -10,6 +10,7 @@
 #include <QVarLengthArray>
 
 #include <array>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -31,6 +32,7 @@ struct Response {
     bool isStream = false;
     bool isPrivate = false; ///< Caches that several clients share must not store it.
     BodySourceFactory source{}; ///< If set, it makes the body.
+    std::shared_ptr<const Problem> problem{}; ///< What of() has printed, for the logs. Otherwise null.
 
     [[nodiscard]] static Response of(const Problem &problem);
     /// Like of(), but with the header fields that a 401, a 415 and a 503 need.

@@ -6,15 +6,10 @@
 #include "logging.h"
 #include "resource/token.h"
 
-#include <QJsonDocument>
-#include <QJsonObject>
-
 #include <chrono>
 #include <mutex>
 #include <optional>
 #include <utility>
-
-using namespace Qt::StringLiterals;
 
 namespace nesoi
 {
@@ -86,16 +81,15 @@ void RequestNote::finish(const Response &response)
     const bool isRead = m_kind == Kind::BulkRead && response.status == 200;
     if (!isRefused && (!m_audit || (m_kind != Kind::Write && !isRead)))
         return;
-    const QJsonDocument problem = response.status >= 400 ? QJsonDocument::fromJson(response.body) : QJsonDocument();
-    const QByteArray type = problem["type"_L1].toString().section(u':', -1).toUtf8();
+    const Problem problem = response.problem ? *response.problem : Problem();
     if (!isRefused)
-        return audit(isRead ? "read" : "write", response.status, type);
-    logRefusal(problem["detail"_L1].toString().toUtf8());
+        return audit(isRead ? "read" : "write", response.status, problem.type);
+    logRefusal(problem.detail);
     static LineLimit ofStrangers(100);
     if (m_audit && m_client.isEmpty() && !ofStrangers.take())
         m_audit->drop();
     else
-        audit("refusal", response.status, type);
+        audit("refusal", response.status, problem.type);
 }
 
 void RequestNote::logRefusal(const QByteArray &detail) const
