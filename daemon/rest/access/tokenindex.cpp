@@ -50,28 +50,26 @@ void remove(TokenIndex::Snapshot &tokens, const QByteArray &name)
     });
 }
 
+/// record: the current one of the token in the store.
 void add(TokenIndex::Snapshot &tokens, const Store &store, const Record &record)
 {
-    const auto token = parseToken(record.body());
-    if (!token) {
-        qCWarning(lcAccess,
-                  "The token %s has a restriction that this release does not know, so it is not valid on this node. "
-                  "Upgrade this node.",
-                  record.name().toByteArray().constData());
-        return;
-    }
-    const auto pointer = std::make_shared<const Token>(*token);
-    if (token->isRevoked) {
+    const TokenPointer token = store.accountOf(record.name()).token;
+    if (isRevokedToken(record.body())) {
         qCWarning(lcAccess,
                   "The token %s has no valid secret, because it was changed on one node and deleted or created on "
                   "another one. Delete it, or write it again to get a new secret.",
                   record.name().toByteArray().constData());
+    } else if (!token) {
+        qCWarning(lcAccess,
+                  "The token %s has a restriction that this release does not know, so it is not valid on this node. "
+                  "Upgrade this node.",
+                  record.name().toByteArray().constData());
     } else if (token->name == anonymousToken) {
-        tokens.anonymous = pointer;
+        tokens.anonymous = token;
     } else if (token->trust) {
-        setTrustingToken(tokens, token->name, pointer);
+        setTrustingToken(tokens, token->name, token);
     } else if (!token->hash.isEmpty()) {
-        tokens.byHash.insert(token->hash, pointer);
+        tokens.byHash.insert(token->hash, token);
         for (const PreviousSecret &secret : unrevokedPreviousSecrets(store, record)) {
             Token previous = *token;
             previous.hash = QByteArray::fromHex(secret.hash);
