@@ -62,6 +62,8 @@ Notification notificationOf(const DueDelivery &due, const Store &store, const QB
         body += ", \"updated_at\": " + jsonString(summary.time.toUpdatedAt());
     if (!summary.reason.isEmpty())
         body += ", \"reason\": " + jsonString(summary.reason);
+    if (summary.isEmergency)
+        body += ", \"emergency\": true";
     if (subject.kind() == Kind::Service && !summary.more) {
         QByteArrayView separator = ", \"changes\": [";
         for (const auto &[path, wasThere] : summary.changes) {
@@ -87,6 +89,7 @@ ChangeSummary unknownChange(const Store &store, const ResourcePath &subject)
     } else if (const RecordPointer record = store.findIncludingTombstone(subject)) {
         summary.time = record->changedAt;
         summary.reason = reasonOf(*record);
+        summary.isEmergency = isEmergency(record->fields());
     }
     return summary;
 }

@@ -14,7 +14,7 @@ namespace nesoi
 /// The content of a request to a receiver.
 struct Notification {
     QByteArray id; ///< "msg_" and 16 hexadecimal digits.
-    QByteArray body; ///< `name`, `uri`, `event`, `updated_at`, `reason`, `changes`.
+    QByteArray body; ///< `name`, `uri`, `event`, `updated_at`, `reason`, `emergency`, `changes`.
 };
 
 /// Returns the notification for a delivery. publicUrl: the beginning of `uri`, without a slash at the end.

@@ -110,6 +110,7 @@ void ChangeSummary::merge(const ChangeSummary &other)
     if (other.time > time || (other.time == time && other.reason > reason))
         reason = other.reason;
     time = std::max(time, other.time);
+    isEmergency = isEmergency || other.isEmergency;
     chat.add(other.chat);
 }
 

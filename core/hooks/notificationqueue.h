@@ -30,6 +30,7 @@ struct ChangeSummary {
     bool more = false;
     HybridTime time{}; ///< Time of the newest change; 0: unknown.
     QByteArray reason{}; ///< Of the newest change; empty if it has none.
+    bool isEmergency = false; ///< One of the changes has gone around a policy.
     ChatNotes chat{}; ///< Only for a chat web-hook.
 
     static constexpr size_t maxChanges = 64;

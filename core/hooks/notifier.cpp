@@ -177,6 +177,7 @@ void Notifier::changed(const Change &change, bool isRevived, MonotonicMs now)
                                       isRevived ? ChangeSummary::Kind::Revived : ChangeSummary::Kind::Change);
     if (change.before != change.after) // Otherwise a host has come back without a write.
         summary.reason = reasonOf(record);
+    summary.isEmergency = isEmergency(record.fields());
     const bool isMereRefresh = isRefresh(change) && !isRevived;
     const bool changesSubject = record.pathKind() != Kind::Schema && record.traits().isListed;
     // A keep-alive has the row of an earlier heartbeat.

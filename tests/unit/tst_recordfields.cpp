@@ -85,6 +85,14 @@ private Q_SLOTS:
         QCOMPARE(merged(older, {.time = {1}}), "old"); // A heartbeat has the time of the last change.
     }
 
+    void mergedChangesKeepAnEmergency()
+    {
+        ChangeSummary summary{.time = {1}};
+        summary.merge({.time = {2}, .isEmergency = true});
+        summary.merge({.time = {3}});
+        QVERIFY(summary.isEmergency);
+    }
+
     void oldMembersGetVersionsWithoutFieldsAndNewerKinds()
     {
         const std::vector versions{versionAt("/app/shop/schema"), versionAt("/app/shop")};

@@ -59,6 +59,7 @@ RequestNote::RequestNote(AuditLog *audit, const Request &request, QByteArray cli
     , m_address(request.client)
     , m_client(std::move(client))
     , m_kind(kind)
+    , m_isEmergency(audit && request.field("nesoi-emergency") == "true")
 {
 }
 
@@ -125,6 +126,8 @@ void RequestNote::audit(const char *event, int status, QByteArrayView problemTyp
     add("path", m_path.toPercentEncoding("/"));
     line += ", \"status\": " + (status == 0 ? "null" : QByteArray::number(status));
     add("error", problemType);
+    if (m_isEmergency)
+        line += ", \"emergency\": true";
     m_audit->add(line + "}\n");
 }
 

@@ -15,6 +15,7 @@
 #include "store/recordfields.h"
 
 #include <QDateTime>
+#include <QJsonArray>
 #include <QJsonObject>
 
 #include <algorithm>
@@ -84,6 +85,14 @@ QByteArray printVersion(const Version &version, const QByteArray &baseUrl)
         {u"uri"_s, QString::fromLatin1(baseUrl) + path}};
     if (const QByteArray reason = reasonOf(record); !reason.isEmpty())
         object[u"reason"_s] = QString::fromUtf8(reason);
+    if (const QByteArrayList approvers = approversIn(record.fields()); !approvers.isEmpty()) {
+        QJsonArray names;
+        for (const QByteArray &approver : approvers)
+            names.append(QString::fromLatin1(approver));
+        object[u"approved_by"_s] = names;
+    }
+    if (isEmergency(record.fields()))
+        object[u"emergency"_s] = true;
     if (version.isOverwritten)
         object[u"overwritten"_s] = true;
     if (version.followsGap)

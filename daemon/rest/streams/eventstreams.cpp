@@ -370,7 +370,8 @@ QByteArray eventText(const QByteArray &id, const LiveEvent &event, const QByteAr
     QByteArray text;
     const bool isExpiry = event.kind == LiveEvent::Kind::Expired; // No client has requested it.
     text.append("id: ").append(id).append("\nevent: ").append(toText(event.kind)).append("\ndata: {\"by\": ");
-    text.append(jsonString(isExpiry ? QByteArrayView("nesoi") : record.client())).append(", \"etag\": ");
+    text.append(jsonString(isExpiry ? QByteArrayView("nesoi") : record.client()));
+    text.append(isEmergency(record.fields()) ? ", \"emergency\": true" : "").append(", \"etag\": ");
     text.append(record.isTombstone() ? QByteArray("null") : jsonString(entityTag(record)));
     text.append(", \"path\": ").append(jsonString(record.pathText()));
     if (const QByteArray reason = reasonOf(record); !reason.isEmpty() && !isExpiry)
