@@ -405,7 +405,7 @@ void Node::Private::join()
     services = std::make_unique<ServiceIndex>(store, *liveness);
     feed = std::make_unique<ChangeFeed>(*liveness, std::vector<CommitListener *>{services.get(), hooks.get(), &events});
     expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
-    rollouts = std::make_unique<RolloutService>(store, *writer, *gossip, *liveness);
+    rollouts = std::make_unique<RolloutService>(store, *writer, *gossip, *liveness, options.prometheusUrl);
 }
 
 /// Returns the queues that a heartbeat passes on this node, in that order.

@@ -5,6 +5,9 @@
 
 #include "clocks.h"
 #include "gossip/gossipservice.h"
+#include "rollout/prometheusclient.h"
+#include "rollout/proposal.h"
+#include "store/recordfields.h"
 
 #include <QLoggingCategory>
 
@@ -39,6 +42,9 @@ void logRollout(const Record &record)
     const QByteArray name = "The rollout of " + rollout->candidate.path.text();
     if (rollout->state == RolloutState::Running)
         qCInfo(lcRollout, "%s begins step %d of %zu.", name.constData(), rollout->step, rollout->steps.size());
+    else if (rollout->failure && (rollout->failure->cause == "metric" || rollout->failure->cause == "no-data"))
+        qCWarning(lcRollout, "%s is rolled back, because a metric has no good reading (%s). See %s.", name.constData(),
+                  rollout->failure->cause.constData(), rollout->path().text().constData());
     else if (rollout->failure)
         qCWarning(lcRollout, "%s is rolled back, because %s has failed (%s). See %s.", name.constData(),
                   rollout->failure->path.constData(), rollout->failure->cause.constData(),
@@ -47,21 +53,37 @@ void logRollout(const Record &record)
         qCInfo(lcRollout, "%s is %s.", name.constData(), rolloutStateName(rollout->state).toByteArray().constData());
 }
 
+void logProposal(const Record &record)
+{
+    if (const auto state = proposalStateOf(record.body()); state && state != ProposalState::Waiting)
+        qCInfo(lcRollout, "The proposal for %s has ended (%s). See %s.", record.path().subject().text().constData(),
+               proposalStateName(*state).toByteArray().constData(), record.path().text().constData());
+}
+
+void logEmergency(const Record &record)
+{
+    qCWarning(lcRollout, "%s is %s in an emergency, without a rollout. Its history says who did it, and why.",
+              record.path().text().constData(), record.isTombstone() ? "deleted" : "changed");
+}
+
 } // namespace
 
-RolloutService::RolloutService(const Store &store, Writer &writer, GossipService &gossip, Liveness &liveness)
+RolloutService::RolloutService(const Store &store, Writer &writer, GossipService &gossip, Liveness &liveness,
+                               const QByteArray &prometheusUrl)
     : m_writer(writer)
     , m_gossip(gossip)
     , m_liveness(liveness)
     , m_driver(
           store, [&liveness](const ResourcePath &host) { return liveness.isAlive(host); },
-          [](const QByteArray &, const auto &done) {
-              done({.problem = "The leader has no --prometheus-url.", .isHopeless = true});
-          })
+          std::bind_front(&RolloutService::askMetric, this))
     , m_parts(store)
     , m_statistics{.running = std::ranges::count_if(store.liveRecords(ResourceKind::Rollout), isUnendedRollout)}
+    , m_prometheus(prometheusUrl.isEmpty() ? nullptr
+                                           : std::make_unique<PrometheusClient>(QUrl::fromEncoded(prometheusUrl)))
 {
 }
+
+RolloutService::~RolloutService() = default;
 
 void RolloutService::start()
 {
@@ -71,34 +93,29 @@ void RolloutService::start()
 
 void RolloutService::wake()
 {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_isCalled = true;
-    }
-    m_call.notify_one();
+    post([] {});
 }
 
 void RolloutService::committed(const Commit &commit)
 {
     for (const Change &change : commit.changes) {
-        if (change.after->pathKind() != ResourceKind::Rollout || !change.isVisible())
+        if (!change.isVisible())
             continue;
-        const std::optional<RolloutState> state = rolloutStateOf(change.after->body());
-        const std::lock_guard lock(m_mutex);
-        m_statistics.running += int(isUnendedRollout(change.after)) - int(isUnendedRollout(change.before));
-        if (state && change.after->author == m_writer.author()) {
-            ++m_statistics.written.at(size_t(*state));
-            m_toLog.push_back(change.after);
-        }
+        const RecordPointer &record = change.after;
+        const ResourceKind kind = record->pathKind();
+        if (kind == ResourceKind::Rollout)
+            count(change);
+        if (record->author != m_writer.author())
+            continue;
+        if (kind == ResourceKind::Rollout)
+            post([record] { logRollout(*record); });
+        else if (kind == ResourceKind::Proposal)
+            post([record] { logProposal(*record); });
+        else if (kind == ResourceKind::Application && isEmergency(record->fields()))
+            post([record] { logEmergency(*record); });
     }
-    const std::vector<ResourcePath> changed = rolloutsChangedBy(commit);
-    if (changed.empty())
-        return;
-    {
-        const std::lock_guard lock(m_mutex);
-        m_toNotice.insert(m_toNotice.end(), changed.begin(), changed.end());
-    }
-    wake();
+    for (const ResourcePath &path : rolloutsChangedBy(commit))
+        post([this, path] { m_driver.notice(path); });
 }
 
 RolloutService::Statistics RolloutService::statistics() const
@@ -107,19 +124,42 @@ RolloutService::Statistics RolloutService::statistics() const
     return m_statistics;
 }
 
+void RolloutService::count(const Change &rollout)
+{
+    const std::optional<RolloutState> state = rolloutStateOf(rollout.after->body());
+    const std::lock_guard lock(m_mutex);
+    m_statistics.running += int(isUnendedRollout(rollout.after)) - int(isUnendedRollout(rollout.before));
+    if (state && rollout.after->author == m_writer.author())
+        ++m_statistics.written.at(size_t(*state));
+}
+
+void RolloutService::post(std::function<void()> task)
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        m_tasks.push_back(std::move(task));
+    }
+    m_call.notify_one();
+}
+
+void RolloutService::askMetric(const QByteArray &query, const std::function<void(MetricReading)> &done)
+{
+    const auto deliver = [this, done](const MetricReading &reading) { post([done, reading] { done(reading); }); };
+    if (m_prometheus)
+        m_prometheus->ask(query, deliver);
+    else
+        deliver({.problem = "The leader has no --prometheus-url: set it on all nodes.", .isHopeless = true});
+}
+
 void RolloutService::run(const std::stop_token &stop)
 {
-    const auto isCalled = [this] { return m_isCalled; };
+    const auto isCalled = [this] { return !m_tasks.empty(); };
     std::unique_lock lock(m_mutex);
     while (!stop.stop_requested()) {
-        m_isCalled = false;
-        const std::vector<ResourcePath> changed = std::exchange(m_toNotice, {});
-        const std::vector<RecordPointer> written = std::exchange(m_toLog, {});
+        const std::vector<std::function<void()>> tasks = std::exchange(m_tasks, {});
         lock.unlock();
-        for (const ResourcePath &path : changed)
-            m_driver.notice(path);
-        for (const RecordPointer &record : written)
-            logRollout(*record);
+        for (const std::function<void()> &task : tasks)
+            task();
         const auto begin = std::chrono::steady_clock::now();
         const std::optional<qint64> pause = advance();
         lock.lock();

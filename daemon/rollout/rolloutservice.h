@@ -11,6 +11,8 @@
 
 #include <array>
 #include <condition_variable>
+#include <functional>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <stop_token>
@@ -21,16 +23,20 @@ namespace nesoi
 {
 
 class GossipService;
+class PrometheusClient;
 
-/// The thread "rollout". It runs the RolloutDriver, and logs and counts what this node writes of rollouts. It sleeps
-/// unless this node leads and a rollout runs.
+/// The thread "rollout". It runs the RolloutDriver, and logs what this node writes of rollouts, of proposals and in
+/// emergencies. It sleeps unless this node leads and a rollout runs or is proposed.
 ///
 /// Threads: created, started and destroyed on the main thread; everything else can be called from any thread. The
 /// Writer must have stopped before this is destroyed.
 class RolloutService final : public CommitListener
 {
 public:
-    RolloutService(const Store &store, Writer &writer, GossipService &gossip, Liveness &liveness);
+    /// prometheusUrl: Options::prometheusUrl.
+    RolloutService(const Store &store, Writer &writer, GossipService &gossip, Liveness &liveness,
+                   const QByteArray &prometheusUrl);
+    ~RolloutService();
 
     void start();
     void wake(); ///< Call it after GossipService::leadingChanged().
@@ -45,6 +51,9 @@ public:
     [[nodiscard]] const RolloutParts &parts() const { return m_parts; }
 
 private:
+    void count(const Change &rollout);
+    void post(std::function<void()> task); ///< Runs it on the thread, before the next advance().
+    void askMetric(const QByteArray &query, const std::function<void(MetricReading)> &done);
     void run(const std::stop_token &stop);
     [[nodiscard]] std::optional<qint64> advance();
 
@@ -56,11 +65,10 @@ private:
 
     mutable std::mutex m_mutex; ///< Guards what follows.
     std::condition_variable_any m_call;
-    bool m_isCalled = false;
-    std::vector<ResourcePath> m_toNotice;
-    std::vector<RecordPointer> m_toLog;
+    std::vector<std::function<void()>> m_tasks;
     Statistics m_statistics;
 
+    std::unique_ptr<PrometheusClient> m_prometheus; ///< Null without a URL. It calls post() until it is destroyed.
     std::jthread m_thread; ///< Destroyed first, which stops it.
 };
 
