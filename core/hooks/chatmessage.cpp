@@ -40,6 +40,7 @@ public:
     ChatSentences(ChatService service, const ResourcePath &subject)
         : m_isMarkdown(service != ChatService::Slack)
         , m_subject(quoted(subject.text()))
+        , m_approval(quoted("nesoi approve " + subject.text(), 2 * maxQuotedSize))
     {
     }
 
@@ -64,17 +65,26 @@ public:
 
     [[nodiscard]] QString lineOf(const ChatNote &note) const
     {
-        const QString sentence = note.isOfHosts ? aboutHosts(note) : aboutApplication(note);
-        return note.reason.isEmpty() ? sentence : sentence + u" Reason: "_s + quoted(note.reason, maxQuotedReasonSize);
+        QString line = note.isOfHosts ? aboutHosts(note) : aboutApplication(note);
+        if (note.isEmergency)
+            line.prepend(u"Emergency: "_s);
+        if (!note.approvers.isEmpty())
+            line += u" Approved by %1."_s.arg(listOf(note.approvers));
+        if (!note.reason.isEmpty())
+            line += u" Reason: "_s + quoted(note.reason, maxQuotedReasonSize);
+        if (note.kind == ChatNote::Kind::ProposalWaiting)
+            line += u"\nWaiting for approval: "_s + m_approval;
+        return line;
     }
 
 private:
-    [[nodiscard]] QString namesOf(const ChatNote &note) const
+    template <typename Names>
+    [[nodiscard]] QString listOf(const Names &all) const
     {
         QStringList names;
-        for (auto name = note.names.begin(); name != note.names.end() && names.size() < maxNamedInNote; ++name)
+        for (auto name = all.begin(); name != all.end() && names.size() < maxNamedInNote; ++name)
             names << quoted(*name);
-        const qsizetype more = std::ssize(note.names) - names.size();
+        const qsizetype more = std::ssize(all) - names.size();
         return names.join(u", "_s) + (more > 0 ? u" and %1 more"_s.arg(more) : QString());
     }
 
@@ -86,7 +96,7 @@ private:
     [[nodiscard]] QString aboutHosts(const ChatNote &note) const
     {
         using enum ChatNote::Kind;
-        const QString hosts = namesOf(note) + u" of "_s + m_subject;
+        const QString hosts = listOf(note.names) + u" of "_s + m_subject;
         switch (note.kind) {
         case Expired:
             return u"Expired: %1."_s.arg(hosts);
@@ -104,14 +114,15 @@ private:
     [[nodiscard]] QString aboutApplication(const ChatNote &note) const
     {
         using enum ChatNote::Kind;
-        const QString names = note.names.empty() ? QString() : u": "_s + namesOf(note);
+        const QString names = note.names.empty() ? QString() : u": "_s + listOf(note.names);
         switch (note.kind) {
         case Unknown:
             return u"%1 has changed, but the individual changes are not known. See the history for them."_s.arg(
                 m_subject);
         case RolloutTakenBack:
-            return u"Rolled back: the rollout of %1 by %2%3."_s.arg(
-                m_subject, authorOf(note), names.isEmpty() ? names : u", because "_s + namesOf(note) + failureOf(note));
+            return u"Rolled back: the rollout of %1 by %2%3."_s.arg(m_subject, authorOf(note), causeOf(note));
+        case ProposalFailed:
+            return u"Failed: the proposal for %1 by %2."_s.arg(m_subject, authorOf(note));
         default:
             return u"%1 %2 %3%4."_s.arg(authorOf(note), verbOf(note), m_subject, names);
         }
@@ -120,11 +131,23 @@ private:
     [[nodiscard]] static QString verbOf(const ChatNote &note)
     {
         using enum ChatNote::Kind;
-        return note.kind == Created       ? u"created"_s
-            : note.kind == Deleted        ? u"deleted"_s
-            : note.kind == RolloutStarted ? u"started a rollout of"_s
-            : note.kind == RolloutAborted ? u"aborted the rollout of"_s
-                                          : u"changed"_s;
+        return note.kind == Created         ? u"created"_s
+            : note.kind == Deleted          ? u"deleted"_s
+            : note.kind == RolloutStarted   ? u"started a rollout of"_s
+            : note.kind == RolloutAborted   ? u"aborted the rollout of"_s
+            : note.kind == ProposalWaiting  ? u"proposed a change of"_s
+            : note.kind == ProposalRejected ? u"rejected the proposal for"_s
+                                            : u"changed"_s;
+    }
+
+    /// Returns the end of the sentence about a rollback.
+    [[nodiscard]] QString causeOf(const ChatNote &note) const
+    {
+        if (note.cause == "metric")
+            return u", because a metric is above its limit"_s;
+        if (note.cause == "no-data")
+            return u", because Prometheus has given no value for a metric"_s;
+        return note.names.empty() ? QString() : u", because "_s + listOf(note.names) + failureOf(note);
     }
 
     /// The sentence that the host has reported is not used, because it could quote the configuration.
@@ -140,6 +163,7 @@ private:
 
     const bool m_isMarkdown;
     const QString m_subject;
+    const QString m_approval; ///< The command.
 };
 
 /// Returns the lines that fit. Notes with priority come first, then the newest ones.
@@ -166,10 +190,14 @@ QStringList linesOfNotes(const ChatSentences &sentences, const ChatNotes &all)
 QByteArray headlineOf(const ChatMessage &message)
 {
     const bool isOfService = message.subject.kind() == ResourceKind::Service;
+    if (std::ranges::any_of(message.notes.notes, &ChatNote::isEmergency))
+        return "Nesoi: an application was changed in an emergency";
     if (std::ranges::any_of(message.notes.notes, &ChatNote::isAlarm))
         return isOfService ? "Nesoi: hosts have expired" : "Nesoi: a rollout was rolled back";
     if (message.notes.notes.empty())
         return "Nesoi: a test";
+    if (message.notes.notes.back().kind == ChatNote::Kind::ProposalWaiting)
+        return "Nesoi: a change is waiting for approval";
     return isOfService ? "Nesoi: a service has changed" : "Nesoi: an application has changed";
 }
 

@@ -6,6 +6,7 @@
 #include "config/difference.h"
 #include "config/filecomparison.h"
 #include "config/format.h"
+#include "rollout/proposal.h"
 #include "rollout/rollout.h"
 #include "store/hash128.h"
 #include "store/recordfields.h"
@@ -29,7 +30,11 @@ QByteArrayView textIfLive(const RecordPointer &record)
 
 ChatNote noteBy(NoteKind kind, const Record &record)
 {
-    return {.kind = kind, .client = record.client().toByteArray(), .reason = reasonOf(record)};
+    return {.kind = kind,
+            .client = record.client().toByteArray(),
+            .reason = reasonOf(record),
+            .approvers = approversIn(record.fields()),
+            .isEmergency = isEmergency(record.fields())};
 }
 
 ChatNote withHost(ChatNote note, const ResourcePath &host)
@@ -122,11 +127,54 @@ std::optional<ChatNote> noteOfRollout(const Store &store, const Record &record)
     if (kind == NoteKind::RolloutStarted) {
         const RecordPointer application = store.find(path);
         note.names = changedKeys(store, path, textIfLive(application), rollout->candidate.text);
+        note.approvers = rollout->approvedBy;
     } else if (rollout->failure) {
         note.names = {rollout->failure->path};
         note.cause = rollout->failure->cause;
     }
     return note;
+}
+
+/// Returns the last thing that people are told of a proposal. The rollout or the application reports its other ends.
+std::optional<NoteKind> kindOfProposalNote(QByteArrayView text)
+{
+    const auto state = proposalStateOf(text);
+    if (state == ProposalState::Rejected)
+        return NoteKind::ProposalRejected;
+    if (state == ProposalState::Failed)
+        return NoteKind::ProposalFailed;
+    return state && topLevelMember(text, "approvals") != "0" ? std::optional(NoteKind::ProposalWaiting) : std::nullopt;
+}
+
+quint64 hashOfProposal(QByteArrayView text)
+{
+    const auto kind = kindOfProposalNote(text);
+    if (!kind)
+        return 0;
+    Hash128 hash;
+    hash.absorb(topLevelMember(text, "id"));
+    hash.absorb(quint64(*kind));
+    return hash.low;
+}
+
+/// Returns nothing if the application has changed since the proposal.
+std::optional<ChatNote> noteOfProposal(const Store &store, const Record &record)
+{
+    const auto kind = kindOfProposalNote(record.body());
+    const auto proposal = kind ? RolloutProposal::parse(record) : std::nullopt;
+    const RecordPointer application = store.find(record.path().subject());
+    if (!kind || !proposal || !application || application->version() > proposal->base)
+        return std::nullopt;
+    if (kind == NoteKind::ProposalRejected)
+        return ChatNote{.kind = *kind, .client = proposal->rejectedBy, .reason = proposal->detail};
+    if (kind == NoteKind::ProposalFailed)
+        return ChatNote{.kind = *kind, .client = proposal->client, .reason = proposal->detail};
+    if (proposal->state != ProposalState::Waiting)
+        return std::nullopt;
+    return ChatNote{.kind = *kind,
+                    .client = proposal->client,
+                    .reason = proposal->reason,
+                    .names = changedKeys(store, application->path(), application->body(), proposal->candidate.text)};
 }
 
 std::optional<ChatNote> noteOfHost(const Change &change, NoteKind kind, bool isRevived)
@@ -204,7 +252,7 @@ std::optional<ChatNote> noteOfChange(const Store &store, const Change &change, b
     const NoteKind kind = record.isTombstone() ? NoteKind::Deleted
         : before.isNull()                      ? NoteKind::Created
                                                : NoteKind::Changed;
-    if (kind == NoteKind::Changed && record.pathKind() != ResourceKind::Host
+    if (kind == NoteKind::Changed && record.pathKind() != ResourceKind::Host && !isEmergency(record.fields())
         && textHashOf(record.path(), before) == textHashOf(record.path(), record.body()))
         return std::nullopt; // Scripts write the same text again and again.
     switch (record.pathKind()) {
@@ -214,6 +262,8 @@ std::optional<ChatNote> noteOfChange(const Store &store, const Change &change, b
         return noteOfMaintenance(record);
     case ResourceKind::Rollout:
         return hashOfRollout(before) == hashOfRollout(record.body()) ? std::nullopt : noteOfRollout(store, record);
+    case ResourceKind::Proposal:
+        return hashOfProposal(before) == hashOfProposal(record.body()) ? std::nullopt : noteOfProposal(store, record);
     case ResourceKind::Application: {
         ChatNote note = noteBy(kind, record);
         if (kind == NoteKind::Changed)
@@ -246,6 +296,9 @@ ChatNotes notesOfState(const Store &store, const ResourcePath &subject, std::spa
         const bool isNewer = rollout && rolloutBaseOf(rollout->body()) == application->version();
         if (const auto note = isNewer ? noteOfRollout(store, *rollout) : std::nullopt)
             notes.add(*note);
+        const RecordPointer proposal = store.find(subject.part(ResourceKind::Proposal));
+        if (const auto note = proposal ? noteOfProposal(store, *proposal) : std::nullopt)
+            notes.add(*note);
     }
     return notes;
 }
@@ -255,7 +308,8 @@ quint64 chatState(const Store &store, const ResourcePath &subject, std::span<con
     if (subject.kind() != ResourceKind::Service) {
         const quint64 state = store.changesOf(subject);
         const RecordPointer rollout = store.find(subject.part(ResourceKind::Rollout));
-        return state == 0 ? 0 : state + hashOfRollout(textIfLive(rollout));
+        const RecordPointer proposal = store.find(subject.part(ResourceKind::Proposal));
+        return state == 0 ? 0 : state + hashOfRollout(textIfLive(rollout)) + hashOfProposal(textIfLive(proposal));
     }
     const auto hashOfPath = [](const Record &record) {
         Hash128 hash;

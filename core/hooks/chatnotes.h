@@ -5,7 +5,7 @@
 
 #include "store/store.h"
 
-#include <QByteArray>
+#include <QByteArrayList>
 
 #include <optional>
 #include <set>
@@ -28,7 +28,10 @@ struct ChatNote {
         PutBack,
         RolloutStarted,
         RolloutAborted,
-        RolloutTakenBack
+        RolloutTakenBack,
+        ProposalWaiting, ///< For approvals.
+        ProposalRejected,
+        ProposalFailed
     };
 
     Kind kind = Kind::Unknown;
@@ -37,10 +40,18 @@ struct ChatNote {
     std::set<QByteArray> names{}; ///< Hosts; for an application, changed keys, or the host that has failed.
     QByteArray cause{}; ///< RolloutHost::cause of that host.
     bool isOfHosts = false;
+    QByteArrayList approvers{};
+    bool isEmergency = false;
 
-    [[nodiscard]] bool isAlarm() const { return kind == Kind::Expired || kind == Kind::RolloutTakenBack; }
+    [[nodiscard]] bool isAlarm() const
+    {
+        return kind == Kind::Expired || kind == Kind::RolloutTakenBack || isEmergency;
+    }
     /// Such notes are the last to be left out. Without Unknown, those of the present state would seem to be news.
-    [[nodiscard]] bool hasPriority() const { return isAlarm() || kind == Kind::Unknown; }
+    [[nodiscard]] bool hasPriority() const
+    {
+        return isAlarm() || kind == Kind::Unknown || kind == Kind::ProposalWaiting;
+    }
     bool operator==(const ChatNote &) const = default;
 };
 
