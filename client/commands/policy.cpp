@@ -4,7 +4,6 @@
 #include "base/apipath.h"
 #include "base/output.h"
 #include "commands/common/options.h"
-#include "commands/common/requester.h"
 #include "commands/policydocument.h"
 #include "config/names.h"
 #include "net/copies.h"
@@ -110,6 +109,19 @@ int setPolicy(CommonOptions &common, const PolicyArguments &arguments)
         if (response.status != 412 || attempt == maxAttempts)
             return reportRefusal(response, common.printsJson);
     }
+}
+
+int deletePolicy(CommonOptions &common, const std::string &path)
+{
+    EventLoop loop;
+    const HttpResponse response
+        = sendAndWait(loop, common.nodes, commandRequest("DELETE", withCopies(path, common.nodes)));
+    const bool isDeletedAlready = response.status == 404 && response.isRepeated && !isUnknownRoute(response);
+    if (response.status / 100 != 2 && !isDeletedAlready)
+        return reportRefusal(response, common.printsJson);
+    if (!common.printsJson)
+        printLines({"deleted " + path});
+    return confirmCopies(response, common.nodes) ? Success : Failure;
 }
 
 std::vector<Option> policyOptions(PolicyArguments &arguments)
@@ -222,12 +234,7 @@ Command makePolicyDeleteCommand(CommonOptions &common)
     command.summary = "Deletes a policy";
     command.options = {policyNameArgument(*name), reasonOption(common), copiesOption(common)};
     command.examples = {{"Delete a policy", "nesoi policy delete prod --reason \"replaced by prod-eu\""}};
-    command.run = [name, &common] {
-        Requester requester(common);
-        if (requester.write("DELETE", "/policies/" + *name) && !common.printsJson)
-            printLines({"deleted /policies/" + *name});
-        return requester.exitCode();
-    };
+    command.run = [name, &common] { return deletePolicy(common, "/policies/" + *name); };
     return command;
 }
 

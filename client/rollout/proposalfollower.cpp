@@ -97,7 +97,7 @@ HttpResponse ProposalFollower::poll(std::chrono::seconds wait)
     std::optional<ProposalRecord> latest = ProposalRecord::parse(response.body);
     if (response.status != 304)
         m_isKnown = latest && latest->id == m_proposal.id;
-    if (latest && latest->updatedAt > m_proposal.updatedAt) {
+    if (latest && latest->updatedAt >= m_proposal.updatedAt) {
         m_isReplaced = !m_isKnown;
         if (m_isKnown)
             m_proposal = *std::move(latest);

@@ -18,9 +18,9 @@ namespace
 
 std::string formatReading(double value)
 {
-    const bool isLarge = std::abs(value) >= 100 && std::abs(value) < 1e12;
+    const bool isLarge = std::abs(value) >= 1000 && std::abs(value) < 1e12;
     std::array<char, 32> text{};
-    std::snprintf(text.data(), text.size(), isLarge ? "%.0f" : "%.3g", value);
+    std::snprintf(text.data(), text.size(), isLarge ? "%.0f" : "%.4g", value);
     return text.data();
 }
 

@@ -62,8 +62,10 @@ bool isRollingBack(RolloutFollower &follower, const std::string &path, const Rol
 std::optional<int> abortProposal(RolloutFollower &follower, RolloutEnd end)
 {
     const std::string &path = follower.application();
-    const std::optional<ProposalRecord> proposal
-        = ProposalRecord::parse(follower.send(comparisonRequest(path + "/rollout/proposal")).body);
+    const HttpResponse response = follower.send(comparisonRequest(path + "/rollout/proposal"));
+    if (response.status == 0)
+        return follower.reportRefusal(response);
+    const std::optional<ProposalRecord> proposal = ProposalRecord::parse(response.body);
     if (!proposal || !proposal->isWaiting())
         return std::nullopt;
     const std::optional<RolloutRecord> state = RolloutRecord::parse(follower.fetch().body);

@@ -216,7 +216,7 @@ RolloutResult RolloutStarter::handleRefusal(HttpResponse response)
             "are.");
         return follow(*state);
     }
-    if (lacksInstances && isBusy)
+    if (isBusy)
         response.error = "A rollout of another change of " + m_path + " has not ended yet.";
     if (!lacksInstances || isBusy)
         return report(response, "To follow it: nesoi rollout " + m_path + ". To roll it back, add --abort.");
