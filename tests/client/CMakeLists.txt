@@ -6,6 +6,7 @@ foreach(case
     Advice
     Applying
     ApplyingRollouts
+    Approvals
     BareFiles
     BashCompletion
     CommandLine
@@ -23,10 +24,13 @@ foreach(case
     HiddenChanges
     LoggingIn
     Members
+    Metrics
     NodeChoice
     Offers
     OtherReaders
     OtherRollouts
+    Policies
+    ProtectedWrites
     Rendering
     Restoring
     RollingOut
