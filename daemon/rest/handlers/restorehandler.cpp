@@ -207,6 +207,12 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     if (!hasIntactText(*record))
         return Problem{400, "bad-backup",
                        "The text of " + path.text() + " in the backup is damaged: use another backup."};
+    if (path.kind() == ResourceKind::Policy && m_node.tokens.isOpen()
+        && topLevelMember(record->body(), "approvals").toDouble() > 0)
+        return Problem{403, "open-mode",
+                       path.text()
+                           + " of the backup needs approvals, which a node in open mode cannot count: start the "
+                             "nodes with a cluster key first, or restore only the paths /app and /srv."};
     if (const auto other = m_pass.isWriting() ? std::nullopt : schemaCounterpartOf(path);
         other && m_node.store.holds(*other))
         m_toCheck.push_back(record);
