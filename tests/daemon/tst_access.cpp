@@ -60,6 +60,8 @@ QByteArray tokenBody(const QByteArray &name, const QByteArray &allow, const QByt
     return "{\"name\": \"" + name + "\", \"allow\": " + allow + further + '}';
 }
 
+const QByteArray policyBody = "{\"name\": \"there\", \"covers\": \"/app/covered\"}";
+
 /// A node with cluster keys.
 class KeyedNode : public NodeProcess
 {
@@ -166,10 +168,11 @@ std::map<QByteArray, Expectation> expectations()
 {
     Expectation hookTest = resource("/app/there/web-hooks/hook/test", 405, 200, 405);
     hookTest.methods["GET"] = readers(405);
-    Expectation noVersion = resource("/app/there/history/none", 405, 405, 405);
-    noVersion.methods["GET"] = readers(404);
-    Expectation noTurns = resource("/app/there/rollout/turns", 405, 405, 405);
-    noTurns.methods["GET"] = readers(404);
+    const auto absent = [](const char *path) { return fixed(path, readers(404), writers(405), writers(405)); };
+    const auto review = [](const char *path) { return fixed(path, readers(405), readers(405), readers(400)); };
+    Expectation policy = resource("/policies/there", 405, 405, 405);
+    policy.methods["PUT"] = administrators(200);
+    policy.methods["DELETE"] = administrators(204);
     Expectation keepAlive = resource("/srv/there/host/keep-alive", 405, 400, 405);
     keepAlive.methods["GET"] = readers(405);
     const auto ofRollout = [](const char *path, int get) { // Neither it nor its application exists.
@@ -196,7 +199,14 @@ std::map<QByteArray, Expectation> expectations()
         {"/app/{name}/rollout", ofRollout("/app/missing/rollout", 404)},
         {"/app/{name}/rollout/promote", ofRollout("/app/missing/rollout/promote", 405)},
         {"/app/{name}/rollout/abort", ofRollout("/app/missing/rollout/abort", 405)},
-        {"/app/{name}/rollout/turns", noTurns},
+        {"/app/{name}/rollout/turns", absent("/app/there/rollout/turns")},
+        {"/app/{name}/rollout/readings", absent("/app/there/rollout/readings")},
+        {"/app/{name}/rollout/proposal", absent("/app/there/rollout/proposal")},
+        {"/app/{name}/rollout/approve", review("/app/there/rollout/approve")},
+        {"/app/{name}/rollout/reject", review("/app/there/rollout/reject")},
+        {"/app/{name}/policy", resource("/app/covered/policy", 405, 405, 405)},
+        {"/policies", resource("/policies", 405, 405, 405)},
+        {"/policies/{name}", policy},
         {"/srv", resource("/srv", 405, 405, 405)},
         {"/srv/{name}", resource("/srv/there", 405, 405, 405)},
         {"/srv/{name}/{host}", resource("/srv/there/host", 200, 405, 204, 200)},
@@ -215,7 +225,7 @@ std::map<QByteArray, Expectation> expectations()
          fixed("/tokens/missing/rotate", administrators(405), administrators(405), administrators(400))},
         {"/leftovers", fixed("/leftovers", administrators(200), administrators(405), administrators(405))},
         {"/{resource}/history", resource("/app/there/history", 405, 405, 405)},
-        {"/{resource}/history/{version}", noVersion},
+        {"/{resource}/history/{version}", absent("/app/there/history/none")},
         {"/openapi.json", fixed("/openapi.json", anyToken(200), anyToken(405), anyToken(405))},
         {"/history", fixed("/history", readers(200), readers(405), readers(405))},
         {"/export", fixed("/export", readers(200), readers(405), readers(405))},
@@ -327,6 +337,7 @@ void TestAccess::prepare() const
     client.put("/srv/there/host/report", "{}", bearer(admin));
     client.put("/app/there/web-hooks/hook", hookBody("hook", "http://127.0.0.1:1/"), bearer(admin));
     client.put("/tokens/there", tokenBody("there", "{}"), bearer(admin));
+    client.put("/policies/there", policyBody, bearer(admin));
     client.remove("/app/there/web-hooks/there", bearer(admin));
 }
 
@@ -365,6 +376,7 @@ void TestAccess::everyRequestNeedsItsRight()
             const QByteArray &path = expectation.path;
             const QByteArray name = method == "POST" ? "there"_ba : path.sliced(path.lastIndexOf('/') + 1);
             const QByteArray body = path.startsWith("/tokens") ? tokenBody(name, "{}")
+                : path.startsWith("/policies")                 ? policyBody
                 : path.startsWith("/srv")                      ? hostBody(name)
                 : path.contains("web-hooks")                   ? hookBody(name, "http://127.0.0.1:1/")
                                                                : applicationBody(name);

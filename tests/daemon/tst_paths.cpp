@@ -280,6 +280,10 @@ void TestPaths::otherPathsAreNotFound_data()
                              "/srv/a/b/web-hooks",
                              "/srv/a/web-hooks/h/i",
                              "/web-hooks/h",
+                             "/policies/a/b",
+                             "/policies/a/web-hooks",
+                             "/app/a/rollout/reviews",
+                             "/app/a/rollout/reviews/r",
                              "/app/a/b/web-hooks/h",
                              "/favicon.ico",
                              "/livez/a",
@@ -392,6 +396,8 @@ void TestPaths::aSubtypeTellsErrorsOfOneTypeApart_data()
     notFound("GET", "/app/a/rollout", u"no-rollout"_s, u"/app/a has no rollout"_s);
     notFound("POST", "/app/a/rollout/promote", u"no-rollout"_s, u"/app/a has no rollout"_s);
     notFound("POST", "/app/a/rollout/abort", u"no-rollout"_s, u"/app/a has no rollout"_s);
+    notFound("GET", "/app/a/policy", u"no-policy"_s, u"No policy covers /app/a"_s);
+    notFound("GET", "/app/a/rollout/proposal", u"no-proposal"_s, u"No change of /app/a"_s);
     notFound("GET", "/app/absent", {}, u"There is nothing at"_s);
 
     const auto badFile = [](const QByteArray &format, const QByteArray &encoding, const QString &subtype,

@@ -131,7 +131,7 @@ void TestRoutes::theIndexListsThePathsForClients()
 {
     QCOMPARE(jsonOf(RestClient(m_node.port()).get("/"))["resources"_L1].toVariant().toStringList().join(u' '),
              u"/app /srv /maintenance /web-hooks /history /export /import /batch /search /cluster "
-             "/discovery/prometheus /events /livez /readyz /metrics /openapi.json"_s);
+             "/discovery/prometheus /events /livez /readyz /metrics /openapi.json /policies"_s);
 }
 
 void TestRoutes::allowListsTheMethodsOfAPath_data()
@@ -144,6 +144,7 @@ void TestRoutes::allowListsTheMethodsOfAPath_data()
     row("/srv/a/web-hooks/", "GET, HEAD, POST, OPTIONS");
     row("/srv/a/web-hooks/history", "GET, HEAD, PUT, DELETE, OPTIONS");
     row("/srv/a/web-hooks/history/test", "POST, OPTIONS");
+    row("/policies/history", "GET, HEAD, PUT, DELETE, OPTIONS");
     row("/app/history/config", "GET, HEAD, PUT, OPTIONS");
     row("/app/a/config/history/previous", "GET, HEAD, OPTIONS");
 }

@@ -17,7 +17,7 @@ from collections.abc import Iterator
 
 from description import Description, Response, parse_events
 from patience import eventually
-from processes import LIMIT, ClientTest, Node, clean_environment
+from processes import LIMIT, ClientTest, Node, clean_environment, free_port
 
 APPLICATION = {"name": "shop", "config": {"currency": "EUR"}}
 HOST = {"name": "web1", "endpoints": {"metrics": "http://127.0.0.1:9100/stats"}, "master": True, "ttl": 600, "reap": 60}
@@ -27,6 +27,9 @@ SUBJECTS = {"/app/shop": ("/app/shop", APPLICATION), "/srv/shop": ("/srv/shop/we
 PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history", "/cluster/writes")
 CATCH_UP = "/cluster/catch-up"
 REASON = {"Nesoi-Reason": "larger pool"}
+EMERGENCY = REASON | {"Nesoi-Emergency": "true"}
+POLICY = {"name": "prod", "covers": "/app/shop*"}
+INSTANCE = {"endpoints": {}, "nesoi_rollout": 1, "using": {"/app/shop": "2026-11-24 21:13:33.123456"}}
 OTHER_TAG = '"0000000000000001-0000000000000001"'
 
 
@@ -142,6 +145,12 @@ class OpenNode(ApiTest):
         self.description.check_notification(fields, body)
         return json.loads(body)
 
+    def back_up(self) -> bytes:
+        backup = self.folder / "backup.db"
+        with contextlib.closing(sqlite3.connect(self.node.data_file)) as data_file:
+            data_file.execute("VACUUM INTO ?", [str(backup)])
+        return backup.read_bytes()
+
     def test_node_describes_itself(self) -> None:
         for path in ("/livez", "/readyz", "/metrics"):
             self.send(200, "GET", path)
@@ -239,9 +248,8 @@ class OpenNode(ApiTest):
         self.send(404, "GET", f"{path}/turns")
         self.send(404, "GET", report)
         self.send(201, "PUT", "/app/shop", APPLICATION)
-        instance = {"endpoints": {}, "nesoi_rollout": 1, "using": {"/app/shop": "2026-11-24 21:13:33.123456"}}
-        self.node.put("/srv/shop/web1", instance | {"nesoi_turns": 1, "nesoi_unproven": True})
-        self.node.put("/srv/shop/web2", instance)
+        self.node.put("/srv/shop/web1", INSTANCE | {"nesoi_turns": 1, "nesoi_unproven": True})
+        self.node.put("/srv/shop/web2", INSTANCE)
         start = f"{path}?format=yaml&timeout=600&max_unavailable=50%25&tolerate=1"
         self.send(200, "POST", f"{start}&dry_run=true", b"currency: SEK\n")
         version = self.send(201, "POST", start, b"currency: SEK\n").json()["version"]
@@ -281,6 +289,49 @@ class OpenNode(ApiTest):
         self.send(404, "GET", f"{path}/history/" + OTHER_TAG.strip('"'))
         self.send(201, "POST", f"{path}?timeout=1", b"currency: NOK\n")
         eventually("it is taken back", lambda: "failure" in self.send(200, "GET", path).json())
+
+    def test_policies(self) -> None:
+        self.send(404, "GET", "/app/shop/policy")
+        limits = {"approvals": 0, "min_bake": 60, "max_first_step": "10%", "max_unavailable": 2, "max_tolerate": "0",
+                  "metric": {"query": "up", "limit": 0.5}, "approvers": ["sso/alice"], "emergency": ["oncall"]}
+        self.write_and_read("/policies/prod", POLICY, POLICY | limits)
+        self.send(409, "PUT", "/policies/test", POLICY | {"name": "test"})
+        self.send(201, "PUT", "/policies/test", {"name": "test", "covers": "/app/test"})
+        self.read_collection("/policies")
+        self.send(200, "GET", "/app/shop/policy")
+        self.delete("/policies/prod")
+        self.assert_both_refuse("PUT", "/policies/prod", {"name": "prod"}, POLICY | {"covers": "/srv/shop"},
+                                POLICY | {"approvals": 11}, POLICY | {"metric": {"query": "up"}}, POLICY | {"other": 1})
+
+    def test_emergencies(self) -> None:
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        self.send(201, "PUT", "/policies/prod", POLICY)
+        backup, receiver = self.back_up(), self.start_receiver()
+        export = {"nesoi_export": 1, "resources": {"/app/shop": APPLICATION | {"config": 1}}}
+        for write in (("PUT", "/app/shop", APPLICATION), ("PATCH", "/app/shop", {"config": 2}),
+                      ("PUT", "/app/shop/config", b"3"), ("POST", "/import", export), ("POST", "/restore", backup)):
+            self.send(409, *write)
+            self.send(200, *write, EMERGENCY)
+        self.send(200, "POST", "/batch", {"requests": [{"method": "GET", "path": "/app/shop"}]}, EMERGENCY)
+        self.assertTrue(self.send(200, "GET", "/app/shop/history").json()[0]["emergency"])
+        self.send(201, "PUT", "/app/shop/web-hooks/mine", receiver.hook)
+        self.send(409, "DELETE", "/app/shop")
+        self.send(204, "DELETE", "/app/shop", fields=EMERGENCY)
+        receiver.statuses.put(204)
+        self.assertTrue(self.receive(receiver)["emergency"])
+
+    def test_readings(self) -> None:
+        path, address = "/app/shop/rollout", f"127.0.0.1:{free_port()}"
+        command = ["prometheus", "--config.file=/dev/null", f"--web.listen-address={address}"]
+        self.addCleanup(self.enterContext(subprocess.Popen(command, cwd=self.folder, stderr=subprocess.DEVNULL)).kill)
+        self.use(self.start_node("--prometheus-url", f"http://{address}"))
+        self.send(404, "GET", f"{path}/readings")
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        self.node.put("/srv/shop/web1", INSTANCE)
+        self.send(202, "POST", f"{path}?metric=vector(0)&metric_limit=0.5&metric_name=errors", b"1")
+        tag = self.send(200, "GET", f"{path}/readings", fields={"Prefer": "wait=60"}).fields["ETag"].strip('"')
+        self.assertIn("metrics", self.send(200, "GET", path, fields={"Prefer": "wait=60"}).json())
+        self.read_conditionally(f"{path}/readings?seen={tag}")
 
     def test_services(self) -> None:
         self.write_and_read("/srv/shop/web1", HOST | {"master": False}, HOST)
@@ -389,12 +440,9 @@ class OpenNode(ApiTest):
 
     def test_restore(self) -> None:
         self.send(201, "PUT", "/app/shop", APPLICATION)
-        backup = self.folder / "backup.db"
-        with contextlib.closing(sqlite3.connect(self.folder / f"{self.node.port}.db")) as data_file:
-            data_file.execute("VACUUM INTO ?", [str(backup)])
+        backup = self.back_up()
         self.send(204, "DELETE", "/app/shop")
-        changes = self.send(200, "POST", "/restore?path=/app&dry_run=true&prune=true&copies=1", backup.read_bytes(),
-                            REASON)
+        changes = self.send(200, "POST", "/restore?path=/app&dry_run=true&prune=true&copies=1", backup, REASON)
         self.assertEqual(changes.json(), {"/app/shop": "created"})
         self.send(400, "POST", "/restore", b"no backup")
 
@@ -506,6 +554,31 @@ class NodeWithKey(ApiTest):
         self.assert_both_refuse("PUT", "/tokens/ci", TOKEN | {"quota": 0}, TOKEN | {"trust": trust | {"claims": {}}})
         self.send(201, "PUT", "/srv/shop/web1", {"name": "web1", "endpoints": {}})
         self.assertEqual(self.send(200, "GET", "/leftovers?token=admin").json()["admin"]["hosts"], 1)
+
+    def test_proposals(self) -> None:
+        path = "/app/shop/rollout"
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        self.send(201, "PUT", "/policies/prod", POLICY | {"approvals": 1})
+        secret = self.node.put("/tokens/oncall", {"allow": {"/app/shop": "write"}})["token"]
+        oncall = REASON | {"Authorization": f"Bearer {secret}"}
+        self.send(404, "GET", f"{path}/proposal")
+        for action in ("reject", "approve"):
+            self.send(404, "POST", f"{path}/{action}?proposal={'0' * 32}", fields=oncall)
+        for file, action, other in (b"1", "reject", "approve"), (b"2", "approve", "reject"):
+            made = self.send(202, "POST", f"{path}?allow_untested=true", file, REASON)
+            tag, query = made.fields["ETag"].strip('"'), f"?proposal={made.json()['id']}&copies=1"
+            self.read_conditionally(f"{path}/proposal?seen={tag}")
+            self.send(200, "POST", f"{path}/{action}{query}", fields=oncall)
+            eventually("it has ended", lambda: self.send(200, "GET", f"{path}/proposal").json()["state"] != "waiting")
+            self.send(409, "POST", f"{path}/{other}{query}", fields=oncall)
+        eventually("it is stored", lambda: "approved_by" in self.send(200, "GET", "/app/shop/history").json()[0])
+        self.assertEqual(len(self.send(200, "GET", f"{path}/proposal/history?before={tag}&limit=1").json()), 1)
+        self.send(200, "GET", f"{path}/proposal/history/{tag}")
+        self.send(404, "GET", f"{path}/proposal/history/" + OTHER_TAG.strip('"'))
+        self.node.put("/srv/shop/web1", INSTANCE)
+        proposal = self.send(202, "POST", path, b"3").json()["id"]
+        self.send(200, "POST", f"{path}/approve?proposal={proposal}", fields=oncall)
+        self.assertEqual(self.send(200, "GET", path, fields={"Prefer": "wait=60"}).json()["approved_by"], ["oncall"])
 
     def test_only_operations_without_security_work_without_a_token(self) -> None:
         self.node.token = None

@@ -62,7 +62,9 @@ std::vector<ResourcePath> allPaths()
 std::vector<ResourcePath> recordPaths()
 {
     std::vector<ResourcePath> paths = allPaths();
-    std::erase_if(paths, [](const ResourcePath &path) { return !path.isRecord() || path.isPart(); });
+    std::erase_if(paths, [](const ResourcePath &path) {
+        return !path.isRecord() || path.isPart() || path.kind() == Kind::Review;
+    });
     return paths;
 }
 
@@ -74,6 +76,7 @@ QByteArray bodyOf(Kind kind, const QByteArray &more = {})
         {Kind::Host, R"("endpoints": {})"},
         {Kind::Hook, R"("endpoint": "http://127.0.0.1:1/", "secret": ")" + secret + '"'},
         {Kind::Token, R"("allow": {})"},
+        {Kind::Policy, R"("covers": "/app/*", "metric": {"query": "up", "limit": 1})"},
     };
     return R"({"name": "x", )" + members.at(kind) + more + '}';
 }
@@ -118,14 +121,15 @@ void TestKinds::everyKindHasAPathThatLeadsBack()
     }
     QCOMPARE(std::ssize(kinds), std::ranges::count_if(resourceKinds, &KindTraits::isKnown));
     QCOMPARE(texts.join(' '),
-             "/app /srv /web-hooks /tokens /maintenance /app/x /srv/x /tokens/x /app/x/web-hooks /app/x/schema "
-             "/app/x/rollout /srv/x/x /srv/x/web-hooks /app/x/web-hooks/x /app/x/rollout/turns "
-             "/srv/x/x/report /srv/x/x/maintenance /srv/x/web-hooks/x");
+             "/app /srv /web-hooks /tokens /maintenance /policies /app/x /srv/x /tokens/x /policies/x "
+             "/app/x/web-hooks /app/x/schema /app/x/rollout /srv/x/x /srv/x/web-hooks /app/x/web-hooks/x "
+             "/app/x/rollout/turns /app/x/rollout/readings /app/x/rollout/proposal /app/x/rollout/reviews "
+             "/srv/x/x/report /srv/x/x/maintenance /srv/x/web-hooks/x /app/x/rollout/reviews/x");
 }
 
 void TestKinds::whatClientsSeeHasNoSecretAndCanBeWrittenBack()
 {
-    QCOMPARE(recordPaths().size(), size_t(5));
+    QCOMPARE(recordPaths().size(), size_t(6));
     for (const ResourcePath &path : recordPaths()) {
         const RecordPointer record = recordAt(path);
         const QByteArray shown = record->shownBody();
@@ -160,7 +164,7 @@ void TestKinds::anExportHasExactlyTheExportedKinds()
     for (const ResourcePath &path : recordPaths())
         store.apply(recordAt(path));
     ExportDocument document{"nesoi", "now"};
-    const std::vector<QByteArray> everything{"/app/", "/srv/", "/tokens/"};
+    const std::vector<QByteArray> everything{"/app/", "/policies/", "/srv/", "/tokens/"};
     for (ExportRecords records(store, everything); !records.isEmpty();)
         document.add(*records.takeFirst());
     const QByteArray file = document.print();
