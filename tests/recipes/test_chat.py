@@ -24,9 +24,15 @@ class Chat(RecipeTest):
     def tearDown(self):
         self.assertEqual(self.server.invalid, [])
 
-    def start_leader(self) -> Node:
+    def start_leader(self, has_key: bool = False) -> Node:
         """Returns a node that sends notifications already. It would not know the individual changes before that."""
-        node = self.start_node()
+        key = self.folder / "key"
+        if has_key:
+            subprocess.run([self.nesoid, "--new-cluster-key", key], check=True, capture_output=True)
+        node = self.start_node(*(["--cluster-key-file", key] if has_key else []))
+        if has_key:
+            node.token = subprocess.check_output([self.nesoid, "--cluster-key-file", key, "--admin-token"],
+                                                 text=True).strip()
         hook = "/app/first/web-hooks/first"
         node.put(hook, {"endpoint": f"http://127.0.0.1:{free_port()}/"})
         node.put("/app/first", {"config": {}})
@@ -47,8 +53,13 @@ class Chat(RecipeTest):
             self.fail(f"No message has {text!r}: {self.server.messages}")
 
     def write(self, node: Node, *arguments: object, text: str = "") -> None:
-        result = self.call(node, *arguments, text=text)
+        result = self.call(node, *arguments, text=text, environment={"NESOI_TOKEN": node.token} if node.token else {})
         self.assertEqual(result.returncode, 0, result.stderr)
+
+    def approve(self, node: Node, name: str) -> None:
+        token = node.put(f"/tokens/{name}", {"allow": {SHOP: "write"}})["token"]
+        self.call(node, "approve", SHOP, "--yes", environment={"NESOI_TOKEN": token})
+        eventually("the approval counts", lambda: name in node.get(f"{SHOP}/rollout/proposal")["approved_by"])
 
     def take_a_rollout_back(self, node: Node) -> None:
         host = {"endpoints": {}, "nesoi_rollout": 1, "using": {SHOP: node.get(SHOP)["updated_at"]}}
@@ -180,6 +191,52 @@ class Chat(RecipeTest):
         nodes[0].kill()
         self.server.refusal = None
         self.await_text("Rolled back: the rollout of /app/shop")
+
+    def test_proposals_are_told_once(self):
+        node = self.start_leader(has_key=True)
+        node.put(SHOP, {"config": {"pool": 1234}})
+        node.put("/srv/shop/web1", {"endpoints": {}, "nesoi_rollout": 1, "using": {SHOP: node.get(SHOP)["updated_at"]}})
+        self.register(node, SHOP)
+
+        def propose(pool: int, *options: str) -> None:
+            self.write(node, "rollout", SHOP, "-", "--no-wait", "--reason", "larger", *options,
+                       text=json.dumps({"pool": pool}))
+
+        propose(4321, "--metric", "up", "--metric-limit", "1")  # It needs no approval.
+        self.await_text("Failed: the proposal for /app/shop by admin. Reason: There is no reading")
+        node.put("/policies/prod", {"covers": SHOP, "approvals": 2})
+        propose(4321)
+        self.await_text("admin proposed a change of /app/shop: pool. Reason: larger\n"
+                        "Waiting for approval: nesoi approve /app/shop", SERVICES)
+        self.write(node, "reject", SHOP, "--reason", "too large")
+        self.await_text("admin rejected the proposal for /app/shop. Reason: too large")
+        propose(7654)
+        self.approve(node, "ada")
+        self.approve(node, "bob")
+        self.await_text("admin started a rollout of /app/shop: pool. Approved by", SERVICES)
+        self.assertRegex(self.text(), r"Approved by (ada, bob|bob, ada)\. Reason: larger")
+        self.assertEqual(self.text().count("Waiting for approval"), 2)
+        self.assertNotRegex(self.text(), "1234|4321|7654|not known")
+
+    def test_an_untested_change_names_its_approver_like_the_history(self):
+        node = self.start_leader(has_key=True)
+        node.put(SHOP, {"config": {"pool": 1}})
+        node.put("/policies/prod", {"covers": SHOP, "approvals": 1})
+        self.register(node, SHOP, ["slack"])
+        self.write(node, "rollout", SHOP, "-", "--no-wait", "--allow-untested", text='{"pool": 2}')
+        self.approve(node, "ada")
+        self.await_text("admin changed /app/shop: pool. Approved by ada.")
+        self.assertEqual([version.get("approved_by") for version in node.get(f"{SHOP}/history")], [["ada"], None])
+        eventually("the end is logged", lambda: "The proposal for /app/shop has ended (stored)" in node.log())
+
+    def test_an_emergency_is_told_even_if_it_changes_nothing(self):
+        node = self.start_leader()
+        node.put(SHOP, {"config": {}})
+        node.put("/policies/prod", {"covers": SHOP})
+        self.register(node, SHOP)
+        self.write(node, "put", SHOP, "--emergency", "--reason", "outage", text='{"name": "shop", "config": {}}')
+        self.await_text("Emergency: 127.0.0.1 changed /app/shop. Reason: outage", SERVICES)
+        self.assertIn("in an emergency", str(self.server.interpreted))
 
     def test_the_address_is_a_secret(self):
         node = self.start_node("--log-level", "debug")

@@ -94,16 +94,33 @@ class Reasons(TransferTest):
         self.write(200, "PUT", HOST, host, "x" * 1000)
         self.put_shop(200, 2, "")
 
-    def test_is_in_notifications(self) -> None:
+    def receive_notifications(self) -> queue.Queue:
         server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Receiver))
         server.bodies = queue.Queue()
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
         self.addCleanup(server.shutdown)
         eventually("the node leads", lambda: self.node.get("/cluster")["leader"])
         self.node.put(f"{SHOP}/web-hooks/mine", {"endpoint": f"http://127.0.0.1:{server.server_port}/"})
+        return server.bodies
+
+    def test_is_in_notifications(self) -> None:
+        bodies = self.receive_notifications()
         for status, method, reason in (201, "PUT", TEXT), (200, "PUT", ""), (204, "DELETE", "gone"):
             self.write(status, method, SHOP, {"name": "shop", "config": status}, reason)
-            self.assertEqual(server.bodies.get(timeout=LIMIT).get("reason"), reason or None)
+            self.assertEqual(bodies.get(timeout=LIMIT).get("reason"), reason or None)
+
+    def test_an_emergency_is_marked_beside_it(self) -> None:
+        self.node.put("/policies/prod", {"covers": SHOP})
+        bodies = self.receive_notifications()
+        stream = self.enterContext(self.begin(self.node, "GET", "/events").getresponse())
+        events = (json.loads(line[6:]) for line in stream if line.startswith(b'data: {"by"'))
+        for status, method, mark in (201, "PUT", None), (200, "PUT", True), (204, "DELETE", True):
+            fields = {"Nesoi-Reason": "outage"} | ({"Nesoi-Emergency": "true"} if mark else {})
+            self.send(status, self.node, method, SHOP, json.dumps({"name": "shop", "config": status}), fields)
+            for shown in bodies.get(timeout=LIMIT), next(events), self.node.get(f"{SHOP}/history")[0]:
+                self.assertEqual((shown["reason"], shown.get("emergency")), ("outage", mark))
+        eventually("both are logged", lambda: self.node.log().count("in an emergency") == 2)
+        self.assertNotIn("outage", self.node.log())
 
     def test_reaches_other_nodes_and_their_copy_of_the_history(self) -> None:
         self.put_shop(201, 1, "first")

@@ -152,6 +152,14 @@ class Audit(TokenTest):
         self.assertIn("Refused POST /import", self.node.log())
         self.assertIn("Refused GET /app/bank", self.node.log())
 
+    def test_requests_with_the_emergency_header_are_marked(self):
+        self.node.put("/policies/prod", {"covers": SHOP})
+        emergency = {"Nesoi-Emergency": "true", "Nesoi-Reason": "outage"}
+        for status, token, fields in [(201, None, None), (403, self.shop, emergency), (200, None, emergency)]:
+            self.ask(status, token, "PUT", SHOP, {"name": "shop", "config": status}, fields)
+        self.assertEqual([(line["error"], line.get("emergency")) for line in self.lines() if line["path"] == SHOP],
+                         [(None, None), ("forbidden", True), (None, True)])
+
     def test_an_import_with_progress_is_logged_with_its_result(self):
         for name in ("bank", "shop"):
             self.ask(200, self.shop, "POST", "/import", export_of({f"/app/{name}": {"name": name, "config": 1}}),

@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "hooks/chatmessage.h"
 #include "hooks/notification.h"
 #include "hooks/notifier.h"
+#include "store/recordfields.h"
 
 #include <QTest>
 
@@ -804,6 +806,41 @@ private Q_SLOTS:
         const ChangeSummary summary = unknownChange(node.store, at(serviceHook).subject());
         QVERIFY(
             !notificationOf({.hook = at(serviceHook), .summary = summary}, node.store, {}).body.contains("changes"));
+    }
+
+    void aNewLeaderStillMarksAnEmergency()
+    {
+        TestNode node(ann);
+        node.registerHook(appHook);
+        node.apply(RecordPointer(Record::create(at(app), HybridTime::fromMicroseconds(tick()), ben, Record::Kind::Value,
+                                                "{}\n", {}, {}, {}, withEmergency({}))));
+        node.notifier.becomeLeader(node.now);
+        QVERIFY(notificationOf(node.due().at(0), node.store, {}).body.contains("\"emergency\": true"));
+    }
+
+    void reviewsAndReadingsWakeNoHook()
+    {
+        TestNode node(ann);
+        node.notifier.becomeLeader(node.now);
+        node.write(app);
+        node.registerHook(appHook);
+        node.registerHook(app + "/web-hooks/chat", chatState(node.store, at(app), {}),
+                          "  \"endpoint\": \"slack+http://receiver:80/a\",\n");
+        for (const char *part : {"/rollout/readings", "/rollout/reviews/a"})
+            node.write(app + part);
+        QCOMPARE(node.deliver(), 0);
+        node.notifier.stepDown();
+        node.notifier.becomeLeader(node.now);
+        QCOMPARE(node.deliver(), 0);
+    }
+
+    void aChatBlamesNoHostForAMetric()
+    {
+        for (const auto &[cause, words] : {std::pair("metric", "above its limit"), {"no-data", "no value"}}) {
+            const ChatNote note{.kind = ChatNote::Kind::RolloutTakenBack, .names = {host}, .cause = cause};
+            const QByteArray text = ChatMessage{"nesoi", at(app), {{note}}}.print(ChatService::Slack);
+            QVERIFY2(text.contains(words) && !text.contains(host), text);
+        }
     }
 
     void aTestSaysThatItIsOne()
