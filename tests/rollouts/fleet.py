@@ -9,13 +9,11 @@ import signal
 import time
 
 from common import ROLLOUT
-from fleetsetup import NAMES, NGINX_BASICS, QUARTER, FleetTest, serving
+from fleetsetup import CANARY, NAMES, NEVER, NGINX_BASICS, QUARTER, FleetTest, serving
 from patience import eventually
-from processes import Client, free_port
+from processes import free_port
 from recipes.common import program
 
-CANARY = NAMES[0]
-NEVER = 600  # A bake time or a timeout that no test waits for
 CRASHES = 'retunr 200 "$name bad";\n'
 UNHEALTHY = serving("bad", 500)
 
@@ -63,16 +61,6 @@ class GoodChanges(FleetTest):
                          [(f"/srv/shop/{CANARY}", "stopped")])
         self.assert_no_outage(QUARTER)
 
-    def assert_promoted(self, command: Client, names: list[str]) -> dict:
-        self.assert_exits(command, 0)
-        for node in self.live_nodes:
-            eventually("the node has the change", lambda: node.get("/app/shop")["config"] == serving("good"))
-            self.assertEqual(len(node.get("/app/shop/history")), 2)
-        self.load.await_responses("good", names)
-        self.assertEqual(self.count_starts("good"), dict.fromkeys(NAMES, 1))  # The promotion restarts none.
-        self.assertEqual(self.count_starts("first"), dict.fromkeys(NAMES, 1))
-        return self.await_state("shop", "promoted")
-
 
 class BadChanges(FleetTest):
     def test_a_change_that_crashes_at_the_start_reaches_only_the_canary(self):
@@ -96,12 +84,12 @@ class BadChanges(FleetTest):
         port, folder = free_port(), self.folder / "proxy"
         folder.mkdir()
         (folder / "template").write_text(PROXY % (NGINX_BASICS, port))
-        self.send(self.leader, 201, "PUT", "/app/proxy/config?format=yaml&copies=3", b"timeout: 60s\n")
+        self.put_file("proxy", "yaml", "timeout: 60s\n")
         nginx = [program("nginx"), "-e", "stderr", "-p", str(folder)]
         proxy = self.start_nesoi("run", "--template", f"{folder}/template={folder}/nginx.conf", "--on-change", "HUP",
                                  "--verify", " ".join([*nginx, "-t", "-c"]), "--", *nginx, "-c", "nginx.conf")
         self.start_load(port)
-        self.send(self.leader, 200, "PUT", "/app/proxy/config?format=yaml&copies=3", b"timeout: 10 sec\n")
+        self.put_file("proxy", "yaml", "timeout: 10 sec\n")
         proxy.await_output("is refused")
 
         old, new = self.instances, [name.replace("web", "new") for name in NAMES]
@@ -134,23 +122,10 @@ class BadChanges(FleetTest):
         self.assert_rolled_back(application, command, cause)
         self.assertNotIn("bad", watcher.output())
 
-    def assert_rolled_back(self, application: str, command: Client, cause: str) -> None:
-        self.assert_exits(command, 1)
-        self.assertIn("11 of 12 instances never got the change", command.output())
-        failure = self.await_state(application, "taken-back")["failure"]
-        self.assertEqual((failure["host"], failure["cause"]), (f"/srv/shop/{CANARY}", cause))
-        self.load.await_responses("first")
-        self.assertEqual(self.count_starts("bad"), {CANARY: 1})
-        self.assertEqual(self.count_starts(""), dict.fromkeys(NAMES, 1) | {CANARY: 3})
-        self.assertEqual(len(self.live_nodes[0].get(f"/app/{application}/history")), 1)
-        self.assert_no_outage(1)
-
     def write_bad_change(self, text: str, cause: str) -> None:
         """Requests do fail here, because a direct write reaches all instances at once."""
         self.start_haproxy_and_load()
-        result = self.call(None, "put", "/app/shop/config", "--format", "text", "--copies", 3, text=text,
-                           environment=self.environment)
-        self.assertEqual(result.returncode, 0, result.stderr)
+        self.put_file("shop", "text", text)
         written_at = time.monotonic()
         self.kill_leader_if_wanted()
         for name in NAMES:

@@ -7,6 +7,7 @@ import collections
 import contextlib
 import fcntl
 import http.client
+import json
 import re
 import threading
 import time
@@ -18,7 +19,9 @@ from processes import Client, clean_environment, free_port
 from recipes.common import fetch, program, recipe
 
 NAMES = [f"web{number:02}" for number in range(1, 13)]
+CANARY = NAMES[0]
 QUARTER = len(NAMES) // 4
+NEVER = 600  # A bake time or a timeout that no test waits for
 
 NGINX_BASICS = """
     access_log off;
@@ -32,10 +35,13 @@ events {{}}
 http {{
     {basics}
     log_format check "{name} check $status";
+    log_format status $status;
     map $args $is_check {{ health 1; }}
+    map $args $is_request {{ health 0; default 1; }}
     server {{
         listen 127.0.0.1:{port};
         access_log ../records check if=$is_check;
+        access_log statuses status if=$is_request;
         set $name {name};
         include theme.conf;
         include shop.conf;
@@ -65,11 +71,12 @@ def serving(text: str, status: int = 200) -> str:
 class Load:
     """Four clients, which send about 20 requests a second together."""
 
-    def __init__(self, port: int):
+    def __init__(self, port: int, names: list[str]):
         self.failures: list[str] = []
         self.durations: list[float] = []
         self._latest: dict[str, str] = {}  # The last response of each instance
         self._port = port
+        self._names = names
         self._end = threading.Event()
         self._threads = [threading.Thread(target=self._run) for _ in range(4)]
         for thread in self._threads:
@@ -80,8 +87,9 @@ class Load:
         for thread in self._threads:
             thread.join()
 
-    def await_responses(self, text: str, names: Iterable[str] = NAMES) -> None:
-        """Waits for a new response with this text from each of the instances."""
+    def await_responses(self, text: str, names: Iterable[str] = ()) -> None:
+        """Waits for a new response with this text from each of these instances, or from all."""
+        names = names or self._names
         self._latest = {}
         eventually(f"{names} respond with {text}", lambda: all(self._latest.get(name) == text for name in names),
                    ROLLOUT_LIMIT)
@@ -102,44 +110,58 @@ class Load:
 
 
 class FleetTest(RolloutTest):
-    """Each test begins with twelve instances that respond with "first"."""
+    """Each test begins with instances that respond with "first"."""
 
+    names = NAMES
     kills_leader = False
 
     def setUp(self):
         super().setUp()
         self.addCleanup(self._print_logs_after_failure)
+        (self.folder / "records").touch()
+        self.start_nodes()
+        self.put_file("shop", "text", serving("first"))
+        self.put_file("theme", "yaml", "color: blue\n")
+        (self.folder / "theme.mustache").write_text(THEME)
+        self.ports: dict[str, int] = {}
+        self.instances = {name: self.start_instance(name) for name in self.names}
+        self.await_hosts(self.names)
+        self._first_record = len(self.records())
+
+    def start_nodes(self, *options: object) -> None:
         self.dns_ports = [free_port() for _ in range(3)]
-        self.nodes = self.start_cluster(*(["--dns-port", port] for port in self.dns_ports))
+        self.nodes = self.start_cluster(*(["--dns-port", port, *options] for port in self.dns_ports))
         self.leader = self.await_leader(self.nodes)
         self.live_nodes = list(self.nodes)
         # All clients prefer the leader, so they lose their node together with it.
         urls = [node.url for node in sorted(self.nodes, key=lambda node: node is not self.leader)]
         self.environment = {"NESOI_NODE": ",".join(urls), "XDG_CACHE_HOME": str(self.folder / "cache")}
-        self.send(self.leader, 201, "PUT", "/app/shop/config?format=text&copies=3", serving("first").encode())
-        self.send(self.leader, 201, "PUT", "/app/theme/config?format=yaml&copies=3", b"color: blue\n")
-        (self.folder / "theme.mustache").write_text(THEME)
-        (self.folder / "records").touch()
-        self.ports: dict[str, int] = {}
-        self.instances = {name: self.start_instance(name) for name in NAMES}
-        self.await_hosts(NAMES)
-        self._first_record = len(self.records())
 
-    def start_instance(self, name: str) -> Client:
+    def start_instance(self, name: str, *options: object) -> Client:
         folder, port = self.folder / name, free_port()
         folder.mkdir()
         (folder / "gate").touch()
+        (folder / "statuses").touch()
         (folder / "nginx.conf").write_text(NGINX.format(basics=NGINX_BASICS, port=port, name=name))
         self.ports[name] = port
         url = f"http://127.0.0.1:{port}/"
         return self.start_nesoi("run", "--app", f"shop={folder}/shop.conf",
                                 "--template", f"{self.folder}/theme.mustache={folder}/theme.conf",
-                                "--on-change", "restart", "--fallback", "5m",
+                                "--on-change", "restart", "--fallback", "5m", *options,
                                 "--srv", f"shop/{name}", "--endpoint", f"http={url}", "--check", f"{url}?health",
                                 "--", "sh", "-c", START, program("nginx"), folder, name)
 
     def start_nesoi(self, *arguments: object) -> Client:
         return self.start_client(None, *arguments, environment=self.environment)
+
+    def run_nesoi(self, *arguments: object, text: str = "") -> str:
+        """Runs a command that must succeed, and returns its output."""
+        result = self.call(None, *arguments, text=text, environment=self.environment)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        return result.stdout
+
+    def put_file(self, application: str, file_format: str, text: str) -> None:
+        self.run_nesoi("put", f"/app/{application}/config", "--format", file_format, "--copies", 3, text=text)
 
     def start_haproxy_and_load(self) -> None:
         port, file = free_port(), self.folder / "haproxy.cfg"
@@ -152,7 +174,7 @@ class FleetTest(RolloutTest):
 
     def start_load(self, port: int) -> None:
         eventually("the proxy serves", lambda: fetch(port)[0] == 200)
-        self.load = Load(port)
+        self.load = Load(port, self.names)
         self.addCleanup(self.load.stop)
         self.load.await_responses("first")
         self._loaded_since = time.monotonic()
@@ -183,11 +205,11 @@ class FleetTest(RolloutTest):
 
     def count_starts(self, text: str) -> collections.Counter:
         """Returns how often each instance was started with this text in its configuration."""
-        return collections.Counter(re.findall(rf"(\w+) start .*{text}", (self.folder / "records").read_text()))
+        return collections.Counter(re.findall(rf"(\S+) start .*{text}", (self.folder / "records").read_text()))
 
     def count_most_down(self) -> int:
         """An instance is down from the exit of its program until the next program has passed a health check."""
-        states, most = dict.fromkeys(NAMES, "up"), 0
+        states, most = dict.fromkeys(self.names, "up"), 0
         for name, event, detail in self.records()[self._first_record:]:
             if event != "check":
                 states[name] = event
@@ -206,11 +228,36 @@ class FleetTest(RolloutTest):
     def await_state(self, application: str, state: str) -> dict:
         path = f"/app/{application}/rollout"
         for node in self.live_nodes:
-            eventually(f"the rollout is {state}", lambda: ask(node.port, "GET", path).json().get("state") == state)
+            eventually(f"the rollout is {state}",
+                       lambda: json.loads(node.request("GET", path)[1]).get("state") == state)
         return self.live_nodes[0].get(path)
 
     def assert_exits(self, command: Client, code: int) -> None:
         self.assertEqual(command.process.wait(ROLLOUT_LIMIT), code, command.output())
+
+    def assert_promoted(self, command: Client, names: list[str]) -> dict:
+        self.assert_exits(command, 0)
+        for node in self.live_nodes:
+            eventually("the node has the change", lambda: node.get("/app/shop")["config"] == serving("good"))
+            self.assertEqual(len(node.get("/app/shop/history")), 2)
+        self.load.await_responses("good", names)
+        self.assertEqual(self.count_starts("good"), dict.fromkeys(self.names, 1))  # The promotion restarts none.
+        self.assertEqual(self.count_starts("first"), dict.fromkeys(self.names, 1))
+        return self.await_state("shop", "promoted")
+
+    def assert_rolled_back(self, application: str, command: Client, cause: str) -> dict:
+        """Returns the failure of the rollout."""
+        canary, count = self.names[0], len(self.names)
+        self.assert_exits(command, 1)
+        self.assertIn(f"{count - 1} of {count} instances never got the change", command.output())
+        failure = self.await_state(application, "taken-back")["failure"]
+        self.assertEqual((failure["host"], failure["cause"]), (f"/srv/shop/{canary}", cause))
+        self.load.await_responses("first")
+        self.assertEqual(self.count_starts("bad"), {canary: 1})
+        self.assertEqual(self.count_starts(""), dict.fromkeys(self.names, 1) | {canary: 3})
+        self.assertEqual(len(self.live_nodes[0].get(f"/app/{application}/history")), 1)
+        self.assert_no_outage(1)
+        return failure
 
     def end_load(self, more: str = "") -> None:
         """Prints the figures of the test, and checks that each `nesoi run` is still there."""
