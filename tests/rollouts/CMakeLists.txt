@@ -14,5 +14,9 @@ add_test(NAME rollouts_fleet_bad COMMAND ${run} --jobs 4 fleet.BadChanges fleet.
 add_test(NAME rollouts_fleet_abort COMMAND ${run} --jobs 3
     fleet.Abort fleet.AbortWithKilledLeader fleet.AbortWithoutNodes)
 
+# These fleets have secure nodes, a policy and Prometheus.
+add_test(NAME rollouts_fleet_approved COMMAND ${run} --jobs 4 protected.Approved protected.ApprovedWithKilledLeader)
+add_test(NAME rollouts_fleet_metrics COMMAND ${run} --jobs 3 protected.Metrics)
+
 get_property(tests DIRECTORY PROPERTY TESTS)
 set_tests_properties(${tests} PROPERTIES TIMEOUT 600)
