@@ -75,12 +75,12 @@ class SituationTest(RecipeTest):
         self.set_hosts(nodes, "shop", hosts)
         return sorted(hosts)
 
-    def shell(self, script: str, name: str = "bash") -> str:
+    def shell(self, script: str, name: str = "bash", limit: float = 2 * LIMIT) -> str:
         """Runs a script in the test's folder, and returns its output. Each command must succeed."""
         self.assertNotIn(":6553", script, "This would reach a node that does not belong to the test.")
         options = ["-o", "pipefail"] if name == "bash" else []
         result = subprocess.run([name, "-e", *options, "-c", script], cwd=self.folder, stdin=subprocess.DEVNULL,
-                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", timeout=2 * LIMIT,
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", timeout=limit,
                                 env=clean_environment(self.environment))
         self.assertEqual(result.returncode, 0, f"{script}\n{result.stdout}")
         return result.stdout
