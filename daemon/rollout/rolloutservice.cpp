@@ -183,10 +183,11 @@ std::optional<qint64> RolloutService::advance()
     if (progress.needsHorizon)
         m_gossip.advanceHorizon();
     // GossipService pushes all records that this node writes. The driver repeats a move that the disk has refused.
-    for (RolloutMove &move : progress.moves)
-        m_writer.addToBatch([own = std::move(move)](Batch &batch) mutable { std::ignore = own.apply(batch); }, {});
+    // Readings come first, so that a client that sees the end of a step also finds the reading that has decided it.
     for (LeaderWrites &writes : progress.writes)
         m_writer.addToBatch([own = std::move(writes)](Batch &batch) mutable { std::ignore = own.apply(batch); }, {});
+    for (RolloutMove &move : progress.moves)
+        m_writer.addToBatch([own = std::move(move)](Batch &batch) mutable { std::ignore = own.apply(batch); }, {});
     return progress.isBusy || isRecovering ? std::optional(progress.pause) : std::nullopt;
 }
 
