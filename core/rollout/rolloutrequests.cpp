@@ -172,7 +172,7 @@ std::optional<Problem> checkPreviousRollout(const RecordPointer &previous, const
         return Problem{409, "rollout-running", path + " is being promoted right now: try again in a moment."};
     if (isOfLaterRelease ? topLevelMember(previous->body(), "ended_at").isNull()
                          : isBaseCurrent && !rollout->hasEnded())
-        return Problem{409, "rollout-running", path + " has not ended yet: wait for it, promote it or abort it."};
+        return Problem{409, "rollout-running", path + " has not ended yet: wait for it, or abort it."};
     return std::nullopt;
 }
 

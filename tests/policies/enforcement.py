@@ -188,12 +188,13 @@ class Emergencies(PolicyTest):
         self.protect(approvals=1, emergency=["oncall"])
         nodes = self.grow_cluster()
         leader = self.await_leader(nodes)
-        self.node = next(node for node in nodes if node is not leader)
-        nodes.remove(self.node)
+        self.node = self.start_with_key("--seed", f"127.0.0.1:{leader.port}", "--copies", "majority")
+        self.await_leader([*nodes, self.node])
         for node in nodes:
             node.kill()
         eventually("the node is cut off", lambda: self.node.get("/cluster")["cut_off"])
-        self.ask("oncall", 409, "PUT", FILE, NEW)
+        self.ask("oncall", 409, "PUT", FILE + "?copies=1", NEW)
+        self.ask("oncall", 503, "PUT", FILE + "?copies=majority", NEW, EMERGENCY)
         self.ask("oncall", 200, "PUT", FILE, NEW, EMERGENCY | {"If-Match": self.base_tag})
         self.node = leader
         leader.start()

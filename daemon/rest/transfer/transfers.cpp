@@ -8,6 +8,7 @@
 #include "rest/access/requestnote.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/httpwrite.h"
+#include "store/recordfields.h"
 
 #include <QElapsedTimer>
 
@@ -221,7 +222,7 @@ std::optional<Response> Transfers::begin(const ApiCall &call, Pass::Read read)
     const auto fields = parseRecordFields(call.request);
     if (!fields)
         return Response::of(fields.error());
-    const auto copies = *isDryRun ? 0 : requiredCopies(m_node, call.target, false);
+    const auto copies = *isDryRun ? 0 : requiredCopies(m_node, call.target, false, isEmergency(*fields));
     if (!copies)
         return Response::refusal(copies.error());
     std::erase_if(m_transfers, [](const auto &entry) { return entry.second.expired(); });

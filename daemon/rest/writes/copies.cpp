@@ -14,7 +14,7 @@
 namespace nesoi
 {
 
-Result<int, Problem> requiredCopies(const NodeContext &node, const Target &target, bool isHeartbeat)
+Result<int, Problem> requiredCopies(const NodeContext &node, const Target &target, bool isHeartbeat, bool isEmergency)
 {
     const std::optional<QByteArray> text = target.value("copies");
     if (!text && (isHeartbeat || node.copies == Copies()))
@@ -23,7 +23,10 @@ Result<int, Problem> requiredCopies(const NodeContext &node, const Target &targe
     if (!copies)
         return Problem{400, "bad-query",
                        "?copies must be majority, or a number from 1 to " + QByteArray::number(Copies::max) + '.'};
-    return node.gossip.writes().roster()->require(*copies);
+    auto required = node.gossip.writes().roster()->require(*copies);
+    if (!required && !text && isEmergency)
+        return 0;
+    return required;
 }
 
 Result<int, Problem> awaitCopiesOfAll(const NodeContext &node, int required, qint64 bytes,

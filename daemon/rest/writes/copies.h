@@ -11,8 +11,10 @@
 namespace nesoi
 {
 
-/// Returns WriteRequest::copies for a request: from ?copies, or else from --copies unless it is a heartbeat.
-[[nodiscard]] Result<int, Problem> requiredCopies(const NodeContext &node, const Target &target, bool isHeartbeat);
+/// Returns WriteRequest::copies for a request: from ?copies, or else from --copies. That setting does not apply to a
+/// heartbeat, nor to an emergency while too few nodes are alive.
+[[nodiscard]] Result<int, Problem> requiredCopies(const NodeContext &node, const Target &target, bool isHeartbeat,
+                                                  bool isEmergency = false);
 
 /// Blocks until enough members have all that this node has now, and returns their number, this node included. That also
 /// covers what an import has found unchanged. bytes: about how much they may lack. goOn: asked often.

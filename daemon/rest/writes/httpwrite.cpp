@@ -158,7 +158,7 @@ Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Op
     write.asksForKeepAlives = write.isHeartbeat
         && hasPreference(call.request.field("Prefer").value_or(QByteArray()), "keep-alive")
         && lifetimeOf(write.document.text).ttl && !isMaster(write.document.text) && !refuseKeepAlives(call.node);
-    const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat);
+    const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat, isEmergency(write.fields));
     if (!copies)
         return copies.error();
     write.copies = *copies;
