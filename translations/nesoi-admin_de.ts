@@ -5057,6 +5057,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because its token may not read the application: %1</source>
         <translation>Übersprungen, weil das Token die Anwendung nicht lesen darf: %1</translation>
     </message>
+    <message>
+        <source>A metric exceeded its limit: %1</source>
+        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
+        <translation>Eine Metrik hat ihren Grenzwert überschritten: %1</translation>
+    </message>
+    <message>
+        <source>A metric had no value: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>Eine Metrik hatte keinen Wert: %1</translation>
+    </message>
+    <message>
+        <source>The rollout of %1 has not started yet</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>Der Rollout von %1 hat noch nicht begonnen</translation>
+    </message>
+    <message>
+        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Die Richtlinie verlangt zuerst Genehmigungen oder eine Metrik. Mit diesem Befehl lässt sich die Änderung verfolgen: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

@@ -5057,6 +5057,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because its token may not read the application: %1</source>
         <translation>Omitidos porque su token no puede leer la aplicación: %1</translation>
     </message>
+    <message>
+        <source>A metric exceeded its limit: %1</source>
+        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
+        <translation>Una métrica ha superado su límite: %1</translation>
+    </message>
+    <message>
+        <source>A metric had no value: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>Una métrica no tenía ningún valor: %1</translation>
+    </message>
+    <message>
+        <source>The rollout of %1 has not started yet</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>El despliegue de %1 aún no ha empezado</translation>
+    </message>
+    <message>
+        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Su política exige antes aprobaciones o una métrica. Comando para seguir el cambio: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

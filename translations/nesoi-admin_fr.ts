@@ -5057,6 +5057,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because its token may not read the application: %1</source>
         <translation>Ignorés car leur jeton ne peut pas lire l’application&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>A metric exceeded its limit: %1</source>
+        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
+        <translation>Une métrique a dépassé sa limite&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>A metric had no value: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>Une métrique n’avait pas de valeur&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The rollout of %1 has not started yet</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>Le déploiement de %1 n’a pas encore commencé</translation>
+    </message>
+    <message>
+        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Sa politique exige d’abord des approbations ou une métrique. Pour suivre la modification, exécutez&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

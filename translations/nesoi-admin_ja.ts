@@ -4978,6 +4978,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because its token may not read the application: %1</source>
         <translation>トークンにアプリケーションの読み取り権限がないためスキップ: %1</translation>
     </message>
+    <message>
+        <source>A metric exceeded its limit: %1</source>
+        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
+        <translation>メトリクスが上限を超えました: %1</translation>
+    </message>
+    <message>
+        <source>A metric had no value: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>メトリクスの値がありませんでした: %1</translation>
+    </message>
+    <message>
+        <source>The rollout of %1 has not started yet</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>%1 のロールアウトはまだ開始されていません</translation>
+    </message>
+    <message>
+        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>ポリシーにより、先に承認またはメトリクスが必要です。変更の状況を確認するには、次を実行してください: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

@@ -5057,6 +5057,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because its token may not read the application: %1</source>
         <translation>Hoppas över (token får inte läsa applikationen): %1</translation>
     </message>
+    <message>
+        <source>A metric exceeded its limit: %1</source>
+        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
+        <translation>Ett mätvärde överskred sin gräns: %1</translation>
+    </message>
+    <message>
+        <source>A metric had no value: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>Ett mätvärde saknades: %1</translation>
+    </message>
+    <message>
+        <source>The rollout of %1 has not started yet</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>Utrullningen av %1 har inte börjat ännu</translation>
+    </message>
+    <message>
+        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Policyn kräver först godkännanden eller ett mätvärde. Följ ändringen genom att köra: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

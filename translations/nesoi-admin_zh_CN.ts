@@ -4978,6 +4978,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Skipped because its token may not read the application: %1</source>
         <translation>因令牌无权读取该应用而跳过：%1</translation>
     </message>
+    <message>
+        <source>A metric exceeded its limit: %1</source>
+        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
+        <translation>指标超过了上限：%1</translation>
+    </message>
+    <message>
+        <source>A metric had no value: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>指标没有值：%1</translation>
+    </message>
+    <message>
+        <source>The rollout of %1 has not started yet</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>%1 的灰度发布尚未开始</translation>
+    </message>
+    <message>
+        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>其策略要求先获得批准或指标。要跟踪此更改，请运行：%1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutWatch</name>

@@ -24,6 +24,8 @@ QString pageOf(ResourcePath::Kind kind)
     case ResourcePath::Kind::Tokens:
     case ResourcePath::Kind::Token:
         return pageId::tokens;
+    case ResourcePath::Kind::Policy:
+        return pageId::changes;
     default:
         break;
     }

@@ -108,6 +108,7 @@ private Q_SLOTS:
     void namesTheInstancesThatNeedAttention();
     void doesNotEndALaterRollout();
     void refusesWhatARolloutCannotDo();
+    void saysWhatAPolicyRequires();
     void saysWhatTheTokenMayNotRead();
     void saysThatANodeIsTooOld();
     void proposesSavesAndDeletesASchema();
@@ -266,6 +267,25 @@ void RolloutsTest::refusesWhatARolloutCannotDo()
     review.child<QLineEdit>("steps").setText(u"1, 50%"_s);
     QVERIFY(review.send());
     QVERIFY(f.rest().get("/app/shop/rollout").body.simplified().contains(R"("config": { "z": 2.50, "a": 1 })"));
+}
+
+void RolloutsTest::saysWhatAPolicyRequires()
+{
+    Fixture f;
+    QVERIFY(f.beginWithRollout("max: 30\n"));
+    const QByteArray policy = R"({"name": "prod", "covers": "/app/shop", "metric": {"query": "up", "limit": 1}})";
+    QCOMPARE(f.rest().put("/policies/prod", policy).status, 201);
+    QVERIFY(f.clickSoon(u"promote"_s));
+    const PlanReview promotion(f.window);
+    QVERIFY(promotion.sendAndFail());
+    QVERIFY2(promotion.text().contains(u"policy"_s), qPrintable(promotion.text()));
+    promotion.cancel();
+    QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
+
+    f.edit("max: 20", "max: 20 # enough");
+    QVERIFY(f.clickSoon(u"rollOut"_s));
+    QVERIFY(PlanReview(f.window).send());
+    QVERIFY(waitFor([&] { return showsText(f.window, u"The rollout of shop has not started yet"_s); }));
 }
 
 void RolloutsTest::saysWhatTheTokenMayNotRead()

@@ -43,7 +43,9 @@ void ResourceWriter::written(const ApiResponse &response)
         return;
     }
     if ((text().isNull() && (response.ok() || response.status == 404)) || (m_write.request && response.ok())) {
-        Q_EMIT finished({.kind = WriteOutcome::Kind::Written, .warnings = newWarningsOf(response)});
+        Q_EMIT finished({.kind = WriteOutcome::Kind::Written,
+                         .warnings = newWarningsOf(response),
+                         .isPending = response.status == 202});
         return;
     }
     const std::optional<ResourceSnapshot> now = response.ok() ? parseSnapshot(path(), response) : std::nullopt;

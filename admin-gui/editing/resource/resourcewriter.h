@@ -35,6 +35,7 @@ struct WriteOutcome {
     /// Unreached: the connection failed after the request was sent, so the node may have processed it.
     bool mayBeWritten = false;
     QStringList warnings{}; ///< Written: those of the node that the console does not find itself. They are in English.
+    bool isPending = false; ///< Written: the node has responded with 202, so the change has not happened yet.
 };
 
 /// What to write, and on which condition.

@@ -114,6 +114,12 @@ QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostR
 QString takeBackText(const Rollout &rollout, const SortedTable<HostRow> &hosts)
 {
     RolloutHost failure = rollout.failure.value_or(RolloutHost());
+    if (failure.cause == "metric") // A metric is about all hosts with the change.
+        //: %1: English text with the name of a metric, its value and its limit.
+        return RolloutView::tr("A metric exceeded its limit: %1").arg(QString::fromUtf8(failure.detail));
+    if (failure.cause == "no-data")
+        //: %1: English text that says why.
+        return RolloutView::tr("A metric had no value: %1").arg(QString::fromUtf8(failure.detail));
     // The leader may have seen only that the host was gone. The host knows why.
     const QByteArrayList parts = failure.path.split('/');
     const qsizetype row = hosts.find({parts.value(2), parts.value(3)});
@@ -186,6 +192,17 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
         texts.details << RolloutView::tr("Reason: %1").arg(QString::fromUtf8(rollout.reason));
     texts.details << skippedHostTexts(rollout) << rolloutInstanceTexts(rollout, hosts);
     return texts;
+}
+
+Banner proposalBanner(const ResourcePath &application)
+{
+    //: %1: name of an application.
+    return {.text
+            = RolloutView::tr("The rollout of %1 has not started yet").arg(QString::fromLatin1(application.name())),
+            //: %1: a command.
+            .reason = RolloutView::tr("Its policy requires approvals or a metric first. To follow the change, run: %1")
+                          .arg(u"nesoi rollout "_s + QString::fromLatin1(application.text())),
+            .key = u"proposal"_s};
 }
 
 } // namespace
@@ -352,6 +369,8 @@ void RolloutView::start()
     Plan plan = RolloutPlans::start(m_context, *m_editor.path(), m_editor.document(), *m_editor.base());
     plan.finished = [this](const PlanResult &result) {
         const PlanItem &item = result.first();
+        if (item.isDone() && item.outcome->isPending)
+            m_context.banners.post(proposalBanner(item.path));
         if (!item.isDone() || item.path != m_editor.path())
             return;
         if (item.text == item.planned) // The rollout has all edits now.
