@@ -47,6 +47,7 @@ void ProposalWatch::restart()
 {
     m_trial.reset();
     m_foundAt.reset();
+    m_behindSince.reset();
 }
 
 ProposalWatch::Step ProposalWatch::advance(const Moment &moment)
@@ -98,12 +99,22 @@ std::optional<ProposalWatch::Finding> ProposalWatch::examine(RolloutProposal nex
         return Finding{endedAs(std::move(next), ProposalState::Started)};
     }
     const auto policyPath = ResourcePath::policies().member(next.policy);
-    if (!application || application->version() < next.base
-        || (policyPath && !m_store.findIncludingTombstone(*policyPath)))
-        return std::nullopt; // This node is behind the one that has accepted the proposal.
-    if (application->version() != next.base) {
-        const bool isStored = next.options.allowUntested == "true" && hasContentOf(*application, next.candidate);
+    const bool lacksPolicy = policyPath && !m_store.findIncludingTombstone(*policyPath);
+    // This node may be behind the one that has accepted the proposal. Or the record was lost with that node.
+    if (lacksPolicy || !application || application->version() < next.base) {
+        m_behindSince = m_behindSince.value_or(moment.now);
+        if (moment.now < *m_behindSince + Rollout::defaultTimeout)
+            return std::nullopt;
+    }
+    if (!application || application->version() != next.base) {
+        const bool isStored
+            = application && next.options.allowUntested == "true" && hasContentOf(*application, next.candidate);
         return Finding{endedAs(std::move(next), isStored ? ProposalState::Stored : ProposalState::Superseded)};
+    }
+    if (lacksPolicy) {
+        const QByteArray detail
+            = "The leader does not have the policy \"" + next.policy + "\": propose the change again.";
+        return Finding{endedAs(std::move(next), ProposalState::Failed, detail)};
     }
 
     const PolicyPointer policy = m_store.policyOf(m_application);

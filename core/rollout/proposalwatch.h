@@ -67,6 +67,7 @@ private:
     qint64 m_trialSince = 0;
     std::optional<ProposalState> m_foundState; ///< Of the last finding.
     std::optional<qint64> m_foundAt;
+    std::optional<qint64> m_behindSince; ///< Since when the base or the policy of the proposal has been missing.
     qint64 m_dueAt = 0;
 };
 
