@@ -66,7 +66,12 @@ struct Node {
     template <typename Job>
     void inBatch(Job job)
     {
-        Batch batch({.store = store, .clock = clock, .now = now(), .author = author, .maxStorage = maxStorage});
+        Batch batch({.store = store,
+                     .clock = clock,
+                     .now = now(),
+                     .author = author,
+                     .maxStorage = maxStorage,
+                     .acceptsTokens = true});
         job(batch);
         Commit commit;
         for (Record *record : batch.records())
@@ -105,6 +110,13 @@ struct Node {
         write({.document = *parseDocument(path, json(body), {})});
     }
 
+    /// covers: without "/app/".
+    void putPolicy(const QByteArray &name, const QByteArray &covers, const QByteArray &more = {})
+    {
+        const QByteArray body = "{'name': '" + name + "', 'covers': '/app/" + covers + '\'' + more + '}';
+        write({.document = *parseDocument(pathOf("/policies/" + name), json(body), {})});
+    }
+
     /// Stores the application and the hosts a, b and c.
     void fill()
     {
@@ -137,13 +149,16 @@ struct Node {
         for (int tick = 0; tick < qRound(seconds * 10); ++tick) {
             for (const QByteArray &host : tick % 10 == 0 ? healthy : QByteArrayList())
                 heartbeat(host, rollout().version());
-            for (RolloutMove &move : advance().moves)
+            RolloutDriver::Progress progress = advance();
+            for (RolloutMove &move : progress.moves)
                 inBatch([&](Batch &batch) { (void)move.apply(batch); });
+            for (LeaderWrites &writes : progress.writes)
+                inBatch([&](Batch &batch) { (void)writes.apply(batch); });
         }
     }
 
     [[nodiscard]] qint64 now() const { return epoch + steady + skew; }
-    [[nodiscard]] RolloutCaller caller() const { return {"alice", "a larger pool", now()}; }
+    [[nodiscard]] RolloutCaller caller() const { return {client, "a larger pool", now()}; }
     [[nodiscard]] IsHostAlive isAlive() const
     {
         return [this](const ResourcePath &host) { return !dead.contains(host.name().toByteArray()); };
@@ -179,7 +194,13 @@ struct Node {
     Store store;
     HybridClock clock;
     std::set<QByteArray> dead;
-    RolloutDriver driver{store, isAlive(), AskMetric()};
+    QByteArray client = "alice";
+    MetricReading reading; ///< The response to each query.
+    QByteArrayList queries;
+    RolloutDriver driver{store, isAlive(), [this](const QByteArray &query, const auto &done) {
+                             queries.append(query);
+                             done(reading);
+                         }};
     qint64 steady = 0;
     qint64 skew = 0;
     qint64 maxStorage = std::numeric_limits<qint64>::max();
