@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 add_library(nesoi-simulation STATIC
+    approvalchecker.cpp
     cluster.cpp
     curveplot.cpp
     cutoffchecker.cpp
@@ -18,6 +19,7 @@ add_library(nesoi-simulation STATIC
     majoritychecker.cpp
     measurements.cpp
     mutant.cpp
+    protectedrollouts.cpp
     racingclients.cpp
     receivers.cpp
     rolloutchecker.cpp
@@ -26,6 +28,7 @@ add_library(nesoi-simulation STATIC
     simulatedlive.cpp
     simulatednetwork.cpp
     simulatednode.cpp
+    simulatedprometheus.cpp
     simulatedrollouts.cpp
     simulatedwrites.cpp
     simulation.cpp

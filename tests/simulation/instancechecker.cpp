@@ -111,7 +111,7 @@ void InstanceChecker::moved(const RolloutMove &move)
         checkPassedStep(from, to, candidate);
     if (!m_isHealthy)
         return;
-    if (to.failure)
+    if (to.failure && to.failure->cause != "metric" && to.failure->cause != "no-data") // No instance is the cause.
         checkCause(from, turnsIn(move.turns), *to.failure, candidate);
     for (size_t i = from.tolerated.size(); i < to.tolerated.size(); ++i)
         checkCause(from, turnsIn(move.turns), to.tolerated[i], candidate);

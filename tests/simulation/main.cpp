@@ -144,6 +144,7 @@ int main(int argc, char *argv[])
         {u"mutant"_s, u"Breaks the algorithm on purpose."_s, u"NAME"_s, u"none"_s},
         {u"mixed"_s, u"Mixes old, current and future versions."_s},
         {u"rollouts"_s, u"Rolls out good and bad changes, instead of other work. Not with --mixed."_s},
+        {u"protected"_s, u"Like --rollouts, with a policy that asks for approvals and has a metric."_s},
         {u"trace"_s, u"Prints what happens."_s},
         {u"curve"_s, u"Measures convergence and traffic for clusters of these sizes."_s, u"SIZES"_s},
         {u"svg"_s, u"Where to draw the curve."_s, u"FILE"_s},
@@ -167,7 +168,8 @@ int main(int argc, char *argv[])
     scenario.faults = *faults;
     scenario.mutant = *mutant;
     scenario.isMixed = parser.isSet(u"mixed"_s);
-    scenario.hasRollouts = parser.isSet(u"rollouts"_s);
+    scenario.isProtected = parser.isSet(u"protected"_s);
+    scenario.hasRollouts = parser.isSet(u"rollouts"_s) || scenario.isProtected;
     if (scenario.isMixed && scenario.hasRollouts) {
         print("Leave out --mixed: a cluster with old members starts no rollout.\n");
         return BadUsage;

@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 39> mutantNames{{
+const std::array<MutantName, 47> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -48,6 +48,14 @@ const std::array<MutantName, 39> mutantNames{{
     {"failure-as-stop", Mutant::FailureAsStop},
     {"tolerate-more", Mutant::TolerateMore},
     {"report-by-heartbeat", Mutant::ReportByHeartbeat},
+    {"skip-policy", Mutant::SkipPolicy},
+    {"forget-author", Mutant::ForgetAuthor},
+    {"keep-proposal-id", Mutant::KeepProposalId},
+    {"rebase-proposal", Mutant::RebaseProposal},
+    {"never-start", Mutant::NeverStart},
+    {"missing-as-zero", Mutant::MissingAsZero},
+    {"cached-reading", Mutant::CachedReading},
+    {"measure-others", Mutant::MeasureOthers},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

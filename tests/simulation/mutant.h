@@ -53,13 +53,21 @@ enum class Mutant : quint8 {
     FailureAsStop, ///< An instance that is stopped while it fails reports only the stop.
     TolerateMore, ///< A rollout tolerates more failures than its client has asked for.
     ReportByHeartbeat, ///< A report also writes the host.
+    SkipPolicy, ///< Writes of an application go around its policy.
+    ForgetAuthor, ///< A proposal names another client, so its author can approve it.
+    KeepProposalId, ///< A proposal gets the id of the one that it replaces.
+    RebaseProposal, ///< A proposal keeps waiting on the new base when its application changes.
+    NeverStart, ///< The leader does not start approved proposals.
+    MissingAsZero, ///< An empty result of a query counts as 0.
+    CachedReading, ///< A query gets the last good response again.
+    MeasureOthers, ///< A query measures the instances without the candidate.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 39> mutantNames;
+extern const std::array<MutantName, 47> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

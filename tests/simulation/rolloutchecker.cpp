@@ -98,7 +98,7 @@ void RolloutChecker::stored(const SimulatedNode &node, const Change &change)
     trial.state = std::max(trial.state.value_or(rollout.state), rollout.state);
     trial.changedAt[node.number()] = m_cluster.timeline().now();
     if (rollout.state == RolloutState::TakenBack || rollout.state == RolloutState::Aborted)
-        trial.stoppedAt.emplace(node.number(), m_cluster.timeline().now());
+        trial.stops[rollout.startedAt].storedAt.emplace(node.number(), m_cluster.timeline().now());
     if (change.before && !change.before->isTombstone()) {
         const Rollout &before = rolloutIn(*change.before);
         const auto progress = [](const Rollout &one) { return std::pair(one.state, one.hasEnded() ? 0 : one.step); };
@@ -161,12 +161,12 @@ void RolloutChecker::checkPromotion(const SimulatedNode &leader, const Rollout &
         violated(rollout, "overwrites " + WriteChecker::toText(*replaced) + ", which " + leader.name() + " knows");
     if (rollout.state == RolloutState::Promoted) // It only completes a promotion.
         return;
-    const Trial &trial = trialOf(rollout);
-    if (m_isHealthy && (trial.isAbortConfirmed || !trial.stoppedAt.empty()))
+    const Stop &stop = trialOf(rollout).stops[rollout.startedAt];
+    if (m_isHealthy && (stop.isAbortConfirmed || !stop.storedAt.empty()))
         violated(rollout, "is promoted after it was stopped in a healthy cluster");
     // No majority without one of these nodes can exist, and the leader has had the time to compare with it.
     const VirtualTime longAgo = m_cluster.timeline().now() - spreadingTime;
-    const auto knowing = std::ranges::count_if(trial.stoppedAt, [&](const auto &stopped) {
+    const auto knowing = std::ranges::count_if(stop.storedAt, [&](const auto &stopped) {
         const SimulatedNode &node = m_cluster.node(stopped.first);
         return stopped.second < longAgo && node.fileReplacedAt() < stopped.second;
     });
@@ -177,7 +177,7 @@ void RolloutChecker::checkPromotion(const SimulatedNode &leader, const Rollout &
 void RolloutChecker::aborted(const Record &record, DecidedBy decidedBy)
 {
     Trial &trial = trialOf(rolloutIn(record));
-    trial.isAbortConfirmed = trial.isAbortConfirmed || decidedBy == DecidedBy::Leader;
+    trial.stops[rolloutIn(record).startedAt].isAbortConfirmed |= decidedBy == DecidedBy::Leader;
     if (m_isHealthy && trial.state == RolloutState::Promoted)
         violated(rolloutIn(record), "is promoted, and a client was told that it is aborted");
 }

@@ -33,6 +33,7 @@ struct SimulatedConfig {
     std::optional<InstanceShare> maxUnavailable = InstanceShare{25, true};
     InstanceShare tolerate{};
     bool isForced = false; ///< A client has asked to promote it, or has written it without a rollout.
+    bool hasBadMetric = false; ///< Instances are healthy with it, but Prometheus shows that requests fail.
     bool hasMetWrongClock = false; ///< The times of heartbeats with it say nothing about how long it has run.
 };
 
@@ -61,13 +62,16 @@ public:
     [[nodiscard]] qsizetype count(RolloutState state) const; ///< Of the rollouts, by their last state.
 
 private:
+    struct Stop {
+        bool isAbortConfirmed = false;
+        std::map<int, VirtualTime> storedAt{}; ///< When each node has stored a take-back or an abort.
+    };
     struct Trial {
         SimulatedConfig config;
         std::optional<RolloutState> state{}; ///< The latest one on any node.
         bool hasReachedPromoting = false;
-        bool isAbortConfirmed = false;
         std::map<int, VirtualTime> changedAt{}; ///< When each node has stored its last record.
-        std::map<int, VirtualTime> stoppedAt{}; ///< The same, if that record is a take-back or an abort.
+        std::map<qint64, Stop> stops{}; ///< By Rollout::startedAt, because a client may propose a candidate again.
     };
 
     [[nodiscard]] Trial &trialOf(const Rollout &rollout);

@@ -68,10 +68,8 @@ void SimulatedInstance::tick()
     if (m_process.failsAt && now() >= *m_process.failsAt)
         fail();
     follow();
-    if (isHealthy()) {
-        const Program &running = m_process.running;
-        m_checker.healthy(m_host, running.isCandidate ? std::optional(running.config) : std::nullopt);
-    }
+    if (isHealthy())
+        m_checker.healthy(m_host, runningCandidate());
     if (!m_isHealed && now() >= m_nextStop) {
         stop();
         return;

@@ -28,6 +28,13 @@ public:
     void heal() { m_isHealed = true; }
     [[nodiscard]] const ResourcePath &host() const { return m_host; }
     [[nodiscard]] const QByteArray &version() const { return m_process.running.version; }
+    /// Returns the configuration that it runs, if that is a candidate.
+    [[nodiscard]] std::optional<int> runningCandidate() const
+    {
+        return m_process.running.isCandidate ? std::optional(m_process.running.config) : std::nullopt;
+    }
+    /// Only valid while it runs a program.
+    [[nodiscard]] RecordVersion applicationVersion() const { return m_application->version(); }
 
 private:
     struct Program {

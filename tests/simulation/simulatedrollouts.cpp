@@ -15,11 +15,6 @@ namespace
 
 constexpr double meanActionPause = 1500 * millisecond;
 
-IsHostAlive livenessOf(const SimulatedNode &node)
-{
-    return [&node](const ResourcePath &host) { return node.live().liveness().isAlive(host); };
-}
-
 RolloutCaller callerAt(const SimulatedNode &node)
 {
     return {.client = racerPrefix, .reason = "a reason", .now = node.clusterMicroseconds()};
@@ -36,6 +31,25 @@ QByteArray describeMove(const RolloutMove &move)
         + rolloutStateName(move.to->state).toByteArray() + ", step " + QByteArray::number(move.to->step) + failure;
 }
 
+QByteArray describeProposal(const Record &record)
+{
+    const RolloutProposal proposal = RolloutProposal::parse(record).value();
+    return "moves the proposal of " + QByteArray::number(RolloutChecker::numberIn(proposal.candidate.text)) + " to "
+        + proposalStateName(proposal.state).toByteArray() + " [" + proposal.approvedBy.join(' ') + "] "
+        + proposal.detail;
+}
+
+/// job: returns the records that it has added.
+void writeAsLeader(SimulatedNode &node, std::function<std::vector<RecordPointer>(Batch &)> job)
+{
+    const auto records = std::make_shared<std::vector<RecordPointer>>();
+    node.submit([records, own = std::move(job)](Batch &batch) { *records = own(batch); },
+                [&node, records](bool isOnDisk) {
+                    for (const RecordPointer &record : isOnDisk ? *records : std::vector<RecordPointer>())
+                        node.push(record);
+                });
+}
+
 } // namespace
 
 SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy, double oldShare)
@@ -50,6 +64,7 @@ SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy, double ol
                                  m_random.chance(oldShare));
     cluster.world().racerStored = [](const SimulatedNode &, const Record &, bool) {};
     cluster.world().committed = [this](const SimulatedNode &node, const Commit &commit) {
+        m_hooks.committed(node, commit);
         m_checker.committed(node, commit);
         m_instanceChecker.committed(node, commit);
         for (const ResourcePath &rollout : rolloutsChangedBy(commit))
@@ -60,11 +75,17 @@ SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy, double ol
 
 // ---- The nodes
 
+IsHostAlive SimulatedRollouts::livenessOf(const SimulatedNode &node)
+{
+    return [&node](const ResourcePath &host) { return node.live().liveness().isAlive(host); };
+}
+
 RolloutDriver &SimulatedRollouts::driverOf(const SimulatedNode &node)
 {
     Driver &driver = m_drivers[node.number()];
+    const auto ask = [this, &node](const QByteArray &query, const auto &done) { m_hooks.ask(node, query, done); };
     if (std::exchange(driver.life, node.life()) != node.life())
-        driver.driver = std::make_unique<RolloutDriver>(node.store(), livenessOf(node), AskMetric());
+        driver.driver = std::make_unique<RolloutDriver>(node.store(), livenessOf(node), ask);
     return *driver.driver;
 }
 
@@ -85,6 +106,8 @@ void SimulatedRollouts::drive()
             node->advanceHorizon();
         for (RolloutMove &move : progress.moves)
             apply(*node, std::move(move));
+        for (LeaderWrites &writes : progress.writes)
+            apply(*node, std::move(writes));
     }
     m_cluster.timeline().after(RolloutDriver::interval, [this] { drive(); });
 }
@@ -106,18 +129,31 @@ void SimulatedRollouts::apply(SimulatedNode &node, RolloutMove &&move)
 {
     if (m_cluster.world().mutant == Mutant::NoSubstitute)
         passWithoutSubstitute(move);
-    const auto records = std::make_shared<std::vector<RecordPointer>>();
-    const auto job = [this, &node, records, pending = std::move(move)](Batch &batch) mutable {
-        *records = pending.apply(batch);
-        if (records->empty())
-            return;
+    writeAsLeader(node, [this, &node, pending = std::move(move)](Batch &batch) {
+        std::vector<RecordPointer> records = RolloutMove(pending).apply(batch); // That uses up the writes.
+        if (records.empty())
+            return records;
         m_cluster.trace().add(node.number(), [&] { return describeMove(pending); });
         m_instanceChecker.moved(pending);
         m_checker.moved(node, pending);
-    };
-    node.submit(job, [&node, records](bool isOnDisk) {
-        for (const RecordPointer &record : isOnDisk ? *records : std::vector<RecordPointer>())
-            node.push(record);
+        m_hooks.moved(node, pending);
+        return records;
+    });
+}
+
+void SimulatedRollouts::apply(SimulatedNode &node, LeaderWrites &&writes)
+{
+    m_hooks.mutate(node, writes);
+    writeAsLeader(node, [this, &node, pending = std::move(writes)](Batch &batch) mutable {
+        std::vector<RecordPointer> records = pending.apply(batch);
+        m_hooks.written(records);
+        for (const RecordPointer &record : records) {
+            if (record->pathKind() == ResourceKind::Application) // No instance could try it.
+                force(RolloutChecker::numberIn(record->body()));
+            else if (record->pathKind() == ResourceKind::Proposal && !record->isTombstone())
+                m_cluster.trace().add(node.number(), [&] { return describeProposal(*record); });
+        }
+        return records;
     });
 }
 
@@ -157,8 +193,7 @@ void SimulatedRollouts::interfere(SimulatedNode &node, const Rollout &rollout)
     if (choice < 0.6) {
         abort(node, rollout, choice < 0.15);
     } else if (choice < 0.8) {
-        m_checker.config(config).isForced = true;
-        m_instanceChecker.liftLimit();
+        force(config);
         request(node, promoteRollout(node.store(), rollout.path(), rollout.version(), callerAt(node)),
                 "promote " + number);
     } else {
@@ -178,24 +213,39 @@ void SimulatedRollouts::abort(SimulatedNode &node, const Rollout &rollout, bool 
             (isNow ? "abort now " : "abort ") + QByteArray::number(RolloutChecker::numberIn(rollout.candidate.text)));
 }
 
-void SimulatedRollouts::write(SimulatedNode &node, int config)
+void SimulatedRollouts::force(int config)
 {
     m_checker.config(config).isForced = true;
     m_instanceChecker.liftLimit();
+}
+
+void SimulatedRollouts::write(SimulatedNode &node, int config)
+{
+    force(config);
     node.submit({.document = RolloutChecker::documentOf(config)});
+}
+
+RolloutOptions::Parameters SimulatedRollouts::parametersOf(const SimulatedConfig &config)
+{
+    static_assert(SimulatedInstance::maxFlawDelay < InstanceChecker::bake);
+    RolloutOptions::Parameters parameters{.bake = QByteArray::number(InstanceChecker::bake / second),
+                                          .timeout = QByteArray::number(InstanceChecker::timeout / second)};
+    if (config.maxUnavailable) {
+        parameters.maxUnavailable = toByteArray(config.maxUnavailable->toText());
+        parameters.tolerate = toByteArray(config.tolerate.toText());
+    }
+    return parameters;
 }
 
 void SimulatedRollouts::start(SimulatedNode &node, int config)
 {
     const SimulatedConfig &known = m_checker.config(config);
+    RolloutOptions::Parameters parameters = parametersOf(known);
+    parameters.steps = m_random.chance(0.5) ? "1,50%" : "2";
     RolloutStart start{.base = node.store().find(RolloutChecker::application()),
                        .candidate = RolloutChecker::documentOf(config),
-                       .options = *RolloutOptions::parse({.steps = m_random.chance(0.5) ? "1,50%" : "2"})};
-    static_assert(SimulatedInstance::maxFlawDelay < InstanceChecker::bake);
-    start.options.bake = InstanceChecker::bake;
-    start.options.timeout = InstanceChecker::timeout;
+                       .options = *RolloutOptions::parse(parameters)};
     start.options.maxUnavailable = known.maxUnavailable;
-    start.options.tolerate = known.maxUnavailable ? known.tolerate : InstanceShare();
     if (m_cluster.world().mutant == Mutant::TolerateMore)
         start.options.tolerate = {100, true};
     if (!known.maxUnavailable)
@@ -250,7 +300,8 @@ std::optional<QByteArray> SimulatedRollouts::trouble()
     if (nodes.empty())
         return QByteArray("no node is up");
     const ResourcePath application = RolloutChecker::application();
-    for (const ResourcePath &path : {application, application.part(ResourceKind::Rollout)}) {
+    for (const ResourcePath &path :
+         {application, application.part(ResourceKind::Rollout), application.part(ResourceKind::Proposal)}) {
         const RecordPointer first = nodes.front()->store().find(path);
         for (const SimulatedNode *node : nodes) {
             const RecordPointer other = node->store().find(path);

@@ -7,6 +7,7 @@
 #include "simulatedinstance.h"
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 
@@ -17,14 +18,28 @@ namespace nesoi::simulation
 class SimulatedRollouts
 {
 public:
+    /// How ProtectedRollouts takes part.
+    struct Hooks {
+        std::function<void(const SimulatedNode &, const QByteArray &query, const std::function<void(MetricReading)> &)>
+            ask{};
+        std::function<void(const SimulatedNode &, const Commit &)> committed = [](auto &&...) {};
+        std::function<void(const SimulatedNode &, const RolloutMove &)> moved = [](auto &&...) {};
+        std::function<void(const SimulatedNode &, LeaderWrites &)> mutate{};
+        std::function<void(const std::vector<RecordPointer> &)> written{}; ///< By LeaderWrites.
+    };
+
     /// isHealthy: the run has no faults. oldShare: the chance of each instance to behave like release 0.2.0.
     SimulatedRollouts(Cluster &cluster, bool isHealthy, double oldShare = 0);
 
+    void setHooks(Hooks hooks) { m_hooks = std::move(hooks); }
     /// Lets clients start, promote and abort rollouts, and write the application, through any node.
     void startClients();
     void write(SimulatedNode &node, int config);
     void start(SimulatedNode &node, int config);
     void abort(SimulatedNode &node, const Rollout &rollout, bool isNow);
+    /// Tells the checkers that a configuration may become the application at once.
+    void force(int config);
+    void request(SimulatedNode &node, WriteRequest &&request, const QByteArray &what);
     void heal(); ///< Stops the clients, and keeps the instances running.
 
     /// Returns what is wrong if a rollout has not ended on all nodes, or if an instance does not use the application.
@@ -32,6 +47,9 @@ public:
     [[nodiscard]] RolloutChecker &checker() { return m_checker; }
     [[nodiscard]] InstanceChecker &instanceChecker() { return m_instanceChecker; }
     [[nodiscard]] const std::deque<SimulatedInstance> &instances() const { return m_instances; }
+    [[nodiscard]] SimulatedConfig randomConfig();
+    [[nodiscard]] static RolloutOptions::Parameters parametersOf(const SimulatedConfig &config); ///< All but `steps`.
+    [[nodiscard]] static IsHostAlive livenessOf(const SimulatedNode &node);
 
 private:
     struct Driver {
@@ -43,10 +61,9 @@ private:
     [[nodiscard]] RolloutDriver &driverOf(const SimulatedNode &node);
     void passWithoutSubstitute(RolloutMove &move);
     void apply(SimulatedNode &node, RolloutMove &&move);
+    void apply(SimulatedNode &node, LeaderWrites &&writes);
     void act();
     void interfere(SimulatedNode &node, const Rollout &rollout);
-    void request(SimulatedNode &node, WriteRequest &&request, const QByteArray &what);
-    [[nodiscard]] SimulatedConfig randomConfig();
 
     Cluster &m_cluster;
     Random m_random;
@@ -54,6 +71,7 @@ private:
     InstanceChecker m_instanceChecker;
     std::deque<SimulatedInstance> m_instances;
     std::map<int, Driver> m_drivers; ///< By the number of the node.
+    Hooks m_hooks;
     bool m_isHealed = false;
 };
 

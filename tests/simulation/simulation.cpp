@@ -9,6 +9,7 @@
 #include "joinchecker.h"
 #include "liveclients.h"
 #include "majoritychecker.h"
+#include "protectedrollouts.h"
 #include "racingclients.h"
 #include "simulatedrollouts.h"
 #include "tokenclients.h"
@@ -271,7 +272,11 @@ Verdict runRollouts(const Scenario &scenario, const TraceLog::Listener &trace)
     SimulatedRollouts rollouts(cluster, !scenario.faults, scenario.seed % 3 == 0 ? 0.3 : 0);
     WriteChecker &checker = cluster.writeChecker();
     cluster.deaths().setClocks(clocksOf(scenario));
-    rollouts.startClients();
+    std::optional<ProtectedRollouts> protection;
+    if (scenario.isProtected)
+        protection.emplace(cluster, rollouts, 1 + int(scenario.seed % 2), !scenario.faults);
+    else
+        rollouts.startClients();
     faults.start();
     const VirtualTime end = scenario.minutes * minute;
     while (!checker.violation() && cluster.timeline().now() < end)
@@ -279,9 +284,13 @@ Verdict runRollouts(const Scenario &scenario, const TraceLog::Listener &trace)
 
     faults.heal();
     rollouts.heal();
+    if (protection)
+        protection->heal();
     for (int fine = 0; fine < 3 && !checker.violation();) { // Requests may still be in flight.
         cluster.runFor(second);
-        const std::optional<QByteArray> trouble = rollouts.trouble();
+        std::optional<QByteArray> trouble = rollouts.trouble();
+        if (!trouble && protection)
+            trouble = protection->trouble();
         fine = trouble ? 0 : fine + 1;
         if (trouble && cluster.timeline().now() >= end + rolloutEndTime)
             checker.violated(QByteArray::number(rolloutEndTime / second) + " s later: " + *trouble);
@@ -307,7 +316,8 @@ QByteArray replayCommand(const Scenario &scenario)
         + toText(scenario.faults);
     if (scenario.mutant != Mutant::None)
         command += " --mutant " + toText(scenario.mutant).toByteArray();
-    return command + (scenario.isMixed ? " --mixed" : "") + (scenario.hasRollouts ? " --rollouts" : "") + " --trace";
+    return command + (scenario.isMixed ? " --mixed" : "") + (scenario.hasRollouts ? " --rollouts" : "")
+        + (scenario.isProtected ? " --protected" : "") + " --trace";
 }
 
 } // namespace nesoi::simulation

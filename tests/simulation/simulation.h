@@ -23,6 +23,7 @@ struct Scenario {
     Mutant mutant = Mutant::None;
     bool isMixed = false; ///< There are future, old and current nodes. Old ones may be upgraded when they restart.
     bool hasRollouts = false; ///< Clients roll out changes instead of their other work. No node is old.
+    bool isProtected = false; ///< With hasRollouts: a policy asks for approvals and has a metric.
 };
 
 struct Verdict {

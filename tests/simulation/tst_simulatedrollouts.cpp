@@ -22,14 +22,18 @@ private Q_SLOTS:
     void promisesAreKeptThroughFaults_data()
     {
         QTest::addColumn<Faults>("faults");
+        QTest::addColumn<bool>("isProtected");
         for (const char *faults : {"none", "loss,duplicate,reorder,delay", "partition,oneway,absence",
-                                   "crash,restart,blackout,leave,disk", "skew,jump,wrongclock,partition", "all"})
-            QTest::newRow(faults) << *faultsFromText(faults);
+                                   "crash,restart,blackout,leave,disk", "skew,jump,wrongclock,partition", "all"}) {
+            QTest::newRow(faults) << *faultsFromText(faults) << false;
+            QTest::addRow("%s, protected", faults) << *faultsFromText(faults) << true;
+        }
     }
     void promisesAreKeptThroughFaults()
     {
         QFETCH(const Faults, faults);
-        const Scenario scenario{.faults = faults, .hasRollouts = true};
+        QFETCH(const bool, isProtected);
+        const Scenario scenario{.faults = faults, .hasRollouts = true, .isProtected = isProtected};
         const Verdict verdict = run(scenario);
         QVERIFY2(!verdict.violation, verdict.violation.value_or(QByteArray()) + "; replay: " + replayCommand(scenario));
         QVERIFY(verdict.promoted + verdict.takenBack > 0);
@@ -131,8 +135,11 @@ private Q_SLOTS:
         QTest::addColumn<Mutant>("mutant");
         QTest::addColumn<QByteArray>("faults");
         QTest::addColumn<QByteArray>("violation");
-        const auto add = [](Mutant mutant, const char *faults, const char *violation) {
-            QTest::newRow(toText(mutant).constData()) << mutant << QByteArray(faults) << QByteArray(violation);
+        QTest::addColumn<bool>("isProtected");
+        bool isProtected = false;
+        const auto add = [&isProtected](Mutant mutant, const char *faults, const char *violation) {
+            QTest::newRow(toText(mutant).constData())
+                << mutant << QByteArray(faults) << QByteArray(violation) << isProtected;
         };
         add(Mutant::RollOutCutOff, "partition", "no majority");
         add(Mutant::TryOutOfTurn, "none", "tries it");
@@ -144,15 +151,28 @@ private Q_SLOTS:
         add(Mutant::FailureAsStop, "none", "step 1 with more failures");
         add(Mutant::TolerateMore, "none", "more failures than it tolerates");
         add(Mutant::ReportByHeartbeat, "none", "is made alive");
+        isProtected = true;
+        add(Mutant::SkipPolicy, "none", "becomes the application");
+        add(Mutant::ForgetAuthor, "none", "reaches /srv");
+        add(Mutant::KeepProposalId, "none", "another candidate or base");
+        add(Mutant::RebaseProposal, "none", "another candidate or base");
+        add(Mutant::NeverStart, "none", "is still waiting");
+        add(Mutant::MissingAsZero, "none", "without a good reading");
+        add(Mutant::CachedReading, "none", "without a good reading");
+        add(Mutant::MeasureOthers, "none", "with a bad metric");
     }
     void aBrokenRuleIsCaught()
     {
         QFETCH(const Mutant, mutant);
         QFETCH(const QByteArray, faults);
         QFETCH(const QByteArray, violation);
+        QFETCH(const bool, isProtected);
         for (quint64 seed = 1; seed <= 60; ++seed) {
-            const Verdict verdict
-                = run({.seed = seed, .faults = *faultsFromText(faults), .mutant = mutant, .hasRollouts = true});
+            const Verdict verdict = run({.seed = seed,
+                                         .faults = *faultsFromText(faults),
+                                         .mutant = mutant,
+                                         .hasRollouts = true,
+                                         .isProtected = isProtected});
             if (verdict.violation.value_or(QByteArray()).contains(violation))
                 return;
         }
