@@ -69,7 +69,11 @@ std::string RolloutReadings::describe(std::size_t step, bool hasPassed) const
 std::string RolloutReadings::explainHold(std::size_t step) const
 {
     for (const Reading &reading : lastOf(step, false)) {
-        if (reading.verdict == "missing")
+        const auto isAlsoMissing = [&reading](const Reading &other) {
+            return other.step == reading.step && other.name == reading.name && other.verdict == "missing";
+        };
+        // The first readings of a bake often come before Prometheus has enough samples.
+        if (reading.verdict == "missing" && std::ranges::count_if(m_readings, isAlsoMissing) > 3)
             return "Step " + std::to_string(step) + " cannot pass while " + reading.name + " has no value. "
                 + reading.problem;
     }

@@ -132,6 +132,7 @@ std::optional<ProposalWatch::Finding> ProposalWatch::examine(RolloutProposal nex
         return Finding{std::move(next)};
     }
     if (tally.approvers.size() < needed || !moment.hasCaughtUp || checkPreviousRollout(previous, next.base)) {
+        m_plan.reset();
         m_trial.reset();
         return std::nullopt;
     }

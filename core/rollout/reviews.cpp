@@ -7,6 +7,8 @@
 #include "rollout/recordmembers.h"
 #include "store/recordfields.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -111,6 +113,7 @@ ReviewTally ReviewTally::of(const Store &store, const RolloutProposal &proposal,
                 tally.approvers.append(client);
         }
     }
+    std::ranges::sort(tally.approvers);
     return tally;
 }
 

@@ -29,7 +29,7 @@ struct ReviewRequest {
 
 /// The reviews of a proposal that a node has.
 struct ReviewTally {
-    QByteArrayList approvers{}; ///< Those that count now; at most Policy::maxApprovals.
+    QByteArrayList approvers{}; ///< Those that count now, in alphabetical order; at most Policy::maxApprovals.
     RecordPointer rejection{};
 
     /// policy: the present one; may be null.
