@@ -75,15 +75,15 @@ ProtectedRollouts::ProtectedRollouts(Cluster &cluster, SimulatedRollouts &rollou
     , m_clients(protectedClients())
     , m_setup(policyAndTokens(m_clients, approvals))
 {
-    const auto committed = [this](const SimulatedNode &node, const Commit &commit) {
+    SimulatedRollouts::Hooks &hooks = rollouts.hooks();
+    hooks.committed = [this](const SimulatedNode &node, const Commit &commit) {
         m_checker.committed(node, commit);
         m_prometheus.committed(node, commit);
     };
-    rollouts.setHooks({.ask = std::bind_front(&SimulatedPrometheus::ask, &m_prometheus),
-                       .committed = committed,
-                       .moved = std::bind_front(&SimulatedPrometheus::moved, &m_prometheus),
-                       .mutate = std::bind_front(&ProtectedRollouts::mutate, this),
-                       .written = std::bind_front(&ApprovalChecker::written, &m_checker)});
+    hooks.ask = std::bind_front(&SimulatedPrometheus::ask, &m_prometheus);
+    hooks.moved = std::bind_front(&SimulatedPrometheus::moved, &m_prometheus);
+    hooks.mutate = std::bind_front(&ProtectedRollouts::mutate, this);
+    hooks.written = std::bind_front(&ApprovalChecker::written, &m_checker);
     for (SimulatedNode *node : cluster.live())
         std::ignore = ensurePolicy(*node);
     observe();
@@ -109,7 +109,7 @@ bool ProtectedRollouts::ensurePolicy(SimulatedNode &node)
     for (const Document &document : m_setup) {
         if (node.store().holds(document.path))
             continue;
-        node.submit({.document = document});
+        node.submit(WriteRequest{.document = document});
         isComplete = false;
     }
     return isComplete;

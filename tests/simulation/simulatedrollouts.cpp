@@ -64,7 +64,8 @@ SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy, double ol
                                  m_random.chance(oldShare));
     cluster.world().racerStored = [](const SimulatedNode &, const Record &, bool) {};
     cluster.world().committed = [this](const SimulatedNode &node, const Commit &commit) {
-        m_hooks.committed(node, commit);
+        if (m_hooks.committed)
+            m_hooks.committed(node, commit);
         m_checker.committed(node, commit);
         m_instanceChecker.committed(node, commit);
         for (const ResourcePath &rollout : rolloutsChangedBy(commit))
@@ -136,7 +137,8 @@ void SimulatedRollouts::apply(SimulatedNode &node, RolloutMove &&move)
         m_cluster.trace().add(node.number(), [&] { return describeMove(pending); });
         m_instanceChecker.moved(pending);
         m_checker.moved(node, pending);
-        m_hooks.moved(node, pending);
+        if (m_hooks.moved)
+            m_hooks.moved(node, pending);
         return records;
     });
 }

@@ -18,12 +18,12 @@ namespace nesoi::simulation
 class SimulatedRollouts
 {
 public:
-    /// How ProtectedRollouts takes part.
+    /// How ProtectedRollouts takes part. Without a policy, all are null.
     struct Hooks {
         std::function<void(const SimulatedNode &, const QByteArray &query, const std::function<void(MetricReading)> &)>
             ask{};
-        std::function<void(const SimulatedNode &, const Commit &)> committed = [](auto &&...) {};
-        std::function<void(const SimulatedNode &, const RolloutMove &)> moved = [](auto &&...) {};
+        std::function<void(const SimulatedNode &, const Commit &)> committed{};
+        std::function<void(const SimulatedNode &, const RolloutMove &)> moved{};
         std::function<void(const SimulatedNode &, LeaderWrites &)> mutate{};
         std::function<void(const std::vector<RecordPointer> &)> written{}; ///< By LeaderWrites.
     };
@@ -31,7 +31,6 @@ public:
     /// isHealthy: the run has no faults. oldShare: the chance of each instance to behave like release 0.2.0.
     SimulatedRollouts(Cluster &cluster, bool isHealthy, double oldShare = 0);
 
-    void setHooks(Hooks hooks) { m_hooks = std::move(hooks); }
     /// Lets clients start, promote and abort rollouts, and write the application, through any node.
     void startClients();
     void write(SimulatedNode &node, int config);
@@ -44,6 +43,7 @@ public:
 
     /// Returns what is wrong if a rollout has not ended on all nodes, or if an instance does not use the application.
     [[nodiscard]] std::optional<QByteArray> trouble();
+    [[nodiscard]] Hooks &hooks() { return m_hooks; }
     [[nodiscard]] RolloutChecker &checker() { return m_checker; }
     [[nodiscard]] InstanceChecker &instanceChecker() { return m_instanceChecker; }
     [[nodiscard]] const std::deque<SimulatedInstance> &instances() const { return m_instances; }

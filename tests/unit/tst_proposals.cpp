@@ -29,9 +29,9 @@ struct Leader : Node {
         putPolicy("prod", "shop", policy);
         start(application("2"), parameters);
     }
-    QByteArray review(const QByteArray &client, bool approves = true)
+    QByteArray review(const QByteArray &reviewer, bool approves = true)
     {
-        const auto request = reviewProposal(store, {shop, proposal().id, approves}, {client, "a reason", now()});
+        const auto request = reviewProposal(store, {shop, proposal().id, approves}, {reviewer, "a reason", now()});
         return request ? typeOf(write(*request)) : request.error().type + ' ' + request.error().subtype;
     }
     void receiveFrom(const Node &other, std::initializer_list<ResourcePath> paths)
