@@ -20,6 +20,10 @@ Command makeApproveCommand(CommonOptions &common)
     command.options = {
         pathArgument(*path, "Such as /app/shop", {"/app/*"}),
         {"--yes", &options->isConfirmed, "Approves without asking"},
+        {.synopsis = "--proposal ID",
+         .target = &options->proposal,
+         .help = "Approves only the proposal with this id",
+         .refusesEmptyValue = true},
         reasonOption(common),
         copiesOption(common),
         showSecretsOption(options->showsSecrets),
@@ -38,7 +42,7 @@ Command makeRejectCommand(CommonOptions &common)
     const auto path = std::make_shared<std::string>();
     Command command;
     command.name = "reject";
-    command.summary = "Rejects the change that waits for approvals";
+    command.summary = "Rejects the change that waits for approvals, with a --reason";
     command.options
         = {pathArgument(*path, "Such as /app/shop", {"/app/*"}), reasonOption(common), copiesOption(common)};
     command.examples = {{"Reject a change", "nesoi reject /app/prod-shop --reason \"db3 is not in sync yet\""}};

@@ -58,6 +58,10 @@ int approveProposal(Nodes &nodes, const std::string &application, const ReviewOp
     const Result<ProposalRecord, int> shown = readProposal(nodes, path, options.printsJson);
     if (!shown)
         return shown.error();
+    if (!options.proposal.empty() && options.proposal != shown->id) {
+        log("Nothing is approved, because the latest proposal is another one. To see it: nesoi approve " + path);
+        return Failure;
+    }
     if (!shown->isWaiting())
         return reportLateReview(*shown, path, options.printsJson);
     const Origin origin = describeOrigin(nodes, path, *shown, options.showsSecrets);
@@ -67,7 +71,8 @@ int approveProposal(Nodes &nodes, const std::string &application, const ReviewOp
     if (origin.failure)
         return logRefusal(*origin.failure, "Nothing is approved, because the differences are unknown.");
     if (!options.isConfirmed && isatty(STDIN_FILENO) == 0) {
-        log("Nothing is approved, because there is no terminal to ask on. To approve this change, add --yes.");
+        log("Nothing is approved, because there is no terminal to ask on. To approve this change, add --yes --proposal "
+            + shown->id);
         return Failure;
     }
     if (!options.isConfirmed && !confirm(STDIN_FILENO, "Approve this change of " + path + '?')) {

@@ -14,6 +14,7 @@ namespace nesoi
 {
 
 struct ReviewOptions {
+    std::string proposal; ///< If it is not empty, no proposal with another id is approved.
     bool isConfirmed = false; ///< Does not ask.
     bool showsSecrets = false; ///< In differences
     bool printsJson = false; ///< Prints only the last state of the proposal, as the node sends it.

@@ -80,7 +80,7 @@ private:
     RolloutFollower m_follower;
     std::string m_earlierVersion; ///< Of the last rollout before the start; may be empty
     HttpResponse m_preview; ///< The response to the dry run
-    bool m_proposesUntested = false; ///< No instance can try the candidate, and a policy forbids to write it.
+    bool m_proposesUntested = false; ///< Under a policy, only the leader may store an untested change.
 };
 
 RolloutResult RolloutStarter::run()
@@ -91,6 +91,8 @@ RolloutResult RolloutStarter::run()
     if (earlier.status != 200 && earlier.status != 404)
         return {m_follower.reportMissingRollout(earlier)};
     m_earlierVersion = memberOf(parseResponse(earlier.body), "version").text;
+    m_proposesUntested
+        = m_options.allowsUntested && m_follower.send(commandRequest("GET", m_path + "/policy")).status == 200;
     // If the dry run fails, the real request tells why. Compat(0.2.0): These nodes refuse each dry run.
     m_preview = sendStart(true);
     if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body))
@@ -261,10 +263,6 @@ RolloutResult RolloutStarter::store()
     HttpRequest request = fileRequest("PUT", m_path + "/config");
     request.url = withCopies(request.url, m_nodes);
     HttpResponse response = m_follower.send(std::move(request));
-    if (needsRollout(response) && !m_nodes.isEmergency) {
-        m_proposesUntested = true;
-        return start();
-    }
     if (response.status == 412 && response.isRepeated) { // An earlier node may have stored it.
         const HttpResponse current = m_follower.send(comparisonRequest(m_path));
         if (hasCandidate(parseResponse(current.body), m_candidate)) {

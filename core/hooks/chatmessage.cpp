@@ -198,6 +198,9 @@ QByteArray headlineOf(const ChatMessage &message)
         return "Nesoi: a test";
     if (message.notes.notes.back().kind == ChatNote::Kind::ProposalWaiting)
         return "Nesoi: a change is waiting for approval";
+    if (const ChatNote::Kind last = message.notes.notes.back().kind;
+        last == ChatNote::Kind::ProposalRejected || last == ChatNote::Kind::ProposalFailed)
+        return "Nesoi: a proposed change was not made";
     return isOfService ? "Nesoi: a service has changed" : "Nesoi: an application has changed";
 }
 

@@ -17,7 +17,7 @@ namespace nesoi
 /// Of two records of one proposal, all nodes keep the one with the later state.
 enum class ProposalState : quint8 {
     Waiting, ///< For approvals, or for the trial of its metrics.
-    Superseded, ///< The application has changed.
+    Superseded, ///< The application has changed, or another rollout has started.
     Failed,
     Rejected,
     Stored, ///< No instance could try it, so it has become the application without a rollout.

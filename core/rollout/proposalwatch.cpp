@@ -98,6 +98,8 @@ std::optional<ProposalWatch::Finding> ProposalWatch::examine(RolloutProposal nex
         next.rollout = topLevelMember(previous->body(), "version").toByteArray().replace('"', "");
         return Finding{endedAs(std::move(next), ProposalState::Started)};
     }
+    if (previous && previous->time.toMicroseconds() >= next.createdAt) // It must not start by surprise after that one.
+        return Finding{endedAs(std::move(next), ProposalState::Superseded)};
     const auto policyPath = ResourcePath::policies().member(next.policy);
     const bool lacksPolicy = policyPath && !m_store.findIncludingTombstone(*policyPath);
     // This node may be behind the one that has accepted the proposal. Or the record was lost with that node.

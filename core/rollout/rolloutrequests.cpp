@@ -55,9 +55,9 @@ Problem alreadyDone(const ResourcePath &path)
     return {409, asRequestedType.toByteArray(), "An earlier request has already done this: see " + path.text() + '.'};
 }
 
-/// last: the record or tombstone of the last rollout; may be null.
-DeriveRollout deriveStart(Rollout &&planned, qint64 now, const RecordPointer &last)
+DeriveRollout deriveStart(const Store &store, Rollout &&planned, qint64 now)
 {
+    const RecordPointer last = store.findIncludingTombstone(planned.path());
     return [rollout = std::move(planned), now, last](const RecordPointer &previous) -> Result<Document, Problem> {
         if (auto problem = checkPreviousRollout(previous, rollout.base))
             return *std::move(problem);
@@ -67,23 +67,33 @@ DeriveRollout deriveStart(Rollout &&planned, qint64 now, const RecordPointer &la
     };
 }
 
-/// Only its author may replace a proposal that waits. Repeating it must not drop its approvals.
-std::optional<Problem> checkPreviousProposal(const RecordPointer &record, const RolloutProposal &next)
+/// Returns the proposal in a record, which may be null, if it waits to replace this base.
+std::optional<RolloutProposal> waitingProposalIn(const RecordPointer &record, const RecordVersion &base)
 {
-    const std::optional<RolloutProposal> previous = record ? RolloutProposal::parse(*record) : std::nullopt;
-    if (!previous || previous->state != ProposalState::Waiting || previous->base != next.base)
-        return std::nullopt;
-    if (!isSameIdentity(previous->client, next.client))
-        return Problem{409, "proposal-waiting",
-                       "A change of " + next.candidate.path.text() + " that \"" + previous->client
-                           + "\" has proposed is still waiting: approve or reject it first."};
-    const bool isSame = previous->candidate.text == next.candidate.text && previous->options == next.options;
-    return isSame ? std::optional(alreadyDone(next.path())) : std::nullopt;
+    const bool isWaiting
+        = record && proposalStateOf(record->body()) == ProposalState::Waiting && rolloutBaseOf(record->body()) == base;
+    return isWaiting ? RolloutProposal::parse(*record) : std::nullopt;
 }
 
-/// policy: may be null. last: the record or tombstone of the last proposal; may be null.
-DeriveRollout deriveProposal(const RolloutStart &start, const Policy *policy, const RolloutCaller &caller,
-                             const RecordPointer &last)
+/// Only its author may replace a proposal that waits, with another one or with a rollout.
+std::optional<Problem> checkAuthorOf(const std::optional<RolloutProposal> &waiting, const QByteArray &client)
+{
+    if (!waiting || isSameIdentity(waiting->client, client))
+        return std::nullopt;
+    return Problem{409, "proposal-waiting",
+                   "A change of " + waiting->candidate.path.text() + " that \"" + waiting->client
+                       + "\" has proposed is still waiting: approve or reject it first."};
+}
+
+/// Returns a moment that is later than all ranks of a rollout or a proposal. record: may be null.
+qint64 momentAfterRanks(const RecordPointer &record)
+{
+    return record ? record->time.toMicroseconds() + Rollout::rankSpan : 0;
+}
+
+/// policy: may be null.
+DeriveRollout deriveProposal(const Store &store, const RolloutStart &start, const Policy *policy,
+                             const RolloutCaller &caller)
 {
     const RolloutProposal proposal{.candidate = start.candidate,
                                    .base = start.base->version(),
@@ -92,12 +102,17 @@ DeriveRollout deriveProposal(const RolloutStart &start, const Policy *policy, co
                                    .reason = caller.reason,
                                    .policy = policy ? policy->name : QByteArray(),
                                    .approvals = policy ? policy->approvals : 0};
-    return [proposal, now = caller.now, last](const RecordPointer &previous) -> Result<Document, Problem> {
-        if (auto problem = checkPreviousProposal(previous, proposal))
+    // Whatever the clocks say, it comes after the last rollout, because a later one would supersede it.
+    const qint64 earliest = std::max({caller.now, momentAfterRanks(store.findIncludingTombstone(proposal.path())),
+                                      momentAfterRanks(store.find(proposal.path().collection()))});
+    return [proposal, earliest](const RecordPointer &previous) -> Result<Document, Problem> {
+        const std::optional<RolloutProposal> waiting = waitingProposalIn(previous, proposal.base);
+        if (auto problem = checkAuthorOf(waiting, proposal.client))
             return *std::move(problem);
-        const RecordPointer &before = previous ? previous : last;
+        if (waiting && waiting->candidate.text == proposal.candidate.text && waiting->options == proposal.options)
+            return alreadyDone(proposal.path()); // Its approvals stay.
         RolloutProposal created = proposal;
-        created.create(std::max(now, before ? before->time.toMicroseconds() + Rollout::rankSpan : 0));
+        created.create(std::max(earliest, momentAfterRanks(previous)));
         return created.print();
     };
 }
@@ -179,8 +194,7 @@ std::optional<Problem> checkPreviousRollout(const RecordPointer &previous, const
 /// Returns a time that is later than the base and than all ranks of the previous rollout, whatever the clocks say.
 qint64 startTimeAfter(const RecordPointer &previous, const Rollout &rollout, qint64 now)
 {
-    const qint64 taken = std::max(previous ? previous->time.toMicroseconds() + Rollout::rankSpan : 0,
-                                  rollout.base.time.toMicroseconds());
+    const qint64 taken = std::max(momentAfterRanks(previous), rollout.base.time.toMicroseconds());
     // Two nodes may start from the same time. Different candidates should still get different versions.
     Hash128 hash;
     hash.absorb(rollout.candidate.text);
@@ -235,10 +249,11 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
         = !start.isPreview && (!rollout || !rollout->metrics.empty() || (policy && policy->approvals > 0));
     const ResourcePath path = application.part(proposes ? ResourceKind::Proposal : ResourceKind::Rollout);
     const RecordVersion base = start.base->version();
-    if (auto problem = proposes ? checkPreviousRollout(store.find(path.collection()), base) : std::nullopt)
+    if (auto problem = proposes
+            ? checkPreviousRollout(store.find(path.collection()), base)
+            : checkAuthorOf(waitingProposalIn(store.find(path.part(ResourceKind::Proposal)), base), caller.client))
         return *std::move(problem);
 
-    const RecordPointer last = store.findIncludingTombstone(path);
     const auto guard = [base, isConditional = start.precondition.ifMatch.has_value()](
                            const Document &document, const Batch &batch) -> std::optional<Problem> {
         const RecordPointer current = batch.current(document.path.subject());
@@ -248,8 +263,8 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
         return std::nullopt;
     };
     WriteRequest request = confirmedWrite(store, path, caller,
-                                          proposes ? deriveProposal(start, policy.get(), caller, last)
-                                                   : deriveStart(*std::move(rollout), caller.now, last),
+                                          proposes ? deriveProposal(store, start, policy.get(), caller)
+                                                   : deriveStart(store, *std::move(rollout), caller.now),
                                           guard);
     if (request.document.text.size() > maxRolloutBytes)
         return Problem{413, "body-too-large",

@@ -42,8 +42,9 @@ struct RolloutStart {
 
 /// Returns the write that starts a rollout. If that needs approvals, has a metric or stays untested, it returns the
 /// write of a RolloutProposal instead. The Problems are those of draftRollout(), `precondition-failed`,
-/// `rollout-running` and `body-too-large`. Those of the outcome are `rollout-running`, `proposal-waiting`, one that
-/// isRolloutAsRequested(), and `conflict` or `precondition-failed` if the application has changed meanwhile.
+/// `rollout-running`, `proposal-waiting` and `body-too-large`. Those of the outcome are `rollout-running`,
+/// `proposal-waiting`, one that isRolloutAsRequested(), and `conflict` or `precondition-failed` if the application has
+/// changed meanwhile.
 [[nodiscard]] Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive &isAlive,
                                                          const RolloutStart &start, const RolloutCaller &caller);
 

@@ -245,6 +245,20 @@ class Approvals(PolicyTest):
         self.assert_ends(client, 0, DIFFERENCE, WAITING, "Approved by alice.", "The change is stored untested.")
         self.assertEqual(self.stored(), NEW)
 
+    def test_a_change_may_stay_untested_if_the_instances_fail_while_it_waits(self):
+        client = self.propose("--allow-untested")
+        self.node.request("DELETE", "/srv/shop/web1")
+        self.run_as("alice", 0, "approve", SHOP, "--yes")
+        self.assert_ends(client, 0, DIFFERENCE, WAITING, "Approved by alice.", "The change is stored untested.")
+
+    def test_an_approval_can_be_tied_to_the_proposal_that_was_reviewed(self):
+        self.run_as("ci", 0, "rollout", SHOP, self.file, "--no-wait")
+        reviewed = self.run_as("alice", 1, "approve", SHOP).stderr.split()[-1]
+        self.assertEqual(reviewed, self.proposal()["id"])
+        self.run_as("ci", 0, "rollout", SHOP, self.file, "--no-wait", "--bake", 1)
+        self.assertIn("another one", self.run_as("alice", 1, "approve", SHOP, "--yes", "--proposal", reviewed).stderr)
+        self.run_as("alice", 0, "approve", SHOP, "--yes", "--proposal", self.proposal()["id"])
+
 
 class ProtectedWrites(PolicyTest):
     def setUp(self):

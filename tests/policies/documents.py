@@ -32,6 +32,15 @@ class Documents(PolicyTest):
         self.assertEqual(self.node.get("/policies"), {"prod": stored})
         self.ask("admin", 200, "PUT", POLICY, stored)
 
+    def test_a_probable_typo_gets_a_warning(self) -> None:
+        good = {"name": "prod", "covers": "/app/shop", "approvals": 2, "approvers": ["oncall", "admin"]}
+        self.assertNotIn("Nesoi-Warning", self.ask("admin", 201, "PUT", POLICY, good).fields)
+        self.assertNotIn("Nesoi-Warning", self.ask("admin", 200, "PUT", POLICY, good | {"covers": "/app/*"}).fields)
+        for slip, warning in (({"covers": "/app/sho"}, "protects nothing"), ({"covers": "/app/x*"}, "protects nothing"),
+                              ({"emergency": ["on-call"]}, "on-call, but"), ({"approvals": 3}, "more approvals")):
+            with self.subTest(slip):
+                self.assertIn(warning, self.ask("admin", 200, "PUT", POLICY, good | slip).fields["Nesoi-Warning"])
+
     def test_a_bad_policy_is_refused_with_the_place_of_the_error(self) -> None:
         for key, values in BAD_VALUES.items():
             for value in values:

@@ -61,6 +61,14 @@ class Approvals(ProposalTest):
         self.assertNotIn("emergency", version)
         self.assertGreater(len(self.node.get(f"{PROPOSAL}/history")), 1)
 
+    def test_a_proposal_that_outlasts_its_policy_does_not_start_after_another_rollout(self) -> None:
+        self.protect(approvals=1)
+        proposal = self.propose()
+        self.ask("admin", 204, "DELETE", POLICY)
+        self.assert_problem(self.ask("dev", 409, "POST", ROLLOUT + SLOW, OTHER), "proposal-waiting")
+        self.ask("ci", 201, "POST", ROLLOUT + SLOW, OTHER)
+        self.await_record(PROPOSAL, id=proposal, state="superseded")
+
     def test_a_dry_run_proposes_nothing(self) -> None:
         self.protect(approvals=1)
         self.assertIn("steps", self.ask("ci", 200, "POST", f"{ROLLOUT}?dry_run=true", NEW).json())

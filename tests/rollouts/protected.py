@@ -13,9 +13,9 @@ from protectedsetup import ProtectedTest
 
 # The request ID is a random hexadecimal number.
 HALF_FAILING = 'if ($is_check) { return 200; } if ($request_id ~ ^[0-7]) { return 500; } ' + serving("bad")
-ERROR_RATIO = ('sum(rate(http_requests_total{host=~"{{candidates}}",code=~"5.."}[{{elapsed}}]))'
+ERROR_RATIO = ('1 - sum(rate(http_requests_total{host=~"{{candidates}}",code!~"5.."}[{{elapsed}}]))'
                ' / sum(rate(http_requests_total{host=~"{{candidates}}"}[{{elapsed}}]))')
-ABOVE_OTHERS = f"{ERROR_RATIO} - {ERROR_RATIO.replace('candidates', 'others')}"
+ABOVE_OTHERS = f"{ERROR_RATIO} - ({ERROR_RATIO.replace('candidates', 'others')})"
 PROPOSAL = f"{ROLLOUT}/proposal"
 
 

@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "config/warnings.h"
 #include "resource/policy.h"
 #include "rest/handlers/handlers.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -15,16 +17,16 @@ namespace
 {
 
 /// Returns why a valid policy would not work in this cluster.
-std::optional<Problem> checkNewPolicy(const NodeContext &node, const Document &document)
+std::optional<Problem> checkNewPolicy(const NodeContext &node, const Policy &policy)
 {
-    if (topLevelMember(document.text, "approvals").toDouble() > 0 && node.tokens.isOpen())
+    if (policy.approvals > 0 && node.tokens.isOpen())
         return Problem{403, "open-mode",
                        "This node runs in open mode, in which clients have no identity, so it cannot count approvals: "
                        "start the nodes with a cluster key first, or leave out `approvals`.",
                        "/approvals"};
-    const QByteArrayView covers = topLevelMember(document.text, "covers");
+    const QByteArray covers = jsonString(policy.covers);
     for (const RecordPointer &other : node.store.members(ResourcePath::policies(), {}).records) {
-        if (other->name() != document.path.name() && topLevelMember(other->body(), "covers") == covers)
+        if (other->name() != policy.name && topLevelMember(other->body(), "covers") == covers)
             return Problem{409, "conflict",
                            other->pathText().toByteArray()
                                + " has the same `covers`, and only one policy can count: change that one instead.",
@@ -33,15 +35,44 @@ std::optional<Problem> checkNewPolicy(const NodeContext &node, const Document &d
     return std::nullopt;
 }
 
+/// Returns the header Nesoi-Warning for a policy that has probably a typo. It would show only when it is too late.
+QByteArray warnOfPolicy(const Store &store, const Policy &policy)
+{
+    std::vector<std::string> warnings;
+    const auto warn = [&warnings](const QByteArray &sentence) { warnings.push_back(sentence.toStdString()); };
+    const QByteArray name
+        = QByteArray(policy.covers).replace('*', "").sliced(ResourcePath::applications().text().size() + 1);
+    const Members first = store.members(ResourcePath::applications(), {.prefix = name, .limit = 1});
+    if (first.records.empty() || (!policy.covers.endsWith('*') && first.records.front()->name() != name))
+        warn("The policy protects nothing yet, because no application matches " + policy.covers + '.');
+    for (const QByteArray &client : policy.approvers + policy.emergency) {
+        if (client != "admin" && !store.accountOf(client).token)
+            warn("The policy names " + client + ", but there is no such token.");
+    }
+    const auto standsForMany = [&store](const QByteArray &client) {
+        const auto token = store.accountOf(client).token;
+        return token && token->trust && !client.contains('/');
+    };
+    if (!policy.approvers.isEmpty() && policy.approvers.size() < policy.approvals
+        && std::ranges::none_of(policy.approvers, standsForMany))
+        warn("No change can pass, because the policy needs more approvals than it has approvers.");
+    return toByteArray(joinWarnings(warnings));
+}
+
 } // namespace
 
 std::optional<Response> putPolicy(const ApiCall &call)
 {
     auto document = parseBody(call.node, *call.resource, call.request.body, documentLimits(call.node));
-    if (const auto problem = document ? checkNewPolicy(call.node, *document) : std::nullopt)
+    if (!document)
+        return Response::of(document.error());
+    const Policy policy = Policy::parse(document->text).value_or(Policy());
+    if (const auto problem = checkNewPolicy(call.node, policy))
         return Response::of(*problem);
-    return submitWrite(call.node, prepareWrite(call, WriteRequest::Operation::Put, std::move(document)),
-                       call.request.isAlone);
+    auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
+    if (write)
+        write->warning = warnOfPolicy(call.node.store, policy);
+    return submitWrite(call.node, std::move(write), call.request.isAlone);
 }
 
 std::optional<Response> getPolicyOfApplication(const ApiCall &call)
