@@ -17,7 +17,8 @@ namespace
 {
 
 constexpr std::chrono::milliseconds proposalRequestInterval = 200ms; ///< Also if a node does not wait
-constexpr std::chrono::seconds maxReactionTime = 5s; ///< For the leader to react to an approval or a rejection
+/// For the leader to react to an approval or a rejection. If it finds no instance, it looks again for 5 s.
+constexpr std::chrono::seconds maxReactionTime = 10s;
 constexpr std::chrono::seconds maxArrivalTime = 30s; ///< For a rollout to reach a node that knows of its start
 
 } // namespace

@@ -47,7 +47,8 @@ std::string ProposalRecord::stateLine(const std::string &application) const
     switch (state) {
     case State::Waiting:
         if (missing == 0)
-            return "Waiting for the leader, and for a value of each metric from Prometheus: nesoi rollout "
+            return "Waiting for the leader, which checks the instances and asks Prometheus for any metric: nesoi "
+                   "rollout "
                 + application;
         return "Waiting for " + std::to_string(missing) + (approvedBy.empty() ? "" : " more")
             + (missing == 1 ? " approval" : " approvals") + ": nesoi approve " + application;

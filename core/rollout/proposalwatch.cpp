@@ -4,6 +4,7 @@
 #include "rollout/proposalwatch.h"
 
 #include "rollout/reviews.h"
+#include "rollout/stepwatch.h"
 #include "store/recordfields.h"
 
 #include <algorithm>
@@ -48,6 +49,7 @@ void ProposalWatch::restart()
     m_trial.reset();
     m_foundAt.reset();
     m_behindSince.reset();
+    m_unplannedSince.reset();
 }
 
 ProposalWatch::Step ProposalWatch::advance(const Moment &moment)
@@ -138,12 +140,12 @@ std::optional<ProposalWatch::Finding> ProposalWatch::examine(RolloutProposal nex
         m_trial.reset();
         return std::nullopt;
     }
-    if (auto end = m_plan ? std::nullopt : prepareStart(next, application, moment))
-        return end;
-    return start(std::move(next), rollout, moment);
+    std::optional<Finding> end = m_plan ? std::nullopt : prepareStart(next, application, moment);
+    return m_plan ? start(std::move(next), rollout, moment) : std::move(end);
 }
 
-/// Sets m_plan, or returns the end of a proposal that cannot become a rollout.
+/// Sets m_plan, or returns the end of a proposal that cannot become a rollout. It does neither while instances may
+/// return.
 std::optional<ProposalWatch::Finding>
 ProposalWatch::prepareStart(RolloutProposal next, const RecordPointer &application, const Moment &moment)
 {
@@ -156,8 +158,13 @@ ProposalWatch::prepareStart(RolloutProposal next, const RecordPointer &applicati
         m_plan = *std::move(plan);
         m_plan->proposal = next.id;
         m_plan->approvedBy = next.approvedBy;
+        m_unplannedSince.reset();
         return std::nullopt;
     }
+    // The instances may only be restarting, or have expired because the last leader has failed.
+    m_unplannedSince = m_unplannedSince.value_or(moment.now);
+    if (plan.error().type == "no-instances" && moment.now < *m_unplannedSince + StepWatch::expiryGrace)
+        return std::nullopt;
     if (!options || !mayStoreUntested(*options, plan.error()))
         return Finding{endedAs(std::move(next), ProposalState::Failed, plan.error().detail)};
     WriteRequest write{.document = next.candidate,

@@ -68,6 +68,7 @@ private:
     std::optional<ProposalState> m_foundState; ///< Of the last finding.
     std::optional<qint64> m_foundAt;
     std::optional<qint64> m_behindSince; ///< Since when the base or the policy of the proposal has been missing.
+    std::optional<qint64> m_unplannedSince; ///< Since when it has been approved, but could not be planned.
     qint64 m_dueAt = 0;
 };
 

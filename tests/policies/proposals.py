@@ -297,7 +297,7 @@ class Untested(ProposalTest):
         self.assertEqual((version["by"], version["approved_by"]), ("ci", ["oncall"]))
         self.assert_no_rollout()
 
-    def test_without_approvals_it_is_stored_at_once(self) -> None:
+    def test_without_approvals_the_leader_stores_it(self) -> None:
         self.protect(min_bake=60)
         self.remove_instances()
         self.propose("ci", UNTESTED)

@@ -56,9 +56,7 @@ struct Leader : Node {
     [[nodiscard]] RolloutProposal proposal() const { return RolloutProposal::parse(*store.find(proposalPath)).value(); }
     [[nodiscard]] QByteArray approvers() const
     {
-        QByteArrayList names = ReviewTally::of(store, proposal(), store.policyOf(shop).get()).approvers;
-        std::ranges::sort(names);
-        return names.join(' ');
+        return ReviewTally::of(store, proposal(), store.policyOf(shop).get()).approvers.join(' ');
     }
 };
 
@@ -170,6 +168,18 @@ private Q_SLOTS:
         QCOMPARE(next.record() ? next.state() : "none", hasRollout ? "aborted" : "none");
     }
 
+    void instancesThatReturnAtOnceTryTheChange()
+    {
+        Leader node;
+        node.propose(", 'approvals': 1", {.allowUntested = "true"});
+        QCOMPARE(node.after(10), "waiting");
+        node.dead = {"a", "b", "c"};
+        node.review("bob");
+        QCOMPARE(node.after(4), "waiting");
+        node.dead.clear();
+        QCOMPARE(node.after(2), "started");
+    }
+
     void anUntestedChangeIsStoredOnce()
     {
         Leader first;
@@ -179,7 +189,7 @@ private Q_SLOTS:
         QCOMPARE(first.after(10), "waiting");
         first.review("bob");
         next.receiveProposal(first);
-        QCOMPARE(first.after(1), "stored");
+        QCOMPARE(first.after(7), "stored");
         QCOMPARE(first.config(), "2");
         QCOMPARE(approversIn(first.store.find(shop)->fields()), {"bob"});
         next.receiveFrom(first, {shop, policyPath});
