@@ -62,7 +62,6 @@ public:
 private:
     [[nodiscard]] HttpRequest fileRequest(std::string method, const std::string &path) const;
     HttpResponse sendStart(bool isDryRun);
-    RolloutResult start();
     [[nodiscard]] bool triesCandidate(const std::string &record) const;
     [[nodiscard]] bool isPending(const RolloutRecord &state) const;
     RolloutResult follow(const RolloutRecord &state);
@@ -97,11 +96,7 @@ RolloutResult RolloutStarter::run()
     m_preview = sendStart(true);
     if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body))
         m_follower.warn(*plan);
-    return start();
-}
 
-RolloutResult RolloutStarter::start()
-{
     const HttpResponse response = sendStart(false);
     logWarnings(response.warning);
     if (const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body))
@@ -166,7 +161,7 @@ RolloutResult RolloutStarter::follow(const RolloutRecord &state)
 
 RolloutResult RolloutStarter::follow(const ProposalRecord &proposal)
 {
-    if (m_proposesUntested)
+    if (m_proposesUntested && hasProblemType(m_preview, "no-instances"))
         log("Warning: no instance of " + m_path + " can try the change, so it will be stored without a rollout.");
     ProposalFollower follower(m_follower, proposal);
     return {m_options.returnsAtOnce ? follower.show() : follower.follow()};
@@ -227,8 +222,6 @@ RolloutResult RolloutStarter::handleRefusal(HttpResponse response)
     const bool mayLackLabel = !m_options.label.empty() && !hasProblemType(m_preview, "no-instances");
     if (mayLackLabel || stringMember(parseResponse(response.body), "subtype") == "no-label")
         return report(response, "Check --label, or leave it out.");
-    if (m_proposesUntested)
-        return report(response);
     return m_options.allowsUntested
         ? store()
         : report(response, "To store a change that no instance can try, add --allow-untested.");

@@ -43,7 +43,8 @@ Result<MetricGate, QByteArray> MetricGate::make(const QByteArray &name, const QB
             "The query of a metric has only the placeholders {{candidates}}, {{others}} and {{elapsed}}.");
     bool isNumber = false;
     const double number = limit.toDouble(&isNumber);
-    if (!isNumber || !(number == 0 || (std::abs(number) >= 1e-15 && std::abs(number) <= 1e15)))
+    const bool isInRange = number == 0 || (std::abs(number) >= 1e-15 && std::abs(number) <= 1e15); // NaN is not.
+    if (!isNumber || !isInRange)
         return QByteArray("A metric needs a limit: the highest value that is good, such as 0.01.");
     if (name.size() > maxMetricNameBytes || !isOneLineOfUtf8(name))
         return QByteArray("The name of a metric must be one line of at most 64 bytes.");

@@ -3,60 +3,60 @@
 
 #include "store/policyindex.h"
 
-#include "config/names.h"
 #include "resource/policy.h"
 
+#include <mutex>
+#include <shared_mutex>
 #include <utility>
 
 namespace nesoi
 {
 
-namespace
+void PolicyIndex::replace(const Record *before, const Record *after)
 {
-
-std::pair<size_t, QByteArray> rankAndPathOf(const Policy &policy)
-{
-    const bool isPrefix = policy.covers.endsWith('*');
-    const QByteArray path = policy.covers.chopped(isPrefix ? 1 : 0);
-    return {ruleRank(asStd(path), isPrefix), path};
-}
-
-} // namespace
-
-void PolicyIndex::add(const Record &policy)
-{
-    if (std::optional<Policy> parsed = Policy::parse(policy.body())) {
-        const auto [rank, path] = rankAndPathOf(*parsed);
-        m_policies[rank][path][policy.name().toByteArray()] = std::make_shared<const Policy>(*std::move(parsed));
-    }
-}
-
-void PolicyIndex::remove(const Record &policy)
-{
-    const std::optional<Policy> parsed = Policy::parse(policy.body());
-    if (!parsed)
+    if ((after ? after : before)->pathKind() != ResourceKind::Policy)
         return;
-    const auto [rank, path] = rankAndPathOf(*parsed);
-    ByPath &ofRank = m_policies[rank];
-    ofRank[path].erase(policy.name().toByteArray());
-    if (ofRank[path].empty())
-        ofRank.erase(path);
-    if (ofRank.empty())
-        m_policies.erase(rank);
+    const std::unique_lock lock(m_mutex);
+    if (const auto policy = before ? Policy::parse(before->body()) : std::nullopt)
+        m_root.set(policy->covers, before->name().toByteArray(), nullptr);
+    if (const auto policy = after ? Policy::parse(after->body()) : std::nullopt)
+        m_root.set(policy->covers, after->name().toByteArray(), std::make_shared<const Policy>(*policy));
 }
 
 PolicyPointer PolicyIndex::find(QByteArrayView application) const
 {
-    const size_t exact = ruleRank(asStd(application), false);
-    for (auto entry = m_policies.lower_bound(exact); entry != m_policies.end(); ++entry) {
-        const auto &[rank, ofRank] = *entry;
-        const QByteArrayView beginning = application.first(ofRank.begin()->first.size());
-        if (rank != exact && rank != ruleRank(asStd(beginning), true))
-            continue;
-        if (const auto found = ofRank.find(beginning); found != ofRank.end())
-            return found->second.begin()->second;
+    const std::shared_lock lock(m_mutex);
+    const ByName *longest = nullptr;
+    const Branch *branch = &m_root;
+    for (const char character : application) {
+        const auto next = branch->below.find(character);
+        branch = next == branch->below.end() ? nullptr : next->second.get();
+        if (!branch)
+            break;
+        if (!branch->ofPrefix.empty())
+            longest = &branch->ofPrefix;
     }
-    return {};
+    if (branch && !branch->ofPath.empty())
+        longest = &branch->ofPath;
+    return longest ? longest->begin()->second : nullptr;
+}
+
+void PolicyIndex::Branch::set(QByteArrayView rest, const QByteArray &name, PolicyPointer policy)
+{
+    if (rest.isEmpty() || rest.front() == '*') {
+        ByName &policies = rest.isEmpty() ? ofPath : ofPrefix;
+        if (policy)
+            policies[name] = std::move(policy);
+        else
+            policies.erase(name);
+        return;
+    }
+    std::unique_ptr<Branch> &next = below[rest.front()];
+    if (!next)
+        next = std::make_unique<Branch>();
+    next->set(rest.sliced(1), name, std::move(policy));
+    if (next->ofPrefix.empty() && next->ofPath.empty() && next->below.empty())
+        below.erase(rest.front());
 }
 
 } // namespace nesoi

@@ -127,7 +127,6 @@ RecordPointer Store::maintenanceOf(const ResourcePath &host) const
 
 PolicyPointer Store::policyOf(const ResourcePath &application) const
 {
-    const std::shared_lock lock(m_mutex);
     return m_policies.find(application.text());
 }
 
@@ -274,6 +273,7 @@ Change Store::apply(const RecordPointer &record)
     if (current)
         m_size.stored -= storedSizeOf(*current);
     m_accounts.replace(current.data(), record.data());
+    m_policies.replace(current.data(), record.data());
     m_size.revocations += int(isRevocationTombstone(record)) - int(isRevocationTombstone(current));
     if (record->isTombstone()) {
         if (live)
@@ -320,6 +320,7 @@ void Store::drop(std::span<const RecordPointer> records)
         m_parts.remove(*record);
         m_size.stored -= storedSizeOf(*record);
         m_accounts.replace(record.data(), nullptr);
+        m_policies.replace(record.data(), nullptr);
         m_size.revocations -= int(isRevocationTombstone(record));
         if (record->pathKind() == Kind::Token)
             m_firstWithSecret.erase(record->path());
@@ -458,8 +459,6 @@ void Store::count(const Record &live, qsizetype by)
     m_size.byKind[size_t(live.pathKind())] += by;
     m_size.live += by;
     m_size.bytes += by * live.body().size();
-    if (live.pathKind() == Kind::Policy)
-        by > 0 ? m_policies.add(live) : m_policies.remove(live);
 }
 
 /// Updates m_firstWithSecret with a new or outdated version of a token. current: before it is applied.

@@ -63,7 +63,7 @@ private Q_SLOTS:
         m_prometheus.setWorkingDirectory(m_folder.path());
         m_prometheus.start(u"sh"_s, {u"-c"_s, script.arg(m_port.number())});
         QByteArray log;
-        QTRY_VERIFY2((log += m_prometheus.readAllStandardError()).contains("Server is ready"), log.constData());
+        QTRY_VERIFY2(log.append(m_prometheus.readAllStandardError()).contains("Server is ready"), log.constData());
         qputenv("SSL_CERT_FILE", QFile::encodeName(m_folder.filePath(u"certificate.pem"_s)));
         QTRY_VERIFY(ask(url(), "1").value);
     }

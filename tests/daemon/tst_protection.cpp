@@ -133,8 +133,8 @@ private Q_SLOTS:
 
 private:
     [[nodiscard]] bool start() { return m_node.start({u"--cluster-key-file"_s, m_keyFile}); }
-    RawResponse send(const QByteArray &name, const QByteArray &line, const QByteArray &body = {},
-                     const QByteArray &fields = {}) const;
+    [[nodiscard]] RawResponse send(const QByteArray &name, const QByteArray &line, const QByteArray &body = {},
+                                   const QByteArray &fields = {}) const;
     void create(const QByteArray &name, bool isCovered, Change::Setup setup = Change::Nothing) const;
     [[nodiscard]] QByteArray tagOf(const QByteArray &name) const { return send(name, "GET /app/{name}").field("ETag"); }
 
@@ -166,8 +166,9 @@ void TestProtection::create(const QByteArray &name, bool isCovered, Change::Setu
     QCOMPARE(created.status, 201);
     if (setup == Change::RunningRollout) {
         const QByteArray version = jsonString(jsonOf(created)["updated_at"_L1].toString().toLatin1());
-        send(name, "PUT /srv/{name}/web1",
-             hostBody("web1", ", \"nesoi_rollout\": 1, \"using\": {\"/app/{name}\": " + version + '}'));
+        const QByteArray host
+            = hostBody("web1", ", \"nesoi_rollout\": 1, \"using\": {\"/app/{name}\": " + version + '}');
+        QCOMPARE(send(name, "PUT /srv/{name}/web1", host).status, 201);
         QCOMPARE(send(name, "POST /app/{name}/rollout?timeout=3600", "2").status, 201);
     }
     if (isCovered) {
