@@ -3,6 +3,7 @@
 
 #include "rollout/policyrules.h"
 
+#include "config/secretreferences.h"
 #include "resource/token.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
@@ -33,11 +34,12 @@ Problem protectedBy(const Policy &policy, const ResourcePath &application, const
 /// Returns whether two texts of an application differ in a field that a rollout keeps.
 bool differBesideFile(QByteArrayView one, QByteArrayView other)
 {
+    using namespace std::string_view_literals;
     const auto besideFile = [](QByteArrayView text) {
         auto object = parseCanonicalObject(text, maxStoredDepth);
-        for (const QByteArrayView key : {"config", "config_file", "updated_at"}) {
+        for (const std::string_view key : {"config"sv, "config_file"sv, "updated_at"sv, secretPinsMember}) {
             if (object)
-                object->remove(key);
+                object->remove(QByteArrayView(key));
         }
         return object ? object->members : std::vector<JsonMember>();
     };
