@@ -154,7 +154,7 @@ std::size_t endOfSecretName(std::string_view line)
     }
 }
 
-std::size_t endOfListedName(std::string_view line, const SecretNames &names)
+std::size_t endOfListedName(std::string_view line, const SecretKeyNames &names)
 {
     const auto isInWord = [line](std::size_t i) {
         return i < line.size() && line[i] != '.' && nameCharacters.find(line[i]) != std::string_view::npos;
@@ -211,7 +211,7 @@ std::string maskSecretsInText(std::string_view text)
     return masked + masker.mask(text);
 }
 
-std::string LineMasker::mask(std::string_view line, const SecretNames &names)
+std::string LineMasker::mask(std::string_view line, const SecretKeyNames &names)
 {
     const std::size_t indentation = line.find_first_not_of(" \t\r");
     if (indentation == std::string_view::npos)
@@ -234,7 +234,7 @@ std::string LineMasker::maskWithContinuation(std::string_view line)
     return std::string(line.substr(0, indentation)).append(secretMask);
 }
 
-std::string LineMasker::maskSettings(std::string_view line, std::size_t indentation, const SecretNames &names)
+std::string LineMasker::maskSettings(std::string_view line, std::size_t indentation, const SecretKeyNames &names)
 {
     constexpr int maxSecrets = 32; // The last one hides the rest of the line. This limits the time.
     std::string masked;
@@ -258,7 +258,7 @@ std::string LineMasker::maskSettings(std::string_view line, std::size_t indentat
     }
 }
 
-bool LineMasker::continuesSecret(std::string_view text, std::size_t indentation, const SecretNames &names)
+bool LineMasker::continuesSecret(std::string_view text, std::size_t indentation, const SecretKeyNames &names)
 {
     if (!m_closing.empty()) {
         if (hasPart(text, m_closing))
@@ -281,7 +281,7 @@ bool LineMasker::continuesSecret(std::string_view text, std::size_t indentation,
         || (m_mayHaveValue && !words.empty() && words[0] == "value");
 }
 
-LineMasker::FoundSecret LineMasker::scan(std::string_view text, std::size_t indentation, const SecretNames &names)
+LineMasker::FoundSecret LineMasker::scan(std::string_view text, std::size_t indentation, const SecretKeyNames &names)
 {
     const std::size_t pem = text.rfind("-----BEGIN");
     if (pem != std::string_view::npos && hasPart(text.substr(pem), "PRIVATE KEY")

@@ -16,7 +16,7 @@ namespace nesoi
 {
 
 using WordList = std::initializer_list<std::string_view>;
-using SecretNames = std::set<std::string_view>;
+using SecretKeyNames = std::set<std::string_view>;
 
 inline constexpr std::string_view nameCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.";
 
@@ -35,7 +35,7 @@ inline constexpr std::string_view nameCharacters = "abcdefghijklmnopqrstuvwxyzAB
 /// Returns the position after the first secret name of a line, or npos. A folder, a host or a password is no such name.
 [[nodiscard]] std::size_t endOfSecretName(std::string_view line);
 /// Returns the position after the first of these names in a line, or npos. A name may have any characters.
-[[nodiscard]] std::size_t endOfListedName(std::string_view line, const SecretNames &names);
+[[nodiscard]] std::size_t endOfListedName(std::string_view line, const SecretKeyNames &names);
 /// Returns whether a text is a full line of PEM. If a key is split into members or elements, its heading is elsewhere.
 [[nodiscard]] bool isLineOfPem(std::string_view text);
 
@@ -44,7 +44,7 @@ class LineMasker
 {
 public:
     /// names: further secret names for this line. An empty one makes all of it secret.
-    std::string mask(std::string_view line, const SecretNames &names = {});
+    std::string mask(std::string_view line, const SecretKeyNames &names = {});
 
     /// Masks the line that mask() got last as a whole. The lines that are indented further become secret, too.
     std::string maskWithContinuation(std::string_view line);
@@ -56,12 +56,12 @@ private:
     };
 
     /// Masks what follows the secret names of a line, and the passwords of its URLs.
-    std::string maskSettings(std::string_view line, std::size_t indentation, const SecretNames &names);
+    std::string maskSettings(std::string_view line, std::size_t indentation, const SecretKeyNames &names);
 
-    bool continuesSecret(std::string_view text, std::size_t indentation, const SecretNames &names);
+    bool continuesSecret(std::string_view text, std::size_t indentation, const SecretKeyNames &names);
 
     /// Notes how a secret of this line may continue. Returns its place.
-    FoundSecret scan(std::string_view text, std::size_t indentation, const SecretNames &names);
+    FoundSecret scan(std::string_view text, std::size_t indentation, const SecretKeyNames &names);
 
     /// Returns the text that ends a value on a later line. Returns nothing if the value ends on this one.
     static std::string closingOf(std::string_view value);

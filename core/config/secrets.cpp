@@ -107,8 +107,8 @@ struct FileSecrets {
         return hasName ? masked : masker.maskWithContinuation(line);
     }
 
-    SecretNames names;
-    SecretNames anchors; ///< Those of the names that count in each line.
+    SecretKeyNames names;
+    SecretKeyNames anchors; ///< Those of the names that count in each line.
     std::map<std::size_t, bool> lines; ///< For each line in which values begin, whether one of them is a secret.
 };
 
@@ -133,7 +133,8 @@ ConfigValue maskedShape(const ConfigValue &value)
 
 /// Adds the names of the properties that a schema may mark `writeOnly`. name: of the property that it describes.
 /// followsReferences: each `$ref` counts as such a mark.
-void collectWriteOnlyNames(const ConfigValue &schema, std::string_view name, bool followsReferences, SecretNames &names)
+void collectWriteOnlyNames(const ConfigValue &schema, std::string_view name, bool followsReferences,
+                           SecretKeyNames &names)
 {
     for (const ConfigValue &child : schema.children) {
         if (schema.key == "properties" || schema.key == "definitions" || schema.key == "$defs")
@@ -206,7 +207,7 @@ public:
     }
 
     /// Returns nothing if it is not sure about a line. names: those of secrets, for its comments.
-    [[nodiscard]] std::optional<std::string> mask(std::string_view line, const SecretNames &names) const
+    [[nodiscard]] std::optional<std::string> mask(std::string_view line, const SecretKeyNames &names) const
     {
         auto position = static_cast<std::size_t>(line.data() - m_text.data());
         const std::size_t end = position + line.size();
