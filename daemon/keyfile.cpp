@@ -23,6 +23,11 @@ namespace nesoi
 namespace
 {
 
+QString keyKindName(KeyFile::Kind kind)
+{
+    return kind == KeyFile::Kind::Cluster ? u"cluster"_s : u"secrets"_s;
+}
+
 /// Returns the text of a key file without its comments. All lines keep their numbers.
 QByteArray withoutKeyComments(const QByteArray &text)
 {
@@ -47,31 +52,33 @@ bool syncWithFolder(const QFile &file)
 
 } // namespace
 
-KeyFile::KeyFile(QString file, const ClusterKeys &keys)
-    : m_file(std::move(file))
+KeyFile::KeyFile(Kind kind, QString file, const ClusterKeys &keys)
+    : m_kind(kind)
+    , m_file(std::move(file))
     , m_tokens(keys.adminTokens())
 {
 }
 
-Result<ClusterKeys, QString> KeyFile::read(const QString &file)
+Result<ClusterKeys, QString> KeyFile::read(Kind kind, const QString &file)
 {
     const auto text = readTextFile(file);
     if (!text)
-        return u"The cluster key file %1 cannot be read (%2): name a file that this user may read, or make one with "
-               "--new-cluster-key. For a Secret of Kubernetes, set fsGroup in the pod."_s.arg(file, text.error());
+        return u"The %3 key file %1 cannot be read (%2): name a file that this user may read, or make one with "
+               "--new-%3-key. For a Secret of Kubernetes, set fsGroup in the pod."_s.arg(file, text.error(),
+                                                                                         keyKindName(kind));
     if (const auto advice = checkPermissions(file))
         return *advice;
     auto keys = ClusterKeys::parse(withoutKeyComments(*text));
     if (!keys)
-        return u"The cluster key file %1 is not valid: %2"_s.arg(file, keys.error());
+        return u"The %1 key file %2 is not valid: %3"_s.arg(keyKindName(kind), file, keys.error());
     return keys;
 }
 
-std::optional<QString> KeyFile::create(const QString &file)
+std::optional<QString> KeyFile::create(Kind kind, const QString &file)
 {
     QFile keyFile(file);
     const QByteArray line = ClusterKeys::newLine();
-    const QString failure = u"The cluster key file %1 cannot be created: %2."_s;
+    const QString failure = u"The "_s + keyKindName(kind) + u" key file %1 cannot be created: %2."_s;
     if (!keyFile.open(QFile::WriteOnly | QFile::NewOnly, QFile::ReadOwner | QFile::WriteOwner))
         return failure.arg(file, keyFile.errorString());
     const bool isWritten = keyFile.write(line) == line.size() && keyFile.flush();
@@ -96,7 +103,7 @@ void KeyFile::readAgain()
 {
     if (isReadableOnlyOnce(m_file))
         return;
-    const auto keys = read(m_file);
+    const auto keys = read(m_kind, m_file);
     if (!keys) {
         if (std::exchange(m_loggedError, keys.error()) != keys.error())
             qCWarning(lcNode, "%ls The previous keys stay in use.", qUtf16Printable(keys.error()));
@@ -105,7 +112,8 @@ void KeyFile::readAgain()
     m_loggedError.clear();
     if (std::exchange(m_tokens, keys->adminTokens()) == keys->adminTokens())
         return;
-    qCInfo(lcNode, "The cluster key file has changed. Number of keys: %lld.", qlonglong(m_tokens.size()));
+    qCInfo(lcNode, "The %ls key file has changed. Number of keys: %lld.", qUtf16Printable(keyKindName(m_kind)),
+           qlonglong(m_tokens.size()));
     Q_EMIT changed(*keys);
 }
 

@@ -14,7 +14,7 @@
 namespace nesoi
 {
 
-/// The file with the cluster keys.
+/// The file with the cluster keys, or the one with the secrets keys.
 ///
 /// Threads: one.
 class KeyFile : public QObject
@@ -22,13 +22,15 @@ class KeyFile : public QObject
     Q_OBJECT
 
 public:
+    enum class Kind : quint8 { Cluster, Secrets };
+
     /// keys: what read() has returned.
-    KeyFile(QString file, const ClusterKeys &keys);
+    KeyFile(Kind kind, QString file, const ClusterKeys &keys);
 
     /// Returns the keys in a file. Refuses one that all users can read or write. The error is a sentence.
-    [[nodiscard]] static Result<ClusterKeys, QString> read(const QString &file);
+    [[nodiscard]] static Result<ClusterKeys, QString> read(Kind kind, const QString &file);
     /// Creates a file with a new key, which only its owner can read. Returns why that was not possible.
-    [[nodiscard]] static std::optional<QString> create(const QString &file);
+    [[nodiscard]] static std::optional<QString> create(Kind kind, const QString &file);
     /// Returns a sentence with advice if all users can read or write a file with a key of any kind.
     [[nodiscard]] static std::optional<QString> checkPermissions(const QString &file);
 
@@ -39,6 +41,7 @@ Q_SIGNALS:
     void changed(const nesoi::ClusterKeys &keys);
 
 private:
+    const Kind m_kind;
     const QString m_file;
     QByteArrayList m_tokens; ///< Identify the keys in use.
     QString m_loggedError;

@@ -21,6 +21,7 @@
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
+#include <list>
 #include <new>
 #include <optional>
 
@@ -70,7 +71,20 @@ void prepareProcess()
 /// Returns the keys, or none in open mode.
 Result<ClusterKeys, QString> readKeys(const Options &options)
 {
-    return options.clusterKeyFile.isEmpty() ? ClusterKeys() : KeyFile::read(options.clusterKeyFile);
+    return options.clusterKeyFile.isEmpty() ? ClusterKeys()
+                                            : KeyFile::read(KeyFile::Kind::Cluster, options.clusterKeyFile);
+}
+
+/// Returns no keys if there is no such file.
+Result<ClusterKeys, QString> readSecretsKeys(const Options &options, const ClusterKeys &clusterKeys)
+{
+    if (options.secretsKeyFile.isEmpty())
+        return ClusterKeys();
+    auto keys = KeyFile::read(KeyFile::Kind::Secrets, options.secretsKeyFile);
+    if (keys && clusterKeys.find(keys->all().front().name))
+        return u"The first key in %1 is a cluster key, so changing that would make secrets and backups unreadable: "
+               "make another one with --new-secrets-key."_s.arg(options.secretsKeyFile);
+    return keys;
 }
 
 int fail(const QString &sentence)
@@ -90,6 +104,8 @@ int check(const Options &options)
     const auto keys = readKeys(options);
     if (!keys)
         return fail(keys.error());
+    if (const auto secretsKeys = readSecretsKeys(options, *keys); !secretsKeys)
+        return fail(secretsKeys.error());
     if (!options.tlsCertificate.isEmpty()) {
         if (const auto error = TlsServer().load(options.tlsCertificate, options.tlsKey))
             return fail(*error);
@@ -138,9 +154,9 @@ void notifySystemd(Node &node)
 void notifySystemd(Node &) { }
 #endif
 
-int createClusterKey(const QString &file)
+int createKey(KeyFile::Kind kind, const QString &file)
 {
-    const auto error = KeyFile::create(file);
+    const auto error = KeyFile::create(kind, file);
     return error ? fail(*error) : Success;
 }
 
@@ -162,7 +178,11 @@ int run(const Options &options)
     const auto keys = readKeys(options);
     if (!keys)
         return fail(keys.error());
+    const auto secretsKeys = readSecretsKeys(options, *keys);
+    if (!secretsKeys)
+        return fail(secretsKeys.error());
     Node node(options, *keys);
+    node.setSecretKeys(*secretsKeys);
     if (const auto port = node.start(); !port)
         return fail(port.error());
     QObject::connect(&signals, &StopSignals::stopRequested, &node, &Node::stop);
@@ -170,13 +190,18 @@ int run(const Options &options)
     QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reopenAuditLog);
     QObject::connect(&node, &Node::stopped, QCoreApplication::instance(), &QCoreApplication::quit);
     notifySystemd(node);
-    std::optional<KeyFile> keyFile;
+    std::list<KeyFile> keyFiles;
     QTimer keyFilesTimer;
+    const auto follow = [&](KeyFile::Kind kind, const QString &file, const ClusterKeys &present, auto setKeys) {
+        const KeyFile *keyFile = &keyFiles.emplace_back(kind, file, present);
+        QObject::connect(&signals, &StopSignals::reloadRequested, keyFile, &KeyFile::readAgain);
+        QObject::connect(&keyFilesTimer, &QTimer::timeout, keyFile, &KeyFile::readAgain);
+        QObject::connect(keyFile, &KeyFile::changed, &node, setKeys);
+    };
+    if (!secretsKeys->isEmpty())
+        follow(KeyFile::Kind::Secrets, options.secretsKeyFile, *secretsKeys, &Node::setSecretKeys);
     if (!keys->isEmpty()) {
-        keyFile.emplace(options.clusterKeyFile, *keys);
-        QObject::connect(&signals, &StopSignals::reloadRequested, &*keyFile, &KeyFile::readAgain);
-        QObject::connect(&*keyFile, &KeyFile::changed, &node, &Node::setKeys);
-        QObject::connect(&keyFilesTimer, &QTimer::timeout, &*keyFile, &KeyFile::readAgain);
+        follow(KeyFile::Kind::Cluster, options.clusterKeyFile, *keys, &Node::setKeys);
         QObject::connect(&keyFilesTimer, &QTimer::timeout, &node, &Node::reloadChangedCertificate);
         keyFilesTimer.start(keyFilesInterval);
     }
@@ -228,7 +253,9 @@ int main(int argc, char *argv[])
     case Options::Action::Check:
         return check(*options);
     case Options::Action::CreateClusterKey:
-        return createClusterKey(options->newClusterKeyFile);
+        return createKey(KeyFile::Kind::Cluster, options->newKeyFile);
+    case Options::Action::CreateSecretsKey:
+        return createKey(KeyFile::Kind::Secrets, options->newKeyFile);
     case Options::Action::ShowAdminToken:
         return showAdminToken(*options);
     case Options::Action::Run:

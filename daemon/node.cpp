@@ -39,6 +39,8 @@
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/writeentrance.h"
 #include "rollout/rolloutservice.h"
+#include "secrets/oldinstances.h"
+#include "secrets/secretkeys.h"
 #include "storage/writer.h"
 #include "store/store.h"
 
@@ -168,6 +170,8 @@ struct Node::Private {
     UnreadableLogger unreadable;
     PeerSecurity security;
     EndpointPolicy hookPolicy;
+    CurrentSecretKeys secretKeys;
+    OldInstances oldInstances;
     ClusterClock clock;
     Store store;
     ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
@@ -509,6 +513,8 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .events = events,
                                                         .hookPolicy = hookPolicy,
                                                         .tokens = *tokens,
+                                                        .secretKeys = secretKeys,
+                                                        .oldInstances = oldInstances,
                                                         .corsOrigins = options.corsOrigins,
                                                         .scheme = scheme(),
                                                         .publicUrl = options.publicUrl,
@@ -541,6 +547,11 @@ void Node::setKeys(const ClusterKeys &keys)
 {
     d->security.setKeys(keys);
     d->tokens->setAdministrators(keys.adminTokens());
+}
+
+void Node::setSecretKeys(const ClusterKeys &keys)
+{
+    d->secretKeys.set(SecretKeys(keys));
 }
 
 void Node::reopenAuditLog()

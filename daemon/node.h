@@ -32,6 +32,8 @@ public:
 
     /// Replaces the keys of the cluster while the node runs.
     void setKeys(const ClusterKeys &keys);
+    /// Sets the keys of the secrets key file, before start() or while the node runs.
+    void setSecretKeys(const ClusterKeys &keys);
     /// Reads the certificate for HTTPS again. If it is faulty, logs this and keeps the previous one.
     void reloadCertificate();
     /// Calls reloadCertificate() if the certificate or its key has changed since the last attempt.

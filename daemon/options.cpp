@@ -272,7 +272,7 @@ Result<Options, QString> read(const Source &source)
                 return *fault;
         }
     }
-    if (options.action == Options::Action::CreateClusterKey)
+    if (options.action == Options::Action::CreateClusterKey || options.action == Options::Action::CreateSecretsKey)
         return options;
     if (options.action == Options::Action::ShowAdminToken)
         return options.clusterKeyFile.isEmpty() ? Result<Options, QString>(u"--admin-token needs --cluster-key-file."_s)
@@ -288,6 +288,9 @@ Result<Options, QString> read(const Source &source)
     if (!options.tlsCertificate.isEmpty() && options.clusterKeyFile.isEmpty())
         return u"--tls-cert needs --cluster-key-file: without a key, anyone may read and change all data. Make one "
                "with --new-cluster-key."_s;
+    if (!options.secretsKeyFile.isEmpty() && options.clusterKeyFile.isEmpty())
+        return u"--secrets-key-file needs --cluster-key-file: without a cluster key, anyone could read all secrets. "
+               "Make one with --new-cluster-key."_s;
     return options;
 }
 

@@ -26,7 +26,15 @@ namespace nesoi
 
 /// The settings of a node. Only main() reads the command line, the environment or a settings file.
 struct Options {
-    enum class Action : quint8 { Run, Check, ShowHelp, ShowVersion, CreateClusterKey, ShowAdminToken };
+    enum class Action : quint8 {
+        Run,
+        Check,
+        ShowHelp,
+        ShowVersion,
+        CreateClusterKey,
+        CreateSecretsKey,
+        ShowAdminToken
+    };
 
     Action action = Action::Run;
     QHostAddress address;
@@ -45,7 +53,8 @@ struct Options {
     int cutOffHoldSeconds = 600; ///< GossipSettings::holdMs. 0…86,400.
     int gossipMtu = 1400; ///< Maximum size of a datagram in bytes. 512…65,000.
     QString clusterKeyFile; ///< Empty: open mode.
-    QString newClusterKeyFile; ///< Of Action::CreateClusterKey.
+    QString secretsKeyFile; ///< Empty: this node cannot store or read the values of secrets.
+    QString newKeyFile; ///< Of Action::CreateClusterKey and Action::CreateSecretsKey.
     bool isOpen = false; ///< Accept a data file that was used with a cluster key.
     QList<Network> leaveFrom; ///< Networks besides loopback from which POST /cluster/leave is accepted.
 

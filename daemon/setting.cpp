@@ -350,11 +350,11 @@ Setting::Value settingsFilePath()
     return {u"the path of a file"_s, [](Options &, const QString &text) { return isFilePath(text); }};
 }
 
-Setting::Value newClusterKeyPath()
+Setting::Value newKeyPath(Options::Action action)
 {
-    return {u"the path of a file"_s, [](Options &options, const QString &text) {
-                options.action = Options::Action::CreateClusterKey;
-                options.newClusterKeyFile = text;
+    return {u"the path of a file"_s, [action](Options &options, const QString &text) {
+                options.action = action;
+                options.newKeyFile = text;
                 return isFilePath(text);
             }};
 }
@@ -415,6 +415,9 @@ const std::vector<Setting> &settings()
         {"Cluster"_L1, "cluster-key-file"_L1, "FILE"_L1,
          u"Encrypt messages between nodes with the keys in this file, and refuse nodes that do not have them."_s,
          filePath(&Options::clusterKeyFile)},
+        {"Cluster"_L1, "secrets-key-file"_L1, "FILE"_L1,
+         u"Encrypt and decrypt secrets with the keys in this file. It needs a cluster key."_s,
+         filePath(&Options::secretsKeyFile)},
         {"Cluster"_L1,
          "open"_L1,
          ""_L1,
@@ -543,8 +546,11 @@ const std::vector<Setting> &settings()
          "running."_s,
          actionSwitch(Action::Check), Optional, Scope::CommandLine},
         {"Other"_L1, "new-cluster-key"_L1, "FILE"_L1,
-         u"Create a file with a new cluster key. An existing file is never overwritten."_s, newClusterKeyPath(),
-         Optional, Scope::CommandLine},
+         u"Create a file with a new cluster key. An existing file is never overwritten."_s,
+         newKeyPath(Action::CreateClusterKey), Optional, Scope::CommandLine},
+        {"Other"_L1, "new-secrets-key"_L1, "FILE"_L1,
+         u"Create a file with a new secrets key. An existing file is never overwritten."_s,
+         newKeyPath(Action::CreateSecretsKey), Optional, Scope::CommandLine},
         {"Other"_L1, "admin-token"_L1, ""_L1,
          u"Print the administrator's token, which is derived from the first key of --cluster-key-file."_s,
          actionSwitch(Action::ShowAdminToken), Optional, Scope::CommandLine},

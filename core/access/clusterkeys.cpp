@@ -54,6 +54,7 @@ Result<ClusterKeys, QString> ClusterKeys::parse(QByteArrayView text)
         keys.m_keys.push_back(
             {.name = qFromBigEndian<quint32>(derive(*key, "nesoi name").data()),
              .encryption = derive(*key, "nesoi node"),
+             .storage = derive(*key, "nesoi secrets"),
              .adminToken = "nesoi_"
                  + QByteArray(reinterpret_cast<const char *>(derive(*key, "nesoi admin").data()), adminTokenBytes)
                        .toHex()});

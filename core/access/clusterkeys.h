@@ -25,6 +25,7 @@ public:
     struct Key {
         quint32 name = 0; ///< Lets nodes speak of a key without telling it.
         std::array<quint8, 32> encryption{}; ///< Encrypts messages between nodes.
+        std::array<quint8, 32> storage{}; ///< Encrypts secrets. Only the keys of the secrets key file use it.
         QByteArray adminToken; ///< With it, clients may do everything: "nesoi_" and 40 hexadecimal digits.
     };
 

@@ -24,7 +24,7 @@ bool ruleCovers(std::string_view rule, bool isPrefix, std::string_view path)
     if (isPrefix)
         return path.starts_with(rule);
     if (rule == "/")
-        return !ruleCovers("/tokens", false, path);
+        return !ruleCovers("/tokens", false, path) && !ruleCovers("/secrets", false, path);
     return path.starts_with(rule) && (path.size() == rule.size() || path[rule.size()] == '/');
 }
 

@@ -38,6 +38,22 @@ Result<Document, Problem> parseReportDocument(const ResourcePath &path, QByteArr
     return printDocument(path, *std::move(object));
 }
 
+Result<Document, Problem> refuseSecretDocument(const ResourcePath &path, QByteArrayView, const DocumentLimits &,
+                                               const DocumentContext &)
+{
+    return Problem{400, "not-a-document",
+                   "Only nodes write " + path.text() + ": send the value to " + path.collection().text() + '.'};
+}
+
+QByteArray withoutCiphertext(QByteArrayView stored, const QByteArray &)
+{
+    auto object = parseCanonicalObject(stored, maxStoredDepth);
+    if (!object)
+        return "{}\n";
+    object->remove("ciphertext");
+    return object->print();
+}
+
 } // namespace
 
 constexpr std::array<KindTraits, kindCount> resourceKinds{{
@@ -144,6 +160,17 @@ constexpr std::array<KindTraits, kindCount> resourceKinds{{
      .parse = parsePolicyDocument,
      .addedMembers = addedToAll,
      .isBulkEditable = false},
+    {.kind = Kind::Secrets, .root = "/secrets", .member = Kind::Secret},
+    {.kind = Kind::Secret, .member = Kind::SecretVersion},
+    {.kind = Kind::SecretVersion,
+     .label = "secret_version",
+     .level = 2,
+     .parse = refuseSecretDocument,
+     .show = withoutCiphertext,
+     .isListed = false,
+     .isBulkEditable = false,
+     .needsClusterKey = true,
+     .keepsTombstone = true},
     {.kind = Kind::Revocation, .isKnown = false, .needsClusterKey = true, .keepsTombstone = true},
     {.kind = Kind::Unknown, .isKnown = false, .level = 1},
     {.kind = Kind::UnknownBelowTokens, .isKnown = false, .level = 1, .needsClusterKey = true, .keepsTombstone = true},

@@ -46,6 +46,9 @@ enum class ResourceKind : quint8 {
     AllMaintenance,
     Policies,
     Policy,
+    Secrets,
+    Secret, ///< The collection of its versions.
+    SecretVersion, ///< An encrypted value (secrets/secretversion.h).
     Revocation, ///< Of the secret of a token (store/revocation.h). Clients never see it.
     Unknown, ///< A record of a later version. Nodes store it and pass it on, but clients never see it.
     UnknownBelowTokens ///< The same; like a token, it needs a cluster key, and its tombstone stays for ever.

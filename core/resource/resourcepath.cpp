@@ -120,7 +120,7 @@ ResourcePath::ResourcePath(Kind kind, QByteArray text)
     : m_text(std::move(text))
     , m_kind(kind)
 {
-    const bool hasName = isRecord() || kind == Kind::Service;
+    const bool hasName = isRecord() || kind == Kind::Service || kind == Kind::Secret;
     m_nameAt = static_cast<quint16>(hasName ? m_text.lastIndexOf('/') + 1 : m_text.size());
 }
 

@@ -44,6 +44,9 @@ namespace nesoi
 ///     /web-hooks                AllHooks (collection: the hooks of all subjects, which stand in their own Hooks, too)
 ///     /policies                 Policies (collection)
 ///     /policies/NAME            Policy
+///     /secrets                  Secrets (collection of collections)
+///     /secrets/NAME             Secret (collection)
+///     /secrets/NAME/ID          SecretVersion
 ///     /tokens                   Tokens (collection)
 ///     /tokens/NAME              Token
 ///     /tokens/_revoked.HASH     Revocation (not from parse()). Version 0.1.0 takes it for a deleted token.
@@ -78,6 +81,7 @@ public:
     [[nodiscard]] static ResourcePath allHooks() { return ResourcePath(Kind::AllHooks); }
     [[nodiscard]] static ResourcePath allMaintenance() { return ResourcePath(Kind::AllMaintenance); }
     [[nodiscard]] static ResourcePath policies() { return ResourcePath(Kind::Policies); }
+    [[nodiscard]] static ResourcePath secrets() { return ResourcePath(Kind::Secrets); }
     [[nodiscard]] static ResourcePath tokens() { return ResourcePath(Kind::Tokens); }
     /// Returns the path of a Revocation, or nothing if the hash is not 64 lower-case hexadecimal digits.
     [[nodiscard]] static std::optional<ResourcePath> revocation(QByteArrayView hash);
@@ -99,8 +103,8 @@ public:
     [[nodiscard]] bool listsPaths() const { return traits().listed.has_value(); } ///< AllHooks or AllMaintenance.
     [[nodiscard]] bool isOfHooks() const; ///< Hook, Hooks or AllHooks: shown with delivery states.
 
-    /// Returns the name of the application, the service, the host, the hook or the token. Empty for the other
-    /// collections.
+    /// Returns the name of the application, the service, the host, the hook, the secret or the token. Empty for the
+    /// other collections.
     [[nodiscard]] QByteArrayView name() const { return QByteArrayView(m_text).sliced(m_nameAt); }
 
     /// Returns the collection that contains this path: /app, /srv, /srv/NAME, …/web-hooks or /tokens. Returns the path

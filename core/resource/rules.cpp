@@ -16,13 +16,28 @@ namespace nesoi
 namespace
 {
 
-constexpr QByteArrayView everythingElse("/"); ///< All but the tokens.
+constexpr QByteArrayView everythingElse("/"); ///< All but the tokens and the secrets.
 constexpr QByteArrayView tokens("/tokens");
 constexpr QByteArrayView metrics("/metrics");
 
+bool isOfSecrets(QByteArrayView path)
+{
+    return ruleCovers("/secrets", false, asStd(path));
+}
+
+Right commonRight(Right a, Right b)
+{
+    return Right(quint8(a) & quint8(b));
+}
+
+bool includesRight(Right given, Right needed)
+{
+    return commonRight(given, needed) == needed;
+}
+
 std::optional<Right> parseRight(QByteArrayView text)
 {
-    for (const Right right : {Right::None, Right::Read, Right::Write}) {
+    for (const Right right : {Right::None, Right::Read, Right::Store, Right::Write}) {
         if (text == toText(right))
             return right;
     }
@@ -36,7 +51,8 @@ bool isRulePath(const QByteArray &path, bool isPrefix)
         return true;
     const QByteArray example = isPrefix ? path + 'x' : path;
     const auto parsed = ResourcePath::parse(example);
-    return parsed && parsed->text() == example && (example.startsWith("/app") || example.startsWith("/srv"));
+    return parsed && parsed->text() == example
+        && (example.startsWith("/app") || example.startsWith("/srv") || (isOfSecrets(example) && !parsed->isRecord()));
 }
 
 /// Returns the path of a rule with a text for each placeholder.
@@ -78,6 +94,8 @@ QByteArrayView toText(Right right)
         return "none";
     case Right::Read:
         return "read";
+    case Right::Store:
+        return "store";
     case Right::Write:
         return "write";
     }
@@ -103,12 +121,14 @@ Result<AccessRules, Problem> AccessRules::parse(const JsonMember &allow)
         if (!rule)
             return Problem{
                 400, "bad-rules",
-                "A path in `allow` must be that of a resource or a collection below /app or /srv, such as /app/shop, "
-                "or a prefix followed by \"*\", such as /app/shop*, or \"/\", /metrics or /tokens.",
+                "A path in `allow` must be that of a resource or a collection below /app, /srv or /secrets, such as "
+                "/app/shop, or a prefix followed by \"*\", such as /app/shop*, or \"/\", /metrics or /tokens.",
                 "/allow" + pointerStep(member.key)};
         const std::optional<Right> right = parseRight(member.string);
-        if (!right)
-            return Problem{400, "bad-rules", "A path in `allow` must have the value \"read\", \"write\" or \"none\".",
+        if (!right || (right == Right::Store && !isOfSecrets(rule->path)))
+            return Problem{400, "bad-rules",
+                           "A path in `allow` must have the value \"read\", \"write\" or \"none\". One of secrets may "
+                           "also have \"store\".",
                            "/allow" + pointerStep(member.key)};
         rule->right = *right;
         rules.add(*std::move(rule));
@@ -133,6 +153,11 @@ std::optional<AccessRules::Rule> AccessRules::parseRulePath(const QByteArray &te
     if (rule.isPrefix)
         rule.hooks = hooksBesideHosts(rule.path);
     return rule;
+}
+
+bool AccessRules::namesSecrets() const
+{
+    return std::ranges::any_of(m_rules, isOfSecrets, &Rule::path);
 }
 
 bool AccessRules::usesClaims() const
@@ -160,11 +185,11 @@ AccessRules::withClaims(const std::function<QByteArray(const QByteArray &claim)>
         for (const Rule &other : m_rules) {
             if (other.path.size() > rule.path.indexOf('{')
                 && ruleCovers(asStd(other.path), other.isPrefix, asStd(one.path)))
-                one.right = std::min(one.right, other.right);
+                one.right = commonRight(one.right, other.right);
         }
         const auto isSame = [&one](const Rule &other) { return other.path == one.path && !other.isPrefix; };
         if (const auto same = std::ranges::find_if(filled.m_rules, isSame); same != filled.m_rules.end())
-            same->right = std::min(same->right, one.right);
+            same->right = commonRight(same->right, one.right);
         else
             filled.add(std::move(one));
     }
@@ -177,7 +202,7 @@ std::map<QByteArray, QByteArray> AccessRules::inferClaims(Right right, const QBy
     std::map<QByteArray, QByteArray> claims;
     for (const Rule &rule : m_rules) {
         const QByteArrayList patterns = rule.path.split('/');
-        bool covers = rule.right >= right && patterns.size() <= names.size();
+        bool covers = includesRight(rule.right, right) && patterns.size() <= names.size();
         QByteArrayList values;
         for (qsizetype i = 0; covers && i < patterns.size(); ++i) {
             const QByteArrayList ends = patterns[i].split('{');
@@ -227,23 +252,24 @@ Right AccessRules::rightAt(QByteArrayView path) const
     for (const Rule &rule : m_rules) {
         if (!ruleCovers(asStd(rule.path), rule.isPrefix, asStd(path)))
             continue;
-        limit = std::min(limit, rule.right);
+        limit = commonRight(limit, rule.right);
         if (rule.hooks.isEmpty() || !ruleCovers(asStd(rule.hooks), false, asStd(path)))
             return limit;
     }
-    return Right::None;
+    return isOfSecrets(path) && areOfAdministrator() ? Right::Write : Right::None;
 }
 
 bool AccessRules::allows(Right right, QByteArrayView path) const
 {
-    return rightAt(path) >= right;
+    return includesRight(rightAt(path), right);
 }
 
 bool AccessRules::allowsAllBelow(QByteArrayView path, Right right) const
 {
     const QByteArray members = below(path);
     return allows(right, members) && std::ranges::none_of(m_rules, [&](const Rule &rule) {
-               return rule.right < right && rule.path.size() > members.size() && rule.path.startsWith(members);
+               return !includesRight(rule.right, right) && rule.path.size() > members.size()
+                   && rule.path.startsWith(members) && isOfSecrets(rule.path) == isOfSecrets(path);
            });
 }
 
@@ -251,8 +277,8 @@ bool AccessRules::allowsSomeBelow(QByteArrayView path, Right right) const
 {
     const QByteArray members = below(path);
     return allows(right, members) || std::ranges::any_of(m_rules, [&](const Rule &rule) {
-               return rule.right >= right && rule.path.startsWith(members) && rule.path != tokens
-                   && rule.path != metrics;
+               return includesRight(rule.right, right) && rule.path.startsWith(members) && rule.path != tokens
+                   && rule.path != metrics && isOfSecrets(rule.path) == isOfSecrets(path);
            });
 }
 

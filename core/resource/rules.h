@@ -19,15 +19,16 @@
 namespace nesoi
 {
 
-/// What a rule allows. Each right includes those before it.
-enum class Right : quint8 { None, Read, Write };
+/// What a rule allows. Write includes Read and Store. Only a rule for secrets can have Store alone.
+enum class Right : quint8 { None = 0, Read = 1, Store = 2, Write = Read | Store };
 [[nodiscard]] QByteArrayView toText(Right right); ///< "none", …
 
 /// The rules of a token: what it may do at which paths.
 ///
-/// The path of a rule covers this path and all below it, but "/" does not cover "/tokens". With "*" at its end, it
-/// covers every path that begins so. Of all rules that cover a path, the longest one decides. Without one, nothing is
-/// allowed. A prefix for the hosts of a service can only restrict its web-hooks.
+/// The path of a rule covers this path and all below it, but "/" covers neither "/tokens" nor "/secrets". With "*"
+/// at its end, it covers every path that begins so. Of all rules that cover a path, the longest one decides. Without
+/// one, nothing is allowed, except that an administrator may use secrets. A prefix for the hosts of a service can only
+/// restrict its web-hooks.
 ///
 /// A name in a path can contain a placeholder for a claim of a JWT: "/srv/shop/{sub}". Such a rule covers nothing until
 /// withClaims() has filled it in.
@@ -51,6 +52,7 @@ public:
     /// Returns whether the rules allow writing all tokens. Such a client can give itself every right.
     [[nodiscard]] bool areOfAdministrator() const { return allowsAllBelow("/tokens", Right::Write); }
 
+    [[nodiscard]] bool namesSecrets() const;
     [[nodiscard]] bool usesClaims() const;
     /// Returns the rules with the values of the claims, or a claim whose value cannot stand in its place. A value never
     /// lets its rule override a stricter one that singles out this value.

@@ -126,6 +126,9 @@ Result<Document, Problem> parseTokenDocument(const ResourcePath &path, QByteArra
     if (isAnonymous && rules->allows(Right::Read, "/tokens"))
         return Problem{400, "bad-rules", "Requests without a token must not read or write tokens: leave /tokens out.",
                        "/allow/~1tokens"};
+    if (isAnonymous && rules->namesSecrets())
+        return Problem{400, "bad-rules", "Requests without a token must not use secrets: leave /secrets out.",
+                       "/allow"};
     if (!isAnonymous) {
         const QByteArray hash = hashOf(context.newSecret).toHex();
         object->set({hashMember.toByteArray(), Type::String, jsonString(hash), hash});

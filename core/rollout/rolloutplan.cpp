@@ -5,6 +5,7 @@
 
 #include "config/format.h"
 #include "config/names.h"
+#include "config/secretreferences.h"
 
 #include <algorithm>
 #include <map>
@@ -32,6 +33,8 @@ public:
             return;
         m_before = *before->find("config");
         m_after = *after->find("config");
+        m_pinsBefore = secretPinsOf(*before);
+        m_pinsAfter = secretPinsOf(*after);
         for (const ConfigValue &patch : after->find("for")->children)
             m_patches.emplace(patch.key, patch);
     }
@@ -44,23 +47,30 @@ public:
         if (const auto known = m_results.find(keys); known != m_results.end())
             return known->second;
         m_budget -= m_cost * std::ssize(keys);
-        if (keys.empty() || m_budget < 0)
+        if (m_patches.empty() || m_budget < 0)
             return true;
-        return m_results[keys] = patched(m_before, keys) != patched(m_after, keys);
+        return m_results[keys] = patched(m_before, m_pinsBefore, keys) != patched(m_after, m_pinsAfter, keys);
     }
 
 private:
-    [[nodiscard]] std::string patched(ConfigValue values, const std::vector<std::string> &keys) const
+    /// Returns the values of an instance, followed by the versions of its secrets.
+    [[nodiscard]] std::string patched(ConfigValue values, const SecretPins &pins,
+                                      const std::vector<std::string> &keys) const
     {
         for (const std::string &key : keys)
             applyMergePatch(values, m_patches.at(key));
-        return printCompact(values);
+        std::string text = printCompact(values);
+        for (const std::string &name : secretsReferredIn(values))
+            text += ' ' + (pins.contains(name) ? pins.at(name) : "");
+        return text;
     }
 
     const qint64 m_cost; ///< Of applying one patch, at most.
     qint64 m_budget = qint64(64) << 20;
     ConfigValue m_before;
     ConfigValue m_after;
+    SecretPins m_pinsBefore;
+    SecretPins m_pinsAfter;
     std::map<std::string, ConfigValue> m_patches;
     std::map<std::vector<std::string>, bool> m_results;
 };

@@ -414,6 +414,8 @@ void Store::addToCollections(const RecordPointer &record, const RecordPointer &r
         m_allMaintenance.insert(record, replaced);
     if (kind == Kind::Host && !replaced)
         m_servicesHash.add(path);
+    if (kind == Kind::Host && (!replaced || replaced->changedAt != record->changedAt))
+        ++m_size.hostChanges;
     if (replaced)
         count(*replaced, -1);
     count(*record, +1);

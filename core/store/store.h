@@ -196,6 +196,7 @@ public:
         qsizetype services = 0, tombstones = 0;
         qsizetype revocations = 0; ///< They do not count as tombstones.
         qsizetype unknown = 0; ///< Live records of later versions.
+        quint64 hostChanges = 0; ///< Grows with each write of a host that is no refresh and no deletion.
         qint64 bytes = 0; ///< Total size of the live bodies.
         qint64 stored = 0; ///< Sum of storedSizeOf() over all records, including tombstones.
     };

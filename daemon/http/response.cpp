@@ -46,7 +46,7 @@ ResponseHead::ResponseHead(const Response &response, QByteArrayView date, bool c
     if (!response.entityTag.isNull())
         add("ETag", response.entityTag);
     // Clients that cache a response must revalidate it with its ETag.
-    add("Cache-Control", response.isPrivate ? "private, no-cache" : "no-cache");
+    add("Cache-Control", response.isSecret ? "no-store" : response.isPrivate ? "private, no-cache" : "no-cache");
     for (const auto &[name, value] : response.fields)
         add(name, value);
     if (close || http10)

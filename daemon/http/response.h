@@ -31,6 +31,7 @@ struct Response {
     /// HTTP/1.0: until the connection closes.)
     bool isStream = false;
     bool isPrivate = false; ///< Caches that several clients share must not store it.
+    bool isSecret = false; ///< No cache may store it.
     BodySourceFactory source{}; ///< If set, it makes the body.
     std::shared_ptr<const Problem> problem{}; ///< What of() has printed, for the logs. Otherwise null.
 

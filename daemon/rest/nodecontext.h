@@ -33,6 +33,7 @@ class AuditLog;
 class BackupService;
 class CompareServer;
 class ConsulCache;
+class CurrentSecretKeys;
 class DnsServer;
 class EndpointPolicy;
 class GossipService;
@@ -41,6 +42,7 @@ class HookService;
 template <typename Value>
 class HostTables;
 class JwtVerifier;
+class OldInstances;
 class PeerSecurity;
 struct PrometheusHost;
 class RepresentationCache;
@@ -86,6 +88,8 @@ struct NodeContext {
     EventBuffer &events;
     const EndpointPolicy &hookPolicy; ///< Decides whether a web-hook may be registered with an address.
     const TokenIndex &tokens;
+    const CurrentSecretKeys &secretKeys;
+    OldInstances &oldInstances;
     const QByteArrayList &corsOrigins; ///< Options::corsOrigins.
     QByteArray scheme; ///< "http", or "https" if the node has a certificate.
     const QByteArray &publicUrl; ///< Options::publicUrl.

@@ -9,6 +9,7 @@
 #include "rest/handlers/clusterhandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
+#include "secrets/secretversion.h"
 #include "writes/writecodec.h"
 
 #include <QRegularExpression>
@@ -51,6 +52,8 @@ constexpr auto routeTable = [] {
         {Post, "/app/{name}/rollout/approve", Access::Reading, postApproval},
         {Post, "/app/{name}/rollout/reject", Access::Reading, postRejection},
         {Get, "/app/{name}/policy", Access::Resource, getPolicyOfApplication},
+        {Get, "/secret-values", Access::EachSecret, getSecretValues},
+        {Get, "/app/{name}/secrets", Access::Resource, getSecretsOfApplication},
         {Get, "/srv/{name}/{host}/report", Access::Resource, getResource},
         {Put, "/srv/{name}/{host}/report", Access::Resource, putRecord},
         {Get, "/app/{name}/schema", Access::Resource, getResource},
@@ -106,6 +109,11 @@ constexpr auto routeTable = [] {
         {Get, "/policies/{name}", Access::Resource, getResource},
         {Put, "/policies/{name}", Access::ResourceOfAdministrator, putPolicy},
         {Delete, "/policies/{name}", Access::ResourceOfAdministrator, deleteRecord},
+        {Get, "/secrets", Access::Resource, getSecrets},
+        {Get, "/secrets/{name}", Access::Resource, getSecret},
+        {Put, "/secrets/{name}", Access::Resource, putSecret, SecretVersion::maxValueBytes},
+        {Get, "/secrets/{name}/{version}", Access::Resource, getSecretValue},
+        {Delete, "/secrets/{name}/{version}", Access::Resource, deleteSecretVersion},
         {Get, "/leftovers", Access::Administrator, getLeftovers},
         {Get, "/", Access::AnyToken, getIndex},
     });

@@ -72,11 +72,12 @@ struct Work {
     [[nodiscard]] bool isEmpty() const { return requests.empty() && merges.empty() && calls.empty(); }
 };
 
-/// Returns all tokens, also deleted ones.
+/// Returns all tokens and secrets, also deleted ones.
 std::vector<RecordPointer> tokensIn(const Store &store)
 {
     std::vector<RecordPointer> tokens = store.members(ResourcePath::tokens(), {}).records;
-    for (const ResourceKind kind : {ResourceKind::Revocation, ResourceKind::UnknownBelowTokens})
+    for (const ResourceKind kind :
+         {ResourceKind::Revocation, ResourceKind::UnknownBelowTokens, ResourceKind::SecretVersion})
         std::ranges::copy(store.liveRecords(kind), std::back_inserter(tokens));
     std::ranges::copy_if(store.tombstones(), std::back_inserter(tokens),
                          [](const RecordPointer &tombstone) { return tombstone->traits().needsClusterKey; });

@@ -78,9 +78,23 @@ std::optional<QByteArray> missingRightToWatch(const AccessRules &rules, const Re
     return mayWatch ? std::nullopt : std::optional(named(Right::Read, subject.text()));
 }
 
+/// Lists contain no value, so each of the two rights is enough to see them.
+std::optional<QByteArray> missingRightToSecrets(const AccessRules &rules, const RequestHead &head,
+                                                const ResourcePath &path)
+{
+    if (path.isRecord() || !head.isReading())
+        return missingRightTo(head.isReading() ? Right::Read : Right::Store, rules,
+                              path.isRecord() ? path.collection() : path);
+    const bool seesList
+        = rules.allowsSomeBelow(path.text(), Right::Read) || rules.allowsSomeBelow(path.text(), Right::Store);
+    return seesList ? std::nullopt : std::optional("read or " + named(Right::Store, path.text()));
+}
+
 /// Returns the right that is missing to access a resource or a collection.
 std::optional<QByteArray> missingRight(const AccessRules &rules, const RequestHead &head, const ResourcePath &path)
 {
+    if (path.text().startsWith("/secrets"))
+        return missingRightToSecrets(rules, head, path);
     const Right right = head.isReading() ? Right::Read : Right::Write;
     const bool isAllowed = path.isRecord() ? rules.allows(right, path.text())
         : head.isReading()                 ? rules.allowsSomeBelow(scopeOf(path), right)
@@ -146,6 +160,7 @@ std::optional<QByteArray> missingRight(const Token &token, const Request &reques
             return named(Right::Write, "/");
         break;
     case Access::AnyToken:
+    case Access::EachSecret:
     case Access::Everybody: // These three need no token.
     case Access::EverybodyWithoutTls:
     case Access::Members:

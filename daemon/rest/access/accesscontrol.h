@@ -31,6 +31,7 @@ enum class Access : quint8 {
     SomeHosts, ///< `read` on something below /srv. The handler leaves out the rest.
     Consul, ///< `read` on the ConsulQuery::scope, as for Resource. Without a scope like AnyToken.
     SomeWrite, ///< `write` on something. The handler checks each resource.
+    EachSecret, ///< Like AnyToken. The handler checks each secret.
     Metrics, ///< `read` on /metrics.
     Administrator, ///< `write` on all of /tokens. Such a client can give itself every right.
     ResourceOfAdministrator, ///< The same, and the path is that of a resource.

@@ -21,7 +21,8 @@ constexpr qsizetype maxFormerNames = 10'000;
 
 bool concernsTokens(const Change &change)
 {
-    return change.after->traits().needsClusterKey && change.kind != Change::Kind::Stale;
+    return change.after->traits().needsClusterKey && change.after->pathKind() != ResourceKind::SecretVersion
+        && change.kind != Change::Kind::Stale;
 }
 
 /// token: null to remove it.

@@ -7,6 +7,7 @@
 #include "http/requestbody.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/pinning.h"
 
 namespace nesoi
 {
@@ -71,7 +72,7 @@ std::optional<Response> putFile(const ApiCall &call)
     auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
     if (write)
         write->derivation = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{current, derive});
-    return submitWrite(call.node, std::move(write), call.request.isAlone);
+    return submitWrite(call.node, pinWrite(call, std::move(write)), call.request.isAlone);
 }
 
 } // namespace nesoi

@@ -13,6 +13,7 @@
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/pinning.h"
 #include "rest/writes/writeentrance.h"
 #include "store/batch.h"
 
@@ -176,7 +177,7 @@ Result<WriteRequest, Problem> prepareBatchWrite(const ApiCall &call, const Batch
         : prepareWrite(call, Delete, Document{.path = entry.path, .text = {}});
     if (write)
         write->precondition = entry.conditions;
-    return write;
+    return pinWrite(call, std::move(write));
 }
 
 QByteArray printBatchResponse(const Response &response)

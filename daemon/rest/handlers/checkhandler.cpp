@@ -12,6 +12,7 @@
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/pinning.h"
 #include "store/batch.h"
 #include "store/entitytag.h"
 #include "store/exportdocument.h"
@@ -71,7 +72,8 @@ Result<ProposedChange, Problem> parseProposedPair(const ApiCall &call)
     if (!schemaMember || !applicationMember)
         return Problem{400, "missing-member",
                        "With ?part=both, send the fields `application` and `schema`. The schema may be null.", ""};
-    const auto application = parseBody(call.node, *call.resource, applicationMember->text, limits);
+    const auto application = pinApplication(call, parseBody(call.node, *call.resource, applicationMember->text, limits),
+                                            call.node.store.find(*call.resource));
     if (!application)
         return application.error();
     if (schemaMember->type == JsonMember::Type::Null)
@@ -94,7 +96,9 @@ Result<ProposedChange, Problem> parseProposedChange(const ApiCall &call)
     }
     if (part == "both")
         return parseProposedPair(call);
-    const auto document = part ? parseProposedSchema(call, call.request.body) : parseProposedApplication(call);
+    const auto document = part
+        ? parseProposedSchema(call, call.request.body)
+        : pinApplication(call, parseProposedApplication(call), call.node.store.find(*call.resource));
     if (!document)
         return document.error();
     const bool isHidden = hasHiddenCounterpart(call.access, document->path);

@@ -83,6 +83,15 @@ std::optional<Response> getLeftovers(const ApiCall &call);
 // policyhandler.cpp
 std::optional<Response> putPolicy(const ApiCall &call);
 std::optional<Response> getPolicyOfApplication(const ApiCall &call);
+// secrethandler.cpp
+std::optional<Response> putSecret(const ApiCall &call);
+std::optional<Response> getSecretValue(const ApiCall &call);
+std::optional<Response> getSecretValues(const ApiCall &call);
+std::optional<Response> deleteSecretVersion(const ApiCall &call);
+// secretlisthandler.cpp
+std::optional<Response> getSecrets(const ApiCall &call);
+std::optional<Response> getSecret(const ApiCall &call);
+std::optional<Response> getSecretsOfApplication(const ApiCall &call);
 // hookhandler.cpp
 std::optional<Response> getDeliveries(const ApiCall &call);
 std::optional<Response> testHook(const ApiCall &call);

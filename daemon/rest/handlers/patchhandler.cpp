@@ -8,6 +8,7 @@
 #include "resource/mergepatch.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/pinning.h"
 
 #include <memory>
 #include <utility>
@@ -91,7 +92,7 @@ std::optional<Response> patchRecord(const ApiCall &call)
         write->derivation = std::make_shared<WriteRequest::Derivation>(*std::move(derivation));
         write->buildsOnLatest = true;
     }
-    return submitWrite(call.node, std::move(write), call.request.isAlone);
+    return submitWrite(call.node, pinWrite(call, std::move(write)), call.request.isAlone);
 }
 
 } // namespace nesoi

@@ -5,6 +5,7 @@
 #include "rest/handlers/handlers.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/pinning.h"
 #include "rest/writes/writeentrance.h"
 #include "store/version.h"
 
@@ -20,7 +21,8 @@ namespace
 std::optional<Response> writeDocument(const ApiCall &call, WriteRequest::Operation operation,
                                       Result<Document, Problem> &&document)
 {
-    return submitWrite(call.node, prepareWrite(call, operation, std::move(document)), call.request.isAlone);
+    return submitWrite(call.node, pinWrite(call, prepareWrite(call, operation, std::move(document))),
+                       call.request.isAlone);
 }
 
 /// Submits a write if its text is one of the resource's versions, and otherwise responds with a Problem.
@@ -57,7 +59,7 @@ std::optional<Response> putRecord(const ApiCall &call)
 
     // What a GET returns can be sent back, also an old version. It may have been stored with other limits.
     // Compat(0.1.0): The same holds for a text with "nesoi_file", because these nodes did not check files.
-    const auto write = prepareWrite(call, operation, parseBody(call.node, path, body, storedLimits));
+    const auto write = pinWrite(call, prepareWrite(call, operation, parseBody(call.node, path, body, storedLimits)));
     return write ? submitIfKnown(call, *write, document.error()) : Response::of(document.error());
 }
 

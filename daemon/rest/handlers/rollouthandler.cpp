@@ -9,6 +9,7 @@
 #include "rest/handlers/readhandler.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/httpwrite.h"
+#include "rest/writes/pinning.h"
 #include "rollout/reviews.h"
 
 #include <QByteArrayList>
@@ -130,7 +131,8 @@ Result<RolloutStart, Problem> parseRolloutStart(const ApiCall &call)
     if (!base)
         return Problem{404, "not-found", path.text() + " does not exist: store its first version with PUT."};
     const auto members = parseFileBody(call, base);
-    auto candidate = members ? replaceConfigFile(path, base->body(), *members) : members.error();
+    auto candidate
+        = pinApplication(call, members ? replaceConfigFile(path, base->body(), *members) : members.error(), base);
     if (!candidate)
         return candidate.error();
     return RolloutStart{base, *std::move(candidate), *std::move(options), *std::move(conditions)};
@@ -192,7 +194,7 @@ std::optional<Response> postRollout(const ApiCall &call)
     QByteArrayList parameters{"format"};
     for (const auto &[name, member] : RolloutOptions::names)
         parameters.append(name);
-    const auto caller = parseRolloutCaller(call, parameters + QByteArrayList{"dry_run", "copies"});
+    const auto caller = parseRolloutCaller(call, parameters + QByteArrayList{"pin", "dry_run", "copies"});
     const auto isDryRun = call.target.flag("dry_run");
     if (!caller || !isDryRun)
         return Response::of(caller ? isDryRun.error() : caller.error());

@@ -7,6 +7,7 @@
 #include "rest/jsontext.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/pinning.h"
 #include "rollout/rollout.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
@@ -125,6 +126,10 @@ std::optional<Response> putToken(const ApiCall &call)
         const bool isUsed = document && !topLevelMember(document->text, field).isNull();
         const QByteArray feature = "A token with `" + field.toByteArray() + '`';
         if (auto problem = isUsed ? checkLevel(call.node.gossip.view()->members, identityLevel, feature) : std::nullopt)
+            return Response::of(*problem);
+    }
+    if (const auto token = document ? parseToken(document->text) : std::nullopt; token && token->rules.namesSecrets()) {
+        if (auto problem = checkSecretsLevel(call.node, "A rule for /secrets"))
             return Response::of(*problem);
     }
     auto write = prepareWrite(call, WriteRequest::Operation::Put, Result(document));

@@ -1,0 +1,172 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "secrets/pins.h"
+
+#include "config/format.h"
+#include "rollout/proposal.h"
+#include "rollout/recordmembers.h"
+#include "rollout/rollout.h"
+#include "secrets/secretversion.h"
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr size_t maxPins = 256;
+
+ConfigValue parseOrNull(std::string_view json)
+{
+    auto value = parseStrictJson(json);
+    return value ? *std::move(value) : ConfigValue();
+}
+
+/// For a write of an application, 404 and 410 would say that the application is missing.
+Problem asConflict(Problem problem)
+{
+    problem.status = 409;
+    return problem;
+}
+
+/// Chooses the pins of one write.
+class PinChooser
+{
+public:
+    PinChooser(const Store &store, const PinChoice &choice, SecretPins inRequest, const RecordPointer &base)
+        : m_store(store)
+        , m_choice(choice)
+        , m_kept(std::move(inRequest))
+        , m_base(base ? base->body() : QByteArrayView())
+        , m_hasSecrets(choice.hasKey || store.size().of(ResourceKind::SecretVersion) > 0)
+    {
+        m_kept.merge(secretPinsIn(m_base));
+    }
+
+    /// Returns whether the cluster has secrets at all.
+    [[nodiscard]] bool hasSecrets() const { return m_hasSecrets; }
+
+    /// Returns the id of a version, or an empty text if the reference is ordinary text.
+    [[nodiscard]] Result<std::string, Problem> choose(const std::string &name)
+    {
+        if (const auto given = m_choice.given.find(name); given != m_choice.given.end())
+            return given->second;
+        std::string latest = latestSecretVersion(m_store, name);
+        if (m_choice.takesLatest && !latest.empty())
+            return latest;
+        if (const auto kept = m_kept.find(name); kept != m_kept.end())
+            return kept->second;
+        if (!m_inBase)
+            m_inBase = secretsReferredBy(parseOrNull(asStd(m_base)));
+        if (m_inBase->contains(name))
+            return std::string();
+        if (!latest.empty() || m_choice.isLenient || !m_hasSecrets)
+            return latest;
+        return asConflict(noSecret(name));
+    }
+
+private:
+    const Store &m_store;
+    const PinChoice &m_choice;
+    SecretPins m_kept;
+    QByteArrayView m_base;
+    std::optional<SecretNames> m_inBase;
+    bool m_hasSecrets;
+};
+
+Result<Document, Problem> withPins(const Document &application, const SecretPins &pins)
+{
+    auto object = parseCanonicalObject(application.text, maxStoredDepth, KeyOrder::Kept);
+    if (!object)
+        return object.error();
+    ConfigValue member{ConfigValue::Type::Object};
+    for (const auto &[name, id] : pins)
+        member.set(name, ConfigValue::string(id));
+    if (pins.empty())
+        object->remove(QByteArrayView(secretPinsMember));
+    else
+        setCompact(*object, secretPinsMember.data(), JsonMember::Type::Object, toByteArray(printCompact(member)));
+    Document pinned = printDocument(application.path, *std::move(object));
+    pinned.parsedFile = application.parsedFile;
+    return pinned;
+}
+
+} // namespace
+
+bool mentionsSecrets(QByteArrayView text)
+{
+    // Each write comes here. These parts begin with a rare character, so they are quick to search.
+    return asStd(text).find("-secret(") != std::string_view::npos
+        || asStd(text).find("_secrets\": ") != std::string_view::npos;
+}
+
+SecretPins secretPinsIn(QByteArrayView text)
+{
+    static const std::string opening = "\n  \"" + std::string(secretPinsMember) + "\": {\n";
+    const std::string_view all = asStd(text);
+    const size_t begin = all.rfind(opening);
+    const size_t end = all.find("\n  }", begin);
+    if (end == std::string_view::npos)
+        return {};
+    return secretPinsOf(parseOrNull('{' + std::string(all.substr(begin, end - begin)) + "}}"));
+}
+
+Result<Document, Problem> pinSecrets(const Store &store, Document application, const RecordPointer &base,
+                                     const PinChoice &choice)
+{
+    if (!mentionsSecrets(application.text) && choice.given.empty())
+        return application;
+    const ConfigValue document = parseOrNull(asStd(application.text));
+    const SecretNames names = secretsReferredBy(document);
+    for (const auto &[name, id] : choice.given) {
+        if (!names.contains(name))
+            return Problem{400, "bad-pin",
+                           "The configuration has no reference to the secret " + toByteArray(name)
+                               + ": leave out its ?pin."};
+    }
+    PinChooser chooser(store, choice, secretPinsOf(document), base);
+    SecretPins pins;
+    for (const std::string &name : names) {
+        const auto id = chooser.choose(name);
+        if (!id)
+            return id.error();
+        if (id->empty())
+            continue;
+        if (const auto version = findSecretVersion(store, name, *id); !version)
+            return asConflict(version.error());
+        if (pins.emplace(name, *id); pins.size() > maxPins)
+            return Problem{400, "bad-pin", "An application can refer to at most 256 secrets: split it."};
+    }
+    // Without secrets, a field of this name is the user's own.
+    const bool hasOwnField = !chooser.hasSecrets() && secretPinsOf(document).empty();
+    if (pins.empty() && (hasOwnField || !document.find(secretPinsMember)))
+        return application;
+    return withPins(application, pins);
+}
+
+std::map<std::string, std::vector<SecretUse>> usesOfSecrets(const Store &store)
+{
+    std::map<std::string, std::vector<SecretUse>> uses;
+    const auto add = [&uses](const Record &record, QByteArrayView application) {
+        for (const auto &[name, id] : secretPinsIn(application))
+            uses[name].push_back({record.path(), id});
+    };
+    for (const RecordPointer &record : store.liveRecords(ResourceKind::Application))
+        add(*record, record->body());
+    for (const RecordPointer &record : store.liveRecords(ResourceKind::Rollout)) {
+        const bool hasEnded = rolloutStateOf(record->body()) > RolloutState::Promoting;
+        if (const auto rollout = hasEnded ? std::nullopt : Rollout::parse(*record))
+            add(*record, rollout->candidate.text);
+    }
+    for (const RecordPointer &record : store.liveRecords(ResourceKind::Proposal)) {
+        const bool waits = proposalStateOf(record->body()) == ProposalState::Waiting;
+        if (const auto proposal = waits ? RolloutProposal::parse(*record) : std::nullopt)
+            add(*record, proposal->candidate.text);
+    }
+    return uses;
+}
+
+} // namespace nesoi

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/secretreferences.h"
+#include "resource/document.h"
+#include "store/store.h"
+
+#include <map>
+#include <vector>
+
+// The versions of secrets that applications use (docs/reference/secrets.md).
+
+namespace nesoi
+{
+
+/// How a write chooses the pins of its application.
+struct PinChoice {
+    SecretPins given{}; ///< An empty id makes the reference ordinary text.
+    bool takesLatest = false;
+    bool hasKey = false; ///< The node has a secrets key.
+    bool isLenient = false; ///< A new reference to a secret that does not exist is ordinary text.
+    bool ignoresOldInstances = false;
+};
+
+/// Returns false if the text of an application has neither a reference nor a pin. It does not parse it.
+[[nodiscard]] bool mentionsSecrets(QByteArrayView text);
+
+/// Returns the pins in the canonical text of an application, without parsing all of it.
+[[nodiscard]] SecretPins secretPinsIn(QByteArrayView text);
+
+/// Returns an application with one pin for each of its references, or why that is not possible.
+/// base: the application that it replaces; null if there is none.
+[[nodiscard]] Result<Document, Problem> pinSecrets(const Store &store, Document application, const RecordPointer &base,
+                                                   const PinChoice &choice);
+
+/// A pin in an application, in the candidate of a rollout that has not ended, or in a proposal that waits.
+struct SecretUse {
+    ResourcePath path; ///< Of the application, the rollout or the proposal.
+    std::string version;
+};
+
+/// Returns them by the names of the secrets.
+[[nodiscard]] std::map<std::string, std::vector<SecretUse>> usesOfSecrets(const Store &store);
+
+} // namespace nesoi

@@ -1,0 +1,142 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/access/accesscontrol.h"
+#include "rest/access/requestnote.h"
+#include "rest/handlers/handlers.h"
+#include "rest/writes/httpwrite.h"
+#include "rest/writes/pinning.h"
+#include "secrets/secretversion.h"
+
+#include <QRandomGenerator>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr size_t maxValuesPerRequest = 50;
+
+Problem secretsNeedClusterKey()
+{
+    return {403, "open-mode",
+            "This node runs in open mode, in which every client could read every secret: start the nodes with a "
+            "cluster key and a secrets key first."};
+}
+
+/// A version is a new record each time, so a condition could not mean what the client expects.
+std::optional<Problem> checkSecretWrite(const ApiCall &call)
+{
+    if (!call.access)
+        return secretsNeedClusterKey();
+    if (call.request.field("If-Match") || call.request.field("If-None-Match"))
+        return Problem{400, "bad-condition", "A version of a secret never changes, so its writes take no condition."};
+    return std::nullopt;
+}
+
+/// Returns the values of all these versions, and notes each one in the audit log.
+Result<std::vector<QByteArray>, Problem> readSecrets(const ApiCall &call, const SecretPins &versions)
+{
+    if (!call.access)
+        return secretsNeedClusterKey();
+    const auto keys = call.node.secretKeys.get();
+    std::vector<QByteArray> values;
+    std::vector<RecordPointer> records;
+    for (const auto &[name, id] : versions) {
+        const ResourcePath secret = *ResourcePath::secrets().member(QByteArrayView(name));
+        if (const auto missing = missingRightTo(Right::Read, call.access->rules, secret))
+            return forbidden(*call.access, *missing);
+        const auto record = findSecretVersion(call.node.store, name, id);
+        auto value = record ? decryptSecret(*keys, *record) : record.error();
+        if (!value)
+            return value.error();
+        values.push_back(*std::move(value));
+        records.push_back(*record);
+    }
+    RequestNote note(call.node.audit, call.request, call.identity(), RequestNote::Kind::BulkRead);
+    for (const RecordPointer &record : records) {
+        note.setEntry("GET", record->pathText().toByteArray());
+        note.finish({});
+    }
+    return values;
+}
+
+std::optional<Problem> checkUnused(const ApiCall &call, const ResourcePath &version)
+{
+    const ResourcePath secret = version.collection();
+    auto uses = usesOfSecrets(call.node.store);
+    for (const SecretUse &use : uses[std::string(asStd(secret.name()))]) {
+        if (use.version == asStd(version.name()))
+            return Problem{409, "secret-in-use",
+                           (mayRead(call.access, use.path.text()) ? use.path.text() : "An application")
+                               + " uses this version, so its new instances could not start: replace it with nesoi "
+                                 "secret rotate "
+                               + secret.name().toByteArray() + " first, or add --force (with curl, ?force=true)."};
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+std::optional<Response> putSecret(const ApiCall &call)
+{
+    const NodeContext &node = call.node;
+    auto problem = checkSecretWrite(call);
+    if (problem || (problem = checkSecretsLevel(node, "A secret")))
+        return Response::of(*problem);
+    auto document = newSecretVersion(node.store, *node.secretKeys.get(), *call.resource, call.request.body,
+                                     QRandomGenerator::system()->generate64(), node.liveness.now());
+    return submitWrite(node, prepareWrite(call, WriteRequest::Operation::Create, std::move(document)), false);
+}
+
+std::optional<Response> getSecretValue(const ApiCall &call)
+{
+    const std::string name(asStd(call.resource->collection().name()));
+    std::string id(asStd(call.resource->name()));
+    if (id == "latest" && call.access && (id = latestSecretVersion(call.node.store, name)).empty())
+        return Response::of(noSecret(name));
+    const auto values = readSecrets(call, {{name, id}});
+    if (!values)
+        return Response::refusal(values.error());
+    return Response{.contentType = "text/plain; charset=utf-8",
+                    .body = values->front(),
+                    .fields = {{"Nesoi-Secret-Version", toByteArray(id)}},
+                    .isSecret = true};
+}
+
+std::optional<Response> getSecretValues(const ApiCall &call)
+{
+    const auto pins = parsePins(call.target);
+    if (pins && (pins->empty() || pins->size() > maxValuesPerRequest))
+        return Response::of({400, "bad-pin", "Name 1 to 50 versions of secrets, each with ?pin=NAME:VERSION."});
+    const auto values = pins ? readSecrets(call, *pins) : pins.error();
+    if (!values)
+        return Response::refusal(values.error());
+    CanonicalObject object;
+    auto value = values->begin();
+    for (const auto &[name, id] : *pins)
+        object.members.push_back({toByteArray(name), JsonMember::Type::String, jsonString(*value++)});
+    return Response{.body = object.print(), .isSecret = true};
+}
+
+std::optional<Response> deleteSecretVersion(const ApiCall &call)
+{
+    const ResourcePath &path = *call.resource;
+    const ResourcePath secret = path.collection();
+    const auto isForced = call.target.flag("force");
+    if (const auto problem = isForced ? checkSecretWrite(call) : isForced.error())
+        return Response::of(*problem);
+    if (const auto missing = *isForced ? missingRightTo(Right::Write, call.access->rules, secret) : std::nullopt)
+        return Response::of(forbidden(*call.access, *missing));
+    const auto record = findSecretVersion(call.node.store, asStd(secret.name()), asStd(path.name()));
+    if (!record)
+        return Response::of(record.error());
+    if (const auto problem = *isForced ? std::nullopt : checkUnused(call, path))
+        return Response::of(*problem);
+    return submitWrite(
+        call.node,
+        prepareWrite(call, WriteRequest::Operation::Delete, destroySecret(**record, call.node.liveness.now())), false);
+}
+
+} // namespace nesoi
