@@ -5,6 +5,7 @@
 
 #include "config/itemchanges.h"
 #include "config/jsonsyntax.h"
+#include "config/secretlines.h"
 
 #include <algorithm>
 #include <iterator>
@@ -136,7 +137,10 @@ private:
         const auto print = [&](const ConfigValue *value) -> std::optional<std::string> {
             if (!value)
                 return std::nullopt;
-            return hasSecret ? std::string(secretMask) : printCompact(m_secrets ? m_secrets->masked(*value) : *value);
+            if (!hasSecret)
+                return printCompact(m_secrets ? m_secrets->masked(*value) : *value);
+            const std::string shown = maskAroundReferences(value->text);
+            return shown == secretMask ? shown : printCompact(ConfigValue::string(shown));
         };
         if (before && after && (m_isExact ? areIdentical(*before, *after) : haveSameValues(*before, *after)))
             return;

@@ -4,6 +4,7 @@
 #include "config/secretlines.h"
 
 #include "config/secretforms.h"
+#include "config/secretreferences.h"
 #include "config/secrets.h"
 
 #include <vector>
@@ -128,7 +129,52 @@ std::size_t endOfSecret(std::string_view line, std::size_t nameEnd, std::size_t 
     return end != none && !hasQuotes && (isOption || beginsWithSetting(line.substr(end + 1))) ? end : none;
 }
 
+/// Puts the references of a line back. masked: its blanked form, in which masks have replaced some parts.
+std::string withReferencesShown(std::string_view line, std::string_view blanked, std::string_view masked)
+{
+    constexpr std::size_t none = std::string_view::npos;
+    std::string shown;
+    std::size_t position = 0;
+    for (bool isFirst = true;; isFirst = false) {
+        const std::size_t mask = masked.find(secretMask);
+        const std::string_view part = masked.substr(0, mask);
+        const std::size_t begin = mask == none ? blanked.rfind(part) : blanked.find(part, position);
+        if (begin == none || begin < position)
+            return shown.append(secretMask);
+        if (!isFirst)
+            shown += maskAroundReferences(line.substr(position, begin - position));
+        shown += line.substr(begin, part.size());
+        if (mask == none)
+            return shown;
+        position = begin + part.size();
+        masked.remove_prefix(mask + secretMask.size());
+    }
+}
+
 } // namespace
+
+std::string maskAroundReferences(std::string_view secret)
+{
+    const auto shown = [](std::string_view gap) {
+        return gap.find_first_not_of(" \t\r\n\"',;:[]{}") == std::string_view::npos ? gap : secretMask;
+    };
+    std::string masked;
+    std::size_t end = 0;
+    for (const SecretReference &reference : findSecretReferences(secret)) {
+        masked.append(shown(secret.substr(end, reference.begin - end)))
+            .append(secret.substr(reference.begin, reference.end - reference.begin));
+        end = reference.end;
+    }
+    return masked.append(end == 0 ? secretMask : shown(secret.substr(end)));
+}
+
+std::string withBlankedReferences(std::string_view line)
+{
+    std::string blanked(line);
+    for (const SecretReference &reference : findSecretReferences(line))
+        std::fill(blanked.data() + reference.begin, blanked.data() + reference.end, '\1');
+    return blanked;
+}
 
 bool isSecretNameOfText(std::string_view name)
 {
@@ -213,6 +259,14 @@ std::string maskSecretsInText(std::string_view text)
 
 std::string LineMasker::mask(std::string_view line, const SecretKeyNames &names)
 {
+    if (!hasPart(line, secretReferenceStart))
+        return maskBlanked(line, names);
+    const std::string blanked = withBlankedReferences(line);
+    return withReferencesShown(line, blanked, maskBlanked(blanked, names));
+}
+
+std::string LineMasker::maskBlanked(std::string_view line, const SecretKeyNames &names)
+{
     const std::size_t indentation = line.find_first_not_of(" \t\r");
     if (indentation == std::string_view::npos)
         return std::string(line);
@@ -231,7 +285,7 @@ std::string LineMasker::maskWithContinuation(std::string_view line)
 {
     const std::size_t indentation = std::min(line.find_first_not_of(" \t"), line.size());
     m_indentation = std::min(m_indentation, indentation);
-    return std::string(line.substr(0, indentation)).append(secretMask);
+    return std::string(line.substr(0, indentation)).append(maskAroundReferences(line.substr(indentation)));
 }
 
 std::string LineMasker::maskSettings(std::string_view line, std::size_t indentation, const SecretKeyNames &names)

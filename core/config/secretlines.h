@@ -39,7 +39,13 @@ inline constexpr std::string_view nameCharacters = "abcdefghijklmnopqrstuvwxyzAB
 /// Returns whether a text is a full line of PEM. If a key is split into members or elements, its heading is elsewhere.
 [[nodiscard]] bool isLineOfPem(std::string_view text);
 
+/// Masks a secret, but not the references to secrets in it, nor the quotes and separators beside them.
+[[nodiscard]] std::string maskAroundReferences(std::string_view secret);
+/// Overwrites the references to secrets with a filler, because their words would count as secret names.
+[[nodiscard]] std::string withBlankedReferences(std::string_view line);
+
 /// Masks the lines of a text in turn. It knows no syntax, only how most formats continue a value on further lines.
+/// References to secrets stay visible.
 class LineMasker
 {
 public:
@@ -54,6 +60,9 @@ private:
         std::size_t nameEnd = std::string_view::npos;
         std::size_t begin = std::string_view::npos;
     };
+
+    /// line: has no references.
+    std::string maskBlanked(std::string_view line, const SecretKeyNames &names);
 
     /// Masks what follows the secret names of a line, and the passwords of its URLs.
     std::string maskSettings(std::string_view line, std::size_t indentation, const SecretKeyNames &names);

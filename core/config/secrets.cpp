@@ -6,6 +6,7 @@
 #include "config/outline.h"
 #include "config/parsers.h"
 #include "config/secretlines.h"
+#include "config/secretreferences.h"
 #include "config/writeonly.h"
 
 #include <algorithm>
@@ -88,7 +89,7 @@ struct FileSecrets {
     {
         const bool isSecret = isInSecret || secrets.contains(value);
         lines[value.line] = lines[value.line] || isSecret;
-        if (isSecret && !isInSecret)
+        if ((isSecret && !isInSecret) || hasOnlyReferences(value))
             names.insert(name);
         for (const ConfigValue &child : value.children)
             collect(secrets, child, child.key.empty() ? name : std::string_view(child.key), isSecret);
@@ -103,7 +104,8 @@ struct FileSecrets {
             return masker.mask(line, anchors);
         // The name may be missing, as before an element of a list, or be written with escapes.
         std::string masked = masker.mask(line, names);
-        const bool hasName = std::min(endOfSecretName(line), endOfListedName(line, names)) != std::string_view::npos;
+        const std::string text = withBlankedReferences(line);
+        const bool hasName = std::min(endOfSecretName(text), endOfListedName(text, names)) != std::string_view::npos;
         return hasName ? masked : masker.maskWithContinuation(line);
     }
 
@@ -125,7 +127,8 @@ bool hasOtherLineBreaks(std::string_view text)
 /// Returns a value with the same containers, in which all keys and all other values are masked.
 ConfigValue maskedShape(const ConfigValue &value)
 {
-    ConfigValue copy = value.children.empty() ? ConfigValue::string(std::string(secretMask)) : ConfigValue{value.type};
+    ConfigValue copy
+        = value.children.empty() ? ConfigValue::string(maskAroundReferences(value.text)) : ConfigValue{value.type};
     copy.key = secretMask;
     std::ranges::transform(value.children, std::back_inserter(copy.children), maskedShape);
     return copy;
@@ -250,7 +253,8 @@ private:
 
     [[nodiscard]] std::string maskedValue(std::string_view written, const ConfigValue &value, bool isSecret) const
     {
-        const std::string text = isSecret ? std::string(secretMask) : m_copies.mask(maskSecretsInText(value.text));
+        const std::string text
+            = isSecret ? maskAroundReferences(value.text) : m_copies.mask(maskSecretsInText(value.text));
         if (!isSecret && text == value.text)
             return std::string(written);
         if (written.starts_with('"') || hasPart(text, "\n"))
@@ -287,10 +291,29 @@ bool announcesSecret(const ConfigValue &element)
     return element.text.find_first_not_of(nameCharacters) == std::string::npos && isSecretNameOfText(element.text);
 }
 
+/// Returns whether a member is `nesoi_secrets` with the pins of an application, or with the 1 of a host.
+bool isPinsMember(const ConfigValue &object, const ConfigValue &member)
+{
+    return member.key == secretPinsMember && (member.text.empty() || member.text == "1")
+        && secretPinsOf(object).size() == member.children.size();
+}
+
 } // namespace
+
+bool hasOnlyReferences(const ConfigValue &value)
+{
+    return hasPart(value.text, secretReferenceStart) && maskAroundReferences(value.text) == value.text;
+}
 
 void Secrets::add(const ConfigValue &value)
 {
+    if (hasOnlyReferences(value))
+        return;
+    if (!value.children.empty() && !secretsReferredIn(value).empty()) {
+        for (const ConfigValue &child : value.children)
+            add(child);
+        return;
+    }
     m_values.insert(&value);
     if (value.text.size() >= minDistinctBytes)
         m_texts.insert(value.text);
@@ -338,6 +361,8 @@ void Secrets::findByName(const ConfigValue &value)
         if (previous && !child.key.empty() && isRestOfPrivateKey(child, *previous))
             m_secretKeys.insert(child.key);
         previous = &child;
+        if (isPinsMember(value, child))
+            continue;
         const bool isText = child.type == ConfigValue::Type::String;
         if (isAnnounced || (isText ? isSecretNameOfText(child.key) : isSecretName(child.key))
             || (isOfKubernetes && isListed(child.key, {"data", "stringData"}))
@@ -372,7 +397,7 @@ void Secrets::findValuesInSchema(const ConfigValue &schema, bool describesSecret
 ConfigValue Secrets::masked(const ConfigValue &value) const
 {
     if (contains(value))
-        return {.type = ConfigValue::Type::String, .text = std::string(secretMask), .key = maskedKey(value)};
+        return {.type = ConfigValue::Type::String, .text = maskAroundReferences(value.text), .key = maskedKey(value)};
     ConfigValue copy{.type = value.type, .text = maskSecretsInText(value.text), .key = maskedKey(value)};
     for (const ConfigValue &child : value.children)
         copy.children.push_back(masked(child));

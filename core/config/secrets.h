@@ -27,6 +27,9 @@ inline constexpr std::string_view secretMask = "***";
 /// keeps its number of lines.
 [[nodiscard]] std::string maskSecretsInText(std::string_view text);
 
+/// Returns whether a value is a string with references to secrets, and with nothing else that could be a secret.
+[[nodiscard]] bool hasOnlyReferences(const ConfigValue &value);
+
 /// Knows which parts of some values are secrets. In doubt, a part is one. The values must outlive this object.
 class Secrets
 {
@@ -39,6 +42,7 @@ public:
     void findInApplication(const ConfigValue &document, std::span<const ConfigValue> schemas);
     /// Finds the values, such as `default`, that a JSON Schema has for secrets.
     void findInSchema(const ConfigValue &schema);
+    /// References are no secrets. So of a collection that has some, only the other values are added.
     void add(const ConfigValue &value);
 
     /// Returns whether this value is a secret as a whole. The values below a secret are not listed.

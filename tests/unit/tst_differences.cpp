@@ -104,6 +104,38 @@ private Q_SLOTS:
             QVERIFY2(!isSecretName(name), name);
     }
 
+    void referencesToSecretsStayVisible()
+    {
+        QCOMPARE(differences("password: hunter2", "password: nesoi-secret(db)"), "password: *** > 'nesoi-secret(db)'");
+        QCOMPARE(differences("{}", "token: Bearer nesoi-secret(a) x"), "token: - > '***nesoi-secret(a)***'");
+        QCOMPARE(differences("{}", "credentials: {user: shop, all: [x], pin: nesoi-secret(a)}"),
+                 "credentials: - > {'user':'***','all':'***','pin':'nesoi-secret(a)'}");
+        QCOMPARE(differences("{}", "pin: nesoi-secret(a)", "properties: {pin: {writeOnly: true}}"),
+                 "pin: - > 'nesoi-secret(a)'");
+        for (const char *line : {"postgres://shop:nesoi-secret(db)@db/shop", "requirepass nesoi-secret(redis-password)",
+                                 "  \"password\": \"nesoi-secret(db)\",\r", "use nesoi-secret(api-key) for this",
+                                 "Server=db;Password=nesoi-secret(db);Timeout=5",
+                                 "https://nesoi-secret(u):nesoi-secret(p)@db/", "mysql -pnesoi-secret(db) shop"})
+            QCOMPARE(masked(line), line);
+    }
+
+    void secretsBesideReferencesAreMasked()
+    {
+        QCOMPARE(masked("postgres://nesoi-secret(user):hunter2@db"), "postgres://nesoi-secret(user):***@db");
+        QCOMPARE(masked("postgres://shop:ab-nesoi-secret(db)-cd@db"), "postgres://shop:***nesoi-secret(db)***@db");
+        QCOMPARE(masked("password = nesoi-secret(db) # was hunter2"), "password = nesoi-secret(db)***");
+        QCOMPARE(masked("a=nesoi-secret(db) token=hunter2"), "a=nesoi-secret(db) token=***");
+        QCOMPARE(masked("password: nesoi-secret(no name)"), "password: ***");
+        QCOMPARE(masked("[credentials]\na = nesoi-secret(db)\nb = hunter2"), "[credentials]\n***nesoi-secret(db)\n***");
+    }
+
+    void onlyValidPinsAreVisible()
+    {
+        QCOMPARE(differences("{}", "nesoi_secrets: {db-password: 0123456789abcdef}"),
+                 "nesoi_secrets: - > {'db-password':'0123456789abcdef'}");
+        QCOMPARE(differences("{}", "nesoi_secrets: {db: hunter2}"), "nesoi_secrets: - > ***");
+    }
+
     void secretsAreMaskedAtEachPlace()
     {
         QCOMPARE(differences("db: {password: a}", "db: {password: b}"), "db.password: *** > ***");

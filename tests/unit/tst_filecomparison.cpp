@@ -70,6 +70,17 @@ class FileComparisonTest : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void maskedFilesShowTheirReferences()
+    {
+        QCOMPARE(maskedFile(ConfigFormat::Yaml, "secrets:\n  a: nesoi-secret(a)\n  b: hunter2\n"),
+                 "secrets:\n  a: nesoi-secret(a)\n  b: ***\n");
+        QCOMPARE(maskedFile(ConfigFormat::Yaml, "tokens:\n- &a hunter2 nesoi-secret(tokens)\n"),
+                 "tokens:\n***nesoi-secret(tokens)\n");
+        QCOMPARE(maskedFile(ConfigFormat::Json, R"x({"key": "nesoi-secret(a)", "token": "b"})x"),
+                 R"x({"key": "nesoi-secret(a)", "token": "***"})x");
+        QCOMPARE(maskedFile(ConfigFormat::Env, "PIN=1234\nPIN=nesoi-secret(a)\n"), "PIN=***\nPIN=nesoi-secret(a)\n");
+    }
+
     void aLongNumberDiffersFromItsString()
     {
         QCOMPARE(compare(ConfigFormat::Json, "[12345678901234567890123]", "[\"12345678901234567890123\"]"),
