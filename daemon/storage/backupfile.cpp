@@ -136,8 +136,24 @@ std::optional<QString> copyPages(Database &source, const QString &copy, int desc
     return result == SQLITE_DONE ? std::nullopt : std::optional(QString::fromUtf8(sqlite3_errstr(result)));
 }
 
-/// Notes when a copy was made, in microseconds since 1970. A copy of an older format stays as it is.
-bool noteTimeOfCopy(const QString &copy, qint64 time)
+/// Overwrites the replaced versions of secrets that the node has not erased yet, in the open transaction.
+bool eraseReplacedSecrets(Database &database, schema::Meta &meta)
+{
+    const std::optional<qint64> last = database.integer("SELECT coalesce(max(seq), 0) FROM log");
+    if (!last
+        || !database.run("PRAGMA secure_delete = ON; DELETE FROM log WHERE seq IN (SELECT seq FROM ("
+                         "SELECT seq, row_number() OVER (PARTITION BY path "
+                         "ORDER BY time DESC, author < 0 DESC, author DESC, fields IS NULL) AS age "
+                         "FROM log WHERE path GLOB '/secrets/*') WHERE age > 1)"))
+        return false;
+    meta.deletedRows += sqlite3_changes64(database.handle());
+    meta.lastSequence = std::max(meta.lastSequence, *last);
+    return true;
+}
+
+/// Notes when a copy was made, in microseconds since 1970, and erases its replaced secrets. A copy of an older format
+/// stays as it is.
+bool finishCopy(const QString &copy, qint64 time)
 {
     auto database = Database::open(copy, SQLITE_OPEN_READWRITE, {});
     // Compat(0.1.0): A file of version 10 or 4 is not changed.
@@ -148,7 +164,7 @@ bool noteTimeOfCopy(const QString &copy, qint64 time)
         return true; // The check of the copy reports this.
     meta->notedTime = std::max(meta->notedTime, time);
     return database->run("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; BEGIN")
-        && schema::writeMeta(*database, *meta) && database->run("COMMIT");
+        && eraseReplacedSecrets(*database, *meta) && schema::writeMeta(*database, *meta) && database->run("COMMIT");
 }
 
 /// Returns why the copy was not written. time: of the state that source reads.
@@ -164,8 +180,8 @@ std::optional<QString> writeCopy(Database &source, qint64 time, const QString &c
     constexpr off_t journalModeOffset = 18;
     if (pwrite(descriptor.get(), "\1\1", 2, journalModeOffset) != 2)
         return qt_error_string(errno);
-    if (!noteTimeOfCopy(copy, time))
-        return u"its timestamp cannot be recorded"_s;
+    if (!finishCopy(copy, time))
+        return u"the copy cannot be updated"_s;
     if (fsync(descriptor.get()) != 0)
         return qt_error_string(errno);
     return std::nullopt;

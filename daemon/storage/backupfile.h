@@ -37,7 +37,7 @@ readBackup(const QString &file, const std::function<bool(const RecordPointer &)>
 /// Copies one state of a data file while its node writes. Can be called from any thread.
 ///
 /// The copy is as large as the data file, needs no other file, and only its owner can read it. In the current format,
-/// it notes when it was made. It is written as
+/// it notes when it was made, and has no replaced version of a secret. It is written as
 /// TARGET.new, synced, and then replaces the target. Only a crash leaves TARGET.new behind. goOn: called before each
 /// megabyte; returns false to give up, which is an error.
 [[nodiscard]] std::optional<StorageError> writeBackup(const QString &dataFile, const QString &target,

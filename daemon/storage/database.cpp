@@ -15,8 +15,6 @@ namespace
 
 using namespace Qt::StringLiterals;
 
-constexpr int busyTimeoutMs = 1000;
-
 /// Returns SQLite's error message, and that of the system if there is one.
 QString reason(sqlite3 *handle)
 {

@@ -38,6 +38,10 @@ public:
         const char *start = bytes.isEmpty() ? nullptr : bytes.data();
         sqlite3_bind_blob(m_statement.get(), parameter, start, int(bytes.size()), SQLITE_STATIC);
     }
+    void bindCopyOfBlob(int parameter, QByteArrayView bytes)
+    {
+        sqlite3_bind_blob(m_statement.get(), parameter, bytes.data(), int(bytes.size()), SQLITE_TRANSIENT);
+    }
     void bindZeros(int parameter, int bytes) { sqlite3_bind_zeroblob(m_statement.get(), parameter, bytes); }
 
     /// Returns SQLITE_ROW, SQLITE_DONE or an error.
@@ -65,6 +69,8 @@ private:
 class Database
 {
 public:
+    static constexpr int busyTimeoutMs = 1000; ///< How long a call waits for other connections.
+
     /// flags: those of sqlite3_open_v2(). vfs: by name; empty: the default.
     [[nodiscard]] static Result<Database, StorageError> open(const QString &file, int flags, const QByteArray &vfs);
 

@@ -23,6 +23,7 @@ constexpr auto quietBeforePruning = 20ms;
 constexpr auto betweenSweeps = 100ms;
 constexpr size_t maxOutdated = 512;
 constexpr auto quietBeforeSweeping = 10s;
+constexpr auto betweenAttemptsToErase = 1s;
 constexpr int pruneRows = 2048; ///< At once: takes some milliseconds.
 constexpr size_t maxDropped = 10'000; ///< Tombstones at once: takes some tenths of a second.
 
@@ -40,13 +41,15 @@ LogMaintenance::LogMaintenance(SqliteLog &log, DiskHealth &disk, Store &store, c
 LogMaintenance::Time LogMaintenance::due() const
 {
     if (m_disk.isFailing())
-        return m_disk.nextProbe();
-    return m_mayHaveOldTombstones ? Time() : std::min(pruneAt(), m_periodEnd);
+        return std::min(m_disk.nextProbe(), eraseAt());
+    return m_mayHaveOldTombstones ? Time() : std::min({eraseAt(), pruneAt(), m_periodEnd});
 }
 
 void LogMaintenance::run()
 {
     m_disk.probeWhenDue();
+    if (SteadyClock::now() >= eraseAt()) // Also on a full disk: it needs little space, and frees some.
+        eraseSecrets();
     if (m_disk.isFailing())
         return;
     if (SteadyClock::now() >= pruneAt())
@@ -55,6 +58,20 @@ void LogMaintenance::run()
         endPeriod();
     if (m_mayHaveOldTombstones)
         dropTombstones();
+}
+
+// ---- Secrets
+
+LogMaintenance::Time LogMaintenance::eraseAt() const
+{
+    return m_log.hasSecretsToErase() ? m_nextAttemptToErase : Time::max();
+}
+
+void LogMaintenance::eraseSecrets()
+{
+    m_disk.run([this] { return m_log.eraseSecrets(); });
+    if (m_log.hasSecretsToErase())
+        m_nextAttemptToErase = SteadyClock::now() + betweenAttemptsToErase;
 }
 
 // ---- History and outdated rows
@@ -94,6 +111,8 @@ void LogMaintenance::finish()
 {
     if (!m_disk.isFailing() && m_log.outdatedRows() > 0)
         prune();
+    if (m_log.hasSecretsToErase())
+        eraseSecrets();
 }
 
 // ---- Old tombstones

@@ -12,7 +12,8 @@ namespace nesoi
 {
 
 /// Keeps the data file small. Deletes history beyond its budget, the outdated rows of refreshes, and old tombstones.
-/// Normally this happens while nothing else is written. Not thread-safe.
+/// Normally this happens while nothing else is written. Replaced versions of secrets are erased at once. Not
+/// thread-safe.
 class LogMaintenance
 {
 public:
@@ -32,12 +33,14 @@ public:
     void noteBatch(Time now, bool swept);
     /// Prunes the history if it has become too large to wait until nothing else is written. Call it after each batch.
     void boundHistory();
-    /// Deletes the outdated rows, because the node stops.
+    /// Deletes the outdated rows and erases replaced secrets, because the node stops.
     void finish();
 
     [[nodiscard]] quint64 droppedTombstones() const { return m_droppedTombstones; }
 
 private:
+    [[nodiscard]] Time eraseAt() const;
+    void eraseSecrets();
     [[nodiscard]] Time pruneAt() const;
     void prune();
     void endPeriod();
@@ -49,6 +52,7 @@ private:
     const ClusterClock &m_clock;
     Time m_lastBatch; ///< Time of its commit.
     Time m_lastSweep; ///< When outdated rows were deleted last.
+    Time m_nextAttemptToErase; ///< After one that a reader or the disk has prevented.
     Time m_periodEnd; ///< End of the current period of running time (TombstoneGrace).
     bool m_mayHaveOldTombstones = false;
     quint64 m_droppedTombstones = 0;

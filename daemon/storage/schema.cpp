@@ -414,6 +414,11 @@ Row toRow(const Record &record, qint64 sequence)
             .fields = record.fields()};
 }
 
+bool isOfSecret(QByteArrayView path)
+{
+    return path.startsWith("/secrets/");
+}
+
 void bindRow(Statement &statement, const Row &row)
 {
     int column = 0;
@@ -424,6 +429,13 @@ void bindRow(Statement &statement, const Row &row)
         statement.bind(++column, text);
     statement.bind(++column, qint64(checksumOf(row)));
     statement.bindBlob(++column, row.fields);
+    // When SQLite rebalances pages, it leaves copies of rows in their unused space, even with secure_delete. But it
+    // never moves what comes after the first page of a row. So a ciphertext gets a page of spaces before it: they
+    // follow the digits of `replaces`, which SQLite still reads as that number.
+    constexpr int replacesParameter = 5;
+    if (isOfSecret(row.path) && !row.body.isEmpty())
+        statement.bindCopyOfBlob(replacesParameter,
+                                 QByteArray::number(qint64(row.replaces.ticks)).leftJustified(pageSize));
 }
 
 quint32 checksumOf(const Row &row)

@@ -15,6 +15,7 @@
 #include <QFileInfo>
 #include <QHash>
 #include <QRandomGenerator>
+#include <QScopeGuard>
 
 #include <algorithm>
 #include <condition_variable>
@@ -22,6 +23,7 @@
 #include <future>
 #include <map>
 #include <mutex>
+#include <tuple>
 #include <vector>
 
 #include <sys/stat.h>
@@ -37,11 +39,10 @@ namespace
 using namespace Qt::StringLiterals;
 
 constexpr qint64 rowOverhead = 48; // Approximate size of a row without its path and body.
-constexpr int pageSize = 4096;
 
-/// secure_delete, which Debian enables, would write every pruned row once more. While SQLite moves the write-ahead log
-/// into the file, all writes wait: with 300 pages, 1 % of them wait for 5 ms under load; with the default of 1,000, for
-/// 11 ms.
+/// secure_delete, which Debian enables, would write every pruned row once more, so only erase() uses it. While SQLite
+/// moves the write-ahead log into the file, all writes wait: with 300 pages, 1 % of them wait for 5 ms under load; with
+/// the default of 1,000, for 11 ms.
 constexpr char tuning[] = "PRAGMA synchronous = FULL;"
                           "PRAGMA cache_size = -1024;"
                           "PRAGMA cell_size_check = ON;"
@@ -171,6 +172,7 @@ struct SqliteLog::Private {
     [[nodiscard]] Result<std::vector<qint64>, StorageError> rowsUpTo(std::span<const RecordPointer> records);
     [[nodiscard]] bool remove(const std::vector<qint64> &sequences, schema::Meta &after);
     [[nodiscard]] std::optional<StorageError> removeNow(const std::vector<qint64> &sequences, schema::Meta after);
+    [[nodiscard]] std::optional<StorageError> erase(const std::vector<qint64> &sequences, const schema::Meta &after);
     void noteRemoved(const schema::Meta &after);
     void overwriteTail();
 
@@ -195,6 +197,8 @@ struct SqliteLog::Private {
     qint64 failedBytes = 0; // Size of the largest rows that were refused, until the disk has taken as much.
     History history;
     std::vector<qint64> outdated; // In rows.
+    std::vector<qint64> replacedSecrets; // Their rows.
+    bool needsCheckpoint = false; // Old copies of pages may contain erased secrets.
     Statistics counters;
 };
 
@@ -337,8 +341,11 @@ std::optional<StorageError> SqliteLog::Private::read(const Settings &settings, c
     LoadedRecords records;
     auto loading = std::async(std::launch::async, [&] {
         for (auto block = records.take(); !block.empty(); block = records.take()) {
-            for (const RecordPointer &record : block)
+            for (const RecordPointer &record : block) {
                 noteChange(record, loader(record));
+                // The node may have stopped in the middle of eraseSecrets().
+                needsCheckpoint = needsCheckpoint || (hadWal && schema::isOfSecret(record->pathText()));
+            }
         }
     });
     auto error = readRows(records);
@@ -356,7 +363,7 @@ std::optional<StorageError> SqliteLog::Private::readMeta(const Settings &setting
     if (meta.hasClusterKey && !settings.hasClusterKey && !settings.mayLoseKey)
         return StorageError{
             u"The node with the data file %1 had a cluster key: start it with --cluster-key-file, or once with --open "
-            "if anyone may read and change its data from now on."_s.arg(file)};
+            "if anyone may read and change its data from now on. --open deletes its tokens and secrets."_s.arg(file)};
     meta.hasClusterKey = settings.hasClusterKey;
     lastRows = schema::readLastRows(*database);
     return std::nullopt;
@@ -466,7 +473,7 @@ std::optional<StorageError> SqliteLog::Private::append(std::span<Record *const> 
         failedBytes = std::max(failedBytes, bytes);
         return error;
     }
-    if (bytes + pageSize > failedBytes) // SQLite writes whole pages.
+    if (bytes + schema::pageSize > failedBytes) // SQLite writes whole pages.
         failedBytes = 0;
 
     for (Record *record : records)
@@ -483,7 +490,8 @@ std::optional<StorageError> SqliteLog::addHistory(std::span<const RecordPointer>
         = [](const Record &record) { return std::pair(record.version(), record.pathText().toByteArray()); };
     for (const RecordPointer &record : records) {
         const RecordPointer current = store.findIncludingTombstone(record->path());
-        if (!current || record->version() >= current->version() || record->isRefresh() || d->historyBudget == 0)
+        if (!current || record->version() >= current->version() || record->isRefresh() || d->historyBudget == 0
+            || schema::isOfSecret(record->pathText()))
             continue;
         RecordPointer &known = missing[keyOf(*record)];
         if (!known || supersedes(*record, *known))
@@ -532,10 +540,13 @@ std::optional<StorageError> SqliteLog::drop(std::span<const RecordPointer> recor
     schema::Meta after = d->meta;
     for (const RecordPointer &record : records)
         after.bounds.noteDropped(*record);
-    if (auto error = d->removeNow(*rows, after))
+    const bool hasSecrets
+        = std::ranges::any_of(records, [](const RecordPointer &one) { return schema::isOfSecret(one->pathText()); });
+    if (auto error = hasSecrets ? d->erase(*rows, after) : d->removeNow(*rows, after))
         return error;
     const auto isGone = [&](qint64 sequence) { return std::ranges::binary_search(*rows, sequence); };
-    d->counters.liveRows -= std::ssize(*rows) - d->history.remove(*rows) - qint64(std::erase_if(d->outdated, isGone));
+    const size_t replaced = std::erase_if(d->outdated, isGone) + std::erase_if(d->replacedSecrets, isGone);
+    d->counters.liveRows -= std::ssize(*rows) - d->history.remove(*rows) - qint64(replaced);
     return std::nullopt;
 }
 
@@ -671,7 +682,9 @@ void SqliteLog::Private::noteChange(const RecordPointer &record, const Change &c
         return;
     --counters.liveRows;
     const bool isCopy = change.before->version() == record->version();
-    if (superseded->isRefresh() || isCopy)
+    if (schema::isOfSecret(record->pathText()))
+        replacedSecrets.push_back(qint64(superseded->sequence));
+    else if (superseded->isRefresh() || isCopy)
         outdated.push_back(qint64(superseded->sequence));
     else
         history.add(*superseded, rowBytes(*superseded), *change.after);
@@ -714,6 +727,33 @@ std::optional<StorageError> SqliteLog::Private::removeNow(const std::vector<qint
     return std::nullopt;
 }
 
+/// Like removeNow(), and overwrites the rows with zeros.
+std::optional<StorageError> SqliteLog::Private::erase(const std::vector<qint64> &sequences, const schema::Meta &after)
+{
+    if (!database->run("PRAGMA secure_delete = ON"))
+        return database->writeError();
+    const auto restore = qScopeGuard([this] { std::ignore = database->run("PRAGMA secure_delete = OFF"); });
+    needsCheckpoint = true;
+    return removeNow(sequences, after);
+}
+
+bool SqliteLog::hasSecretsToErase() const
+{
+    return !d->replacedSecrets.empty() || d->needsCheckpoint;
+}
+
+std::optional<StorageError> SqliteLog::eraseSecrets()
+{
+    if (auto error = d->replacedSecrets.empty() ? std::nullopt : d->erase(d->replacedSecrets, d->meta))
+        return error;
+    d->replacedSecrets.clear();
+    constexpr int waitForReadersMs = 20; // All writes wait, too. A backup may read for minutes.
+    sqlite3_busy_timeout(d->database->handle(), waitForReadersMs);
+    auto error = checkpoint();
+    sqlite3_busy_timeout(d->database->handle(), Database::busyTimeoutMs);
+    return error;
+}
+
 void SqliteLog::Private::noteRemoved(const schema::Meta &after)
 {
     counters.pruned += quint64(after.deletedRows - meta.deletedRows);
@@ -744,7 +784,7 @@ std::optional<StorageError> SqliteLog::probe()
     // could succeed although the next write would fail again.
     sqlite3_wal_checkpoint_v2(d->database->handle(), "main", SQLITE_CHECKPOINT_PASSIVE, nullptr, nullptr);
     Statement put(d->database->handle(), "INSERT OR REPLACE INTO meta(key, value) VALUES('probe', ?1)");
-    put.bindZeros(1, int(d->failedBytes) + 4 * pageSize);
+    put.bindZeros(1, int(d->failedBytes) + 4 * schema::pageSize);
     if (!put.run() || !d->database->run("DELETE FROM meta WHERE key = 'probe'")) {
         const StorageError error = d->database->writeError();
         d->database->rollBack();
@@ -763,6 +803,8 @@ std::optional<StorageError> SqliteLog::checkpoint()
 {
     const int result
         = sqlite3_wal_checkpoint_v2(d->database->handle(), "main", SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
+    if (result == SQLITE_OK)
+        d->needsCheckpoint = false;
     // Another process is reading. Then the write-ahead log stays, and nothing is lost.
     if (result == SQLITE_OK || (result & 0xff) == SQLITE_BUSY)
         return std::nullopt;
@@ -819,6 +861,7 @@ SqliteLog::Statistics SqliteLog::statistics() const
     Statistics statistics = d->counters;
     statistics.historyRows = d->history.rows();
     statistics.historyBytes = d->history.bytes();
+    statistics.hasSecretsToErase = hasSecretsToErase();
     return statistics;
 }
 

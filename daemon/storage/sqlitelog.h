@@ -27,7 +27,8 @@ namespace nesoi
 
 /// The data file: an append-only log of records in SQLite (docs/internals/data-file.md). The newest row of a path is
 /// its current record; older rows are history until they are pruned (History). Refreshes of a host do not become
-/// history: when one is superseded, its row is outdated, and deleted together with one of the next writes.
+/// history: when one is superseded, its row is outdated, and deleted together with one of the next writes. Neither
+/// do versions of secrets, whose old rows are erased (eraseSecrets()).
 ///
 /// Threads: one at a time. Only one process can use a data file: it holds a lock on FILE.lock from open() to
 /// destruction.
@@ -84,8 +85,8 @@ public:
     /// Appends records in one transaction with one fsync, and sets their sequence. If there is an error, none of them
     /// was written. sweep: also deletes the outdated rows.
     [[nodiscard]] std::optional<StorageError> append(std::span<Record *const> records, bool sweep = false);
-    /// Appends old versions as history, in one transaction. Skips heartbeats, versions that are already there, and
-    /// those that are not older than the current record of their path in the store.
+    /// Appends old versions as history, in one transaction. Skips heartbeats, secrets, versions that are already there,
+    /// and those that are not older than the current record of their path in the store.
     [[nodiscard]] std::optional<StorageError> addHistory(std::span<const RecordPointer> records, const Store &store);
     /// Deletes the rows of these records and of what they superseded.
     [[nodiscard]] std::optional<StorageError> drop(std::span<const RecordPointer> records);
@@ -115,6 +116,11 @@ public:
     [[nodiscard]] bool mustPrune() const;
     /// Deletes the outdated rows and up to maxRows of the history beyond the budget, in one transaction.
     [[nodiscard]] std::optional<StorageError> prune(int maxRows);
+    /// Returns whether the files may contain the ciphertext of a secret that was replaced or dropped.
+    [[nodiscard]] bool hasSecretsToErase() const;
+    /// Overwrites these ciphertexts, and empties the write-ahead log. If another connection still reads an earlier
+    /// state, there is no error, but hasSecretsToErase() stays true.
+    [[nodiscard]] std::optional<StorageError> eraseSecrets();
     /// Tests with a write that changes nothing whether the disk accepts writes again.
     [[nodiscard]] std::optional<StorageError> probe();
     /// Returns whether the disk has refused records, and has not taken a write or a probe of that size since.
@@ -129,6 +135,7 @@ public:
         qint64 liveRows = 0;
         qint64 historyRows = 0; ///< Without outdated ones.
         qint64 historyBytes = 0;
+        bool hasSecretsToErase = false;
     };
     [[nodiscard]] Statistics statistics() const;
     /// Size of the data file and its write-ahead log. Can be called from any thread.

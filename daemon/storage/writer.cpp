@@ -73,15 +73,16 @@ struct Work {
 };
 
 /// Returns all tokens and secrets, also deleted ones.
-std::vector<RecordPointer> tokensIn(const Store &store)
+std::vector<RecordPointer> recordsNeedingClusterKey(const Store &store)
 {
-    std::vector<RecordPointer> tokens = store.members(ResourcePath::tokens(), {}).records;
-    for (const ResourceKind kind :
-         {ResourceKind::Revocation, ResourceKind::UnknownBelowTokens, ResourceKind::SecretVersion})
-        std::ranges::copy(store.liveRecords(kind), std::back_inserter(tokens));
-    std::ranges::copy_if(store.tombstones(), std::back_inserter(tokens),
+    std::vector<RecordPointer> records;
+    for (const KindTraits &traits : resourceKinds) {
+        if (traits.needsClusterKey)
+            std::ranges::copy(store.liveRecords(traits.kind), std::back_inserter(records));
+    }
+    std::ranges::copy_if(store.tombstones(), std::back_inserter(records),
                          [](const RecordPointer &tombstone) { return tombstone->traits().needsClusterKey; });
-    return tokens;
+    return records;
 }
 
 qint64 bytesOf(std::span<const WriteRequest> requests)
@@ -203,9 +204,9 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
         = [&store](const Checkpoint &checkpoint) { return !store.findIncludingTombstone(checkpoint.hook); };
     if (std::erase_if(d.checkpoints, isGone) > 0)
         d.disk.run([&d] { return d.log->keepCheckpoints(d.checkpoints, SqliteLog::OtherCheckpoints::AreDropped); });
-    if (const auto tokens = tokensIn(store); !d.acceptsTokens && !tokens.empty()) {
-        d.disk.run([&] { return d.log->drop(tokens); });
-        store.drop(tokens);
+    if (const auto refused = recordsNeedingClusterKey(store); !d.acceptsTokens && !refused.empty()) {
+        d.disk.run([&] { return d.log->drop(refused); });
+        store.drop(refused);
     }
     // Compat(0.1.0): That release has written no revocations, and has accepted edits that undo a deletion.
     Batch revocations(d.batchContext());

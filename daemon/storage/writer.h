@@ -64,8 +64,8 @@ public:
 
     /// Opens the data file and loads it into the store, on the calling thread. clock: must outlive the Writer.
     ///
-    /// Without a cluster key (SqliteLog::Settings), the Writer accepts no tokens from clients or other nodes, and
-    /// removes those in the data file. So no token can be left behind before the cluster gets a key.
+    /// Without a cluster key (SqliteLog::Settings), the Writer accepts no tokens or secrets from clients or other
+    /// nodes, and removes those in the data file. So no token can be left behind before the cluster gets a key.
     [[nodiscard]] static Result<std::unique_ptr<Writer>, StorageError>
     open(const SqliteLog::Settings &logSettings, const Settings &settings, Store &store, const ClusterClock &clock);
     ~Writer(); ///< Calls stop().
