@@ -14,6 +14,7 @@
 #include "gossip/compareserver.h"
 #include "gossip/gossipservice.h"
 #include "gossip/hostaddress.h"
+#include "gossip/secretkeyservice.h"
 #include "gossip/udptransport.h"
 #include "gossip/writeservice.h"
 #include "history/historyservice.h"
@@ -189,6 +190,7 @@ struct Node::Private {
     std::unique_ptr<SchemaChecker> schemaChecker;
     std::unique_ptr<WriteEntrance> writes;
     std::unique_ptr<CompareServer> compare;
+    std::unique_ptr<SecretKeyService> secretKeyService;
     std::unique_ptr<HistoryService> history;
     std::unique_ptr<Liveness> liveness;
     std::unique_ptr<ServiceIndex> services;
@@ -263,7 +265,8 @@ Result<quint16, QString> Node::start()
     d->liveness->start([expiry = d->expiry.get()] { expiry->wake(); });
     d->expiry->start();
     // The tokens come first: before a client receives an event or a response, the new rules are valid.
-    d->writer->start({d->tokens.get(), &d->changes, d->gossip.get(), d->feed.get(), d->rollouts.get()});
+    d->writer->start(
+        {d->tokens.get(), &d->changes, d->gossip.get(), d->feed.get(), d->rollouts.get(), d->secretKeyService.get()});
     d->gossip->start();
     d->hooks->start();
     d->history->start();
@@ -383,6 +386,7 @@ void Node::Private::join()
     schemaChecker = std::make_unique<SchemaChecker>(store, *gossip);
     writes = std::make_unique<WriteEntrance>(store, *schemaChecker, gossip->writes(), *writer);
     compare = std::make_unique<CompareServer>(options.cluster, store);
+    secretKeyService = std::make_unique<SecretKeyService>(store, secretKeys, *gossip, security);
     history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security, *writer);
     arrivals = std::make_unique<ArrivalHorizon>(steadyMicroseconds, heartbeatQueues());
     liveness = std::make_unique<Liveness>(
@@ -526,6 +530,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .schemaChecker = schemaChecker.get(),
                                                         .consul = consul.get(),
                                                         .prometheus = prometheus.get(),
+                                                        .secretKeyService = secretKeyService.get(),
                                                         .backups = backups.get(),
                                                         .dns = dns.get(),
                                                         .jwts = jwts.get(),
@@ -552,6 +557,8 @@ void Node::setKeys(const ClusterKeys &keys)
 void Node::setSecretKeys(const ClusterKeys &keys)
 {
     d->secretKeys.set(SecretKeys(keys));
+    if (d->secretKeyService)
+        d->secretKeyService->keysChanged();
 }
 
 void Node::reopenAuditLog()

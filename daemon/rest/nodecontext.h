@@ -48,6 +48,7 @@ struct PrometheusHost;
 class RepresentationCache;
 class RolloutService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class SchemaChecker;
+class SecretKeyService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class ServiceIndex; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class UnreadableLogger;
 class WriteEntrance; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
@@ -101,6 +102,7 @@ struct NodeContext {
     SchemaChecker *schemaChecker = nullptr;
     ConsulCache *consul = nullptr;
     HostTables<PrometheusHost> *prometheus = nullptr;
+    SecretKeyService *secretKeyService = nullptr;
     const BackupService *backups = nullptr; ///< Null without --backup-dir.
     const DnsServer *dns = nullptr; ///< Null without --dns-port.
     JwtVerifier *jwts = nullptr; ///< Null in open mode.
