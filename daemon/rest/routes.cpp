@@ -94,6 +94,7 @@ constexpr auto routeTable = [] {
         {Post, "/cluster/hooks", Access::Members, postHookRequest, large},
         {Post, "/cluster/history", Access::Members, postHistoryRequest, large},
         {Post, "/cluster/writes", Access::Members, postWriteRequest, maxWriteMessageBytes},
+        {Post, "/cluster/secret-keys", Access::Members, postSecretKeysRequest},
         {Get, "/discovery/prometheus", Access::SomeHosts, getPrometheusTargets},
         {Get, "/events", Access::Selection, getEvents},
         {Get, "/livez", Access::EverybodyWithoutTls, getLiveness},
@@ -114,6 +115,8 @@ constexpr auto routeTable = [] {
         {Put, "/secrets/{name}", Access::Resource, putSecret, SecretVersion::maxValueBytes},
         {Get, "/secrets/{name}/{version}", Access::Resource, getSecretValue},
         {Delete, "/secrets/{name}/{version}", Access::Resource, deleteSecretVersion},
+        {Get, "/secret-keys", Access::Administrator, getSecretKeys},
+        {Post, "/secret-keys/reencrypt", Access::Administrator, postReencryption},
         {Get, "/leftovers", Access::Administrator, getLeftovers},
         {Get, "/", Access::AnyToken, getIndex},
     });

@@ -88,6 +88,9 @@ std::optional<Response> putSecret(const ApiCall &call);
 std::optional<Response> getSecretValue(const ApiCall &call);
 std::optional<Response> getSecretValues(const ApiCall &call);
 std::optional<Response> deleteSecretVersion(const ApiCall &call);
+// secretkeyhandler.cpp
+std::optional<Response> getSecretKeys(const ApiCall &call);
+std::optional<Response> postReencryption(const ApiCall &call);
 // secretlisthandler.cpp
 std::optional<Response> getSecrets(const ApiCall &call);
 std::optional<Response> getSecret(const ApiCall &call);
@@ -104,6 +107,7 @@ std::optional<Response> postComparison(const ApiCall &call);
 std::optional<Response> postHookRequest(const ApiCall &call);
 std::optional<Response> postHistoryRequest(const ApiCall &call);
 std::optional<Response> postWriteRequest(const ApiCall &call);
+std::optional<Response> postSecretKeysRequest(const ApiCall &call);
 // statushandler.cpp
 std::optional<Response> getIndex(const ApiCall &call);
 std::optional<Response> getOpenApi(const ApiCall &call);

@@ -8,6 +8,7 @@
 #include "discovery/dnsserver.h"
 #include "gossip/clusterlogger.h"
 #include "gossip/gossipservice.h"
+#include "gossip/secretkeyservice.h"
 #include "gossip/writeservice.h"
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
@@ -143,6 +144,15 @@ void addStorage(const NodeContext &node, MetricsText &text)
     text.single("nesoi_disk_free_bytes", "gauge", "Free space on the disk with the data file.",
                 double(node.writer.diskFreeBytes()));
     text.single("nesoi_storage_ready", "gauge", "1 while the disk accepts writes.", node.writer.storageError() ? 0 : 1);
+}
+
+void addSecrets(const NodeContext &node, MetricsText &text)
+{
+    text.single("nesoi_secret_versions_without_key", "gauge", "Versions of secrets whose key this node lacks.",
+                double(node.secretKeyService->unreadableVersions()));
+    text.single("nesoi_secret_erasure_pending", "gauge",
+                "1 while the data file may still contain a destroyed or re-encrypted version of a secret.",
+                node.writer.statistics().log.hasSecretsToErase);
 }
 
 void addBackups(const BackupService::Status &backups, MetricsText &text)
@@ -452,6 +462,7 @@ std::optional<Response> getMetrics(const ApiCall &call)
     addRequests(node, text);
     addConnections(node, text);
     addStorage(node, text);
+    addSecrets(node, text);
     if (node.backups)
         addBackups(node.backups->status(), text);
     text.single("nesoi_audit_dropped_total", "counter", "Lines that are missing from the audit log.",

@@ -6,6 +6,7 @@
 #include "gossip/compareserver.h"
 #include "gossip/gossipservice.h"
 #include "gossip/hostaddress.h"
+#include "gossip/secretkeyservice.h"
 #include "gossip/writeservice.h"
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
@@ -83,6 +84,13 @@ std::optional<Response> postHistoryRequest(const ApiCall &call)
 std::optional<Response> postWriteRequest(const ApiCall &call)
 {
     return passTo(call.node.gossip.writes(), call, "bad-write-request");
+}
+
+std::optional<Response> postSecretKeysRequest(const ApiCall &call)
+{
+    return openRequest(call, [&](const PeerSecurity::IncomingRequest &opened) {
+        return binary(PeerSecurity::sealResponse(opened, call.node.secretKeyService->respondToPeer()));
+    });
 }
 
 } // namespace nesoi

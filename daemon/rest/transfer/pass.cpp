@@ -64,7 +64,7 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteAr
         problem = writer.flush();
     if (!problem)
         return writing.m_report;
-    problem->detail.prepend("Not all changes were written. Send the file again to write the rest. ");
+    problem->detail.prepend("Not all changes were written. Repeat the request to write the rest. ");
     return *std::move(problem);
 }
 
