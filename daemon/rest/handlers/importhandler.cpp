@@ -8,6 +8,7 @@
 #include "rest/transfer/transfers.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/pinning.h"
 #include "store/exportreader.h"
 
 #include <map>
@@ -22,28 +23,6 @@ namespace
 
 /// Of the text of a resource in a file. No release has stored a larger one with its default settings.
 constexpr qint64 maxImportedBytes = 96 * 1024 * 1024;
-
-/// The first few paths for a warning.
-class SomePaths
-{
-public:
-    void add(const QByteArray &path)
-    {
-        constexpr qint64 maxNamed = 5;
-        if (++m_count <= maxNamed)
-            m_named.append(path);
-    }
-    [[nodiscard]] bool isEmpty() const { return m_count == 0; }
-    [[nodiscard]] QByteArray toText() const
-    {
-        const qint64 more = m_count - m_named.size();
-        return m_named.join(", ") + (more > 0 ? " and " + QByteArray::number(more) + " more" : QByteArray());
-    }
-
-private:
-    QByteArrayList m_named;
-    qint64 m_count = 0;
-};
 
 using ImportedSchemas = std::map<ResourcePath, Document>; ///< Those that differ from the stored ones.
 
@@ -75,6 +54,7 @@ private:
     [[nodiscard]] std::optional<Problem> writeSchemas();
     [[nodiscard]] std::optional<Problem> writeChecked(Document &&document);
     [[nodiscard]] Result<Document, Problem> parse(const QByteArray &key, QByteArrayView text);
+    [[nodiscard]] Result<Document, Problem> parseUnpinned(const QByteArray &key, QByteArrayView text);
     [[nodiscard]] std::optional<Problem> write(Document &&document);
     [[nodiscard]] bool hasWarnings(Document &application) const;
     [[nodiscard]] bool isStored(const Document &document) const;
@@ -229,6 +209,22 @@ std::optional<Problem> Import::writeChecked(Document &&document)
 }
 
 Result<Document, Problem> Import::parse(const QByteArray &key, QByteArrayView text)
+{
+    auto document = parseUnpinned(key, text);
+    if (!document || document->path.kind() != ResourceKind::Application || !mentionsSecrets(document->text)
+        || isStored(*document))
+        return document;
+    const RecordPointer base = m_node.store.find(document->path);
+    document = pinApplication(m_node, *std::move(document), base,
+                              {.isLenient = true, .ignoresOldInstances = m_pass.isEmergency()});
+    if (document || (document.error().type != "no-secret" && document.error().type != "secret-destroyed"))
+        return document;
+    Problem problem = document.error();
+    problem.detail += " To use the versions of this cluster, remove `nesoi_secrets` from the file.";
+    return problem;
+}
+
+Result<Document, Problem> Import::parseUnpinned(const QByteArray &key, QByteArrayView text)
 {
     const auto path = ResourcePath::fromRecordText(key);
     if (!path || !path->traits().isExported)

@@ -7,6 +7,7 @@
 #include "resource/token.h"
 #include "rest/schemas/schemachecker.h"
 #include "rest/streams/eventfilter.h"
+#include "rest/transfer/restoredsecrets.h"
 #include "rest/transfer/transfers.h"
 #include "rollout/policyrules.h"
 #include "storage/backupfile.h"
@@ -44,9 +45,10 @@ struct RestoreOptions {
 class Restore
 {
 public:
-    Restore(const NodeContext &node, const RestoreOptions &options, Pass &pass)
+    Restore(const NodeContext &node, const RestoreOptions &options, RestoredSecrets &secrets, Pass &pass)
         : m_node(node)
         , m_options(options)
+        , m_secrets(secrets)
         , m_pass(pass)
     {
         for (const QByteArray &path : options.paths)
@@ -57,8 +59,11 @@ public:
 
 private:
     [[nodiscard]] std::optional<Problem> visit(const RecordPointer &record);
+    void visitSecret(const RecordPointer &record);
     [[nodiscard]] std::optional<Problem> restoreDeletion(const RecordPointer &record, const RecordPointer &current);
-    [[nodiscard]] std::optional<Problem> restoreValue(const RecordPointer &record, const RecordPointer &current);
+    [[nodiscard]] std::optional<Problem> restoreApplication(const RecordPointer &record, const RecordPointer &current);
+    [[nodiscard]] std::optional<Problem> restoreValue(const RecordPointer &record, const RecordPointer &current,
+                                                      bool isEdited = false);
     [[nodiscard]] std::optional<Problem> list(const Record &record, QByteArrayView change);
     [[nodiscard]] std::optional<Problem> noteLoss(const Record &unknown);
     [[nodiscard]] std::optional<Problem> handleOthers();
@@ -66,6 +71,7 @@ private:
 
     const NodeContext &m_node;
     const RestoreOptions &m_options;
+    RestoredSecrets &m_secrets;
     Pass &m_pass;
     qint64 m_rows = 0;
     qint64 m_roomForDocuments = qint64(64) << 20; ///< A client keeps them in memory.
@@ -78,6 +84,7 @@ private:
     /// The cluster has never seen an earlier change. Nothing once a record from before that time was found.
     std::optional<HybridTime> m_clusterOldest = m_node.writer.historyBounds().oldest;
     bool m_hasSkippedTokens = false;
+    bool m_hasSkippedSecrets = false;
 };
 
 std::optional<qint64> ttlOf(const Record &record)
@@ -133,12 +140,16 @@ std::optional<Problem> Restore::read(Spool &file)
         return name.error();
     if (m_pass.isWriting())
         qCInfo(lcStorage, "Restoring a backup of %lld bytes for %s.", file.size(), m_options.client.constData());
-    std::optional<Problem> problem;
+    std::optional<Problem> problem = m_secrets.begin(m_pass);
+    if (problem)
+        return problem;
     const auto error = readBackup(
         *name,
         [&](const RecordPointer &record) {
             problem = m_pass.advance(++m_rows);
-            if (!problem && record->traits().isListed && anySelects(m_options.withBelow, *record))
+            if (record->pathKind() == ResourceKind::SecretVersion)
+                visitSecret(record);
+            else if (!problem && record->traits().isListed && anySelects(m_options.withBelow, *record))
                 problem = visit(record);
             return !problem;
         },
@@ -154,8 +165,26 @@ std::optional<Problem> Restore::read(Spool &file)
                            + ": check the path, or use another backup."};
     if (m_hasSkippedTokens)
         m_pass.warn("Tokens are left out, because this node has no cluster key.");
-    problem = checkSchemas();
+    if (m_hasSkippedSecrets)
+        m_pass.warn("Secrets are left out, because this node has no cluster key.");
+    problem = m_secrets.end(m_pass);
+    if (!problem)
+        problem = checkSchemas();
     return problem ? problem : handleOthers();
+}
+
+/// A version is not listed, so anySelects() would select it only by its own path.
+void Restore::visitSecret(const RecordPointer &record)
+{
+    const auto selects = [path = record->pathText()](const std::vector<QByteArray> &filter) {
+        return std::ranges::any_of(
+            filter, [path](const QByteArray &one) { return one.endsWith('/') ? path.startsWith(one) : path == one; });
+    };
+    std::erase_if(m_unmatched, selects);
+    if (!m_node.tokens.isOpen())
+        m_secrets.visitVersion(record, selects(m_options.withBelow), m_pass);
+    else if (!record->isTombstone() && selects(m_options.withBelow))
+        m_hasSkippedSecrets = true;
 }
 
 /// Takes the records of a path, the newest first.
@@ -173,7 +202,9 @@ std::optional<Problem> Restore::visit(const RecordPointer &record)
             return problem;
         if (!record->traits().isKnown) // Only its own version can tell what writing it again would mean.
             return !current || supersedes(*record, *current) ? m_pass.merge(record) : std::nullopt;
-        auto problem = record->isTombstone() ? restoreDeletion(record, current) : restoreValue(record, current);
+        auto problem = record->isTombstone()                  ? restoreDeletion(record, current)
+            : record->pathKind() == ResourceKind::Application ? restoreApplication(record, current)
+                                                              : restoreValue(record, current);
         if (problem || !current || !supersedes(*current, *record))
             return problem;
     }
@@ -196,13 +227,21 @@ std::optional<Problem> Restore::restoreDeletion(const RecordPointer &record, con
     return problem ? problem : m_pass.merge(record);
 }
 
-std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const RecordPointer &current)
+std::optional<Problem> Restore::restoreApplication(const RecordPointer &record, const RecordPointer &current)
+{
+    const auto pinned = m_secrets.visitApplication(record, current, m_pass);
+    return pinned ? restoreValue(*pinned, current, *pinned != record) : pinned.error();
+}
+
+/// isEdited: the text is not that of the backup, so it needs a new time.
+std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const RecordPointer &current, bool isEdited)
 {
     const ResourcePath path = record->path();
     m_present.insert(qHash(record->pathText()));
     const bool exists = current && !current->isTombstone();
+    const bool isNewer = !current || (!isEdited && supersedes(*record, *current));
     if (exists && haveSameContent(path, current->body(), record->body()))
-        return supersedes(*record, *current) ? m_pass.merge(record) : std::nullopt;
+        return isNewer ? m_pass.merge(record) : std::nullopt;
 
     if (!hasIntactText(*record))
         return Problem{400, "bad-backup",
@@ -220,7 +259,7 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     const bool isExpired = ttl && record->updatedAt().toMicroseconds() + *ttl < m_node.liveness.now();
     const QByteArrayView change = isExpired ? "expired" : exists ? "replaced" : "created";
     // A protected application is always written again, so that its history shows the emergency.
-    if (!current || (supersedes(*record, *current) && !enforcePolicy(m_node.store, *record))) {
+    if (!current || (isNewer && !enforcePolicy(m_node.store, *record))) {
         const auto problem = list(*record, isSecretRevoked(m_node.store, *record) ? "revoked" : change);
         // Without the mark, a node that has just started would give the host a whole ttl.
         return problem ? problem : m_pass.merge(isExpired && isKeptAlive(*record) ? markExpired(*record, 0) : record);
@@ -312,15 +351,19 @@ std::optional<Response> postRestore(const ApiCall &call)
 {
     const auto isKnown = [](const auto &parameter) {
         return parameter.first == "path" || parameter.first == "dry_run" || parameter.first == "prune"
-            || parameter.first == "copies";
+            || parameter.first == "copies" || parameter.first == "ignore_lost_secrets";
     };
     if (!std::ranges::all_of(call.target.query, isKnown)) // A misspelt one would write more than the client expects.
         return Response::of(
-            {400, "bad-query", "A restore has only the parameters ?path, ?dry_run, ?prune and ?copies."});
+            {400, "bad-query",
+             "A restore has only the parameters ?path, ?dry_run, ?prune, ?ignore_lost_secrets and ?copies."});
     const auto filter = EventFilter::of(call.target);
     const auto prunes = call.target.flag("prune");
     if (!filter || !prunes)
         return Response::of(filter ? prunes.error() : filter.error());
+    const auto ignoresLost = call.target.flag("ignore_lost_secrets");
+    if (!ignoresLost)
+        return Response::of(ignoresLost.error());
     if (!call.node.gossip.view()->isReady) // It may not know yet what was deleted.
         return Response::refusal(
             {503, "starting",
@@ -328,8 +371,9 @@ std::optional<Response> postRestore(const ApiCall &call)
     // Compat(0.2.0): This is a header, because these nodes refuse unknown parameters after the whole upload.
     const bool listsDocuments = call.request.field("Prefer").value_or(QByteArray()).contains("return=representation");
     const RestoreOptions options{filter->paths, withAllBelow(filter->paths), *prunes, call.client(), listsDocuments};
-    return call.worker.transfers.begin(call, [&node = call.node, options](Spool &file, Pass &pass) {
-        return Restore(node, options, pass).read(file);
+    const auto secrets = std::make_shared<RestoredSecrets>(call.node, *ignoresLost);
+    return call.worker.transfers.begin(call, [&node = call.node, options, secrets](Spool &file, Pass &pass) {
+        return Restore(node, options, *secrets, pass).read(file);
     });
 }
 

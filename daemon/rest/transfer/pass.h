@@ -6,7 +6,10 @@
 #include "http/spool.h"
 #include "rest/nodecontext.h"
 #include "rest/writes/bulkwriter.h"
+#include "store/recordfields.h"
 #include "store/storagelimits.h"
+
+#include <QByteArrayList>
 
 #include <functional>
 #include <memory>
@@ -21,6 +24,28 @@ struct TransferReport {
                                     ///< A tab and a document may follow.
     QByteArray warning{};
     int copies = 0; ///< WriteOutcome::copies.
+};
+
+/// The first few paths for a warning.
+class SomePaths
+{
+public:
+    void add(const QByteArray &path)
+    {
+        constexpr qint64 maxNamed = 5;
+        if (++m_count <= maxNamed)
+            m_named.append(path);
+    }
+    [[nodiscard]] bool isEmpty() const { return m_count == 0; }
+    [[nodiscard]] QByteArray toText() const
+    {
+        const qint64 more = m_count - m_named.size();
+        return m_named.join(", ") + (more > 0 ? " and " + QByteArray::number(more) + " more" : QByteArray());
+    }
+
+private:
+    QByteArrayList m_named;
+    qint64 m_count = 0;
 };
 
 /// Returns whether two stored texts of a resource differ only in what nodes have added.
@@ -44,6 +69,7 @@ public:
                                                              const Read &read, const Progress &progress);
 
     [[nodiscard]] bool isWriting() const { return m_writer != nullptr; }
+    [[nodiscard]] bool isEmergency() const { return nesoi::isEmergency(m_fields); }
     /// Reports the progress. total: 0 if it is not known; the second pass then takes that of the first.
     [[nodiscard]] std::optional<Problem> advance(qint64 done, qint64 total = 0);
     /// Like advance(), if there is no progress.
