@@ -7,6 +7,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "base/pins.h"
 #include "config/names.h"
 #include "config/warnings.h"
 #include "net/affectedinstances.h"
@@ -111,6 +112,13 @@ void printChangesAsJson(const Plan &plan, std::size_t count)
     for (const std::string &path : plan.unreadable)
         changes.set(path, ConfigValue::string("forbidden"));
     printBody(printIndented(std::move(changes).finish()));
+}
+
+/// change: that of a configuration.
+Candidate candidateOf(const PlannedChange &change)
+{
+    return {nameInPath(change.path), change.body, change.format.value_or(ConfigFormat::Json), change.etag, change.pins,
+            change.storedPins};
 }
 
 /// Writes the changes of a plan in turn, and stops at the first that fails.
@@ -244,8 +252,7 @@ private:
         m_affected.reset(); // The fleet may change while the rollout runs.
         if (!m_printsJson)
             printPlanLine("Rollout of " + change.path + ':');
-        const Candidate candidate{nameInPath(change.path), change.body, *change.format, change.etag};
-        m_exitCode = startRollout(m_nodes, candidate, *m_options.rollout).exitCode;
+        m_exitCode = startRollout(m_nodes, candidateOf(change), *m_options.rollout).exitCode;
         m_isUnknown = m_exitCode > WrongUsage; // The rollout may go on without this process.
         return m_exitCode == Success;
     }
@@ -253,8 +260,10 @@ private:
     /// Returns whether the change is stored, and gives it the new tag. Sets the exit code if the run must end.
     bool write(PlannedChange &change)
     {
-        const std::string path = change.path + (change.format ? "/config" : "");
-        const std::string target = change.format ? path + "?format=" + std::string(formatName(*change.format)) : path;
+        std::string target = change.path;
+        if (change.format)
+            target
+                = withPinParameters(target + "/config?format=" + std::string(formatName(*change.format)), change.pins);
         HttpRequest request
             = commandRequest(change.action == PlannedAction::Delete ? "DELETE" : "PUT", withCopies(target, m_nodes));
         request.body = change.body;
@@ -263,7 +272,7 @@ private:
         const HttpResponse response = sendToNewNode(m_loop, m_nodes, request);
         if (response.status / 100 == 2) {
             change.etag = response.etag;
-        } else if (!response.isRepeated || !isStored(change, path)) {
+        } else if (!response.isRepeated || !isStored(change)) {
             const bool isUnsafe = hasProblemType(response, "too-few-copies");
             log(change.path + ':');
             m_exitCode = logRefusal(
@@ -281,14 +290,15 @@ private:
     }
 
     /// Returns whether a write whose response was lost has succeeded.
-    bool isStored(PlannedChange &change, const std::string &path)
+    bool isStored(PlannedChange &change)
     {
-        const HttpResponse response = sendToNewNode(m_loop, m_nodes, comparisonRequest(path));
+        const HttpResponse response = sendToNewNode(m_loop, m_nodes, comparisonRequest(change.path));
         change.etag = response.etag;
         if (change.action == PlannedAction::Delete)
             return response.status == 404 && !isUnknownRoute(response);
+        const ConfigValue stored = parseResponse(response.body);
         return response.status == 200
-            && (change.format ? response.body : printCompact(parseResponse(response.body))) == change.body;
+            && (change.format ? hasCandidate(stored, candidateOf(change)) : printCompact(stored) == change.body);
     }
 
     void logRest() const

@@ -8,6 +8,7 @@
 #include "base/differences.h"
 #include "base/newfile.h"
 #include "base/output.h"
+#include "base/pins.h"
 #include "base/progress.h"
 #include "config/configfile.h"
 #include "config/names.h"
@@ -42,7 +43,8 @@ struct ComparedApplication {
     FolderApplication files;
     StoredResource stored;
     StoredResource storedSchema;
-    ConfigValue document{}; ///< The application with its new file; null if it stays as it is
+    ConfigValue document{}; ///< The application with its new file and pins; null if it has no file in the folder
+    SecretPins pins{}; ///< Those that change
     ConfigValue schema{}; ///< The schema that it gets or keeps; null for none
 };
 
@@ -203,17 +205,13 @@ private:
         m_knownWarnings = warnings.ofNode;
         for (const std::string &line : warnings.lines)
             warn(line);
-        const bool changesConfig = config.exists() && !hasSameFile(application.stored.value, config);
+        if (config.exists() && !makeDocument(application))
+            return;
+        const bool changesConfig
+            = config.exists() && (!hasSameFile(application.stored.value, config) || !application.pins.empty());
         m_plan.unchangedFiles
             += (config.exists() && !changesConfig ? 1U : 0U) + (schema.exists() && !changesSchema ? 1U : 0U);
 
-        if (changesConfig) {
-            application.document = application.stored.value;
-            application.document.type = ConfigValue::Type::Object;
-            application.document.set("name", ConfigValue::string(application.name));
-            for (const ConfigValue &member : config.document.children)
-                application.document.set(member.key, member);
-        }
         if (changesConfig && changesSchema)
             planBoth(application);
         else if (changesConfig && acceptResult(config.path, checkFile(application)))
@@ -222,6 +220,25 @@ private:
             planSchema(application, deletes);
         else if (deletes)
             m_deletions.push_back(changeOf(application.stored, config));
+    }
+
+    /// Gives an application its new file, and the latest version of each secret. Returns false if a node refuses that.
+    bool makeDocument(ComparedApplication &application)
+    {
+        ConfigValue &document = application.document;
+        document = application.stored.value;
+        document.type = ConfigValue::Type::Object;
+        document.set("name", ConfigValue::string(application.name));
+        for (const ConfigValue &member : application.files.config.document.children)
+            document.set(member.key, member);
+        if (secretsReferredBy(document).empty())
+            return true;
+        const HttpResponse response = checkBoth(application, {}, "part=both&pin=latest");
+        if (!accept(application.files.config.path, response))
+            return false;
+        application.pins = changedPins(application.stored.value, parseResponse(response.body));
+        setPins(document, application.pins);
+        return true;
     }
 
     /// deletes: the application is pruned.
@@ -295,6 +312,8 @@ private:
         PlannedChange change = changeOf(application.stored, file);
         change.body = file.bytes;
         change.format = file.format;
+        change.pins = application.pins;
+        change.storedPins = pinsOfReferences(application.stored.value);
         change.knownWarnings = m_knownWarnings;
         change.differences
             = describeDifferences(application.stored.value, application.document,
@@ -349,7 +368,7 @@ private:
     HttpResponse checkFile(const ComparedApplication &application)
     {
         const FolderFile &file = application.files.config;
-        return check(application.name, "format=" + std::string(formatName(file.format)), file.bytes);
+        return check(application.name, "format=" + std::string(formatName(file.format)), file.bytes, application.pins);
     }
 
     HttpResponse checkSchema(const std::string &name, const ConfigValue &schema)
@@ -357,21 +376,24 @@ private:
         return check(name, "part=schema", printCompact(schema));
     }
 
-    HttpResponse checkBoth(const ComparedApplication &application, const ConfigValue &schema)
+    HttpResponse checkBoth(const ComparedApplication &application, const ConfigValue &schema,
+                           const std::string &query = "part=both")
     {
         ConfigValue document = application.document;
         document.remove("config");
-        return check(application.name, "part=both",
-                     R"({"schema":)" + printCompact(schema) + R"(,"application":)" + printCompact(document) + '}');
+        std::erase_if(document.children, isPinsMember);
+        return check(application.name, query,
+                     R"({"schema":)" + printCompact(schema) + R"(,"application":)" + printCompact(document) + '}',
+                     application.pins);
     }
 
-    HttpResponse check(const std::string &name, const std::string &parameter, std::string body)
+    HttpResponse check(const std::string &name, const std::string &query, std::string body, const SecretPins &pins = {})
     {
-        HttpRequest request = commandRequest("POST", "/app/" + name + "/check?" + parameter);
+        HttpRequest request = commandRequest("POST", withPinParameters("/app/" + name + "/check?" + query, pins));
         request.body = std::move(body);
         request.isRepeatable = true;
         request.needsCurrentData = true;
-        if (parameter.starts_with("format="))
+        if (query.starts_with("format="))
             request.contentType = "application/octet-stream";
         return send(request);
     }

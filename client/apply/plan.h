@@ -5,6 +5,7 @@
 
 #include "apply/folder.h"
 #include "base/exitcode.h"
+#include "config/secretreferences.h"
 #include "net/nodes.h"
 
 #include <cstdint>
@@ -26,6 +27,8 @@ struct PlannedChange {
     std::string file{}; ///< Its path; empty for a deletion
     std::string body{};
     std::optional<ConfigFormat> format{}; ///< Only a configuration has one.
+    SecretPins pins{}; ///< As in a Candidate
+    SecretPins storedPins{};
     std::vector<std::string> differences{};
     std::set<std::string> knownWarnings{}; ///< Those of a node that the plan has logged already, in its own words
     bool leavesJson = false; ///< Compat(0.1.0): The configuration was JSON, which is all that its hosts deliver.

@@ -3,6 +3,7 @@
 
 #include "base/differences.h"
 #include "base/output.h"
+#include "base/pins.h"
 
 #include "config/configfile.h"
 #include "config/difference.h"
@@ -11,6 +12,7 @@
 #include "config/secrets.h"
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 
 namespace nesoi
@@ -89,7 +91,8 @@ ConfigValue otherMembersOf(const ConfigValue &document)
     ConfigValue others{ConfigValue::Type::Object};
     for (const ConfigValue &member : document.children) {
         const bool isFile = member.key == "config_file" && hasFileMarker(member);
-        if (!isFile && member.key != "config" && member.key != "updated_at" && member.key != "name")
+        if (!isFile && !isPinsMember(member) && member.key != "config" && member.key != "updated_at"
+            && member.key != "name")
             others.children.push_back(member);
     }
     return others;
@@ -153,6 +156,7 @@ std::vector<std::string> describeDifferences(const ConfigValue &before, const Co
         lines.emplace_back("Warning: in one of the two versions, `config` has other values than the file. Its schema "
                            "was checked only against `config`.");
     appendDifferences(lines, comparison.config, "(config) ");
+    std::ranges::move(describePinChanges(before, after), std::back_inserter(lines));
     appendDifferences(lines, findDifferences(&othersBefore, &othersAfter, secrets),
                       comparison.before || comparison.after ? "(document) " : "");
     return lines;

@@ -6,6 +6,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "base/pins.h"
 #include "commands/assignment.h"
 #include "commands/common/options.h"
 #include "config/configfile.h"
@@ -127,9 +128,10 @@ Result<SetRequest, Error> requestForAssignments(const SetOptions &options, const
 }
 
 /// Prints what a successful write has changed. Returns the exit code.
-int reportSetValues(CommonOptions &common, const SetOptions &options, const ConfigValue &before,
-                    const ConfigValue &after, const HttpResponse &response, AffectedInstances &affected)
+int reportSetValues(CommonOptions &common, const SetOptions &options, const ConfigValue &before, ConfigValue after,
+                    const HttpResponse &response, AffectedInstances &affected)
 {
+    setPins(after, secretPinsOf(parseResponse(response.body))); // The node pins new references.
     if (common.printsJson) {
         printBody(response.body);
     } else {
@@ -149,7 +151,9 @@ int reportSetValues(CommonOptions &common, const SetOptions &options, const Conf
 /// Makes a refusal a success if an earlier node has stored the change, but its response was lost.
 void acceptIfStored(HttpResponse &response, const HttpResponse &current, ConfigValue after)
 {
-    const ConfigValue stored = parseResponse(current.body);
+    ConfigValue stored = parseResponse(current.body);
+    for (ConfigValue *document : {&stored, &after})
+        std::erase_if(document->children, isPinsMember);
     after.set("updated_at", memberOf(stored, "updated_at"));
     if (current.status == 200 && haveSameValues(stored, after)) {
         response.status = current.status;

@@ -5,6 +5,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "base/pins.h"
 #include "commands/common/options.h"
 #include "config/configfile.h"
 #include "net/affectedinstances.h"
@@ -50,6 +51,13 @@ std::optional<Error> checkUndo(UndoOptions &options)
     return std::nullopt;
 }
 
+ConfigValue withoutPins(const HttpResponse &application)
+{
+    ConfigValue document = parseResponse(application.body);
+    std::erase_if(document.children, isPinsMember);
+    return document;
+}
+
 /// Writes an earlier text of a resource again, unless the resource changes meanwhile. Functions that return an int
 /// return an exit code.
 class UndoCommand
@@ -67,6 +75,7 @@ public:
 private:
     HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_common.nodes, comparisonRequest(path)); }
     [[nodiscard]] bool hasEarlierText(const HttpResponse &current) const;
+    [[nodiscard]] SecretPins earlierPins(const HttpResponse &current) const;
     [[nodiscard]] int reportMissingVersion(bool exists) const;
     bool checkLastRollout(const HttpResponse &current);
     int rollOut(const HttpResponse &current);
@@ -107,7 +116,7 @@ int UndoCommand::run()
         const std::optional<std::string> version = versionName(m_earlier.etag);
         m_common.nodes.reason = version ? "Undo: back to " + *version : "Undo";
     }
-    if (m_options.rollsOut && !canBeRolledOut(parseResponse(current.body), parseResponse(m_earlier.body)))
+    if (m_options.rollsOut && !canBeRolledOut(withoutPins(current), withoutPins(m_earlier)))
         return Failure;
     if (m_options.rollsOut && !m_options.isDryRun)
         return rollOut(current);
@@ -128,6 +137,13 @@ bool UndoCommand::hasEarlierText(const HttpResponse &current) const
         return printCompact(withoutAddedMembers(m_path, parseResponse(response.body)));
     };
     return current.status == 200 && textOf(current) == textOf(m_earlier);
+}
+
+/// The document alone is not enough: the node would pin a reference that was ordinary text.
+SecretPins UndoCommand::earlierPins(const HttpResponse &current) const
+{
+    return namesApplication(m_path) ? changedPins(parseResponse(current.body), parseResponse(m_earlier.body))
+                                    : SecretPins();
 }
 
 int UndoCommand::reportMissingVersion(bool exists) const
@@ -170,13 +186,15 @@ int UndoCommand::rollOut(const HttpResponse &current)
     RolloutOptions rollout = m_options.rollout;
     rollout.printsJson = m_common.printsJson;
     rollout.showsSecrets = m_options.showsSecrets;
-    const Candidate candidate{nameInPath(m_path), earlier->file.bytes(), earlier->file.format, current.etag};
+    const Candidate candidate{nameInPath(m_path), earlier->file.bytes(), earlier->file.format, current.etag,
+                              earlierPins(current)};
     return rollOutChange(m_common.nodes, parseResponse(current.body), candidate, "That version", rollout).exitCode;
 }
 
 HttpResponse UndoCommand::write(const HttpResponse &current)
 {
-    HttpRequest request = commandRequest("PUT", withCopies(m_path, m_common.nodes));
+    HttpRequest request
+        = commandRequest("PUT", withCopies(withPinParameters(m_path, earlierPins(current)), m_common.nodes));
     request.fields = {current.status == 200 ? "If-Match: " + current.etag : "If-None-Match: *"};
     request.body = m_earlier.body;
     return sendAndWait(m_loop, m_common.nodes, std::move(request));

@@ -5,6 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
+#include "base/pins.h"
 #include "config/filecomparison.h"
 
 #include <algorithm>
@@ -113,11 +114,12 @@ ConfigValue withoutAddedMembers(const std::string &path, ConfigValue document)
 
 std::vector<std::string> ResourceChanges::changedKeys(const ConfigValue &before, const ConfigValue &after) const
 {
-    const ConfigValue first = withoutAddedMembers(m_path, before);
-    const ConfigValue second = withoutAddedMembers(m_path, after);
+    ConfigValue first = withoutAddedMembers(m_path, before);
+    ConfigValue second = withoutAddedMembers(m_path, after);
     const bool isApplication = matchesPath(m_path, {"/app/*"});
     Secrets secrets;
-    for (const ConfigValue *document : {&first, &second}) {
+    for (ConfigValue *document : {&first, &second}) {
+        std::erase_if(document->children, isPinsMember);
         if (!m_options.showsSecrets && isApplication)
             secrets.findInApplication(*document, m_options.schemas);
     }
@@ -130,6 +132,8 @@ std::vector<std::string> ResourceChanges::changedKeys(const ConfigValue &before,
     const bool isText = std::ranges::find(keys, "config") != keys.end();
     for (std::string &key : keys)
         key.erase(0, key.starts_with("config.") ? key.find('.') + 1 : 0);
+    for (const std::string &line : describePinChanges(before, after))
+        keys.push_back(line.substr(0, line.find(':')));
     if (!hasOtherFile || isText)
         return keys;
     const ConfigComparison comparison = compareConfigs(first, second, false, {});

@@ -6,6 +6,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "base/pins.h"
 #include "base/proxy.h"
 #include "config/configfile.h"
 #include "net/refusal.h"
@@ -85,12 +86,15 @@ int promoteInEmergency(Nodes &nodes, const std::string &application, const Rollo
     if (response.status != 200 && response.status != 404)
         return reportRefusal(response, options.printsJson);
     const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
-    const std::optional<EffectiveFile> file = effectiveFile(memberOf(parseResponse(response.body), "application"));
+    const ConfigValue document = memberOf(parseResponse(response.body), "application");
+    const std::optional<EffectiveFile> file = effectiveFile(document);
     if (!state || !file || state->hasEnded()) {
         log(path + " has no running rollout. To write a file directly, name it instead of --promote.");
         return Failure;
     }
-    return startRollout(nodes, {application, file->file.bytes(), file->file.format, state->baseTag}, options).exitCode;
+    const Candidate candidate{application, file->file.bytes(), file->file.format, state->baseTag,
+                              pinsOfReferences(document)};
+    return startRollout(nodes, candidate, options).exitCode;
 }
 
 } // namespace

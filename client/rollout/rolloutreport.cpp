@@ -27,6 +27,8 @@ std::string describeFailure(const RolloutRecord::HostCause &failure)
         {"template", "its template cannot be rendered with the change"},
         {"expired", "it has expired since the change"},
     };
+    if (failure.cause == "secret")
+        return "it cannot deliver a secret. " + failure.detail.substr(0, 1000);
     const auto found = phrases.find(failure.cause);
     if (found == phrases.end()) // "silent" has several meanings.
         return failure.detail.starts_with("It ") ? 'i' + failure.detail.substr(1, 1000)

@@ -8,6 +8,7 @@
 #include "base/exitcode.h"
 #include "base/newfile.h"
 #include "base/output.h"
+#include "base/pins.h"
 #include "config/configfile.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
@@ -16,6 +17,7 @@
 #include "rollout/proposalfollower.h"
 #include "rollout/rolloutfollower.h"
 
+#include <algorithm>
 #include <cstdio>
 #include <utility>
 
@@ -28,12 +30,7 @@ namespace
 {
 
 constexpr int maxStartLookups = 10; ///< After a lost response; there is one in each second.
-
-bool hasCandidate(const ConfigValue &application, const Candidate &candidate)
-{
-    const std::optional<EffectiveFile> current = effectiveFile(application);
-    return current && current->file.bytes() == candidate.bytes && current->file.format == candidate.format;
-}
+constexpr std::chrono::seconds maxSecretDelay = 5s; ///< For a new version of a secret to reach the leader
 
 int reportNoChange(const RolloutOptions &options)
 {
@@ -48,19 +45,21 @@ int reportNoChange(const RolloutOptions &options)
 class RolloutStarter
 {
 public:
-    RolloutStarter(Nodes &nodes, const Candidate &candidate, const RolloutOptions &options)
+    RolloutStarter(Nodes &nodes, Candidate candidate, const RolloutOptions &options)
         : m_nodes(nodes)
-        , m_candidate(candidate)
+        , m_candidate(std::move(candidate))
         , m_options(options)
-        , m_path("/app/" + candidate.application)
-        , m_follower(nodes, candidate.application, options.printsJson)
+        , m_path("/app/" + m_candidate.application)
+        , m_follower(nodes, m_candidate.application, options.printsJson)
     {
     }
 
     RolloutResult run();
+    int check();
 
 private:
     [[nodiscard]] HttpRequest fileRequest(std::string method, const std::string &path) const;
+    void preview();
     HttpResponse sendStart(bool isDryRun);
     [[nodiscard]] bool triesCandidate(const std::string &record) const;
     [[nodiscard]] bool isPending(const RolloutRecord &state) const;
@@ -69,11 +68,12 @@ private:
     std::optional<ProposalRecord> findSameProposal();
     std::optional<RolloutResult> followLostStart();
     RolloutResult handleRefusal(HttpResponse response);
+    std::optional<RolloutResult> refuseUntested(const HttpResponse &response);
     RolloutResult report(const HttpResponse &response, const std::string &advice = {});
     RolloutResult store();
 
     Nodes &m_nodes;
-    const Candidate &m_candidate;
+    Candidate m_candidate;
     const RolloutOptions &m_options;
     std::string m_path; ///< Of the application
     RolloutFollower m_follower;
@@ -90,10 +90,7 @@ RolloutResult RolloutStarter::run()
     if (earlier.status != 200 && earlier.status != 404)
         return {m_follower.reportMissingRollout(earlier)};
     m_earlierVersion = memberOf(parseResponse(earlier.body), "version").text;
-    m_proposesUntested
-        = m_options.allowsUntested && m_follower.send(commandRequest("GET", m_path + "/policy")).status == 200;
-    // If the dry run fails, the real request tells why. Compat(0.2.0): These nodes refuse each dry run.
-    m_preview = sendStart(true);
+    preview(); // If the dry run fails, the real request tells why.
     if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body))
         m_follower.warn(*plan);
 
@@ -113,10 +110,36 @@ RolloutResult RolloutStarter::run()
     return {m_follower.interruption() != 0 ? m_follower.interruption() : code};
 }
 
+int RolloutStarter::check()
+{
+    preview();
+    if (m_preview.status / 100 == 2)
+        return Success;
+    if (hasProblemType(m_preview, "no-instances"))
+        return refuseUntested(m_preview).value_or(RolloutResult()).exitCode;
+    return report(m_preview).exitCode;
+}
+
+void RolloutStarter::preview()
+{
+    m_proposesUntested
+        = m_options.allowsUntested && m_follower.send(commandRequest("GET", m_path + "/policy")).status == 200;
+    m_preview = sendStart(true);
+    const Clock::time_point end = Clock::now() + maxSecretDelay;
+    while (!m_candidate.pins.empty() && hasProblemType(m_preview, "no-secret") && Clock::now() < end) {
+        m_follower.waitUntil(Clock::now() + 200ms);
+        m_preview = sendStart(true);
+    }
+    // Compat(0.2.0): These nodes refuse each dry run, and also ?pin. For them, each reference is ordinary text.
+    if (hasProblemType(m_preview, "bad-query"))
+        std::erase_if(m_candidate.pins, [](const auto &pin) { return pin.second == textPin; });
+}
+
 HttpRequest RolloutStarter::fileRequest(std::string method, const std::string &path) const
 {
     HttpRequest request
         = commandRequest(std::move(method), path + "?format=" + std::string(formatName(m_candidate.format)));
+    request.url = withPinParameters(request.url, m_candidate.pins);
     request.contentType = "application/octet-stream"; // It names no format.
     request.body = m_candidate.bytes;
     request.fields.push_back("If-Match: " + m_candidate.etag);
@@ -217,14 +240,20 @@ RolloutResult RolloutStarter::handleRefusal(HttpResponse response)
         response.error = "A rollout of another change of " + m_path + " has not ended yet.";
     if (!lacksInstances || isBusy)
         return report(response, "To follow it: nesoi rollout " + m_path + ". To roll it back, add --abort.");
+    const std::optional<RolloutResult> refusal = refuseUntested(response);
+    return refusal ? *refusal : store();
+}
 
+/// Reports that no instance can try the candidate. Returns nothing if it may be stored anyway.
+std::optional<RolloutResult> RolloutStarter::refuseUntested(const HttpResponse &response)
+{
     // Compat(0.2.0): These nodes do not say whether only the label is wrong. They also refuse the dry run.
     const bool mayLackLabel = !m_options.label.empty() && !hasProblemType(m_preview, "no-instances");
     if (mayLackLabel || stringMember(parseResponse(response.body), "subtype") == "no-label")
         return report(response, "Check --label, or leave it out.");
-    return m_options.allowsUntested
-        ? store()
-        : report(response, "To store a change that no instance can try, add --allow-untested.");
+    if (m_options.allowsUntested)
+        return std::nullopt;
+    return report(response, "To store a change that no instance can try, add --allow-untested.");
 }
 
 RolloutResult RolloutStarter::report(const HttpResponse &response, const std::string &advice)
@@ -277,24 +306,42 @@ RolloutResult RolloutStarter::store()
 
 } // namespace
 
+bool hasCandidate(const ConfigValue &application, const Candidate &candidate)
+{
+    const auto isExpected = [&candidate](const auto &pin) {
+        const SecretPins &pins = candidate.pins.contains(pin.first) ? candidate.pins : candidate.storedPins;
+        return !pins.contains(pin.first) || pins.at(pin.first) == pin.second; // The node pins a new reference.
+    };
+    const std::optional<EffectiveFile> current = effectiveFile(application);
+    return current && current->file.bytes() == candidate.bytes && current->file.format == candidate.format
+        && std::ranges::all_of(pinsOfReferences(application), isExpected);
+}
+
+int checkRolloutStart(Nodes &nodes, const Candidate &candidate, const RolloutOptions &options)
+{
+    return RolloutStarter(nodes, candidate, options).check();
+}
+
 RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const RolloutOptions &options)
 {
     std::fflush(stdout); // The differences are visible before the change begins.
     return RolloutStarter(nodes, candidate, options).run();
 }
 
-RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, const Candidate &candidate,
-                            const std::string &name, const RolloutOptions &options)
+RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate candidate, const std::string &name,
+                            const RolloutOptions &options)
 {
+    candidate.storedPins = pinsOfReferences(current);
     if (hasCandidate(current, candidate))
         return {reportNoChange(options)};
     // The message of a node about a syntax error may quote a secret.
-    const Result<ConfigValue, Error> after = withConfigFile(current, candidate.bytes, candidate.format);
+    Result<ConfigValue, Error> after = withConfigFile(current, candidate.bytes, candidate.format);
     if (!after) {
         log(name + " is not valid " + std::string(formatName(candidate.format)) + ": " + after.error().text
             + " If it has another format, use --format.");
         return {Failure};
     }
+    setPins(*after, candidate.pins);
     const std::string path = "/app/" + candidate.application;
     if (!options.printsJson)
         printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(current, *after));

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "config/format.h"
+#include "config/secretreferences.h"
 #include "config/value.h"
 #include "net/nodes.h"
 #include "rollout/rollout.h"
@@ -20,7 +21,12 @@ struct Candidate {
     std::string bytes;
     ConfigFormat format = ConfigFormat::Json;
     std::string etag; ///< Of the version of the application that it replaces
+    SecretPins pins{}; ///< Those that it changes, as from changedPins()
+    SecretPins storedPins{}; ///< pinsOfReferences() of the version that it replaces. rollOutChange() sets them.
 };
+
+/// Returns whether the document of an application has the file and the pins of a candidate.
+bool hasCandidate(const ConfigValue &application, const Candidate &candidate);
 
 struct RolloutResult {
     int exitCode = 0; ///< 0 if the change is stored, or if nothing differs
@@ -31,10 +37,13 @@ struct RolloutResult {
 /// emergency, it writes the candidate instead.
 RolloutResult startRollout(Nodes &nodes, const Candidate &candidate, const RolloutOptions &options);
 
+/// Lets a node check the start of a rollout, and starts nothing. Logs what would prevent it, and returns the exit code.
+int checkRolloutStart(Nodes &nodes, const Candidate &candidate, const RolloutOptions &options);
+
 /// Checks a candidate, shows how it differs from the document of its application, and rolls it out.
 /// name: what a message calls the candidate.
-RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, const Candidate &candidate,
-                            const std::string &name, const RolloutOptions &options);
+RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate candidate, const std::string &name,
+                            const RolloutOptions &options);
 
 /// Like rollOutChange(), for a file. Returns the exit code.
 /// format: if there is none, the name of the file decides, or else the present format stays.

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/pins.h"
+#include "base/apipath.h"
+
+#include <map>
+#include <utility>
+
+namespace nesoi
+{
+
+SecretPins pinsOfReferences(const ConfigValue &document)
+{
+    const SecretPins stored = secretPinsOf(document);
+    SecretPins pins;
+    for (const std::string &name : secretsReferredBy(document))
+        pins[name] = stored.contains(name) ? stored.at(name) : std::string(textPin);
+    return pins;
+}
+
+SecretPins changedPins(const ConfigValue &before, const ConfigValue &after)
+{
+    SecretPins old = pinsOfReferences(before);
+    SecretPins pins = pinsOfReferences(after);
+    std::erase_if(pins, [&old](const auto &pin) { return old[pin.first] == pin.second; });
+    return pins;
+}
+
+std::string withPinParameters(std::string path, const SecretPins &pins)
+{
+    for (const auto &[name, version] : pins)
+        path = withParameter(path, ("pin=" + name).append(":").append(version));
+    return path;
+}
+
+void setPins(ConfigValue &document, const SecretPins &pins)
+{
+    if (pins.empty())
+        return;
+    ConfigValue member = document.at(secretPinsMember);
+    member.type = ConfigValue::Type::Object;
+    for (const auto &[name, version] : pins)
+        member.set(name, ConfigValue::string(version));
+    document.set(std::string(secretPinsMember), std::move(member));
+}
+
+bool isPinsMember(const ConfigValue &member)
+{
+    return member.key == secretPinsMember && member.type == ConfigValue::Type::Object;
+}
+
+std::vector<std::string> describePinChanges(const ConfigValue &before, const ConfigValue &after)
+{
+    std::map<std::string, std::pair<std::string, std::string>> changes;
+    for (const auto &[name, version] : pinsOfReferences(before))
+        changes[name].first = version;
+    for (const auto &[name, version] : pinsOfReferences(after))
+        changes[name].second = version;
+    const auto shown = [](const std::string &version) { return version == textPin ? "ordinary text" : version; };
+    std::vector<std::string> lines;
+    for (const auto &[name, versions] : changes) {
+        const auto &[old, next] = versions;
+        if (old == next || (!isSecretVersionId(old) && !isSecretVersionId(next)))
+            continue;
+        lines.push_back("secret " + name + ": "
+                        + (old.empty()        ? "added " + next
+                               : next.empty() ? "removed " + old
+                                              : shown(old) + " → " + shown(next)));
+    }
+    return lines;
+}
+
+} // namespace nesoi
