@@ -282,7 +282,8 @@ Command makeTokenCreateCommand(CommonOptions &common)
         {tokenNameArgument(arguments.name, false)},
         presetOptions(arguments),
         {
-            {"--allow PATH=PERMISSION", &arguments.rules, "A rule with read, write or none: /app/shop=read"},
+            {"--allow PATH=PERMISSION", &arguments.rules,
+             "A rule with read, write or none: /app/shop=read.\nFor secrets also store: /secrets/db=store"},
             {"--expires TIME", &arguments.expires, "A duration such as 90d, or YYYY-MM-DD [HH:MM:SS]\nin UTC"},
             {"--quota BYTES", &arguments.quota, "How much the token may store, such as 10M"},
         },

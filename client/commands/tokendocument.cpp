@@ -113,8 +113,11 @@ Result<ConfigValue, Error> makeAllow(const TokenArguments &arguments)
     for (const std::string &rule : arguments.rules) {
         const std::size_t sign = rule.rfind('=');
         const std::string permission = rule.substr(sign + 1);
-        if (!rule.starts_with('/') || (permission != "read" && permission != "write" && permission != "none"))
-            return wrongValue("--allow needs a path and read, write or none, such as /app/shop=read", rule);
+        const bool isKnown = permission == "read" || permission == "write" || permission == "none"
+            || (permission == "store" && rule.starts_with("/secrets"));
+        if (!rule.starts_with('/') || !isKnown)
+            return wrongValue(
+                "--allow needs a path and read, write or none, such as /app/shop=read, or store for a secret", rule);
         rules[rule.substr(0, sign)] = permission;
     }
     if (rules.empty())

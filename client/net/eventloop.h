@@ -140,6 +140,7 @@ struct HttpResponse {
     std::string updatedAt; ///< The field Nesoi-Updated-At
     bool allowsKeepAlives = false; ///< The field Preference-Applied says so.
     std::string rolloutTag; ///< The header Nesoi-Rollout-Tag
+    std::string secretVersion; ///< The header Nesoi-Secret-Version
     std::string hint; ///< A sentence that the client adds to a refusal
     std::string localAddress; ///< The address of this machine on the connection
     bool isCutOff = false; ///< The field Nesoi-Cut-Off: the node sees no majority of its cluster.

@@ -21,7 +21,9 @@ using Words = std::vector<std::string>;
 Words wordsOf(const std::string &line)
 {
     Words words;
-    for (const QString &word : QProcess::splitCommand(QString::fromStdString(line.substr(0, line.find(" >")))).mid(1))
+    for (const QString &word :
+         QProcess::splitCommand(QString::fromStdString(line.substr(0, std::min(line.find(" >"), line.find(" <")))))
+             .mid(1))
         words.push_back(word.toStdString());
     return words;
 }

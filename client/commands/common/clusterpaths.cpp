@@ -28,9 +28,15 @@ struct FoundNames {
 FoundNames fetchNames(Nodes &nodes, const std::string &collection, const std::string &beginning)
 {
     FoundNames found;
+    const auto add = [&](const std::string &name) {
+        if (found.names.size() < maxOfferedNames && isName(name) && name.starts_with(beginning))
+            found.names.push_back(name);
+    };
     MemberSplitter splitter([&](const ConfigValue &member) {
-        if (found.names.size() < maxOfferedNames && isName(member.key) && member.key.starts_with(beginning))
-            found.names.push_back(member.key);
+        if (collection != "/secrets")
+            return add(member.key);
+        for (const ConfigValue &secret : member.children)
+            add(secret.at("name").text);
     });
     HttpRequest request;
     request.url

@@ -91,6 +91,8 @@ struct Command {
     std::string summary; ///< Empty for a command that the help and the completion do not show
     std::vector<Option> options; ///< With the arguments
     std::string program; ///< The usage of the words after "--"; empty if the command takes none
+    /// Optional; replaces the parser's message about unexpected words, which quotes them. They may be a secret.
+    std::string unexpectedWordsMessage;
     std::vector<Example> examples;
     bool usesNodes = true; ///< False: the options for the nodes are not checked, and their files are not read.
     ExitCode outputFailure = Failure; ///< The exit code if the output cannot be written

@@ -257,6 +257,8 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
             log(describeUnknownCommand(unknown.front()));
         else if (selected != nullptr && selected->isGroup())
             log(describeGroup(*selected));
+        else if (selected != nullptr && !selected->unexpectedWordsMessage.empty() && app.remaining_size(true) > 0)
+            log(selected->unexpectedWordsMessage);
         else
             log(std::string(error.what())
                 + ". `nesoi --help` and `nesoi COMMAND --help` list the commands and options.");

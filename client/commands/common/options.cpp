@@ -36,6 +36,15 @@ std::optional<Error> checkPaths(const std::vector<std::string> &paths)
     return std::nullopt;
 }
 
+/// Keeps the general commands away from secrets. They could print a value, or store one with its final newline.
+std::optional<Error> checkResourcePath(const std::string &path)
+{
+    if (path.starts_with("/secrets") || path.starts_with("/secret-values"))
+        return Error{"Secrets have their own commands: nesoi secret put, get, list, rotate and destroy. `nesoi help "
+                     "secret` explains them."};
+    return path.empty() ? std::nullopt : checkPaths({path});
+}
+
 std::optional<Error> checkLabels(const std::vector<std::string> &labels)
 {
     const auto label = std::ranges::find_if_not(labels, isName);
@@ -113,7 +122,7 @@ Option pathArgument(std::string &path, std::string help, std::vector<std::string
             .target = &path,
             .help = std::move(help),
             .completion = {Completion::Kind::Paths, std::move(patterns)},
-            .check = [&path] { return path.empty() ? std::nullopt : checkPaths({path}); }};
+            .check = [&path] { return checkResourcePath(path); }};
 }
 
 Option pathsArgument(std::vector<std::string> &paths)
@@ -137,7 +146,7 @@ std::vector<std::string> resourcePatterns(std::initializer_list<std::string> oth
 std::vector<std::string> readablePatterns()
 {
     return resourcePatterns({"/app/*/policy", "/app/*/rollout", "/app/*/rollout/proposal", "/app/*/rollout/readings",
-                             "/srv/*", "/cluster", "/maintenance", "/web-hooks"});
+                             "/app/*/secrets", "/srv/*", "/cluster", "/maintenance", "/web-hooks"});
 }
 
 Option reasonOption(CommonOptions &common)

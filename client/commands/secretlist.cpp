@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/output.h"
+#include "commands/secretparts.h"
+#include "net/refusal.h"
+
+#include <map>
+#include <memory>
+#include <vector>
+
+namespace nesoi
+{
+
+namespace
+{
+
+using SecretRows = std::vector<std::vector<std::string>>;
+
+/// Returns "/app/shop", "/app/shop (rollout)" or "/app/shop (proposal)".
+std::string describeSecretUse(const ConfigValue &use)
+{
+    const std::string &application = use.at("application").text;
+    const std::string &path = use.at("path").text;
+    return path == application ? path : application + " (" + path.substr(path.rfind('/') + 1) + ')';
+}
+
+std::string creationTimeOf(const ConfigValue &version)
+{
+    const std::string &time = version.at("created_at").text;
+    return time.substr(0, time.find('.'));
+}
+
+std::string listSecretUses(const std::vector<std::string> &uses)
+{
+    return uses.empty() ? "-" : listOf(uses);
+}
+
+void printAllSecrets(const ConfigValue &list)
+{
+    SecretRows rows{{"SECRET", "LATEST", "VERSIONS", "USED BY"}};
+    for (const ConfigValue &secret : list.at("secrets").children) {
+        std::vector<std::string> uses;
+        for (const ConfigValue &use : secret.at("used_by").children)
+            uses.push_back(describeSecretUse(use)
+                           + (use.at("version").text == secret.at("latest").text ? "" : " (outdated)"));
+        if (const std::size_t hidden = hiddenUsesOf(secret); hidden > 0)
+            uses.push_back(std::to_string(hidden) + " hidden");
+        rows.push_back({secret.at("name").text, secret.at("latest").text,
+                        std::to_string(secret.at("versions").children.size()), listSecretUses(uses)});
+    }
+    printTable(rows);
+}
+
+void printSecretVersions(const ConfigValue &secret)
+{
+    std::map<std::string, std::vector<std::string>> uses; // By version
+    for (const ConfigValue &use : secret.at("used_by").children)
+        uses[use.at("version").text].push_back(describeSecretUse(use));
+    SecretRows rows{{"VERSION", "STORED (UTC)", "BY", "USED BY", "REASON"}};
+    for (const ConfigValue &version : secret.at("versions").children) {
+        const std::string &id = version.at("version").text;
+        rows.push_back({id, creationTimeOf(version), version.at("client").text, listSecretUses(uses[id]),
+                        version.at("reason").text});
+        uses.erase(id);
+    }
+    for (const auto &[id, users] : uses)
+        rows.push_back({id, "destroyed or missing", "-", listSecretUses(users)});
+    printTable(rows);
+    if (hiddenUsesOf(secret) > 0)
+        log("Applications that the token cannot read also use this secret.");
+}
+
+void printPinsOfApplication(const ConfigValue &list)
+{
+    const auto shown = [](const ConfigValue &version) { return version.text.empty() ? "-" : version.text; };
+    SecretRows rows{{"SECRET", "VERSION", "STATE", "LATEST"}};
+    for (const ConfigValue &pin : list.at("secrets").children)
+        rows.push_back({pin.at("name").text, shown(pin.at("version")), pin.at("state").text, shown(pin.at("latest"))});
+    printTable(rows);
+}
+
+/// name: that of a secret, the path of an application, or empty.
+int listSecrets(CommonOptions &common, const std::string &name)
+{
+    const bool isApplication = name.starts_with('/');
+    const std::string path = name.empty() || isApplication ? name + "/secrets" : "/secrets/" + name;
+    const HttpResponse response = sendToNodeWithSecret(common.nodes, commandRequest("GET", path));
+    if (response.status != 200)
+        return reportRefusal(response, common.printsJson);
+    const ConfigValue json = parseResponse(response.body);
+    if (common.printsJson || json.type != ConfigValue::Type::Object)
+        printBody(response.body);
+    else if (name.empty())
+        printAllSecrets(json);
+    else if (isApplication)
+        printPinsOfApplication(json);
+    else
+        printSecretVersions(json);
+    return Success;
+}
+
+} // namespace
+
+Command makeSecretListCommand(CommonOptions &common)
+{
+    const auto name = std::make_shared<std::string>();
+    Command command;
+    command.name = "secret list";
+    command.summary = "Lists secrets, their versions, and the applications that use them";
+    command.options = {secretNameArgument(*name, true)};
+    command.examples = {
+        {"List all secrets", "nesoi secret list"},
+        {"List the versions of one", "nesoi secret list prod-db"},
+        {"Show whether an application has the latest versions", "nesoi secret list /app/prod-shop"},
+    };
+    command.run = [name, &common] { return listSecrets(common, *name); };
+    return command;
+}
+
+} // namespace nesoi

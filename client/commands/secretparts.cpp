@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/secretparts.h"
+#include "base/hiddenline.h"
+#include "base/output.h"
+#include "config/names.h"
+#include "config/secretreferences.h"
+#include "net/copies.h"
+#include "net/refusal.h"
+
+#include <unistd.h>
+
+#include <cstdlib>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr std::size_t maxSecretInput = 65536 + 2; ///< With the final newline
+
+Result<std::string, Error> readSecretValue(const std::string &name)
+{
+    const bool isTerminal = isatty(STDIN_FILENO) != 0;
+    Result<std::string, Error> input
+        = isTerminal ? readHiddenLine("Value of " + name + " (not shown): ") : readFile("-", maxSecretInput);
+    if (!input)
+        return isTerminal ? input.error() : Error{"The standard input cannot be read, or has more than 64 KiB."};
+    std::string value = *std::move(input);
+    if (value.ends_with('\n'))
+        value.resize(value.size() - (value.ends_with("\r\n") ? 2 : 1));
+    if (value.empty())
+        return Error{"The value is empty. Pass it on the standard input."};
+    return value;
+}
+
+} // namespace
+
+Option secretNameArgument(std::string &name, bool acceptsApplication)
+{
+    return {.synopsis = acceptsApplication ? "[NAME]" : "NAME",
+            .target = &name,
+            .help = acceptsApplication
+                ? "The name of a secret, or an application such as\n/app/shop. Default: all secrets"
+                : "The name of the secret",
+            .completion = {Completion::Kind::Paths, {"/secrets/*"}, "/secrets/"},
+            .refusesEmptyValue = true,
+            .check = [&name, acceptsApplication]() -> std::optional<Error> {
+                const bool isApplication = name.starts_with("/app/") && isName(name.substr(5));
+                if (isName(name) || (acceptsApplication && (name.empty() || isApplication)))
+                    return std::nullopt;
+                // The argument is not quoted, because it may be NAME=VALUE.
+                return Error{"NAME must be the name of a secret, such as prod-db, and not its path or its value."};
+            }};
+}
+
+std::string checkSecretVersionOrLatest(const std::string &value)
+{
+    return isSecretVersionId(value) || value == "latest"
+        ? ""
+        : "Use latest, or a version that `nesoi secret list NAME` shows";
+}
+
+std::optional<Error> checkSecretInput(const CommonOptions &common)
+{
+    if (common.tokenFile == "-" || common.certificates == "-")
+        return Error{"The standard input is needed for the value, so --token-file and --ca must name files."};
+    return std::nullopt;
+}
+
+Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::string &name)
+{
+    Result<std::string, Error> value = readSecretValue(name);
+    if (!value) {
+        log("Nothing is stored. " + value.error().text);
+        return static_cast<int>(WrongUsage);
+    }
+    EventLoop loop;
+    HttpRequest request = commandRequest("PUT", withCopies("/secrets/" + name, common.nodes));
+    request.contentType = "text/plain; charset=utf-8";
+    request.body = *std::move(value);
+    const HttpResponse response = sendAndWait(loop, common.nodes, std::move(request));
+    const std::string listing = "To see the versions: nesoi secret list " + name;
+    if (response.status / 100 != 2) {
+        const bool isUnsafe = hasProblemType(response, "too-few-copies");
+        return reportRefusal(response, common.printsJson,
+                             isUnsafe                  ? listing
+                                 : response.isRepeated ? "The value may be stored. " + listing
+                                                       : "");
+    }
+    logWarnings(response.warning);
+    if (response.isRepeated)
+        log("Warning: the response of a node was lost, so a second version may have the same value. " + listing);
+    ConfigValue version = parseResponse(response.body);
+    if (!isSecretVersionId(stringMember(version, "version"))) {
+        log("The response names no version. Check --node, and any proxy in front of the node.");
+        return static_cast<int>(Failure);
+    }
+    if (confirmCopies(response, common.nodes))
+        return version;
+    log(listing);
+    return static_cast<int>(Failure);
+}
+
+std::size_t hiddenUsesOf(const ConfigValue &secret)
+{
+    return std::strtoul(secret.at("hidden_uses").text.c_str(), nullptr, 10);
+}
+
+HttpResponse sendToNodeWithSecret(Nodes &nodes, const HttpRequest &request)
+{
+    EventLoop loop;
+    HttpResponse response = sendAndWait(loop, nodes, request);
+    for (std::size_t tried = 1; tried < nodes.urls.size() && response.status == 404; ++tried) {
+        nodes.current = (nodes.current + 1) % nodes.urls.size();
+        response = sendAndWait(loop, nodes, request);
+    }
+    return response;
+}
+
+} // namespace nesoi

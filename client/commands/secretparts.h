@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "commands/common/command.h"
+#include "result.h"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+
+// What the commands for secrets share.
+
+namespace nesoi
+{
+
+inline constexpr const char *secretValueAdvice
+    = "The value of a secret comes from the standard input, because other users can see a command line. "
+      "`nesoi help secret` lists the commands, and --help lists their options.";
+
+/// acceptsApplication: the argument is optional, and can also be the path of an application.
+Option secretNameArgument(std::string &name, bool acceptsApplication = false);
+
+/// For Option::checkValue
+std::string checkSecretVersionOrLatest(const std::string &value);
+
+/// Refuses --token-file and --ca if they have read the standard input.
+std::optional<Error> checkSecretInput(const CommonOptions &common);
+
+/// Reads a value from the standard input, and stores it as a new version. Returns the node's description of the
+/// version, or reports why there is none and returns the exit code.
+Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::string &name);
+
+/// Returns how many uses of a secret are in applications that the token cannot read. secret: as /secrets/NAME has it.
+std::size_t hiddenUsesOf(const ConfigValue &secret);
+
+/// Like sendAndWait(), but goes on to the next node after a 404. A node may lack a secret because it is behind.
+HttpResponse sendToNodeWithSecret(Nodes &nodes, const HttpRequest &request);
+
+} // namespace nesoi
