@@ -36,6 +36,9 @@ foreach(case
     RollingOut
     RolloutBatches
     RolloutFailures
+    SecretCommands
+    SecretPins
+    SecretRotation
     Setting
     SettingFiles
     Slips

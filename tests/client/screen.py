@@ -5,6 +5,7 @@
 
 import os
 import subprocess
+import termios
 import unittest
 
 from patience import eventually
@@ -37,6 +38,9 @@ class Screen:
 
     def type(self, text: str) -> None:
         os.write(self._master, text.encode())
+
+    def local_modes(self) -> int:
+        return termios.tcgetattr(self._master)[3]
 
     def exit_code(self) -> int:
         def has_ended():
