@@ -7,6 +7,7 @@
 #include "config/outline.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace nesoi
 {
@@ -40,8 +41,10 @@ void applyPatches(Configuration &configuration, const std::vector<const ConfigVa
     const std::string before = printCompact(configuration.values);
     for (const ConfigValue *patch : patches)
         applyMergePatch(configuration.values, *patch);
-    if (printCompact(configuration.values) != before)
-        configuration.bytes = printIndented(configuration.values);
+    if (printCompact(configuration.values) == before)
+        return;
+    configuration.bytes = printIndented(configuration.values);
+    configuration.file = {.text = configuration.bytes};
 }
 
 } // namespace
@@ -59,7 +62,8 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
     Configuration configuration{.bytes = effective->file.bytes(),
                                 .format = effective->file.format,
                                 .values = *values,
-                                .storedFormat = effective->storedFormat};
+                                .storedFormat = effective->storedFormat,
+                                .file = effective->file};
     // Compat(0.1.0): Such a node or client may have sorted `config`, and changed the spelling of its numbers.
     if (auto parsed = parseSource(configuration.format, effective->file.text);
         parsed && haveSameValues(parsed->values, *values))
@@ -70,7 +74,59 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
     if (effective->source == EffectiveFile::Source::Mismatch)
         configuration.warning = "`config` and `config_file` disagree, so `config` is used. Store the file again.";
     applyPatches(configuration, patchesFor(instance, *document));
+    configuration.pins = secretPinsOf(*document);
+    const SecretNames referred = configuration.pins.empty() ? SecretNames() : secretsReferredIn(configuration.values);
+    std::erase_if(configuration.pins, [&referred](const auto &pin) { return !referred.contains(pin.first); });
+    if (configuration.pins.empty())
+        configuration.file = {};
     return configuration;
+}
+
+Result<Configuration, Error> withSecrets(Configuration configuration, const SecretValues &secrets, bool needsFile)
+{
+    if (secrets.empty())
+        return configuration;
+    Result<ConfigValue, SecretRefusal> values = withSecretValues(std::move(configuration.values), secrets);
+    if (!values)
+        return Error{values.error().detail};
+    configuration.values = *std::move(values);
+    configuration.bytes.clear();
+    const ConfigFile source = std::exchange(configuration.file, {});
+    if (!needsFile)
+        return configuration;
+    const Result<ConfigFile, SecretRefusal> file = withSecretValues(source, secrets);
+    if (!file)
+        return Error{file.error().detail};
+    configuration.bytes = file->bytes();
+    return configuration;
+}
+
+std::string documentToKeep(const std::string &documentText, const SecretValues &secrets)
+{
+    if (secrets.empty())
+        return documentText;
+    JsonMembers values;
+    for (const auto &[name, value] : secrets)
+        values[name] = jsonString(value);
+    return printCompact(jsonObject({{"document", jsonString(documentText)}, {"secrets", jsonObject(values)}}));
+}
+
+std::optional<Configuration> keptConfigurationFor(const Instance &instance, std::string_view kept, bool needsFile)
+{
+    const ConfigValue wrapper = parseResponse(kept);
+    Result<Configuration, Error> configuration
+        = configurationFor(instance, wrapper.find("config") != nullptr ? kept : wrapper.at("document").text);
+    if (!configuration)
+        return std::nullopt;
+    SecretValues secrets;
+    for (const auto &[name, id] : configuration->pins) {
+        const ConfigValue &value = wrapper.at("secrets").at(name);
+        if (wrapper.find("config") != nullptr || value.type != ConfigValue::Type::String)
+            return std::nullopt;
+        secrets[name] = value.text;
+    }
+    configuration = withSecrets(*std::move(configuration), secrets, needsFile);
+    return configuration ? std::optional(*std::move(configuration)) : std::nullopt;
 }
 
 std::string variableValue(const ConfigValue &scalar)

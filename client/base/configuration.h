@@ -5,7 +5,10 @@
 
 #include "base/document.h"
 #include "config/configfile.h"
+#include "config/secretreferences.h"
+#include "config/secretvalues.h"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,11 +30,25 @@ struct Configuration {
     ConfigFormat storedFormat = format; ///< EffectiveFile::storedFormat, which decides the names of variables
     std::string version{}; ///< `updated_at` of the document; empty if it is unknown
     std::string warning{}; ///< Sentences for the user; usually empty
+    SecretPins pins{}; ///< Of the secrets that the values refer to. Only withSecrets() replaces the references.
+    ConfigFile file{}; ///< The source of the bytes, as long as there are references to replace
 };
 
 /// Returns the configuration of an application for one instance. This is the application's file, unless the patches
 /// (RFC 7396) in the member `for` change it for the labels or the host. documentText: the response of a node.
 Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText);
+
+/// Returns a configuration with the values of its secrets. needsFile: if not, it has no bytes, so that no value is
+/// refused because of the format. A problem quotes no value.
+Result<Configuration, Error> withSecrets(Configuration configuration, const SecretValues &secrets, bool needsFile);
+
+/// Returns what an instance keeps of a document for its next start. With secrets, this has no `config`, so that an
+/// earlier release ignores it.
+[[nodiscard]] std::string documentToKeep(const std::string &documentText, const SecretValues &secrets);
+
+/// Does configurationFor() and withSecrets() for a text of documentToKeep(). Returns nothing if it is damaged, or if it
+/// lacks a secret.
+std::optional<Configuration> keptConfigurationFor(const Instance &instance, std::string_view kept, bool needsFile);
 
 /// Returns a string, number or boolean for a variable. A decimal number keeps the `+` and the leading zeros that its
 /// file has.

@@ -20,11 +20,13 @@ struct Offer {
 
     Configuration configuration;
     Source source = Source::Application;
-    std::string document{}; ///< The response of the node; only for Source::Application
+    std::string document{}; ///< See documentToKeep(); only for Source::Application
     std::string position{}; ///< OrderedWatch::position(); only for Source::Application
     std::optional<double> timeout{}; ///< That of the rollout in seconds, if its user has set one
     /// When the leader of the rollout stops waiting for this instance to become healthy, if that is known
     std::optional<std::chrono::steady_clock::time_point> dueAt{};
+    /// RefusedVersion::detail if a secret is missing or cannot be written. No program may get such an offer.
+    std::string secretFailure{};
 
     [[nodiscard]] bool isCandidate() const { return source == Source::Rollout; }
     [[nodiscard]] const std::string &version() const { return configuration.version; }
@@ -36,7 +38,7 @@ using Offers = std::map<std::string, SharedOffer>; ///< By the names of their ap
 /// Why an instance does not use a version. Readers of the service see this, so it has nothing of the configuration and
 /// no output of a program.
 struct RefusedVersion {
-    std::string cause; ///< "verify", "exit", "check", "write" or "template"
+    std::string cause; ///< "verify", "exit", "check", "write", "template" or "secret"
     std::string detail; ///< A fixed sentence
     std::string version{};
 

@@ -5,9 +5,12 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "commands/common/options.h"
+#include "run/secretrequest.h"
 #include "template/templatesource.h"
 
 #include <memory>
+#include <optional>
+#include <utility>
 
 namespace nesoi
 {
@@ -18,11 +21,22 @@ namespace
 struct RenderOptions {
     std::string file;
     Instance instance;
+    bool showsSecrets = false;
 };
 
-int printRendered(Nodes nodes, const std::string &file, const Instance &instance)
+Result<Configuration, Error> withFetchedSecrets(EventLoop &loop, Nodes &nodes, const Configuration &configuration)
 {
-    const Result<Template, Error> source = loadTemplate(file);
+    std::optional<Result<SecretValues, SecretFailure>> values;
+    SecretRequest request(loop, nodes);
+    request.send(configuration.pins, [&values](auto result) { values = std::move(result); });
+    while (!values)
+        loop.processEvents();
+    return *values ? withSecrets(configuration, **values, false) : Error{values->error().problem};
+}
+
+int printRendered(Nodes nodes, const RenderOptions &options)
+{
+    const Result<Template, Error> source = loadTemplate(options.file);
     if (!source) {
         log(source.error().text);
         return WrongUsage;
@@ -40,7 +54,9 @@ int printRendered(Nodes nodes, const std::string &file, const Instance &instance
         const HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", "/app/" + name));
         const Error problem{response.status == 404 ? "It does not exist." : problemOf(response)};
         Result<Configuration, Error> configuration
-            = response.status == 200 ? configurationFor(instance, response.body) : problem;
+            = response.status == 200 ? configurationFor(options.instance, response.body) : problem;
+        if (options.showsSecrets && configuration && !configuration->pins.empty())
+            configuration = withFetchedSecrets(loop, nodes, *configuration);
         if (!configuration) {
             log("A template needs /app/" + name + ": " + configuration.error().text);
             return failureOfSource(response);
@@ -70,9 +86,10 @@ Command makeRenderCommand(CommonOptions &common)
         {"TEMPLATE", &options->file, "A Mustache template; - is the standard input", {Completion::Kind::Files}},
         labelsOption(options->instance.labels, "Uses the configuration for instances with this label"),
         {"--host HOST", &options->instance.host, "Uses the configuration for the instance on this host"},
+        {"--show-secrets", &options->showsSecrets, "Prints the values of secrets in place of their references"},
     };
     command.examples = {{"Try a template", "nesoi render nginx.conf.mustache"}};
-    command.run = [options, &common] { return printRendered(common.nodes, options->file, options->instance); };
+    command.run = [options, &common] { return printRendered(common.nodes, *options); };
     return command;
 }
 

@@ -16,6 +16,8 @@ VersionRule::VersionRule(Options options)
 void VersionRule::setApplication(SharedOffer application)
 {
     m_application = m_unverified = std::move(application);
+    if (!m_application->secretFailure.empty())
+        refuseApplication({"secret", m_application->secretFailure, m_application->version()});
 }
 
 void VersionRule::setRollout(std::string base, SharedOffer candidate)
@@ -58,7 +60,8 @@ SharedOffer VersionRule::unaccepted() const
 {
     if (SharedOffer offer = toVerify())
         return offer;
-    const bool isRefused = m_applicationRefusal && m_good != m_application && !hasFallenBack();
+    const bool isRefused
+        = m_applicationRefusal && m_good != m_application && !hasFallenBack() && m_application->secretFailure.empty();
     return isRefused && !usableCandidate() ? m_application : nullptr;
 }
 
@@ -128,7 +131,8 @@ void VersionRule::cancelFallback()
     if (!hasFallenBack())
         return;
     m_applicationRefusal.reset();
-    m_unverified = m_application;
+    if (m_application)
+        setApplication(m_application);
 }
 
 bool VersionRule::hasFallenBack() const

@@ -41,7 +41,7 @@ public:
 
     // Where versions come from
 
-    /// A node has sent this version of the application.
+    /// A node has sent this version of the application. It is refused at once if it has a secretFailure.
     void setApplication(SharedOffer application);
     /// base: the version of the application that the rollout changes. candidate: null unless this host is to try it.
     void setRollout(std::string base, SharedOffer candidate);

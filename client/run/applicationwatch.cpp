@@ -5,10 +5,19 @@
 #include "base/output.h"
 #include "process/processtree.h"
 
+#include <chrono>
 #include <utility>
 
 namespace nesoi
 {
+
+namespace
+{
+
+/// A version of a secret may reach a node later than the application that pins it.
+constexpr std::chrono::seconds secretPatience{10};
+
+} // namespace
 
 ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptions::Application &application,
                                    const RunOptions &options, std::function<void()> changed)
@@ -28,6 +37,8 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
           })
     , m_file(loop, application.file)
     , m_copy(m_file, nodes, application, options)
+    , m_applicationSecrets(loop, nodes, m_path, !application.file.empty(), [this] { offerApplication(); })
+    , m_candidateSecrets(loop, nodes, m_path, !application.file.empty(), [this] { followRollout(); })
     , m_fallbackFile(m_file, application, options)
     , m_probationEnd(loop, [this] {
         m_fallback->advanceTo(Clock::now());
@@ -64,7 +75,7 @@ void ApplicationWatch::receive(const HttpResponse &response)
         log("Changes to " + m_path + " cannot be received at the moment: " + problemOf(response));
     else
         useLocalCopy("cannot be read: " + problemOf(response));
-    if (!std::exchange(m_hasAsked, true))
+    if (!m_applicationSecrets.isWaiting() && !std::exchange(m_hasAsked, true))
         m_changed();
 }
 
@@ -75,17 +86,31 @@ void ApplicationWatch::receiveDocument(const std::string &text)
         log(m_path + " is ignored: " + configuration.error().text);
         return;
     }
-    const SharedOffer &last = m_rule.application();
+    const SharedOffer &last = m_applicationSecrets.offer();
     if (!configuration->warning.empty() && (!last || configuration->version != last->version()))
         log(m_path + ": " + configuration->warning);
-    m_rule.setApplication(std::make_shared<const Offer>(
-        Offer{.configuration = *std::move(configuration), .document = text, .position = m_watch.position()}));
+    // A program that has not started must not wait if it has a local copy.
+    m_applicationSecrets.resolve(
+        std::make_shared<const Offer>(
+            Offer{.configuration = *std::move(configuration), .document = text, .position = m_watch.position()}),
+        isAvailable() ? secretPatience : Clock::duration(), m_candidateSecrets);
+    if (m_applicationSecrets.result())
+        offerApplication();
+}
+
+void ApplicationWatch::offerApplication()
+{
+    const SharedOffer offer = m_applicationSecrets.result();
+    m_hasAsked = true;
+    m_rule.setApplication(offer);
     const FallbackRule::State state = m_fallback ? m_fallback->state() : FallbackRule::State();
-    if (state.refusal && state.refusal->version == m_rule.application()->version()) {
+    if (state.refusal && state.refusal->version == offer->version()) {
         if (!m_rule.current())
             log(m_path + " (version " + state.refusal->version + ") is still refused: " + state.refusal->detail
                 + " The program gets the last good version.");
         m_rule.fallBack(state.current, *state.refusal);
+    } else if (!offer->secretFailure.empty()) {
+        keepGoodVersion({"secret", offer->secretFailure, offer->version()});
     }
     choose();
 }
@@ -118,10 +143,26 @@ void ApplicationWatch::useLocalCopy(const std::string &reason)
 
 void ApplicationWatch::followRollout()
 {
-    if (!m_isHealthy || m_rule.chosen() != m_rollout->candidate() || m_rule.current() != m_rollout->candidate())
+    if (const SharedOffer candidate = resolveCandidate();
+        !m_isHealthy || m_rule.chosen() != candidate || m_rule.current() != candidate)
         m_rollout->skipQueue();
-    m_rule.setRollout(m_rollout->rule().base(), m_rollout->candidate());
+    m_rule.setRollout(m_rollout->rule().base(), resolveCandidate());
     choose();
+}
+
+/// Returns the candidate with its secrets, or null. Refuses it if one of them has failed.
+SharedOffer ApplicationWatch::resolveCandidate()
+{
+    if (const SharedOffer &offer = m_rollout->candidate(); offer != m_candidateSecrets.offer()) {
+        // The leader should get the reason before it stops waiting.
+        const Clock::duration half = offer && offer->dueAt ? (*offer->dueAt - Clock::now()) / 2 : secretPatience;
+        m_candidateSecrets.resolve(offer, half, m_applicationSecrets);
+    }
+    const SharedOffer &candidate = m_candidateSecrets.result();
+    if (!candidate || candidate->secretFailure.empty())
+        return candidate;
+    refuseCandidate({"secret", candidate->secretFailure, candidate->version()});
+    return nullptr;
 }
 
 void ApplicationWatch::choose()
@@ -152,16 +193,21 @@ void ApplicationWatch::processAccepted(const Offer &offer)
 void ApplicationWatch::refuse(const Offer &offer, RefusedVersion refusal)
 {
     refusal.version = offer.version();
-    const std::string reason = "(version " + refusal.version + ") is refused: " + refusal.detail;
-    if (offer.isCandidate()) {
+    if (offer.isCandidate())
         refuseCandidate(refusal);
-    } else if (m_rule.refuseApplication(refusal)) {
-        if (m_rule.current() || (m_rule.good() && !m_rule.good()->version().empty()))
-            log(m_path + ' ' + reason + " The program keeps its configuration.");
-        else
-            useLocalCopy(reason);
-    }
+    else if (m_rule.refuseApplication(refusal))
+        keepGoodVersion(refusal);
     choose();
+}
+
+/// The application is refused. Logs this, and uses the local copy if the program has nothing else.
+void ApplicationWatch::keepGoodVersion(const RefusedVersion &refusal)
+{
+    const std::string reason = "(version " + refusal.version + ") is refused: " + refusal.detail;
+    if (m_rule.current() || (m_rule.good() && !m_rule.good()->version().empty()))
+        log(m_path + ' ' + reason + " The program keeps its configuration.");
+    else
+        useLocalCopy(reason);
 }
 
 void ApplicationWatch::refuseCandidate(const RefusedVersion &refusal)
@@ -278,6 +324,8 @@ std::optional<Error> ApplicationWatch::write(bool isStart)
     const SharedOffer &chosen = m_rule.chosen();
     if (chosen->source == Offer::Source::File && (!m_rule.current() || m_rule.current() == chosen))
         return std::nullopt;
+    if (!chosen->configuration.pins.empty())
+        m_file.warnIfPublic();
     const bool isNeeded = m_file.needsWrite(isStart, m_rule.hasChanged(), m_options.onChange);
     if (chosen->isCandidate())
         return m_file.writeCandidate(chosen->configuration.bytes, m_rule.good()->configuration, isNeeded);

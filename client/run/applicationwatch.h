@@ -13,6 +13,7 @@
 #include "run/fallbackfile.h"
 #include "run/localcopy.h"
 #include "run/run.h"
+#include "run/secretresolver.h"
 
 #include <functional>
 #include <list>
@@ -59,7 +60,7 @@ public:
     [[nodiscard]] DeliveredFile &file() { return m_file; }
     [[nodiscard]] bool isAvailable() const { return m_rule.chosen() != nullptr; }
     [[nodiscard]] bool isHealthy() const { return m_isHealthy; }
-    /// Returns whether the first request has got a response or has failed.
+    /// Returns whether the first request, and that for its secrets, has got a response or has failed.
     [[nodiscard]] bool hasAsked() const { return m_hasAsked; }
     /// Returns FallbackRule::watched().
     [[nodiscard]] SharedOffer versionOnProbation() const { return m_fallback ? m_fallback->watched() : nullptr; }
@@ -69,8 +70,11 @@ public:
 private:
     void receive(const HttpResponse &response);
     void receiveDocument(const std::string &text);
+    void offerApplication();
+    void keepGoodVersion(const RefusedVersion &refusal);
     void useLocalCopy(const std::string &reason);
     void followRollout();
+    [[nodiscard]] SharedOffer resolveCandidate();
     void choose();
     void processAccepted(const Offer &offer);
     void refuseCandidate(const RefusedVersion &refusal);
@@ -86,6 +90,8 @@ private:
     DeliveredFile m_file;
     LocalCopy m_copy;
     std::optional<CandidateWatch> m_rollout;
+    SecretResolver m_applicationSecrets;
+    SecretResolver m_candidateSecrets;
     FallbackFile m_fallbackFile;
     std::optional<FallbackRule> m_fallback;
     Timer m_probationEnd;

@@ -83,6 +83,17 @@ void DeliveredFile::restoreGoodFile()
     log(problem ? problem->text : m_path + " has the version from before the rollout again.");
 }
 
+void DeliveredFile::warnIfPublic()
+{
+    namespace fs = std::filesystem;
+    if (std::exchange(m_hasCheckedMode, true) || !isRegular())
+        return;
+    std::error_code error;
+    const fs::perms mode = fs::status(m_path, error).permissions();
+    if (!error && (mode & fs::perms::others_read) != fs::perms::none)
+        log("Warning: " + m_path + " gets a secret, and its mode lets all users read it. Use chmod o-r.");
+}
+
 std::optional<Error> DeliveredFile::place(const std::string &bytes)
 {
     if (!isRegular() || hasPlaced(bytes))

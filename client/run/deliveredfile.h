@@ -34,6 +34,9 @@ public:
     /// Puts the good version back if the file may have a candidate or placed bytes.
     void restoreGoodFile();
 
+    /// The file is about to get a secret. It keeps its mode, because the program may read it as another user.
+    void warnIfPublic();
+
     /// Lets a regular file have these bytes until putBack(), or until a write that is needed.
     std::optional<Error> place(const std::string &bytes);
     [[nodiscard]] bool hasPlaced(const std::string &bytes) const { return m_placement && m_placement->bytes == bytes; }
@@ -62,6 +65,7 @@ private:
     FileWriter m_writer;
     std::optional<Placement> m_placement;
     bool m_hasWarned = false; ///< That a placement cannot be kept
+    bool m_hasCheckedMode = false;
 };
 
 } // namespace nesoi

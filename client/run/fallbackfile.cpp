@@ -37,6 +37,7 @@ FallbackFile::FallbackFile(const DeliveredFile &file, const RunOptions::Applicat
                            const RunOptions &options)
     : m_name(application.name)
     , m_instance(options.instance)
+    , m_needsFile(!application.file.empty())
     , m_file(fallbackFileOf(file, application, options))
 {
 }
@@ -58,7 +59,7 @@ FallbackRule::State FallbackFile::read()
 
 SharedOffer FallbackFile::offerIn(const ConfigValue &document) const
 {
-    Result<Configuration, Error> configuration = configurationFor(m_instance, document.text);
+    std::optional<Configuration> configuration = keptConfigurationFor(m_instance, document.text, m_needsFile);
     if (!configuration)
         return nullptr;
     return std::make_shared<const Offer>(Offer{.configuration = *std::move(configuration), .document = document.text});

@@ -30,6 +30,7 @@ private:
 
     std::string m_name;
     const Instance &m_instance;
+    bool m_needsFile;
     SideFile m_file;
     FallbackRule::State m_written;
     bool m_hasWarned = false;

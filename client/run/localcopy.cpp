@@ -48,7 +48,8 @@ SharedOffer LocalCopy::read() const
         std::optional<Configuration> last = m_file.readLast();
         return last ? std::make_shared<const Offer>(Offer{*std::move(last), Offer::Source::File}) : nullptr;
     }
-    Result<Configuration, Error> cached = configurationFor(m_instance, m_cache.read().value_or(""));
+    std::optional<Configuration> cached
+        = keptConfigurationFor(m_instance, m_cache.read().value_or(""), !m_file.path().empty());
     if (!cached)
         return nullptr;
     cached->version.clear(); // The attribute `using` names only versions that a node has sent.

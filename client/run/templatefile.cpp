@@ -21,6 +21,10 @@ TemplateFile::TemplateFile(EventLoop &loop, TemplateSources &sources, const RunO
 
 void TemplateFile::start()
 {
+    const auto hasReference = [](const Template::Token &token) { return !findSecretReferences(token.text).empty(); };
+    if (std::ranges::any_of(m_rendering.source.tokens, hasReference))
+        log("Warning: nesoi-secret(…) in " + m_rendering.source.path
+            + " is ordinary text. Put the reference into an application, and print it as {{app/NAME/KEY}}.");
     m_file.restoreGoodFile();
     m_sources.follow(m_rendering.source, m_rendering.output.file);
     updateHosts(); // A template may have no services.
@@ -107,6 +111,8 @@ std::optional<Error> TemplateFile::apply(bool isStart)
 {
     const auto asText = [](const std::string &bytes) { return Configuration{bytes, ConfigFormat::Text}; };
     const bool isNeeded = m_file.needsWrite(isStart, hasChanged(), m_options.onChange);
+    if (std::ranges::any_of(m_chosen->offers, [](const auto &one) { return !one.second->configuration.pins.empty(); }))
+        m_file.warnIfPublic();
     std::optional<Error> problem;
     if (m_chosen->goodBytes)
         problem = m_file.writeCandidate(m_chosen->bytes, asText(*m_chosen->goodBytes), isNeeded);

@@ -61,7 +61,7 @@ class Verifying(RunTest):
         self.assertEqual(self.host()["using"], {SHOP: good})
         self.assertEqual(json.loads(self.file.read_text()), 1)
         self.assertIn("bad secret", client.output())
-        self.assertNotIn("secret", json.dumps(self.host()))
+        self.assertNotIn("bad secret", json.dumps(self.host()))
         self.assertRegex(self.shell("nesoi get /srv/shop").stdout,
                          f"REFUSED\n.*/app/shop of {bad[:19]}: The --verify command")
         self.node.put(SHOP, {"config": 2})
