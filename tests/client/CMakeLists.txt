@@ -70,6 +70,8 @@ foreach(case
     ProcessTree
     Registration
     Reports
+    SecretDelivery
+    SecretFormats
     Supervision
     Templates
     TemplateValues
