@@ -470,12 +470,7 @@ Plan makePlan(Nodes &nodes, const Folder &folder, const PlanOptions &options)
 
 HttpResponse sendToNewNode(EventLoop &loop, Nodes &nodes, const HttpRequest &request)
 {
-    HttpResponse response = sendAndWait(loop, nodes, request);
-    for (std::size_t tried = 1; tried < nodes.urls.size() && isUnknownRoute(response); ++tried) {
-        nodes.current = (nodes.current + 1) % nodes.urls.size();
-        response = sendAndWait(loop, nodes, request);
-    }
-    return response;
+    return sendToNodesInTurn(loop, nodes, request, isUnknownRoute);
 }
 
 } // namespace nesoi

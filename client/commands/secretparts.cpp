@@ -113,12 +113,7 @@ std::size_t hiddenUsesOf(const ConfigValue &secret)
 HttpResponse sendToNodeWithSecret(Nodes &nodes, const HttpRequest &request)
 {
     EventLoop loop;
-    HttpResponse response = sendAndWait(loop, nodes, request);
-    for (std::size_t tried = 1; tried < nodes.urls.size() && response.status == 404; ++tried) {
-        nodes.current = (nodes.current + 1) % nodes.urls.size();
-        response = sendAndWait(loop, nodes, request);
-    }
-    return response;
+    return sendToNodesInTurn(loop, nodes, request, [](const HttpResponse &response) { return response.status == 404; });
 }
 
 } // namespace nesoi

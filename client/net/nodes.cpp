@@ -436,6 +436,17 @@ HttpResponse sendAndWait(EventLoop &loop, Nodes &nodes, HttpRequest request)
     return *std::move(result);
 }
 
+HttpResponse sendToNodesInTurn(EventLoop &loop, Nodes &nodes, const HttpRequest &request,
+                               bool (*needsOtherNode)(const HttpResponse &))
+{
+    HttpResponse response = sendAndWait(loop, nodes, request);
+    for (std::size_t tried = 1; tried < nodes.urls.size() && needsOtherNode(response); ++tried) {
+        nodes.current = (nodes.current + 1) % nodes.urls.size();
+        response = sendAndWait(loop, nodes, request);
+    }
+    return response;
+}
+
 ResourceWatch::ResourceWatch(EventLoop &loop, Nodes &nodes, std::string path,
                              std::function<void(const HttpResponse &)> function)
     : m_path(std::move(path))

@@ -131,6 +131,10 @@ private:
 /// Sends a request and waits for the response.
 HttpResponse sendAndWait(EventLoop &loop, Nodes &nodes, HttpRequest request);
 
+/// Like sendAndWait(), but goes on to the next node as long as the function says that another one may know more.
+HttpResponse sendToNodesInTurn(EventLoop &loop, Nodes &nodes, const HttpRequest &request,
+                               bool (*needsOtherNode)(const HttpResponse &));
+
 /// Follows a resource by long polling.
 class ResourceWatch
 {
