@@ -241,16 +241,20 @@ void SecretRotation::logNextSteps(int exitCode) const
     };
     const std::string rotate = "nesoi secret rotate " + m_name + " --to ";
     const std::string destroy = "nesoi secret destroy " + m_name + ' ';
+    const std::string old = m_oldVersions.size() == 1 ? *m_oldVersions.begin() : "VERSION";
+    const bool isComplete = exitCode == Success && countIn("in progress") == 0;
     if (m_hiddenUses > 0)
         log("Applications that the token cannot read also use " + m_name + ", and may have another version.");
-    if (exitCode != Success || countIn("in progress") > 0)
+    if (!isComplete)
         log("Not all applications have the version " + m_version + " yet. To continue, with the same options: " + rotate
             + m_version);
-    if (exitCode == Failure && countIn("done") + countIn("in progress") > 0 && !m_oldVersions.empty())
-        log("To go back instead: " + rotate + (m_oldVersions.size() == 1 ? *m_oldVersions.begin() : "VERSION"));
+    if (exitCode == Failure && countIn("done") + countIn("in progress") > 0)
+        log("To go back instead: " + rotate + old);
     if (exitCode == Failure || m_version != m_latest)
         log("The latest version is " + m_latest
             + ", so the next `nesoi apply` would pin it. If its value is wrong: " + destroy + m_latest);
+    else if (isComplete && m_hiddenUses == 0 && !m_oldVersions.empty())
+        log("Once you no longer need the old value for an undo: " + destroy + old);
 }
 
 } // namespace

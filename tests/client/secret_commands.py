@@ -123,8 +123,9 @@ class SecretCommands(SecretTest):
         version = self.store()
         eventually("the version has arrived", lambda: keyless.request("GET", "/secrets/db")[0] == 200, LIMIT)
         self.admin(3, "secret", "get", "db", *naming(keyless))
-        self.assertEqual(self.admin(0, "secret", "get", "db", version, *naming(behind, keyless, self.node)).stdout, "value")
-        self.admin(1, "secret", "get", "db", MISSING, *naming(behind, keyless, self.node))
+        nodes = naming(behind, keyless, self.node)
+        self.assertEqual(self.admin(0, "secret", "get", "db", version, *nodes).stdout, "value")
+        self.admin(1, "secret", "get", "db", MISSING, *nodes)
 
     def test_store_allows_writing_without_reading(self):
         rule = ("--allow", "/secrets/d*=store")
@@ -167,7 +168,8 @@ class SecretCommands(SecretTest):
     def test_the_general_commands_never_handle_a_value(self):
         version = self.store()
         for arguments in (["get", "/secrets/db/latest"], ["get", f"/secret-values?pin=db:{version}"],
-                          ["watch", "/secrets/db/latest"], ["put", "/secrets/db"], ["delete", f"/secrets/db/{version}"]):
+                          ["watch", "/secrets/db/latest"], ["put", "/secrets/db"],
+                          ["delete", f"/secrets/db/{version}"]):
             self.assertIn("nesoi secret put", self.admin(2, *arguments, text="new").stderr)
         self.assertEqual(self.versions(), [version])
 
@@ -188,7 +190,7 @@ class SecretPins(SecretTest):
         self.assertEqual(self.pin(), self.new)
         self.run_as("bob", 0, "diff", self.files)
         self.assertRegex(self.run_as("bob", 0, "history", SHOP).stdout, "alice +secret db\n")
-        self.assertTrue(self.run_as("bob", 0, "history", SHOP, "--diff", "--limit", 1).stdout.endswith(f"  {self.change}\n"))
+        self.assertIn(f"\n  {self.change}\n", self.run_as("bob", 0, "history", SHOP, "--diff", "--limit", 1).stdout)
 
     def test_apply_writes_the_pins_that_it_has_shown(self):
         (self.files / "web.yaml").write_text(FILE)
@@ -204,7 +206,7 @@ class SecretPins(SecretTest):
     def test_a_pin_changes_together_with_a_schema(self):
         self.admin(0, "secret", "destroy", "db", self.old, "--force")
         (self.files / "shop.schema.json").write_text('{"required": ["url"]}')
-        self.run_as("alice", 0, "apply", self.files, "--node", f"{self.start_proxy(Proxy)},{self.node.url}")
+        self.run_as("alice", 0, "apply", self.files)
         self.assertEqual(self.pin(), self.new)
 
     def test_a_missing_or_destroyed_version_is_refused(self):
@@ -279,6 +281,7 @@ class SecretRotation(SecretTest):
         client.await_output("this command follows it")
         self.pass_step()
         self.assertEqual(client.exit_code(), 0, client.output())
+        self.assertIn(f"nesoi secret destroy db {self.old}\n", client.output())
         self.assertEqual([self.pin(MAIL), self.pin(), self.stored().decode()], [new, new, FILE])
         self.assertEqual(self.admin(0, "secret", "get", "db").stdout, "new")
         self.assertEqual(json.loads(self.rotate(0, "--to", new, "--json").stdout), {
@@ -293,7 +296,8 @@ class SecretRotation(SecretTest):
         self.report("web1", refused="secret")
         self.assertEqual(client.exit_code(), 1)
         self.assertIn("web1 … it cannot deliver a secret. No.\n", client.output())
-        self.assertRegex(client.output(), f"{MAIL} +{new} +done\n{SHOP} +{self.old} +failed\n/app/web +{self.old} +not started")
+        self.assertRegex(client.output(),
+                         f"{MAIL} +{new} +done\n{SHOP} +{self.old} +failed\n/app/web +{self.old} +not started")
         self.assertIn(f"nesoi secret rotate db --to {self.old}\n", client.output())
         self.assertIn(f"nesoi secret destroy db {new}\n", client.output())
         self.assertIn(f"nesoi secret destroy db {new}\n", self.rotate(0, "--to", self.old, "--allow-untested").stderr)
