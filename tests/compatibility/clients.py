@@ -53,6 +53,24 @@ class Clients(ReleaseTest):
         with self.cluster(release, 1, has_key=True) as cluster:
             self._apply_and_roll_out(self.present, release, cluster.nodes[0])
 
+    @for_each_release(lambda release: release.level == 1)
+    def test_a_reference_to_a_secret_is_ordinary_text_on_an_old_node(self, release: Build):
+        folder = self.folder / "config"
+        folder.mkdir()
+        with self.cluster(release, 1, has_key=True) as cluster:
+            [node] = cluster.nodes
+            rollout = ["--rollout", "--allow-untested"]
+            for name, options in ("first", []), ("second", rollout):
+                (folder / "shop.yaml").write_text(f"password: nesoi-secret({name})\n")
+                self.nesoi(self.present, node, "apply", folder, *options)
+                self.nesoi(self.present, node, "diff", folder)
+            for name, options in ("first", rollout), ("second", []):
+                self.nesoi(self.present, node, "undo", "/app/shop", *options)
+                self.assertEqual(get_json(node, "/app/shop")["config"], {"password": f"nesoi-secret({name})"})
+            for command in "put", "get", "list", "rotate":
+                result = run(*self.client_command(self.present, node, "secret", command, "first"), text="value")
+                self.assertIn("too old", result.stderr)
+
     @for_each_release(lambda release: release.level >= 1)
     def test_old_and_present_instances_elect_one_master(self, release: Build):
         def run_instance(client: Build):
