@@ -145,15 +145,6 @@ std::optional<Problem> checkRolloutOfClient(const Policy &policy, const Document
     return checkPolicyLimits(policy, *rollout);
 }
 
-void addPolicyGuard(WriteRequest &write, decltype(WriteRequest::guard) guard)
-{
-    write.guard
-        = [earlier = std::move(write.guard), later = std::move(guard)](const Document &document, const Batch &batch) {
-              auto problem = earlier ? earlier(document, batch) : std::nullopt;
-              return problem ? problem : later(document, batch);
-          };
-}
-
 } // namespace
 
 std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write)
@@ -171,23 +162,21 @@ std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write)
     if (!policy)
         return std::nullopt;
     if (!isOfApplication) {
-        addPolicyGuard(write, [policy](const Document &document, const Batch &) {
-            return checkRolloutOfClient(*policy, document);
-        });
+        write.addGuard(
+            [policy](const Document &document, const Batch &) { return checkRolloutOfClient(*policy, document); });
         return std::nullopt;
     }
     if (const RecordPointer application = store.find(path))
         return refuseDirectWrite(*policy, *application, write.isDeletion(), write.document.text);
     // The application seems to be new, but this node may only be behind.
     write.asksLeader = true;
-    addPolicyGuard(write,
-                   [policy, isDeletion = write.isDeletion()](const Document &document,
+    write.addGuard([policy, isDeletion = write.isDeletion()](const Document &document,
                                                              const Batch &batch) -> std::optional<Problem> {
-                       const RecordPointer application = batch.current(document.path);
-                       if (!application || application->isTombstone())
-                           return std::nullopt;
-                       return refuseDirectWrite(*policy, *application, isDeletion, document.text);
-                   });
+        const RecordPointer application = batch.current(document.path);
+        if (!application || application->isTombstone())
+            return std::nullopt;
+        return refuseDirectWrite(*policy, *application, isDeletion, document.text);
+    });
     return std::nullopt;
 }
 

@@ -22,11 +22,10 @@ constexpr qsizetype maxRolloutBytes = qsizetype(24) << 20; // The largest applic
 constexpr QByteArrayView asRequestedType = "rollout-as-requested";
 
 using DeriveRollout = std::function<Result<Document, Problem>(const RecordPointer &current)>;
-using GuardRollout = decltype(WriteRequest::guard);
 
 /// Returns a write that the leader confirms, even if this node would refuse it: the leader may have a later record.
 WriteRequest confirmedWrite(const Store &store, const ResourcePath &path, const RolloutCaller &caller,
-                            DeriveRollout derive, GuardRollout guard)
+                            DeriveRollout derive)
 {
     const RecordPointer current = store.find(path);
     auto first = derive(current);
@@ -37,8 +36,8 @@ WriteRequest confirmedWrite(const Store &store, const ResourcePath &path, const 
                          .buildsOnLatest = true};
     request.derivation
         = std::make_shared<const WriteRequest::Derivation>(WriteRequest::Derivation{current, std::move(derive)});
-    request.guard = [refusal, next = std::move(guard)](const Document &document, const Batch &batch) {
-        return document.text.isEmpty() ? std::optional(refusal) : next(document, batch);
+    request.guard = [refusal](const Document &document, const Batch &) {
+        return document.text.isEmpty() ? std::optional(refusal) : std::nullopt;
     };
     return request;
 }
@@ -169,7 +168,9 @@ WriteRequest requestState(const Store &store, const ResourcePath &path, const Ro
     const auto derive
         = [path, request, turns = turnsIn(store.find(path.part(ResourceKind::Turns))), now = caller.now](
               const RecordPointer &current) { return withRequestedState(path, current, request, turns, now); };
-    return confirmedWrite(store, path, caller, derive, checkBaseOfRollout);
+    WriteRequest write = confirmedWrite(store, path, caller, derive);
+    write.addGuard(checkBaseOfRollout);
+    return write;
 }
 
 } // namespace
@@ -264,8 +265,8 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
     };
     WriteRequest request = confirmedWrite(store, path, caller,
                                           proposes ? deriveProposal(store, start, policy.get(), caller)
-                                                   : deriveStart(store, *std::move(rollout), caller.now),
-                                          guard);
+                                                   : deriveStart(store, *std::move(rollout), caller.now));
+    request.addGuard(guard);
     if (request.document.text.size() > maxRolloutBytes)
         return Problem{413, "body-too-large",
                        "With its indented values and its hosts, a rollout may have at most 24 MiB: split the file."};
@@ -301,8 +302,7 @@ WriteRequest abortRolloutNow(const Store &store, const ResourcePath &path, const
             return rolloutHasEnded(own, "not the latest one");
         return returned;
     };
-    return confirmedWrite(store, returned.path, caller, derive,
-                          [](const Document &, const Batch &) { return std::optional<Problem>(); });
+    return confirmedWrite(store, returned.path, caller, derive);
 }
 
 Problem noRollout(const ResourcePath &path)

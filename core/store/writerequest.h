@@ -52,8 +52,22 @@ struct WriteRequest {
     };
     std::shared_ptr<const Derivation> derivation{}; ///< Null if the client has sent the whole document.
 
-    /// Has the last word on the document, on the thread that writes. Null: there is nothing to check.
-    std::function<std::optional<Problem>(const Document &document, const Batch &batch)> guard{};
+    /// Has the last word on the document, on the thread that writes.
+    using Guard = std::function<std::optional<Problem>(const Document &document, const Batch &batch)>;
+    Guard guard{}; ///< Null if there is nothing to check.
+    /// Adds a guard that runs if the earlier ones have found nothing.
+    void addGuard(Guard later)
+    {
+        if (!guard) {
+            guard = std::move(later);
+            return;
+        }
+        guard = [earlier = std::move(guard), next = std::move(later)](const Document &written, const Batch &batch) {
+            auto problem = earlier(written, batch);
+            return problem ? problem : next(written, batch);
+        };
+    }
+
     bool buildsOnLatest = false; ///< The leader confirms the base of the derivation, as it does for a condition.
     bool asksLeader = false; ///< The leader confirms that the guard has seen the latest version of the resource.
     /// Makes the write a rotation: the token gets the secret of the document, and its previous ones stay valid for this

@@ -87,12 +87,9 @@ std::optional<Problem> SchemaChecker::prepare(WriteRequest &write)
 void SchemaChecker::addGuard(WriteRequest &write, const SchemaCheck &checked, const std::optional<Problem> &problem,
                              Effort effort)
 {
-    write.guard = [this, checked, problem, effort, earlier = std::move(write.guard),
-                   hasHiddenCounterpart = write.hasHiddenCounterpart,
-                   draft = write.isConditional() ? std::make_shared<Draft>() : nullptr](const Document &document,
-                                                                                        const Batch &batch) {
-        if (auto refusal = earlier ? earlier(document, batch) : std::nullopt)
-            return refusal;
+    write.addGuard([this, checked, problem, effort, hasHiddenCounterpart = write.hasHiddenCounterpart,
+                    draft = write.isConditional() ? std::make_shared<Draft>() : nullptr](const Document &document,
+                                                                                         const Batch &batch) {
         const SchemaCheck check = checkInBatch(document, batch, hasHiddenCounterpart);
         std::optional<Problem> result = check == checked ? problem : run(check, effort);
         if (draft && !result) {
@@ -100,7 +97,7 @@ void SchemaChecker::addGuard(WriteRequest &write, const SchemaCheck &checked, co
             noteDraft(draft);
         }
         return result;
-    };
+    });
 }
 
 SchemaCheck SchemaChecker::checkInBatch(const Document &document, const Batch &batch, bool hasHiddenCounterpart) const

@@ -147,9 +147,7 @@ void WriteEntrance::submitSlowly(WriteRequest write)
     const auto ended = std::make_shared<QSemaphore>();
     if (mayRepeat) {
         const std::shared_ptr<void> lifetime(nullptr, [ended](void *) { ended->release(); });
-        write.guard = [lifetime, earlier = std::move(write.guard)](const Document &document, const Batch &batch) {
-            return earlier ? earlier(document, batch) : std::nullopt;
-        };
+        write.addGuard([lifetime](const Document &, const Batch &) { return std::optional<Problem>(); });
     }
     WriteListener *listener = write.listener;
     if (auto outcome = submitWithGuard(std::move(write), check, problem, Writer::SubmitMode::Queued,
