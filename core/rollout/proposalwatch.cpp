@@ -169,9 +169,8 @@ ProposalWatch::prepareStart(RolloutProposal next, const RecordPointer &applicati
         return Finding{endedAs(std::move(next), ProposalState::Failed, plan.error().detail)};
     WriteRequest write{.document = next.candidate,
                        .client = next.client,
-                       .fields = withApprovers(fieldsWithReason(next.reason), next.approvedBy)};
-    // With a time of its own, it is exempt from the limits of storage, like a promotion.
-    write.document.ticks = HybridTime::fromMicroseconds(moment.clusterNow).ticks;
+                       .fields = withApprovers(fieldsWithReason(next.reason), next.approvedBy),
+                       .isExemptFromLimits = true};
     return Finding{endedAs(std::move(next), ProposalState::Stored), {std::move(write)}};
 }
 

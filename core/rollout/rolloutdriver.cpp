@@ -38,7 +38,8 @@ WriteRequest promotionOf(const Rollout &rollout)
 {
     WriteRequest request{.document = rollout.candidate,
                          .client = rollout.client,
-                         .fields = withApprovers(fieldsWithReason(rollout.reason), rollout.approvedBy)};
+                         .fields = withApprovers(fieldsWithReason(rollout.reason), rollout.approvedBy),
+                         .isExemptFromLimits = true};
     request.document.ticks = HybridTime::fromMicroseconds(rollout.endedAt).ticks;
     return request;
 }

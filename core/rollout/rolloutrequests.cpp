@@ -170,6 +170,7 @@ WriteRequest requestState(const Store &store, const ResourcePath &path, const Ro
               const RecordPointer &current) { return withRequestedState(path, current, request, turns, now); };
     WriteRequest write = confirmedWrite(store, path, caller, derive);
     write.addGuard(checkBaseOfRollout);
+    write.isExemptFromLimits = true;
     return write;
 }
 
@@ -302,7 +303,9 @@ WriteRequest abortRolloutNow(const Store &store, const ResourcePath &path, const
             return rolloutHasEnded(own, "not the latest one");
         return returned;
     };
-    return confirmedWrite(store, returned.path, caller, derive);
+    WriteRequest write = confirmedWrite(store, returned.path, caller, derive);
+    write.isExemptFromLimits = true;
+    return write;
 }
 
 Problem noRollout(const ResourcePath &path)

@@ -91,16 +91,6 @@ bool registersAgain(const Document &document, const RecordPointer &current)
     return current && document.path.kind() == ResourceKind::Host && document.text.size() <= maxHostSize;
 }
 
-/// Returns whether a write moves on or promotes a rollout that has started. A full store must not prevent its end.
-bool continuesRollout(const Document &document, const RecordPointer &live)
-{
-    if (document.path.kind() == ResourceKind::Turns)
-        return true;
-    return document.ticks != 0 && live && document.path.kind() != ResourceKind::Proposal
-        && (document.path.kind() != ResourceKind::Rollout
-            || topLevelMember(document.text, "version") == topLevelMember(live->body(), "version"));
-}
-
 } // namespace
 
 void sendReplies(std::vector<WriteReply> &&replies)
@@ -303,7 +293,7 @@ std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordP
 
 /// Returns the fields for the record of a write, or why it does not fit.
 ///
-/// Deletions, heartbeats and the later writes of a rollout are never refused. They must not be a way around the limits
+/// Deletions, heartbeats and exempt writes are never refused. They must not be a way around the limits
 /// either, so they may lose their reason, and go on counting for the owner of the current record.
 Result<QByteArray, Problem> Batch::fitIntoLimits(const WriteRequest &request, const RecordPointer &current)
 {
@@ -317,10 +307,9 @@ Result<QByteArray, Problem> Batch::fitIntoLimits(const WriteRequest &request, co
         const QByteArrayView owner = current && m_context.acceptsTokens ? ownerOf(*current) : QByteArrayView();
         return owner == "nesoi" || owner == tokenNameOf(request.client) ? fields : withOwner(fields, owner);
     };
-    const RecordPointer live = current && !current->isTombstone() ? current : RecordPointer();
     if (request.operation == WriteRequest::Operation::Reap || request.client == "nesoi")
         return keepOwner(request.fields);
-    if (continuesRollout(document, live))
+    if (request.isExemptFromLimits)
         return document.path.kind() == ResourceKind::Application ? request.fields : keepOwner(request.fields);
 
     const StorageGrowth growth = growthWith(request.fields);

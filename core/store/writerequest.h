@@ -75,6 +75,7 @@ struct WriteRequest {
     std::optional<qint64> overlap{};
     int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
     bool isHeartbeat = false;
+    bool isExemptFromLimits = false; ///< It finishes what has begun, so a full storage or quota must not refuse it.
     bool asksForKeepAlives = false; ///< If the write is a refresh, its record accepts them (store/keepalive.h).
     /// The client may not read what the schema check compares the document with: the rollout if the document is a
     /// schema, otherwise the schema.
