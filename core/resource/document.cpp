@@ -3,6 +3,7 @@
 
 #include "resource/document.h"
 
+#include "config/encoding.h"
 #include "config/jsonsyntax.h"
 #include "resource/hookregistration.h"
 
@@ -179,6 +180,12 @@ std::optional<Problem> checkHook(const CanonicalObject &object)
     return std::nullopt;
 }
 
+bool isControlOrLineBreak(char32_t character)
+{
+    return (character < 0x20 && character != '\t') || (character >= 0x7F && character <= 0x9F) || character == 0x2028
+        || character == 0x2029;
+}
+
 /// Returns a text with a space for each character that Nesoi-Reason must not have.
 /// Compat(0.2.0): Programs could send any text as the reason of a maintenance, so it is not refused.
 QByteArray withoutControlCharacters(const QByteArray &text)
@@ -308,10 +315,9 @@ Document printDocument(const ResourcePath &path, CanonicalObject &&object)
     return document;
 }
 
-bool isControlOrLineBreak(char32_t character)
+bool isOneLineOfUtf8(QByteArrayView text)
 {
-    return (character < 0x20 && character != '\t') || (character >= 0x7F && character <= 0x9F) || character == 0x2028
-        || character == 0x2029;
+    return isUtf8(asStd(text)) && std::ranges::none_of(toUtf32(asStd(text)), isControlOrLineBreak);
 }
 
 bool isMaster(QByteArrayView hostText)

@@ -79,8 +79,8 @@ KindTraits::Parse parseMaintenanceDocument;
 /// Prints a checked object, with a placeholder for updated_at.
 [[nodiscard]] Document printDocument(const ResourcePath &path, CanonicalObject &&object);
 
-/// Returns whether a reason must not have this character. Tabs are allowed.
-[[nodiscard]] bool isControlOrLineBreak(char32_t character);
+/// Returns whether a text is UTF-8 without line breaks and control characters. Tabs are allowed.
+[[nodiscard]] bool isOneLineOfUtf8(QByteArrayView text);
 
 /// Returns whether the host with this canonical text has `"master": true`.
 [[nodiscard]] bool isMaster(QByteArrayView hostText);

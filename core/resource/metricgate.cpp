@@ -3,7 +3,6 @@
 
 #include "resource/metricgate.h"
 
-#include "config/encoding.h"
 #include "resource/document.h"
 
 #include <algorithm>
@@ -17,11 +16,6 @@ namespace
 
 constexpr qsizetype maxMetricNameBytes = 64;
 constexpr qsizetype maxMetricQueryBytes = 2000;
-
-bool isOneLineOfUtf8(const QByteArray &text)
-{
-    return isUtf8(asStd(text)) && std::ranges::none_of(toUtf32(asStd(text)), isControlOrLineBreak);
-}
 
 bool hasUnknownPlaceholder(QByteArray query)
 {

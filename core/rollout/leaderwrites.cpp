@@ -34,11 +34,10 @@ WriteRequest deletionAt(const ResourcePath &path)
     return {.operation = WriteRequest::Operation::Delete, .document = {.path = path, .text = {}}, .client = "nesoi"};
 }
 
-WriteRequest deletionOf(const Record &ranked, qint64 clusterNow)
+WriteRequest deletionOf(const RecordPointer &ranked, qint64 clusterNow)
 {
-    const qint64 time = std::max(clusterNow, ranked.time.toMicroseconds() + Rollout::rankSpan);
-    WriteRequest request = deletionAt(ranked.path());
-    request.document.ticks = HybridTime::fromMicroseconds(time).ticks;
+    WriteRequest request = deletionAt(ranked->path());
+    request.document.ticks = HybridTime::fromMicroseconds(std::max(clusterNow, momentAfterRanks(ranked))).ticks;
     return request;
 }
 

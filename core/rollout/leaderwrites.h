@@ -28,6 +28,6 @@ struct LeaderWrites {
 /// Returns the leader's deletion of a record.
 [[nodiscard]] WriteRequest deletionAt(const ResourcePath &path);
 /// The same for a rollout or a proposal. It is later than all ranks of that.
-[[nodiscard]] WriteRequest deletionOf(const Record &ranked, qint64 clusterNow);
+[[nodiscard]] WriteRequest deletionOf(const RecordPointer &ranked, qint64 clusterNow);
 
 } // namespace nesoi

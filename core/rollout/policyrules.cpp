@@ -4,7 +4,6 @@
 #include "rollout/policyrules.h"
 
 #include "config/secretreferences.h"
-#include "resource/token.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
 #include "store/schemacheck.h"
@@ -65,10 +64,9 @@ Problem refuseDirectWrite(const Policy &policy, const Record &application, bool 
 
 std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, const QByteArray &client)
 {
-    // A writer that never was a stored token is "admin", or a client of an open node.
+    // The clients of an open node have no tokens, and may do everything.
     const Account account = store.accountOf(client);
-    if (!account.isOfToken || (account.token && account.token->rules.areOfAdministrator())
-        || namesClient(policy.emergency, client))
+    if (!account.isOfToken || account.isOfAdministrator() || namesClient(policy.emergency, client))
         return std::nullopt;
     return Problem{.status = 403,
                    .type = "forbidden",
@@ -76,14 +74,6 @@ std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, 
                        + "\" to write in an emergency: ask an administrator"
                        + (policy.emergency.isEmpty() ? "." : ", or one of those that the policy names."),
                    .subtype = "no-emergency"};
-}
-
-size_t hostCountOf(const Rollout &rollout)
-{
-    size_t count = 0;
-    for (const std::vector<ResourcePath> &step : rollout.steps)
-        count += step.size();
-    return count;
 }
 
 bool exceedsUnavailable(const Policy &policy, const Rollout &rollout)
@@ -110,7 +100,7 @@ std::optional<Problem> checkPolicyLimits(const Policy &policy, const Rollout &ro
         const QByteArray text = toByteArray(limit.toText());
         return violation("limits " + QByteArray(what) + " to " + text + ": use " + option + ' ' + text + " or less");
     };
-    const size_t hosts = hostCountOf(rollout);
+    const size_t hosts = rollout.hostCount();
     if (rollout.bake < policy.minBake) {
         const QByteArray seconds = QByteArray::number(double(policy.minBake) / 1e6);
         return violation("needs a bake time of at least " + seconds + " s: use --bake " + seconds

@@ -58,8 +58,8 @@ QByteArrayView proposalStateName(ProposalState state)
 
 std::optional<ProposalState> proposalStateOf(QByteArrayView text)
 {
-    const QByteArray name = topLevelMember(text, "state").toByteArray().replace('"', "");
-    const auto *found = std::ranges::find(proposalStateNames, QByteArrayView(name));
+    const QByteArrayView name = plainStringIn(text, "state");
+    const auto *found = std::ranges::find(proposalStateNames, name);
     return found == proposalStateNames.end() ? std::nullopt
                                              : std::optional(ProposalState(found - proposalStateNames.begin()));
 }

@@ -3,6 +3,7 @@
 
 #include "rollout/proposalwatch.h"
 
+#include "rollout/recordmembers.h"
 #include "rollout/reviews.h"
 #include "rollout/stepwatch.h"
 #include "store/recordfields.h"
@@ -97,7 +98,7 @@ std::optional<ProposalWatch::Finding> ProposalWatch::examine(RolloutProposal nex
     const RecordPointer previous = rollout && !rollout->isTombstone() ? rollout : RecordPointer();
     if (previous
         && topLevelMember(previous->body(), "proposal") == jsonString(next.id)) { // Only this half has arrived.
-        next.rollout = topLevelMember(previous->body(), "version").toByteArray().replace('"', "");
+        next.rollout = plainStringIn(previous->body(), "version").toByteArray();
         return Finding{endedAs(std::move(next), ProposalState::Started)};
     }
     if (previous && previous->time.toMicroseconds() >= next.createdAt) // It must not start by surprise after that one.
@@ -201,7 +202,7 @@ std::vector<WriteRequest> ProposalWatch::writesOf(Finding &&finding, const Momen
 {
     std::vector<WriteRequest> writes = std::move(finding.writes);
     writes.push_back(finding.next ? WriteRequest{.document = finding.next->print(), .client = "nesoi"}
-                                  : deletionOf(*m_record, moment.clusterNow));
+                                  : deletionOf(m_record, moment.clusterNow));
     // The reviews of this proposal stay. Their tombstones might reach the next leader before its end does.
     for (const RecordPointer &review : m_store.members(m_application.part(ResourceKind::Reviews), {}).records) {
         if (!finding.next || review->name() < QByteArrayView(finding.next->id))

@@ -17,6 +17,12 @@ QByteArray momentText(qint64 moment)
     return HybridTime::fromMicroseconds(moment).toUpdatedAt();
 }
 
+QByteArrayView plainStringIn(QByteArrayView text, QByteArrayView key)
+{
+    const QByteArrayView quoted = topLevelMember(text, key);
+    return quoted.size() >= 2 && quoted.startsWith('"') ? quoted.sliced(1, quoted.size() - 2) : quoted;
+}
+
 QByteArray stringIn(const CanonicalObject &object, QByteArrayView key)
 {
     const JsonMember *member = object.find(key);

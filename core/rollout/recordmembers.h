@@ -17,6 +17,9 @@ namespace nesoi
 
 [[nodiscard]] QByteArray momentText(qint64 moment); ///< Written like updated_at.
 
+/// Returns a top-level string that needs no escaping, such as a state or a time, without parsing all of the text.
+[[nodiscard]] QByteArrayView plainStringIn(QByteArrayView text, QByteArrayView key);
+
 // These return an empty value if the member is missing or has another type.
 [[nodiscard]] QByteArray stringIn(const CanonicalObject &object, QByteArrayView key);
 [[nodiscard]] std::vector<QByteArray> stringsIn(const CanonicalObject &object, QByteArrayView key);

@@ -156,7 +156,7 @@ std::optional<RecordVersion> rolloutBaseOf(QByteArrayView text)
 
 std::optional<InstanceShare> rolloutTurnLimitOf(QByteArrayView text)
 {
-    const QByteArray limit = topLevelMember(text, "max_unavailable").toByteArray().replace('"', "");
+    const QByteArrayView limit = plainStringIn(text, "max_unavailable");
     return turnLimitOf(asStd(limit), asStd(topLevelMember(text, "step")), asStd(topLevelMember(text, "turns_step")));
 }
 
@@ -233,15 +233,18 @@ QByteArray Rollout::version() const
     return momentText(startedAt);
 }
 
+size_t Rollout::hostCount(int firstSteps) const
+{
+    size_t count = 0;
+    for (qsizetype i = 0; i < firstSteps && i < std::ssize(steps); ++i)
+        count += steps[size_t(i)].size();
+    return count;
+}
+
 size_t Rollout::turnsGiven(const RolloutTurns &turns) const
 {
-    size_t passed = 0;
-    size_t all = 0;
-    for (size_t i = 0; i < steps.size(); ++i) {
-        passed += i + 1 < size_t(step) ? steps[i].size() : 0;
-        all += steps[i].size();
-    }
-    return turns.isTrying(asStd(version()), size_t(step)) ? std::clamp(turns.count, passed, all) : passed;
+    const size_t passed = hostCount(step - 1);
+    return turns.isTrying(asStd(version()), size_t(step)) ? std::clamp(turns.count, passed, hostCount()) : passed;
 }
 
 void Rollout::cutShort(RolloutState later, const RolloutTurns &turns)
@@ -255,6 +258,11 @@ bool hasContentOf(const Record &application, const Document &candidate)
 {
     return application.body().size() == candidate.text.size()
         && textHashOf(candidate.path, application.body()) == textHashOf(candidate.path, candidate.text);
+}
+
+qint64 momentAfterRanks(const RecordPointer &record)
+{
+    return record ? record->time.toMicroseconds() + Rollout::rankSpan : 0;
 }
 
 RolloutTurns turnsIn(const RecordPointer &record)

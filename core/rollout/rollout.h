@@ -85,12 +85,17 @@ struct Rollout {
     {
         return state == RolloutState::Aborted || state == RolloutState::TakenBack;
     }
+    /// Returns how many hosts its first steps have; by default, all of them.
+    [[nodiscard]] size_t hostCount(int firstSteps = maxSteps) const;
     /// Returns how many hosts of a running rollout have had their turn.
     [[nodiscard]] size_t turnsGiven(const RolloutTurns &turns) const;
     /// Gives it a later state. If it was running, this also notes how far it has come.
     void cutShort(RolloutState later, const RolloutTurns &turns);
     [[nodiscard]] bool isCandidate(const Record &application) const { return hasContentOf(application, candidate); }
 };
+
+/// Returns a moment that is later than all ranks of a rollout or a proposal. record: may be null.
+[[nodiscard]] qint64 momentAfterRanks(const RecordPointer &record);
 
 /// record: of a rollout's turns; may be null or a tombstone.
 [[nodiscard]] RolloutTurns turnsIn(const RecordPointer &record);

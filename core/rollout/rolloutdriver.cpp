@@ -4,6 +4,7 @@
 #include "rollout/rolloutdriver.h"
 
 #include "config/format.h"
+#include "rollout/recordmembers.h"
 #include "store/recordfields.h"
 
 #include <algorithm>
@@ -29,7 +30,7 @@ bool isRolloutSettled(const Record &rollout, const RecordPointer &application, c
     if (!base || application->version() > *base)
         return true;
     const bool returnsInTurns = rolloutTurnLimitOf(rollout.body()) && topLevelMember(rollout.body(), "now").isNull();
-    const QByteArray version = topLevelMember(rollout.body(), "version").toByteArray().replace('"', "");
+    const QByteArrayView version = plainStringIn(rollout.body(), "version");
     return state != RolloutState::Promoted && (!returnsInTurns || turns.hasReturned(asStd(version)));
 }
 
@@ -45,14 +46,6 @@ WriteRequest promotionOf(const Rollout &rollout)
 }
 
 } // namespace
-
-std::vector<RecordPointer> RolloutMove::apply(Batch &batch)
-{
-    const ResourcePath path = from->path();
-    return LeaderWrites{{{path, from}, {path.subject(), application}, {path.part(ResourceKind::Turns), turns}},
-                        std::move(writes)}
-        .apply(batch);
-}
 
 std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit)
 {
@@ -113,10 +106,8 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
     followProposals(situation, progress);
     progress.isBusy = !m_watches.empty() || !m_proposals.empty();
     qint64 hosts = 0;
-    for (const auto &[path, watch] : m_watches) {
-        for (size_t step = 0; watch.rollout && step < watch.rollout->steps.size(); ++step)
-            hosts += std::ssize(watch.rollout->steps[step]);
-    }
+    for (const auto &[path, watch] : m_watches)
+        hosts += watch.rollout ? qint64(watch.rollout->hostCount()) : 0;
     if (!progress.needsHorizon)
         progress.pause = m_watches.empty() ? maxInterval : std::clamp(hosts * intervalPerHost, interval, maxInterval);
     return progress;
@@ -248,12 +239,14 @@ RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer 
 
 RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const
 {
-    RolloutMove move{.from = watch.record, .application = application, .turns = watch.turnsRecord, .to = watch.rollout};
+    const ResourcePath path = watch.record->path();
+    RolloutMove move{{}, watch.record, watch.turnsRecord, watch.rollout};
+    move.basis = {{path, move.from}, {path.subject(), application}, {path.part(ResourceKind::Turns), move.turns}};
     if (watch.finding == Finding::Delete || !move.to) {
         move.to.reset();
-        move.writes.push_back(deletionOf(*watch.record, clusterNow));
+        move.writes.push_back(deletionOf(watch.record, clusterNow));
         for (const ResourceKind kind : {ResourceKind::Turns, ResourceKind::Readings}) {
-            if (const ResourcePath part = watch.record->path().part(kind); m_store.holds(part))
+            if (const ResourcePath part = path.part(kind); m_store.holds(part))
                 move.writes.push_back(deletionAt(part));
         }
         deleteReports(move);

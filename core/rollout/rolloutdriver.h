@@ -4,6 +4,7 @@
 #pragma once
 
 #include "gossip/expiryhorizon.h"
+#include "rollout/leaderwrites.h"
 #include "rollout/proposalwatch.h"
 #include "rollout/returnwatch.h"
 #include "rollout/rollout.h"
@@ -18,18 +19,12 @@
 namespace nesoi
 {
 
-/// A decision of the leader about one rollout.
-struct RolloutMove {
+/// A decision of the leader about one rollout. Its basis is the rollout, its turns and its application.
+struct RolloutMove : LeaderWrites {
     RecordPointer from; ///< The record of the rollout that it is based on.
-    RecordPointer application; ///< The record or tombstone of the application that it is based on; may be null.
     RecordPointer turns; ///< The record of the rollout's turns that it is based on; may be null.
     std::optional<Rollout> to; ///< Nothing: the record is deleted.
     std::optional<RolloutTurns> toTurns{}; ///< If it is set, only the turns change.
-    std::vector<WriteRequest> writes{};
-
-    /// Adds all writes to a batch, or none if one of the three records has changed. Returns the new records.
-    /// Call it once, on the thread that writes.
-    [[nodiscard]] std::vector<RecordPointer> apply(Batch &batch);
 };
 
 /// Returns the rollouts for RolloutDriver::notice(). For most commits there are none. Any thread may call it.

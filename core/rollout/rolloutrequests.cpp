@@ -84,12 +84,6 @@ std::optional<Problem> checkAuthorOf(const std::optional<RolloutProposal> &waiti
                        + "\" has proposed is still waiting: approve or reject it first."};
 }
 
-/// Returns a moment that is later than all ranks of a rollout or a proposal. record: may be null.
-qint64 momentAfterRanks(const RecordPointer &record)
-{
-    return record ? record->time.toMicroseconds() + Rollout::rankSpan : 0;
-}
-
 /// policy: may be null.
 DeriveRollout deriveProposal(const Store &store, const RolloutStart &start, const Policy *policy,
                              const RolloutCaller &caller)

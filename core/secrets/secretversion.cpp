@@ -16,13 +16,6 @@ namespace
 
 constexpr quint64 roomForReencryptions = 65'536; ///< In ticks.
 
-/// For members whose text has no escapes.
-QByteArrayView plainStringIn(const Record &record, QByteArrayView key)
-{
-    const QByteArrayView quoted = topLevelMember(record.body(), key);
-    return quoted.size() < 2 ? QByteArrayView() : quoted.sliced(1, quoted.size() - 2);
-}
-
 void setCiphertext(CanonicalObject &object, const SecretKeys &keys, QByteArrayView value, QByteArrayView path)
 {
     setString(object, "ciphertext", keys.encrypt(value, path).toBase64());
@@ -40,7 +33,7 @@ Problem unreadableSecret(const Record &record)
 
 SecretVersion SecretVersion::of(const RecordPointer &record)
 {
-    return {record, plainStringIn(*record, "created_at"), plainStringIn(*record, "key")};
+    return {record, plainStringIn(record->body(), "created_at"), plainStringIn(record->body(), "key")};
 }
 
 std::vector<SecretVersion> secretVersionsOf(const Store &store, std::string_view name)
@@ -111,13 +104,13 @@ Result<Document, Problem> newSecretVersion(const Store &store, const SecretKeys 
 
 Result<QByteArray, Problem> decryptSecret(const SecretKeys &keys, const RecordPointer &record)
 {
-    const QByteArrayView key = plainStringIn(*record, "key");
+    const QByteArrayView key = plainStringIn(record->body(), "key");
     if (!keys.ids().contains(key))
         return Problem{503, "no-secrets-key",
                        "This node lacks the secrets key " + key.toByteArray().left(8).toPercentEncoding() + " for "
                            + record->pathText().toByteArray()
                            + ": ask another node, or add the key to the --secrets-key-file of this one."};
-    const QByteArray encrypted = QByteArray::fromBase64(plainStringIn(*record, "ciphertext").toByteArray());
+    const QByteArray encrypted = QByteArray::fromBase64(plainStringIn(record->body(), "ciphertext").toByteArray());
     if (auto value = keys.decrypt(key, encrypted, record->pathText()))
         return *std::move(value);
     return unreadableSecret(*record);

@@ -36,6 +36,11 @@ bool countTheSame(const Record &one, const Record &other)
         && (hasSameWriter || ownerOf(one) == ownerOf(other));
 }
 
+bool Account::isOfAdministrator() const
+{
+    return name == "admin" || (token && token->rules.areOfAdministrator());
+}
+
 qint64 Account::quota() const
 {
     return token ? token->quota : 0;

@@ -32,6 +32,7 @@ struct Account {
     std::shared_ptr<const Token> token{}; ///< Null if it is deleted or revoked, or this node does not understand it.
 
     [[nodiscard]] qint64 quota() const; ///< In bytes; 0 if it has none.
+    [[nodiscard]] bool isOfAdministrator() const;
 };
 
 /// The accounts of all records in a Store, which locks it. Each token is parsed once, when its record arrives.

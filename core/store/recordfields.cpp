@@ -3,7 +3,6 @@
 
 #include "store/recordfields.h"
 
-#include "config/encoding.h"
 #include "resource/document.h"
 
 #include <algorithm>
@@ -51,8 +50,7 @@ QByteArrayView recordFieldIn(QByteArrayView fields, char tag)
 
 bool isValidReason(QByteArrayView text)
 {
-    const std::string_view bytes(text.data(), static_cast<size_t>(text.size()));
-    return text.size() <= maxReasonSize && isUtf8(bytes) && std::ranges::none_of(toUtf32(bytes), isControlOrLineBreak);
+    return text.size() <= maxReasonSize && isOneLineOfUtf8(text);
 }
 
 QByteArray fieldsWithReason(QByteArrayView reason)

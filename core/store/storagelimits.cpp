@@ -15,11 +15,6 @@ namespace nesoi
 namespace
 {
 
-bool isOfAdministrator(const Account &account)
-{
-    return account.name == "admin" || (account.token && account.token->rules.areOfAdministrator());
-}
-
 QByteArray describeUsage(const Account &account)
 {
     const QByteArray usage = jsonString(account.name) + " uses " + QByteArray::number(account.bytes) + " bytes";
@@ -107,7 +102,7 @@ bool StorageLimits::fitsStorage(QByteArrayView client, const StorageGrowth &grow
     const qint64 left = reserve - excess;
     // Whatever they use, instances may fill half of the reserve, and administrators three quarters.
     return left >= account.bytes + growth.own || (registersAgain && left >= reserve / 2)
-        || (isOfAdministrator(account) && left >= reserve / 4);
+        || (account.isOfAdministrator() && left >= reserve / 4);
 }
 
 std::optional<Problem> StorageLimits::check(QByteArrayView client, const StorageGrowth &growth, bool registersAgain)
@@ -117,7 +112,7 @@ std::optional<Problem> StorageLimits::check(QByteArrayView client, const Storage
     if (fitsStorage(client, growth, registersAgain))
         return std::nullopt;
     m_wasFull = true;
-    if (const Account account = accountOf(client); !m_isOpen && !isOfAdministrator(account))
+    if (const Account account = accountOf(client); !m_isOpen && !account.isOfAdministrator())
         return storageFull(describeUsage(account) + ", and the node's log shows who uses most");
     if (m_largestAccounts.isEmpty())
         m_largestAccounts = describeLargestAccounts(m_store);
