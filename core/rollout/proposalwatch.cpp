@@ -5,6 +5,7 @@
 
 #include "rollout/recordmembers.h"
 #include "rollout/reviews.h"
+#include "rollout/startrequest.h"
 #include "rollout/stepwatch.h"
 #include "store/recordfields.h"
 

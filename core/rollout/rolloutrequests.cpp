@@ -3,11 +3,8 @@
 
 #include "rollout/rolloutrequests.h"
 
-#include "rollout/policyrules.h"
-#include "rollout/reviews.h"
-#include "rollout/rolloutplan.h"
+#include "rollout/rollout.h"
 #include "store/batch.h"
-#include "store/hash128.h"
 #include "store/recordfields.h"
 
 #include <algorithm>
@@ -18,97 +15,7 @@ namespace nesoi
 namespace
 {
 
-constexpr qsizetype maxRolloutBytes = qsizetype(24) << 20; // The largest application, indented once more, and hosts.
 constexpr QByteArrayView asRequestedType = "rollout-as-requested";
-
-using DeriveRollout = std::function<Result<Document, Problem>(const RecordPointer &current)>;
-
-/// Returns a write that the leader confirms, even if this node would refuse it: the leader may have a later record.
-WriteRequest confirmedWrite(const Store &store, const ResourcePath &path, const RolloutCaller &caller,
-                            DeriveRollout derive)
-{
-    const RecordPointer current = store.find(path);
-    auto first = derive(current);
-    const Problem refusal = first ? Problem() : first.error();
-    WriteRequest request{.document = first ? *std::move(first) : Document{path, QByteArray()},
-                         .client = caller.client,
-                         .fields = fieldsWithReason(caller.reason),
-                         .buildsOnLatest = true};
-    request.derivation
-        = std::make_shared<const WriteRequest::Derivation>(WriteRequest::Derivation{current, std::move(derive)});
-    request.guard = [refusal](const Document &document, const Batch &) {
-        return document.text.isEmpty() ? std::optional(refusal) : std::nullopt;
-    };
-    return request;
-}
-
-Problem applicationHasChanged(const ResourcePath &application, bool isConditional)
-{
-    if (isConditional)
-        return preconditionFailed(application);
-    return {409, "conflict", application.text() + " has changed in the meantime: start the rollout again."};
-}
-
-Problem alreadyDone(const ResourcePath &path)
-{
-    return {409, asRequestedType.toByteArray(), "An earlier request has already done this: see " + path.text() + '.'};
-}
-
-DeriveRollout deriveStart(const Store &store, Rollout &&planned, qint64 now)
-{
-    const RecordPointer last = store.findIncludingTombstone(planned.path());
-    return [rollout = std::move(planned), now, last](const RecordPointer &previous) -> Result<Document, Problem> {
-        if (auto problem = checkPreviousRollout(previous, rollout.base))
-            return *std::move(problem);
-        Rollout started = rollout;
-        started.startedAt = startTimeAfter(previous ? previous : last, rollout, now);
-        return started.print();
-    };
-}
-
-/// Returns the proposal in a record, which may be null, if it waits to replace this base.
-std::optional<RolloutProposal> waitingProposalIn(const RecordPointer &record, const RecordVersion &base)
-{
-    const bool isWaiting
-        = record && proposalStateOf(record->body()) == ProposalState::Waiting && rolloutBaseOf(record->body()) == base;
-    return isWaiting ? RolloutProposal::parse(*record) : std::nullopt;
-}
-
-/// Only its author may replace a proposal that waits, with another one or with a rollout.
-std::optional<Problem> checkAuthorOf(const std::optional<RolloutProposal> &waiting, const QByteArray &client)
-{
-    if (!waiting || isSameIdentity(waiting->client, client))
-        return std::nullopt;
-    return Problem{409, "proposal-waiting",
-                   "A change of " + waiting->candidate.path.text() + " that \"" + waiting->client
-                       + "\" has proposed is still waiting: approve or reject it first."};
-}
-
-/// policy: may be null.
-DeriveRollout deriveProposal(const Store &store, const RolloutStart &start, const Policy *policy,
-                             const RolloutCaller &caller)
-{
-    const RolloutProposal proposal{.candidate = start.candidate,
-                                   .base = start.base->version(),
-                                   .options = start.options.given,
-                                   .client = caller.client,
-                                   .reason = caller.reason,
-                                   .policy = policy ? policy->name : QByteArray(),
-                                   .approvals = policy ? policy->approvals : 0};
-    // Whatever the clocks say, it comes after the last rollout, because a later one would supersede it.
-    const qint64 earliest = std::max({caller.now, momentAfterRanks(store.findIncludingTombstone(proposal.path())),
-                                      momentAfterRanks(store.find(proposal.path().collection()))});
-    return [proposal, earliest](const RecordPointer &previous) -> Result<Document, Problem> {
-        const std::optional<RolloutProposal> waiting = waitingProposalIn(previous, proposal.base);
-        if (auto problem = checkAuthorOf(waiting, proposal.client))
-            return *std::move(problem);
-        if (waiting && waiting->candidate.text == proposal.candidate.text && waiting->options == proposal.options)
-            return alreadyDone(proposal.path()); // Its approvals stay.
-        RolloutProposal created = proposal;
-        created.create(std::max(earliest, momentAfterRanks(previous)));
-        return created.print();
-    };
-}
 
 Problem rolloutHasEnded(const ResourcePath &path, QByteArrayView state)
 {
@@ -170,102 +77,27 @@ WriteRequest requestState(const Store &store, const ResourcePath &path, const Ro
 
 } // namespace
 
-std::optional<Problem> checkPreviousRollout(const RecordPointer &previous, const RecordVersion &base)
+WriteRequest confirmedWrite(const Store &store, const ResourcePath &path, const RolloutCaller &caller,
+                            DeriveRollout derive)
 {
-    if (!previous)
-        return std::nullopt;
-    const std::optional<RolloutState> state = rolloutStateOf(previous->body());
-    const QByteArray path = previous->pathText().toByteArray();
-    const bool isOfLaterRelease = !state && !topLevelMember(previous->body(), "state").isNull();
-    const std::optional<Rollout> rollout = Rollout::parse(*previous);
-    const bool isBaseCurrent = rollout && base <= rollout->base;
-    if (isBaseCurrent && state == RolloutState::Promoted)
-        return Problem{409, "rollout-running", path + " is being promoted right now: try again in a moment."};
-    if (isOfLaterRelease ? topLevelMember(previous->body(), "ended_at").isNull()
-                         : isBaseCurrent && !rollout->hasEnded())
-        return Problem{409, "rollout-running", path + " has not ended yet: wait for it, or abort it."};
-    return std::nullopt;
-}
-
-/// Returns a time that is later than the base and than all ranks of the previous rollout, whatever the clocks say.
-qint64 startTimeAfter(const RecordPointer &previous, const Rollout &rollout, qint64 now)
-{
-    const qint64 taken = std::max(momentAfterRanks(previous), rollout.base.time.toMicroseconds());
-    // Two nodes may start from the same time. Different candidates should still get different versions.
-    Hash128 hash;
-    hash.absorb(rollout.candidate.text);
-    return std::max(now, taken + 1) + qint64(hash.low % Rollout::rankSpan);
-}
-
-Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isAlive, const RolloutStart &start,
-                                      const RolloutCaller &caller)
-{
-    const ResourcePath &application = start.candidate.path;
-    Rollout rollout{.candidate = start.candidate,
-                    .base = start.base->version(),
-                    .bake = start.options.bake,
-                    .timeout = start.options.timeout,
-                    .maxUnavailable = start.options.maxUnavailable,
-                    .tolerate = start.options.tolerate,
-                    .client = caller.client,
-                    .reason = caller.reason};
-    if (rollout.isCandidate(*start.base))
-        return Problem{409, "no-change", application.text() + " has this content already: there is nothing to try."};
-    auto plan = planRollout(store, isAlive, *start.base, start.candidate, start.options);
-    if (!plan)
-        return plan.error();
-    rollout.steps = std::move(plan->steps);
-    rollout.skipped = std::move(plan->skipped);
-    rollout.oldClients = std::move(plan->oldClients);
-    rollout.unproven = std::move(plan->unproven);
-    if (start.options.metric)
-        rollout.metrics.push_back(*start.options.metric);
-    const PolicyPointer policy = store.policyOf(application);
-    if (auto problem = policy ? adaptToPolicy(*policy, start.options.given, rollout) : std::nullopt)
-        return *std::move(problem);
-    return rollout;
-}
-
-bool mayStoreUntested(const RolloutOptions &options, const Problem &problem)
-{
-    return options.allowsUntested && problem.type == "no-instances" && problem.subtype != "no-label";
-}
-
-Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive &isAlive, const RolloutStart &start,
-                                           const RolloutCaller &caller)
-{
-    const ResourcePath &application = start.candidate.path;
-    if (!start.precondition.allowsWrite(entityTag(*start.base)))
-        return applicationHasChanged(application, true);
-    auto rollout = draftRollout(store, isAlive, start, caller);
-    if (!rollout && (start.isPreview || !mayStoreUntested(start.options, rollout.error())))
-        return rollout.error();
-    const PolicyPointer policy = store.policyOf(application);
-    const bool proposes
-        = !start.isPreview && (!rollout || !rollout->metrics.empty() || (policy && policy->approvals > 0));
-    const ResourcePath path = application.part(proposes ? ResourceKind::Proposal : ResourceKind::Rollout);
-    const RecordVersion base = start.base->version();
-    if (auto problem = proposes
-            ? checkPreviousRollout(store.find(path.collection()), base)
-            : checkAuthorOf(waitingProposalIn(store.find(path.part(ResourceKind::Proposal)), base), caller.client))
-        return *std::move(problem);
-
-    const auto guard = [base, isConditional = start.precondition.ifMatch.has_value()](
-                           const Document &document, const Batch &batch) -> std::optional<Problem> {
-        const RecordPointer current = batch.current(document.path.subject());
-        const RecordPointer previous = batch.current(document.path); // The derivation does not see a new tombstone.
-        if (!current || current->version() != base || (previous && previous->time.ticks >= document.ticks))
-            return applicationHasChanged(document.path.subject(), isConditional);
-        return std::nullopt;
+    const RecordPointer current = store.find(path);
+    auto first = derive(current);
+    const Problem refusal = first ? Problem() : first.error();
+    WriteRequest request{.document = first ? *std::move(first) : Document{path, QByteArray()},
+                         .client = caller.client,
+                         .fields = fieldsWithReason(caller.reason),
+                         .buildsOnLatest = true};
+    request.derivation
+        = std::make_shared<const WriteRequest::Derivation>(WriteRequest::Derivation{current, std::move(derive)});
+    request.guard = [refusal](const Document &document, const Batch &) {
+        return document.text.isEmpty() ? std::optional(refusal) : std::nullopt;
     };
-    WriteRequest request = confirmedWrite(store, path, caller,
-                                          proposes ? deriveProposal(store, start, policy.get(), caller)
-                                                   : deriveStart(store, *std::move(rollout), caller.now));
-    request.addGuard(guard);
-    if (request.document.text.size() > maxRolloutBytes)
-        return Problem{413, "body-too-large",
-                       "With its indented values and its hosts, a rollout may have at most 24 MiB: split the file."};
     return request;
+}
+
+Problem alreadyDone(const ResourcePath &path)
+{
+    return {409, asRequestedType.toByteArray(), "An earlier request has already done this: see " + path.text() + '.'};
 }
 
 WriteRequest promoteRollout(const Store &store, const ResourcePath &path, const QByteArray &version,

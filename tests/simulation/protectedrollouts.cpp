@@ -6,6 +6,7 @@
 #include "resource/token.h"
 #include "rollout/policyrules.h"
 #include "rollout/reviews.h"
+#include "rollout/startrequest.h"
 #include "store/recordfields.h"
 #include "store/schemacheck.h"
 

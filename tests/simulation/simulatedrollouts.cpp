@@ -3,7 +3,7 @@
 
 #include "simulatedrollouts.h"
 
-#include "rollout/rolloutrequests.h"
+#include "rollout/startrequest.h"
 
 #include <utility>
 

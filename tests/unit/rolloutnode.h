@@ -6,7 +6,7 @@
 #include "resource/application.h"
 #include "rollout/rolloutdriver.h"
 #include "rollout/rolloutplan.h"
-#include "rollout/rolloutrequests.h"
+#include "rollout/startrequest.h"
 #include "store/version.h"
 
 #include <QByteArrayList>

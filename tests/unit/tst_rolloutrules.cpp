@@ -4,7 +4,7 @@
 #include "resource/application.h"
 #include "rollout/rolloutdriver.h"
 #include "rollout/rolloutplan.h"
-#include "rollout/rolloutrequests.h"
+#include "rollout/startrequest.h"
 #include "rolloutnode.h"
 #include "store/recordfields.h"
 #include "store/version.h"

@@ -11,6 +11,7 @@
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/pinning.h"
 #include "rollout/reviews.h"
+#include "rollout/startrequest.h"
 
 #include <QByteArrayList>
 
