@@ -180,6 +180,11 @@ std::map<QByteArray, Expectation> expectations()
         expectation.methods["GET"] = readers(get);
         return expectation;
     };
+    const auto ofSecret = [](const char *path, int put, int remove) { // The node has no secrets key.
+        Expectation expectation = ofTokens(path, put, remove);
+        expectation.methods["GET"] = administrators(404);
+        return expectation;
+    };
     // The administrator's request is left out (0), because it would end the node.
     const Expectation leave = fixed("/cluster/leave", administrators(405), administrators(405), administrators(0));
     Expectation member = fixed("/cluster/members/x", administrators(405), administrators(405), administrators(405));
@@ -207,6 +212,14 @@ std::map<QByteArray, Expectation> expectations()
         {"/app/{name}/policy", resource("/app/covered/policy", 405, 405, 405)},
         {"/policies", resource("/policies", 405, 405, 405)},
         {"/policies/{name}", policy},
+        {"/app/{name}/secrets", resource("/app/there/secrets", 405, 405, 405)},
+        {"/secrets", ofTokens("/secrets", 405, 405)},
+        {"/secrets/{name}", ofSecret("/secrets/missing", 503, 405)},
+        {"/secrets/{name}/{version}", ofSecret("/secrets/missing/latest", 405, 404)},
+        {"/secret-keys", ofTokens("/secret-keys", 405, 405)},
+        {"/secret-keys/reencrypt",
+         fixed("/secret-keys/reencrypt", administrators(405), administrators(405), administrators(503))},
+        {"/secret-values", fixed("/secret-values", anyToken(400), anyToken(405), anyToken(405))},
         {"/srv", resource("/srv", 405, 405, 405)},
         {"/srv/{name}", resource("/srv/there", 405, 405, 405)},
         {"/srv/{name}/{host}", resource("/srv/there/host", 200, 405, 204, 200)},
@@ -241,6 +254,7 @@ std::map<QByteArray, Expectation> expectations()
         {"/cluster/hooks", fixed("/cluster/hooks", all(405), all(405), all(403))},
         {"/cluster/history", fixed("/cluster/history", all(405), all(405), all(403))},
         {"/cluster/writes", fixed("/cluster/writes", all(405), all(405), all(403))},
+        {"/cluster/secret-keys", fixed("/cluster/secret-keys", all(405), all(405), all(403))},
         {"/events", fixed("/events", readers(200), readers(405), readers(405))},
         {"/discovery/prometheus", fixed("/discovery/prometheus", readers(200), readers(405), readers(405))},
         {"/v1/{path}", consul},

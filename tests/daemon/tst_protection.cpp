@@ -83,6 +83,9 @@ const QByteArrayList harmlessRows{
     "POST /tokens/{name}/rotate",
     "PUT /policies/{name}",
     "DELETE /policies/{name}",
+    "PUT /secrets/{name}",
+    "DELETE /secrets/{name}/{version}",
+    "POST /secret-keys/reencrypt",
     "PUT /v1/{path}",
     "POST /v1/{path}",
     "DELETE /v1/{path}",
@@ -93,12 +96,13 @@ const QByteArrayList harmlessRows{
     "POST /cluster/hooks",
     "POST /cluster/history",
     "POST /cluster/writes",
+    "POST /cluster/secret-keys",
 };
 
 QByteArray withName(QByteArray text, const QByteArray &name)
 {
     text.replace("{subject}", "app/{name}").replace("{path}", "kv/app/{name}");
-    for (const char *placeholder : {"{name}", "{host}", "{hook}", "{id}"})
+    for (const char *placeholder : {"{name}", "{host}", "{hook}", "{id}", "{version}"})
         text.replace(placeholder, name);
     return text;
 }

@@ -24,7 +24,7 @@ HOST = {"name": "web1", "endpoints": {"metrics": "http://127.0.0.1:9100/stats"},
 TOKEN = {"name": "ci", "allow": {"/app/shop": "read", "/srv": "none"}, "expires": "2999-01-31 12:00:00"}
 SECRET = "correct horse battery staple"
 SUBJECTS = {"/app/shop": ("/app/shop", APPLICATION), "/srv/shop": ("/srv/shop/web1", HOST)}
-PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history", "/cluster/writes")
+PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history", "/cluster/writes", "/cluster/secret-keys")
 CATCH_UP = "/cluster/catch-up"
 REASON = {"Nesoi-Reason": "larger pool"}
 EMERGENCY = REASON | {"Nesoi-Emergency": "true"}
@@ -444,6 +444,7 @@ class OpenNode(ApiTest):
         self.send(204, "DELETE", "/app/shop")
         changes = self.send(200, "POST", "/restore?path=/app&dry_run=true&prune=true&copies=1", backup, REASON)
         self.assertEqual(changes.json(), {"/app/shop": "created"})
+        self.send(200, "POST", "/restore?ignore_lost_secrets=true", backup)
         self.send(400, "POST", "/restore", b"no backup")
 
     def test_remove_member(self) -> None:
@@ -475,7 +476,8 @@ class OpenNode(ApiTest):
     def test_messages_of_nodes(self) -> None:
         for path in PEER_PATHS:
             ticket = self.send(200, "POST", path, envelope()).body[27:35]
-            self.send(400, "POST", path, envelope(ticket=ticket))
+            has_content = path != "/cluster/secret-keys"
+            self.send(400 if has_content else 200, "POST", path, envelope(ticket=ticket))
             self.send(403, "POST", path, b"no envelope")
 
     def test_general_problems(self) -> None:
@@ -527,7 +529,8 @@ class NodeWithKey(ApiTest):
         super().setUp()
         key = self.folder / "cluster.key"
         self.run_nesoid("--new-cluster-key", key)
-        node = self.start_node("--cluster-key-file", key)
+        self.run_nesoid("--new-secrets-key", self.folder / "secrets.key")
+        node = self.start_node("--cluster-key-file", key, "--secrets-key-file", self.folder / "secrets.key")
         node.token = self.run_nesoid("--cluster-key-file", key, "--admin-token")
         self.use(node)
 
@@ -554,6 +557,44 @@ class NodeWithKey(ApiTest):
         self.assert_both_refuse("PUT", "/tokens/ci", TOKEN | {"quota": 0}, TOKEN | {"trust": trust | {"claims": {}}})
         self.send(201, "PUT", "/srv/shop/web1", {"name": "web1", "endpoints": {}})
         self.assertEqual(self.send(200, "GET", "/leftovers?token=admin").json()["admin"]["hosts"], 1)
+
+    def test_secrets(self) -> None:
+        def read(status: int, version: str) -> None:
+            self.send(status, "GET", f"/secrets/db/{version}")
+            self.send(status, "GET", f"/secret-values?pin=db:{version}")
+
+        for target in ("/secrets/db", "/app/shop/secrets"):
+            self.send(404, "GET", target)
+        read(404, "0" * 16)
+        self.send(404, "DELETE", "/secrets/db/" + "0" * 16)
+        self.send(201, "PUT", "/tokens/ci", TOKEN | {"allow": {"/secrets/db": "store"}})
+        version = self.send(201, "PUT", "/secrets/db?copies=1", SECRET.encode(), REASON).json()["version"]
+        read(200, version)
+        application = {"name": "shop", "config": ["nesoi-secret(db)", "nesoi-secret(text)"]}
+        self.send(409, "POST", "/app/shop/check", application)
+        pins = f"?pin=db:{version}&pin=text:none"
+        self.send(200, "POST", f"/app/shop/check{pins}", application)
+        self.send(201, "PUT", f"/app/shop{pins}", application)
+        self.send(200, "PUT", "/app/shop/config?pin=latest", application["config"])
+        self.send(200, "PATCH", "/app/shop?pin=latest", {})
+        self.send(200, "POST", "/batch?pin=latest", {"requests": [{"method": "GET", "path": "/app/shop"}]})
+        self.node.put("/srv/shop/web1", INSTANCE)
+        self.send(409, "POST", "/app/shop/rollout?pin=latest", b'"nesoi-secret(db)"')
+        self.send(201, "POST", "/app/shop/rollout?pin=latest", b'"nesoi-secret(db)"', EMERGENCY)
+        for target in ("/secrets", "/secrets/db", "/app/shop/secrets"):
+            self.send(200, "GET", target)
+        self.send(409, "DELETE", f"/secrets/db/{version}")
+        self.send(204, "DELETE", f"/secrets/db/{version}?force=true&copies=1", fields=REASON)
+        self.send(410, "DELETE", f"/secrets/db/{version}")
+        read(410, version)
+
+    def test_secrets_keys(self) -> None:
+        self.send(200, "POST", "/secret-keys/reencrypt?dry_run=true&copies=1")
+        self.run_nesoid("--new-secrets-key", self.folder / "other.key")
+        self.start_node("--cluster-key-file", self.folder / "cluster.key", "--seed", f"127.0.0.1:{self.node.port}",
+                        "--secrets-key-file", self.folder / "other.key")
+        eventually("both nodes respond", lambda: len(self.send(200, "GET", "/secret-keys").json()["keys"]) == 2)
+        self.send(409, "POST", "/secret-keys/reencrypt")
 
     def test_proposals(self) -> None:
         path = "/app/shop/rollout"
@@ -591,7 +632,7 @@ class NodeWithKey(ApiTest):
         self.node.token = self.send(201, "PUT", "/tokens/ci", {"name": "ci", "allow": {}}).json()["token"]
         for method, template, _ in self.description.operations():
             is_allowed = template in ("/", "/openapi.json", "/cluster", "/livez", "/readyz")
-            is_never_served = template == CATCH_UP or (template == "/v1/{path}" and method != "GET")
+            is_never_served = template in (CATCH_UP, "/secret-values") or (template == "/v1/{path}" and method != "GET")
             self.send(200 if is_allowed else 400 if is_never_served else 403, method, example_of(template))
 
     def test_message_with_another_key_gets_a_refusal(self) -> None:

@@ -58,12 +58,12 @@ std::vector<ResourcePath> allPaths()
     return paths;
 }
 
-/// Returns the paths of the records that have a `name`.
+/// Returns the paths of the records that clients write with a `name`.
 std::vector<ResourcePath> recordPaths()
 {
     std::vector<ResourcePath> paths = allPaths();
     std::erase_if(paths, [](const ResourcePath &path) {
-        return !path.isRecord() || path.isPart() || path.kind() == Kind::Review;
+        return !path.isRecord() || path.isPart() || path.kind() == Kind::Review || path.kind() == Kind::SecretVersion;
     });
     return paths;
 }
@@ -120,11 +120,12 @@ void TestKinds::everyKindHasAPathThatLeadsBack()
         QCOMPARE(above == path, !path.traits().root.isEmpty());
     }
     QCOMPARE(std::ssize(kinds), std::ranges::count_if(resourceKinds, &KindTraits::isKnown));
-    QCOMPARE(texts.join(' '),
-             "/app /srv /web-hooks /tokens /maintenance /policies /app/x /srv/x /tokens/x /policies/x "
-             "/app/x/web-hooks /app/x/schema /app/x/rollout /srv/x/x /srv/x/web-hooks /app/x/web-hooks/x "
-             "/app/x/rollout/turns /app/x/rollout/readings /app/x/rollout/proposal /app/x/rollout/reviews "
-             "/srv/x/x/report /srv/x/x/maintenance /srv/x/web-hooks/x /app/x/rollout/reviews/x");
+    QCOMPARE(
+        texts.join(' '),
+        "/app /srv /web-hooks /tokens /maintenance /policies /secrets /app/x /srv/x /tokens/x /policies/x /secrets/x "
+        "/app/x/web-hooks /app/x/schema /app/x/rollout /srv/x/x /srv/x/web-hooks /secrets/x/x /app/x/web-hooks/x "
+        "/app/x/rollout/turns /app/x/rollout/readings /app/x/rollout/proposal /app/x/rollout/reviews "
+        "/srv/x/x/report /srv/x/x/maintenance /srv/x/web-hooks/x /app/x/rollout/reviews/x");
 }
 
 void TestKinds::whatClientsSeeHasNoSecretAndCanBeWrittenBack()
