@@ -36,6 +36,8 @@ private Q_SLOTS:
     void writingIncludesReading();
     void withoutARuleNothingIsAllowed();
     void onlyTokensItselfCoversTokens();
+    void secretsNeedTheirOwnRuleOrAnAdministrator();
+    void storingIsNotReading();
     void everythingIsEverything();
     void knowsWhetherAWholeCollectionIsAllowed_data();
     void knowsWhetherAWholeCollectionIsAllowed();
@@ -173,6 +175,31 @@ void TestAccessRules::onlyTokensItselfCoversTokens()
     QVERIFY(administrator.allowsAllBelow("/tokens", Right::Write));
     QVERIFY(!administrator.allows(Right::Read, "/app/tokens"));
     QVERIFY(!administrator.allowsSomeBelow("/", Right::Read));
+}
+
+void TestAccessRules::secretsNeedTheirOwnRuleOrAnAdministrator()
+{
+    const AccessRules all = rules(R"({"/": "write", "/secrets/db": "none"})");
+    QVERIFY(!all.allows(Right::Read, "/secrets/api") && !all.allows(Right::Store, "/secrets/api"));
+    QVERIFY(!all.allowsSomeBelow("/secrets", Right::Read));
+    QVERIFY(all.allowsAllBelow("/", Right::Write));
+    QVERIFY(!rules(R"({"/secrets/db": "write"})").allowsSomeBelow("/", Right::Read));
+    const AccessRules administrator = rules(R"({"/tokens": "write", "/secrets/prod-*": "none"})");
+    QVERIFY(administrator.allows(Right::Write, "/secrets/db"));
+    QVERIFY(!administrator.allows(Right::Read, "/secrets/prod-db"));
+    QVERIFY(!administrator.allowsAllBelow("/secrets", Right::Read));
+}
+
+void TestAccessRules::storingIsNotReading()
+{
+    const AccessRules mixed = rules(R"({"/secrets": "write", "/secrets/a": "store", "/secrets/b": "read"})");
+    QVERIFY(mixed.allows(Right::Store, "/secrets/a") && !mixed.allows(Right::Read, "/secrets/a"));
+    QVERIFY(mixed.allows(Right::Read, "/secrets/b") && !mixed.allows(Right::Store, "/secrets/b"));
+    QVERIFY(!mixed.allows(Right::Write, "/secrets/a") && mixed.allows(Right::Store, "/secrets/c"));
+    QVERIFY(rules(mixed.print()) == mixed);
+    for (const char *allow : {R"({"/": "store"})", R"({"/app/shop": "store"})", R"({"/tokens": "store"})",
+                              R"({"/secrets/db/0123456789abcdef": "read"})", R"({"/secrets*": "read"})"})
+        QVERIFY2(!parse(allow), allow);
 }
 
 void TestAccessRules::everythingIsEverything()
