@@ -131,7 +131,7 @@ void TestRoutes::theIndexListsThePathsForClients()
 {
     QCOMPARE(jsonOf(RestClient(m_node.port()).get("/"))["resources"_L1].toVariant().toStringList().join(u' '),
              u"/app /srv /maintenance /web-hooks /history /export /import /batch /search /cluster "
-             "/discovery/prometheus /events /livez /readyz /metrics /openapi.json /policies"_s);
+             "/discovery/prometheus /events /livez /readyz /metrics /openapi.json /policies /secrets"_s);
 }
 
 void TestRoutes::allowListsTheMethodsOfAPath_data()

@@ -22,7 +22,7 @@ std::optional<Response> getIndex(const ApiCall &call)
     for (const Route &route : routes()) {
         const QString path = QString::fromLatin1(route.pattern);
         const bool isForClient = route.access != Access::Members && route.access != Access::Administrator
-            && (call.access || path != u"/tokens");
+            && route.access != Access::EachSecret && (call.access || path != u"/tokens");
         if (isForClient && path != u"/" && !path.contains(u'{') && !resources.contains(path))
             resources.append(path);
     }
