@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/pins.h"
-#include "base/apipath.h"
 
 #include <map>
 #include <utility>
@@ -29,8 +28,10 @@ SecretPins changedPins(const ConfigValue &before, const ConfigValue &after)
 
 std::string withPinParameters(std::string path, const SecretPins &pins)
 {
-    for (const auto &[name, version] : pins)
-        path = withParameter(path, ("pin=" + name).append(":").append(version));
+    for (const auto &[name, version] : pins) {
+        const char *start = path.find('?') == std::string::npos ? "?pin=" : "&pin=";
+        path.append(start).append(name).append(":").append(version);
+    }
     return path;
 }
 

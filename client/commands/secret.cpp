@@ -68,7 +68,8 @@ int destroySecretVersion(CommonOptions &common, const SecretArguments &arguments
         = "/secrets/" + arguments.name + '/' + arguments.version + (arguments.isForced ? "?force=true" : "");
     const HttpResponse response
         = sendToNodeWithSecret(common.nodes, commandRequest("DELETE", withCopies(path, common.nodes)));
-    if (response.status / 100 != 2 && !(response.status == 410 && response.isRepeated))
+    const bool isDestroyedAlready = response.status == 410 && response.isRepeated;
+    if (response.status / 100 != 2 && !isDestroyedAlready)
         return reportRefusal(response, common.printsJson);
     logWarnings(response.warning);
     if (!common.printsJson)
