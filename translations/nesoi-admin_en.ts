@@ -439,6 +439,10 @@
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
         <translation>&amp;What can this token do at this path?</translation>
     </message>
+    <message>
+        <source>The token can store secrets at this path, but cannot read their values.</source>
+        <translation>The token can store secrets at this path, but cannot read their values.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Age</name>
@@ -2938,6 +2942,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>out of service</source>
         <extracomment>State of a host: a user has hidden it from clients, for example to repair it.</extracomment>
         <translation>out of service</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret, or cannot write it into the file.</source>
+        <translation>It cannot get a secret, or cannot write it into the file.</translation>
     </message>
 </context>
 <context>
@@ -5793,6 +5801,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Time of expiry</source>
         <translation>Time of expiry</translation>
+    </message>
+    <message>
+        <source>store (only secrets)</source>
+        <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
+        <translation>store (only secrets)</translation>
     </message>
 </context>
 <context>

@@ -439,6 +439,10 @@
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
         <translation>¿&amp;Qué permite el token en esta ruta?</translation>
     </message>
+    <message>
+        <source>The token can store secrets at this path, but cannot read their values.</source>
+        <translation>El token puede guardar secretos en esta ruta, pero no puede leer sus valores.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Age</name>
@@ -2938,6 +2942,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>out of service</source>
         <extracomment>State of a host: a user has hidden it from clients, for example to repair it.</extracomment>
         <translation>fuera de servicio</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret, or cannot write it into the file.</source>
+        <translation>No puede obtener un secreto o no puede escribirlo en el archivo.</translation>
     </message>
 </context>
 <context>
@@ -5793,6 +5801,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Time of expiry</source>
         <translation>Fecha de caducidad</translation>
+    </message>
+    <message>
+        <source>store (only secrets)</source>
+        <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
+        <translation>guardar (solo secretos)</translation>
     </message>
 </context>
 <context>

@@ -439,6 +439,10 @@
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
         <translation>&amp;Que permet le jeton sur ce chemin&#xa0;?</translation>
     </message>
+    <message>
+        <source>The token can store secrets at this path, but cannot read their values.</source>
+        <translation>Le jeton peut enregistrer des secrets sous ce chemin, mais pas lire leurs valeurs.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Age</name>
@@ -2938,6 +2942,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>out of service</source>
         <extracomment>State of a host: a user has hidden it from clients, for example to repair it.</extracomment>
         <translation>hors service</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret, or cannot write it into the file.</source>
+        <translation>Il ne peut pas obtenir un secret, ou ne peut pas l’écrire dans le fichier.</translation>
     </message>
 </context>
 <context>
@@ -5793,6 +5801,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Time of expiry</source>
         <translation>Date d’expiration</translation>
+    </message>
+    <message>
+        <source>store (only secrets)</source>
+        <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
+        <translation>enregistrer (secrets uniquement)</translation>
     </message>
 </context>
 <context>

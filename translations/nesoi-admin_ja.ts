@@ -438,6 +438,10 @@
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
         <translation>このパスでトークンにできること(&amp;W)</translation>
     </message>
+    <message>
+        <source>The token can store secrets at this path, but cannot read their values.</source>
+        <translation>このトークンは、このパスにシークレットを保存できますが、その値は読み取れません。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Age</name>
@@ -2903,6 +2907,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>out of service</source>
         <extracomment>State of a host: a user has hidden it from clients, for example to repair it.</extracomment>
         <translation>運用停止中</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret, or cannot write it into the file.</source>
+        <translation>シークレットを取得できないか、ファイルに書き込めません。</translation>
     </message>
 </context>
 <context>
@@ -5702,6 +5710,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Time of expiry</source>
         <translation>有効期限の日時</translation>
+    </message>
+    <message>
+        <source>store (only secrets)</source>
+        <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
+        <translation>保存（シークレットのみ）</translation>
     </message>
 </context>
 <context>

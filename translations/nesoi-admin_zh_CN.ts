@@ -438,6 +438,10 @@
         <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
         <translation>此令牌对该路径的权限(&amp;W)</translation>
     </message>
+    <message>
+        <source>The token can store secrets at this path, but cannot read their values.</source>
+        <translation>此令牌可以在该路径存储密钥，但不能读取其值。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Age</name>
@@ -2903,6 +2907,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>out of service</source>
         <extracomment>State of a host: a user has hidden it from clients, for example to repair it.</extracomment>
         <translation>已停用</translation>
+    </message>
+    <message>
+        <source>It cannot get a secret, or cannot write it into the file.</source>
+        <translation>它无法获取密钥，或无法将其写入文件。</translation>
     </message>
 </context>
 <context>
@@ -5702,6 +5710,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Time of expiry</source>
         <translation>过期时间</translation>
+    </message>
+    <message>
+        <source>store (only secrets)</source>
+        <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
+        <translation>存储（仅限密钥）</translation>
     </message>
 </context>
 <context>

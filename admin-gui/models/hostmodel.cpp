@@ -262,6 +262,8 @@ QString instanceFailureText(const QByteArray &cause, const QByteArray &detail)
         return HostModel::tr("Its health check has been failing since the change.");
     if (cause == "write")
         return HostModel::tr("It cannot write the new file.");
+    if (cause == "secret")
+        return HostModel::tr("It cannot get a secret, or cannot write it into the file.");
     if (cause == "expired")
         return HostModel::tr("It expired after the change.");
     if (cause != "silent") // A later release may have more causes.

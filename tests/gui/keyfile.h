@@ -27,6 +27,8 @@ public:
         return true;
     }
     [[nodiscard]] QStringList options() const { return {QStringLiteral("--cluster-key-file"), path()}; }
+    /// Returns the option that makes it the secrets key of a node.
+    [[nodiscard]] QStringList secretsOptions() const { return {QStringLiteral("--secrets-key-file"), path()}; }
     [[nodiscard]] const QByteArray &adminToken() const { return m_adminToken; }
 
 private:

@@ -46,8 +46,11 @@ PageWindow::~PageWindow()
 
 bool PageWindow::start(const QStringList &options)
 {
-    if (!node.start(options))
-        return false;
+    return node.start(options) && connect();
+}
+
+bool PageWindow::connect()
+{
     m_rest.emplace(node.port());
     client.connectTo({address()});
     return waitUntilRead();

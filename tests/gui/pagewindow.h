@@ -35,6 +35,8 @@ public:
 
     /// Starts the node and connects to it.
     [[nodiscard]] bool start(const QStringList &options = {});
+    /// Connects to the node without a token.
+    [[nodiscard]] bool connect();
     /// Starts the node with a new cluster key, and connects to it as its administrator.
     [[nodiscard]] bool startWithKey(KeyFile &key);
     /// Connects to the node through a proxy.

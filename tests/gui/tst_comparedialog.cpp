@@ -101,6 +101,7 @@ class CompareDialogTest : public QObject
 private Q_SLOTS:
     void anApplicationIsCopiedToProduction();
     void secretsStayBehind();
+    void pinsStayBehind();
     void aFailedCopyIsNotReportedAsDone();
     void theOtherConnectionEndsWithTheOfferToUndo();
     void aTokenThatMayNotReadAllGetsNoComparison();
@@ -165,6 +166,26 @@ void CompareDialogTest::secretsStayBehind()
     QCOMPARE(production.get("/app/new/config").body.simplified(), R"({ "pool": 5 })"_ba);
     QVERIFY(!production.get("/app/new").body.contains("web1"));
     QCOMPARE(production.get("/app/shop/config").body.simplified(), R"({ "pool": 5, "a": "real", "b": "real" })"_ba);
+}
+
+void CompareDialogTest::pinsStayBehind()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    QTemporaryFile file;
+    QVERIFY(file.open());
+    file.write(R"json({"nesoi_export": 1, "resources": {"/app/shop":
+        {"name": "shop", "config": ["nesoi-secret(db)"], "nesoi_secrets": {"db": "0123456789abcdef"}}}})json");
+    file.close();
+    CompareWithDialog *choice = fixture.choose();
+    QVERIFY(choice);
+    Q_EMIT choice->fileChosen(file.fileName());
+    choice->reject();
+    QVERIFY(fixture.waitForComparison());
+    fixture.button(u"copyToLeft"_s).click();
+    QVERIFY(fixture.confirm());
+    const QByteArray copied = RestClient(fixture.node(0).port()).get("/app/shop").body;
+    QVERIFY2(copied.contains("nesoi-secret(db)") && !copied.contains("nesoi_secrets"), copied);
 }
 
 void CompareDialogTest::aFailedCopyIsNotReportedAsDone()

@@ -91,6 +91,7 @@ struct Fixture : PageWindow {
         const QJsonObject host{{u"endpoints"_s, QJsonObject()},
                                {u"name"_s, QString::fromLatin1(name)},
                                {u"nesoi_rollout"_s, support},
+                               {u"nesoi_secrets"_s, 1},
                                {u"using"_s, used}};
         rest().put("/srv/shop/" + name, QJsonDocument(host).toJson());
     }
@@ -105,6 +106,7 @@ class RolloutsTest : public QObject
 private Q_SLOTS:
     void startsWithALabelPromotesAndUndoes();
     void abortsAndEditsTheChangeAgain();
+    void keepsPinsAndRollsOutThoseOfAnEarlierVersion();
     void namesTheInstancesThatNeedAttention();
     void doesNotEndALaterRollout();
     void refusesWhatARolloutCannotDo();
@@ -184,6 +186,36 @@ void RolloutsTest::abortsAndEditsTheChangeAgain()
     QVERIFY(f.clickSoon(u"editCandidate"_s));
     QVERIFY(f.editor().isEdited());
     QVERIFY(f.editor().document().contains("max: 30 # more"));
+}
+
+void RolloutsTest::keepsPinsAndRollsOutThoseOfAnEarlierVersion()
+{
+    KeyFile key;
+    KeyFile secretsKey;
+    Fixture f;
+    QVERIFY(key.create() && secretsKey.create() && f.node.start(key.options() + secretsKey.secretsOptions()));
+    createToken(f.node.port(), key, "anonymous", R"({"/": "write"})");
+    QVERIFY(f.connect());
+    const auto putSecret
+        = [&] { return jsonOf(f.rest().put("/secrets/db", "x", adminField(key)))["version"_L1].toString().toLatin1(); };
+    const QByteArray old = putSecret();
+    const QByteArray pinned = putSecret();
+    f.rest().put("/app/shop", applicationBody("shop", "{\"colour\": \"red\", \"password\": \"nesoi-secret(db)\"}"));
+    putSecret();
+    QVERIFY(f.open());
+    f.edit("red", "blue");
+    QVERIFY(f.editor().isValid());
+    f.editor().save();
+    QVERIFY(PlanReview(f.window).send());
+    QVERIFY(waitFor([&] { return !f.editor().isEdited(); }));
+    QVERIFY(f.rest().get("/app/shop").body.contains(pinned));
+
+    f.putInstance("web1");
+    QVERIFY(f.waitForInstances(HostModel::Name, {u"web1"_s}));
+    f.edit(pinned, old);
+    QVERIFY(f.clickSoon(u"rollOut"_s));
+    QVERIFY(PlanReview(f.window).send());
+    QVERIFY(f.rest().get("/app/shop/rollout").body.contains(old));
 }
 
 void RolloutsTest::namesTheInstancesThatNeedAttention()

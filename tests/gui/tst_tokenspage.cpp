@@ -89,6 +89,7 @@ private Q_SLOTS:
     void givesAnApplicationATokenForItsConfiguration();
     void offersATokenForTheShownApplication();
     void createsATokenWithOtherRules();
+    void offersToStoreSecrets();
     void doesNotSendInvalidRules();
     void changesRules();
     void showsTheSecretOfATokenThatIsCreatedAgain();
@@ -175,6 +176,24 @@ void TokensPageTest::createsATokenWithOtherRules()
              u"The token has read and write permission on this path."_s);
     QVERIFY(click(*dialog, u"create"_s));
     QVERIFY(waitFor([&] { return cell(*page, 0, 1) == "/app/shop*: write"_L1; }));
+}
+
+void TokensPageTest::offersToStoreSecrets()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    auto *page = new TokensPage(fixture.context);
+    fixture.show(page);
+    page->create();
+    auto *dialog = openDialog<CreateDialog>(*page);
+    QVERIFY(dialog);
+    dialog->name().setText(u"ci"_s);
+    child<QLineEdit>(*dialog, u"memberName"_s).setText(u"/secrets/prod-*"_s);
+    child<QComboBox>(*dialog, u"memberValue"_s).setCurrentText(u"store (only secrets)"_s);
+    child<QLineEdit>(*dialog, u"checkedPath"_s).setText(u"/secrets/prod-db"_s);
+    QVERIFY(child<QLabel>(*dialog, u"checkResult"_s).text().startsWith("The token can store secrets"_L1));
+    QVERIFY(click(*dialog, u"create"_s));
+    QVERIFY(waitFor([&] { return cell(*page, 0, 1) == "/secrets/prod-*: store"_L1; }));
 }
 
 void TokensPageTest::doesNotSendInvalidRules()

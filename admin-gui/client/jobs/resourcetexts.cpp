@@ -4,6 +4,7 @@
 #include "client/jobs/resourcetexts.h"
 
 #include "config/format.h"
+#include "config/secretreferences.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 
@@ -44,6 +45,19 @@ std::optional<QByteArray> renamedText(const ResourcePath &path, QByteArrayView t
         return std::nullopt;
     const QByteArray name = path.name().toByteArray();
     object->set({"name", JsonMember::Type::String, jsonString(name), name});
+    return object->print();
+}
+
+QByteArray withPinsOf(const QByteArray &text, QByteArrayView other)
+{
+    auto object = storedObject(ResourceKind::Application, text);
+    if (!object)
+        return text;
+    const QByteArrayView key(secretPinsMember);
+    const auto owner = storedObject(ResourceKind::Application, other);
+    object->remove(key);
+    if (const JsonMember *pins = owner ? owner->find(key) : nullptr)
+        object->set(JsonMember(*pins));
     return object->print();
 }
 

@@ -22,6 +22,9 @@ namespace nesoi
 /// Like storedText(), but with the name from the path.
 [[nodiscard]] std::optional<QByteArray> renamedText(const ResourcePath &path, QByteArrayView text);
 
+/// Returns the text of an application with the pins of another one, which may be null.
+[[nodiscard]] QByteArray withPinsOf(const QByteArray &text, QByteArrayView other);
+
 /// Returns whether the text contains `"secret": true`. The web-hook then has a secret that nodes never return, so it
 /// cannot be copied.
 [[nodiscard]] bool hasHiddenSecret(QByteArrayView text);

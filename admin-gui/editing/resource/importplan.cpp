@@ -29,7 +29,7 @@ Result<QByteArray, Problem> importedText(const ResourcePath &path, const QByteAr
 
 } // namespace
 
-Plan ImportPlan::of(const ExportDocument &document)
+Plan ImportPlan::of(const ExportDocument &document, bool keepsPins)
 {
     Plan plan;
     QList<Result<QByteArray, Problem>> texts;
@@ -42,7 +42,7 @@ Plan ImportPlan::of(const ExportDocument &document)
             unknown.append(key);
         }
     }
-    plan.decide = [texts](const PlanStep &step) {
+    plan.decide = [texts, keepsPins](const PlanStep &step) {
         const auto &text = texts.at(step.index());
         if (!text)
             return step.refuse(problemText(text.error()));
@@ -50,7 +50,8 @@ Plan ImportPlan::of(const ExportDocument &document)
             //: Do not translate the words in quotes.
             step.warn(tr("“config” does not match the file, so programs will not get the file. In an export, edit the "
                          "file's “text” and remove “config”."));
-        step.write(*text);
+        const bool isApplication = step.path().kind() == ResourceKind::Application;
+        step.write(keepsPins && isApplication ? withPinsOf(*text, step.now().text) : *text);
     };
     if (!unknown.isEmpty()) {
         //: %1: a list of paths.

@@ -18,8 +18,9 @@ class ImportPlan
 
 public:
     /// Returns a plan without a title. It refuses invalid resources, and its notes say what else is left out. Any
-    /// thread can call it.
-    [[nodiscard]] static Plan of(const ExportDocument &document);
+    /// thread can call it. keepsPins: the pins of the document are those of another cluster, so applications keep their
+    /// own.
+    [[nodiscard]] static Plan of(const ExportDocument &document, bool keepsPins = false);
     /// Returns the first few of these paths, for a message.
     [[nodiscard]] static QString shortList(const QByteArrayList &paths);
 };

@@ -4,6 +4,7 @@
 #include "pages/applications/rolloutplans.h"
 
 #include "client/catalog/catalog.h"
+#include "config/secretreferences.h"
 #include "resource/application.h"
 #include "shell/look/boxes.h"
 #include "shell/look/label.h"
@@ -84,7 +85,7 @@ private:
     QSpinBox *m_timeout = new QSpinBox(this);
 };
 
-/// Returns the names of the members that differ, apart from the file and its values.
+/// Returns the names of the members that differ, apart from the file, its values and its pins.
 QStringList changedOtherMembers(const QByteArray &before, const QByteArray &after)
 {
     const auto one = parseStrictJson(asStd(before));
@@ -102,7 +103,25 @@ QStringList changedOtherMembers(const QByteArray &before, const QByteArray &afte
     names.removeDuplicates();
     for (const QString &carried : {u"config"_s, u"config_file"_s, u"name"_s, u"updated_at"_s})
         names.removeAll(carried);
+    names.removeAll(QString::fromUtf8(QByteArrayView(secretPinsMember)));
     return names;
+}
+
+/// Returns the parameters for the pins that a rollout changes, because its body is only the file.
+ApiRequest::Query changedPins(const QByteArray &before, const QByteArray &after)
+{
+    const auto base = parseStrictJson(asStd(before));
+    const auto candidate = parseStrictJson(asStd(after));
+    if (!base || !candidate)
+        return {};
+    SecretPins stored = secretPinsOf(*base);
+    const SecretNames referred = secretsReferredBy(*candidate);
+    ApiRequest::Query query;
+    for (const auto &[name, version] : secretPinsOf(*candidate)) {
+        if (referred.contains(name) && stored[name] != version)
+            query.append({"pin", toByteArray(name) + ':' + toByteArray(version)});
+    }
+    return query;
 }
 
 bool triesCandidate(const HostRow &host, const Rollout &rollout)
@@ -159,7 +178,8 @@ Plan RolloutPlans::start(const PageContext &context, const ResourcePath &applica
         const ConfigFile file = storedFile(item.text).value_or(EffectiveFile()).file;
         return ApiRequest{.method = ApiRequest::Method::Post,
                           .path = item.path.part(ResourceKind::Rollout).text(),
-                          .query = fields->query() << std::pair("format"_ba, toByteArray(formatName(file.format))),
+                          .query = fields->query() << changedPins(item.before.text, item.text)
+                                                   << std::pair("format"_ba, toByteArray(formatName(file.format))),
                           .body = toByteArray(file.bytes()),
                           .ifMatch = item.before.etag};
     };

@@ -284,7 +284,7 @@ void CompareDialog::copyTo(size_t to)
         if (const auto path = ResourcePath::fromKnownRecordText(difference.path); path && !difference.schemas.isNull())
             schemas.insert(*path, difference.schemas);
     }
-    Plan plan = ImportPlan::of(document);
+    Plan plan = ImportPlan::of(document, !isOverTime());
     plan.schemas = schemas;
     plan.leavesSecretsOut = !isOverTime();
     const QString name = side.shown.title;

@@ -48,6 +48,8 @@ void AccessCheck::showResult()
         m_result->setText(tr("The token has read and write permission on this path."));
     else if (m_rules.allows(Right::Read, path))
         m_result->setText(tr("The token has read permission on this path, but no write permission."));
+    else if (m_rules.allows(Right::Store, path))
+        m_result->setText(tr("The token can store secrets at this path, but cannot read their values."));
     else if (m_rules.allowsSomeBelow(path, Right::Read))
         m_result->setText(tr("The token can read only some of the resources below this path."));
     else
@@ -64,8 +66,8 @@ void AccessCheck::retranslate()
 
 void suggestRulePaths(QLineEdit &field, const Catalog &catalog)
 {
-    const QStringList paths
-        = QStringList{u"/"_s, u"/app"_s, u"/srv"_s, u"/metrics"_s, u"/tokens"_s} + catalog.subjectPaths();
+    const QStringList paths = QStringList{u"/"_s, u"/app"_s, u"/srv"_s, u"/metrics"_s, u"/secrets"_s, u"/tokens"_s}
+        + catalog.subjectPaths();
     auto *completer = new QCompleter(paths, &field);
     completer->setFilterMode(Qt::MatchContains);
     completer->setMaxVisibleItems(8);

@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 TokenForm::TokenForm(JsonEditor &json, const Catalog &catalog)
     : ResourceForm(json)
-    , m_rules(new MemberTable({u"read"_s, u"write"_s, u"none"_s},
+    , m_rules(new MemberTable({u"read"_s, u"write"_s, u"store"_s, u"none"_s},
                               [&catalog](QLineEdit &path, QLineEdit * /*value*/) { suggestRulePaths(path, catalog); }))
     , m_expires(named("expires", new QCheckBox))
     , m_expiry(named("expiry", new QDateTimeEdit))
@@ -79,6 +79,8 @@ void TokenForm::retranslate()
         .values = {tr("read"),
                    //: What a token may do at a path.
                    tr("read and write"),
+                   //: What a token may do at a path below /secrets: store new values, but read none.
+                   tr("store (only secrets)"),
                    //: What a token may do at a path.
                    tr("none")},
     });
