@@ -26,6 +26,8 @@ Command makeRestoreCommand(CommonOptions &common)
         pathsArgument(options->paths),
         dryRunOption(options->isDryRun),
         {"--prune", &options->prunes, "Also deletes what is not in the backup"},
+        {"--ignore-lost-secrets", &options->ignoresLostSecrets,
+         "Restores even if a secrets key is lost, or if an\napplication needs a destroyed version"},
         {"--yes", &options->isConfirmed, "Restores without a preview and without asking"},
         reasonOption(common),
         emergencyOption(common),

@@ -6,6 +6,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "base/pins.h"
 #include "base/uploadfile.h"
 #include "config/configfile.h"
 #include "net/refusal.h"
@@ -44,13 +45,15 @@ struct ChangeKind {
     bool isWrite = false;
 };
 
-constexpr std::array<ChangeKind, 7> changeKinds{{
+constexpr std::array<ChangeKind, 9> changeKinds{{
     {"created", "", true},
     {"replaced", "", true},
     {"deleted", ": not in the backup", true},
     {"kept", ": not in the backup, or hosts that are alive", false},
     {"revoked", ": tokens whose secret stays revoked", false},
     {"expired", ": hosts whose ttl has passed", false},
+    {"destroyed", ": versions of secrets that stay destroyed", false},
+    {"unreadable", ": versions of secrets whose key is lost", false},
     {"other", "", true}, // Those of a newer node
 }};
 
@@ -222,6 +225,8 @@ std::optional<Error> openBackup(std::string path, UploadFile &file)
 std::string restoreTarget(const RestoreOptions &options)
 {
     std::string target = options.prunes ? "/restore?prune=true" : "/restore";
+    if (options.ignoresLostSecrets)
+        target = withParameter(target, "ignore_lost_secrets=true");
     for (const std::string &path : options.paths) {
         char *encoded = curl_easy_escape(nullptr, path.c_str(), 0);
         target = withParameter(target, std::string("path=") + encoded);
@@ -274,7 +279,7 @@ int rollOutBackup(Nodes &nodes, const UploadFile &file, Upload upload, const Res
     upload.changed = [&](const Change &change) {
         if (change.path == path)
             kind = change.kind;
-        else if (change.kind != "kept")
+        else if (change.kind != "kept" && change.kind != "destroyed")
             log("Warning: " + change.path + " also differs in the backup. A rollout does not restore it.");
     };
     upload.finished = [] {};
@@ -287,12 +292,17 @@ int rollOutBackup(Nodes &nodes, const UploadFile &file, Upload upload, const Res
                            : "The node is too old to roll out a backup. Upgrade nesoid, or leave out --rollout.");
         return Failure;
     }
-    if (!canBeRolledOut(before, after))
+    const auto withoutPins = [](ConfigValue document) {
+        std::erase_if(document.children, isPinsMember);
+        return document;
+    };
+    if (!canBeRolledOut(withoutPins(before), withoutPins(after)))
         return Failure;
     RolloutOptions rollout = options.rollout;
     rollout.printsJson = upload.printsJson;
     rollout.showsSecrets = options.showsSecrets;
-    const Candidate candidate{nameInPath(path), earlier->file.bytes(), earlier->file.format, current.etag};
+    const Candidate candidate{nameInPath(path), earlier->file.bytes(), earlier->file.format, current.etag,
+                              changedPins(before, after)};
     return rollOutChange(nodes, before, candidate, "The backup", rollout).exitCode;
 }
 

@@ -17,6 +17,7 @@ struct RestoreOptions {
     std::vector<std::string> paths; ///< Empty: everything
     bool isDryRun = false;
     bool prunes = false; ///< Also deletes what is not in the backup
+    bool ignoresLostSecrets = false;
     bool isConfirmed = false; ///< Does not ask on a terminal
     bool showsSecrets = false;
     bool rollsOut = false; ///< `paths` has one application.

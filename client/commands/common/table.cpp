@@ -44,6 +44,8 @@ std::vector<Command> makeCommands(CommonOptions &common)
         NESOI_COMMAND(makeSecretListCommand),
         NESOI_COMMAND(makeSecretRotateCommand),
         NESOI_COMMAND(makeSecretDestroyCommand),
+        NESOI_COMMAND(makeSecretKeysCommand),
+        NESOI_COMMAND(makeSecretReencryptCommand),
         NESOI_COMMAND(makePolicyCommand),
         NESOI_COMMAND(makePolicyListCommand),
         NESOI_COMMAND(makePolicyShowCommand),

@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/document.h"
+#include "base/output.h"
+#include "commands/common/options.h"
+#include "commands/common/requester.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns the addresses of the nodes that have said that they lack a key.
+std::string nodesLackingKey(const ConfigValue &survey, const std::string &key)
+{
+    std::string addresses;
+    for (const ConfigValue &node : memberOf(survey, "members").children) {
+        const ConfigValue &keys = memberOf(node, "keys");
+        if (keys.type == ConfigValue::Type::Array && std::ranges::count(keys.children, key, &ConfigValue::text) == 0)
+            addresses += (addresses.empty() ? "" : ", ") + memberOf(node, "address").text;
+    }
+    return addresses;
+}
+
+/// Returns what the user should know or do.
+std::vector<std::string> adviseOnSecretKeys(const ConfigValue &survey)
+{
+    std::vector<std::string> lines;
+    for (const ConfigValue &node : memberOf(survey, "members").children) {
+        const std::string name = "Node " + memberOf(node, "address").text;
+        if (const ConfigValue &error = memberOf(node, "error"); error.type == ConfigValue::Type::String)
+            lines.push_back(name + ' ' + error.text + ", so it may need any key. Keep all keys for now.");
+        else if (memberOf(node, "state").text == "left")
+            lines.push_back(name + " has left. If it returns, give it the present key file first.");
+    }
+    const std::vector<ConfigValue> &keys = memberOf(survey, "keys").children;
+    const auto encrypts = [](const ConfigValue &key) { return memberOf(key, "state").text == "encrypting"; };
+    if (std::ranges::count_if(keys, encrypts) > 1)
+        lines.emplace_back("The nodes encrypt with different keys. Put the new key at the top of each key file.");
+    for (const ConfigValue &key : keys) {
+        const std::string id = memberOf(key, "id").text;
+        const std::string state = memberOf(key, "state").text;
+        const std::string lacking = state == "needed" || encrypts(key) ? nodesLackingKey(survey, id) : "";
+        if (!lacking.empty())
+            lines.push_back("Key " + id + " is missing on " + lacking + ". Add it to the key file there.");
+        else if (state == "needed")
+            lines.push_back("Key " + id + " is still needed. To replace it, run nesoi secret reencrypt.");
+        else if (state == "unused")
+            lines.push_back("Key " + id
+                            + " is no longer needed: you can remove it from the nodes. Keep a copy for as long as "
+                              "you keep earlier backups, because they still need it.");
+    }
+    return lines;
+}
+
+void printSecretKeys(const ConfigValue &survey)
+{
+    std::vector<std::vector<std::string>> keys{{"KEY", "STATE", "VERSIONS"}};
+    for (const ConfigValue &key : memberOf(survey, "keys").children)
+        keys.push_back({memberOf(key, "id").text, memberOf(key, "state").text, memberOf(key, "versions").text});
+    std::vector<std::vector<std::string>> nodes{{"NODE", "STATE", "ENCRYPTS WITH", "ALSO HAS"}};
+    for (const ConfigValue &node : memberOf(survey, "members").children) {
+        const ConfigValue &own = memberOf(node, "keys");
+        std::string first = own.type == ConfigValue::Type::Array ? "none" : "unknown";
+        std::string others;
+        for (const ConfigValue &key : own.children) {
+            if (&key == &own.children.front())
+                first = key.text;
+            else
+                others += (others.empty() ? "" : ",") + key.text;
+        }
+        nodes.push_back(
+            {memberOf(node, "address").text, memberOf(node, "state").text, first, others.empty() ? "-" : others});
+    }
+    printTable(keys);
+    printLines({""});
+    printTable(nodes);
+    std::vector<std::string> advice = adviseOnSecretKeys(survey);
+    if (!advice.empty())
+        advice.insert(advice.begin(), "");
+    printLines(advice);
+}
+
+int showSecretKeys(CommonOptions &common)
+{
+    Requester requester(common);
+    const std::optional<std::string> text = requester.read("/secret-keys");
+    if (!text)
+        return requester.exitCode();
+    const ConfigValue survey = parseResponse(*text);
+    if (common.printsJson)
+        printBody(*text);
+    else
+        printSecretKeys(survey);
+    return memberOf(survey, "complete").text == "true" ? Success : Failure;
+}
+
+int reencryptSecrets(CommonOptions &common)
+{
+    Requester requester(common);
+    const std::optional<std::string> text = requester.write("POST", "/secret-keys/reencrypt");
+    if (!text)
+        return requester.exitCode();
+    const ConfigValue changes = parseResponse(*text);
+    const auto count = std::ranges::count(changes.children, "reencrypted", &ConfigValue::text);
+    if (common.printsJson)
+        printBody(*text);
+    else
+        printLines({"Re-encrypted " + std::to_string(count) + (count == 1 ? " version" : " versions")
+                    + ". nesoi secret keys shows when an old key is no longer needed."});
+    int exitCode = requester.exitCode();
+    for (const ConfigValue &change : changes.children) {
+        if (change.text == "unreadable") {
+            log("The node cannot decrypt " + printable(change.key) + ": give it the key, or destroy this version.");
+            exitCode = Failure;
+        }
+    }
+    return exitCode;
+}
+
+} // namespace
+
+Command makeSecretKeysCommand(CommonOptions &common)
+{
+    Command command;
+    command.name = "secret keys";
+    command.summary = "Shows which secrets keys the nodes have and need";
+    command.examples = {{"See whether an old key is still needed", "nesoi secret keys"}};
+    command.run = [&common] { return showSecretKeys(common); };
+    return command;
+}
+
+Command makeSecretReencryptCommand(CommonOptions &common)
+{
+    Command command;
+    command.name = "secret reencrypt";
+    command.summary = "Encrypts all secrets with the newest secrets key";
+    command.options = {copiesOption(common)};
+    command.examples = {{"Replace the old key, once all nodes have the new one", "nesoi secret reencrypt"}};
+    command.run = [&common] { return reencryptSecrets(common); };
+    return command;
+}
+
+} // namespace nesoi
