@@ -98,6 +98,22 @@ groups:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of --max-storage."
           description: See who uses it in nesoi_store_client_bytes. Delete resources, or raise the limit on all nodes.
 
+      - alert: NesoiSecretsKeyMissing
+        expr: nesoi_secret_versions_without_key > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot decrypt some versions of secrets."
+          description: Run nesoi secret keys, and add the missing key to the --secrets-key-file of this node.
+
+      - alert: NesoiSecretNotErased
+        expr: nesoi_secret_erasure_pending == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot erase a destroyed secret."
+          description: Stop the program that keeps reading its data file, or free some space on its disk.
+
       - alert: NesoiBackupTooOld
         expr: nesoi_backup_age_seconds > 2 * nesoi_backup_interval_seconds
         for: 15m
