@@ -81,7 +81,7 @@ MetricWatch::MetricWatch(const Rollout &rollout, int step, AskMetric ask)
     : m_ask(std::move(ask))
     , m_step(step)
     , m_firstHost(rollout.steps.at(size_t(rollout.step) - 1).front().text())
-    , m_bake(step == trialStep ? 0 : std::max(rollout.bake, maxBadReadings * minReadingInterval))
+    , m_bake(step == trialStep ? 0 : std::max(rollout.bake, decisiveReadings * minReadingInterval))
     , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
     , m_interval(std::clamp(m_bake / readingsPerBake, minReadingInterval, maxReadingInterval))
 {
@@ -96,12 +96,13 @@ MetricWatch::Verdict MetricWatch::update(std::optional<qint64> bakingSince, cons
     for (Gate &gate : m_gates) {
         if (isNewBake) {
             gate.answer.reset();
+            gate.goodReadings = 0;
             gate.isProven = false;
             gate.dueAt = bakingSince.value_or(0) + std::min(m_interval, m_bake);
         }
         if (gate.answer && (gate.answer->has_value() || now >= gate.askedAt + answerPatience))
             note(gate, gate.answer->value_or(MetricReading{.problem = "Prometheus has not responded."}), clusterNow);
-        if (m_step == trialStep ? gate.last.isHopeless : gate.badReadings >= maxBadReadings)
+        if (m_step == trialStep ? gate.last.isHopeless : gate.badReadings >= decisiveReadings)
             return {.failure = failureOf(gate)};
         if (bakingSince && !gate.answer && now >= gate.dueAt)
             ask(gate, hosts(), now);
@@ -130,9 +131,12 @@ void MetricWatch::note(Gate &gate, MetricReading reading, qint64 clusterNow)
     gate.last = std::move(reading);
     const std::optional<double> value = gate.last.value;
     const bool isGood = value && *value <= gate.limit;
-    if (value)
+    if (value) {
         gate.badReadings = isGood ? 0 : gate.badReadings + 1;
-    gate.isProven = m_step == trialStep ? value.has_value() : isGood && gate.askedAt >= bakeEnd();
+        gate.goodReadings = isGood ? gate.goodReadings + 1 : 0;
+    }
+    const bool provesStep = isGood && gate.goodReadings >= decisiveReadings && gate.askedAt >= bakeEnd();
+    gate.isProven = m_step == trialStep ? value.has_value() : provesStep;
 
     const QByteArray result = value ? R"("value":)" + QByteArray::number(std::min(*value, 1e308), 'g', 15)
                                     : R"("problem":)" + jsonString(gate.last.problem);
@@ -152,6 +156,8 @@ RolloutHost MetricWatch::failureOf(const Gate &gate) const
         return {m_firstHost, "metric",
                 gate.name + ' ' + QByteArray::number(*value, 'g', 4) + ", limit "
                     + QByteArray::number(gate.limit, 'g', 15) + '.'};
+    if (value && gate.goodReadings < decisiveReadings)
+        return {m_firstHost, "no-data", "There are too few good readings of " + gate.name + '.'};
     const QByteArray why = gate.last.problem.isEmpty() ? "Prometheus has not responded in time." : gate.last.problem;
     return {m_firstHost, "no-data", "There is no reading of " + gate.name + ". " + why};
 }

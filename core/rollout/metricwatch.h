@@ -33,7 +33,8 @@ class MetricWatch
 {
 public:
     static constexpr int trialStep = 0; ///< It passes with any value, because the change may be the repair.
-    static constexpr int maxBadReadings = 3; ///< Without a good one in between.
+    /// This many good or bad readings in a row decide. The first one after a restart may rest on a single request.
+    static constexpr int decisiveReadings = 3;
 
     struct Verdict {
         bool hasPassed = false;
@@ -55,8 +56,9 @@ private:
         qint64 askedAt = 0;
         qint64 dueAt = 0;
         MetricReading last{};
-        int badReadings = 0;
-        bool isProven = false; ///< The last reading is good, and was asked for after the bake.
+        int badReadings = 0; ///< Since the last good one.
+        int goodReadings = 0; ///< In this bake, since the last bad one.
+        bool isProven = false; ///< Enough readings are good, and the last one was asked for after the bake.
     };
 
     void ask(Gate &gate, const MetricHosts &hosts, qint64 now);

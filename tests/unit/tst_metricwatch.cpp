@@ -118,10 +118,21 @@ private Q_SLOTS:
     {
         Step step;
         QCOMPARE(step.until(9, good), "open");
-        QCOMPARE(step.until(10, bad), "open");
+        QCOMPARE(step.until(10, std::nullopt), "open");
         QCOMPARE(step.until(12, good), "passed");
         QCOMPARE(step.queries.join(',').replace("errors ", ""), "2000ms,4000ms,6000ms,8000ms,10000ms,12000ms");
         QCOMPARE(step.until(14, std::nullopt), "open");
+    }
+
+    void aStepNeedsThreeGoodReadingsInARow()
+    {
+        for (const std::optional<double> duringBake : {std::optional<double>(), std::optional(bad)}) {
+            Step step;
+            QCOMPARE(step.until(6, duringBake ? std::optional(good) : std::nullopt), "open");
+            QCOMPARE(step.until(10, duringBake), "open");
+            QCOMPARE(step.until(14, good), "open");
+            QCOMPARE(step.until(16, good), "passed");
+        }
     }
 
     void threeBadReadingsInARowFail()
@@ -146,6 +157,10 @@ private Q_SLOTS:
         QCOMPARE(lastIsBad.until(29, std::nullopt), "open");
         QCOMPARE(lastIsBad.until(30, bad), "metric: errors 1.5, limit 1.");
 
+        Step late;
+        QCOMPARE(late.until(27, std::nullopt), "open");
+        QCOMPARE(late.until(30, good), "no-data: There are too few good readings of errors.");
+
         Step silent;
         QCOMPARE(silent.until(30), "no-data: There is no reading of errors. Prometheus has not responded.");
         QCOMPARE(silent.queries.size(), 2);
@@ -154,6 +169,8 @@ private Q_SLOTS:
     void aResponseCountsForTheTimeOfItsQuery()
     {
         Step step;
+        QCOMPARE(step.until(6, good), "open");
+        step.responses.clear();
         QCOMPARE(step.until(11), "open");
         step.pending.at(0)({.value = good});
         QCOMPARE(step.until(12), "open");
@@ -161,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(step.until(13), "passed");
     }
 
-    void aRestartedBakeNeedsItsOwnReading()
+    void aRestartedBakeNeedsItsOwnReadings()
     {
         Step step;
         QCOMPARE(step.until(10, good), "passed");
@@ -172,9 +189,10 @@ private Q_SLOTS:
         QCOMPARE(step.pending.size(), size_t(1));
         step.pending.at(0)({.value = good});
         step.bakingSince = 40 * second;
-        QCOMPARE(step.until(49, good), "open");
+        QCOMPARE(step.until(49, std::nullopt), "open");
         QCOMPARE(step.queries.last(), "errors 8000ms");
-        QCOMPARE(step.until(50), "passed");
+        QCOMPARE(step.until(52, good), "open");
+        QCOMPARE(step.until(54), "passed");
     }
 
     void eachMetricMustPass()
@@ -183,9 +201,9 @@ private Q_SLOTS:
         step.responses["latency"] = {};
         QCOMPARE(step.until(10, good), "open");
         step.responses["latency"] = {.value = good};
-        QCOMPARE(step.until(12), "passed");
+        QCOMPARE(step.until(16), "passed");
         step.responses["latency"] = {.value = bad};
-        QCOMPARE(step.until(18), "metric: latency 1.5, limit 1.");
+        QCOMPARE(step.until(22), "metric: latency 1.5, limit 1.");
     }
 
     void theTrialNeedsAnyValue()
