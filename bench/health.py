@@ -5,17 +5,13 @@
 """Measures /v1/health/service with 1,000 instances beside Consul, and counts the blocking queries that heartbeats wake.
 
 It needs consul on PATH: scripts/other-programs bench/health.py
-
-Exit status: 0 if all requirements are met, 1 if one is missed, 2 if the measurement itself has failed.
 """
 
-import argparse
 import json
 import select
 import shutil
 import socket
 import sys
-import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, nullcontext
@@ -25,10 +21,9 @@ from statistics import median
 import machine
 from api import Request
 from clusters import LIMIT, eventually
+from commandline import main
 from files import SOURCE
 from measure import busy_cores, load, repeat_one, steady_writes
-from prerequisites import build_nesoid, find_programs
-from progress import Progress
 from servers import BenchError, Consul, Nesoid, Server
 
 INSTANCES = 1000
@@ -145,35 +140,17 @@ def compare(node: Nesoid, consul: Consul, rounds: int, seconds: int) -> bool:
     return all(results)
 
 
-def run(arguments: argparse.Namespace) -> bool:
-    progress = Progress()
-    find_programs(["wrk"], progress)
+def run(program: str, work: Path, is_quick: bool) -> bool:
     if not (consul_program := shutil.which("consul")):
         raise BenchError("There is no consul on PATH. Use: scripts/other-programs bench/health.py")
-    program = str(arguments.nesoid.resolve()) if arguments.nesoid else build_nesoid(SOURCE, progress)
-    if not Path(program).is_file():
-        raise BenchError(f"There is no {program}.")
-    (SOURCE / "build").mkdir(exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=SOURCE / "build") as work:
-        facts = machine.describe({"nesoid": program, "consul": consul_program}, SOURCE, Path(work))
-        facts["Others' work on the cores"] = f"{machine.busy_share():.0%}"
-        print("".join(f"- {name}: {fact}\n" for name, fact in facts.items()), flush=True)
-        with Nesoid(program, Path(work, "nesoid")) as node, Consul(consul_program, Path(work, "consul")) as consul:
-            for server in (node, consul):
-                register_instances(server)
-            return compare(node, consul, *((1, 1) if arguments.quick else (3, 2)))
-
-
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--nesoid", type=Path, help="measure this nesoid (default: build the release preset)")
-    parser.add_argument("--quick", action="store_true", help="1 round of 1 s in place of 3 rounds of 2 s")
-    try:
-        return 0 if run(parser.parse_args()) else 1
-    except BenchError as error:
-        print(f"bench/health.py: {error}", file=sys.stderr)
-        return 2
+    facts = machine.describe({"nesoid": program, "consul": consul_program}, SOURCE, work)
+    facts["Others' work on the cores"] = f"{machine.busy_share():.0%}"
+    print("".join(f"- {name}: {fact}\n" for name, fact in facts.items()), flush=True)
+    with Nesoid(program, work / "nesoid") as node, Consul(consul_program, work / "consul") as consul:
+        for server in (node, consul):
+            register_instances(server)
+        return compare(node, consul, *((1, 1) if is_quick else (3, 2)))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(__doc__, run, ["wrk"]))

@@ -2,26 +2,19 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Compares writes to a node with 1,000 policies, which do not cover them, with writes to a node without policies.
+"""Compares writes to a node with 1,000 policies, which do not cover them, with writes to a node without policies."""
 
-Exit status: 0 if all requirements are met, 1 if one is missed, 2 if the measurement itself has failed.
-"""
-
-import argparse
 import itertools
 import json
 import sys
-import tempfile
 from collections.abc import Iterator
 from contextlib import closing, nullcontext
 from pathlib import Path
 from statistics import median
 
 from api import Request
-from files import SOURCE
+from commandline import main
 from measure import busy_cores, load, repeat_many, write_requests
-from prerequisites import build_nesoid, find_programs
-from progress import Progress
 from servers import BenchError, Nesoid
 
 STEM = "prod-eu-central-payments-checkout-gateway-read-replica-settings-"  # of the applications that are written
@@ -72,15 +65,10 @@ def compare_writes(plain: Nesoid, protected: Nesoid, state: str, rounds: int) ->
     return ratio >= MIN_RATIO
 
 
-def run(arguments: argparse.Namespace) -> bool:
-    progress = Progress()
-    find_programs(["wrk"], progress)
-    program = str(arguments.nesoid.resolve()) if arguments.nesoid else build_nesoid(SOURCE, progress)
-    (SOURCE / "build").mkdir(exist_ok=True)
+def run(program: str, work: Path, is_quick: bool) -> bool:
     writes = [put(f"/app/{STEM}{number}", config=letter * 100) for letter in "xy" for number in range(APPLICATIONS)]
     results = []
-    with (tempfile.TemporaryDirectory(dir=SOURCE / "build") as work,
-          Nesoid(program, Path(work, "plain")) as plain, Nesoid(program, Path(work, "protected")) as protected):
+    with Nesoid(program, work / "plain") as plain, Nesoid(program, work / "protected") as protected:
         store_policies(protected)
         for node in plain, protected:
             load(node, writes)
@@ -89,20 +77,9 @@ def run(arguments: argparse.Namespace) -> bool:
         print("|---|---:|---:|---:|---|")
         for state in "idle", "busy":
             with busy_cores() if state == "busy" else nullcontext():
-                results.append(compare_writes(plain, protected, state, 1 if arguments.quick else 30))
+                results.append(compare_writes(plain, protected, state, 1 if is_quick else 30))
     return all(results)
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--nesoid", type=Path, help="measure this nesoid (default: build the release preset)")
-    parser.add_argument("--quick", action="store_true", help="measure each value for only a second")
-    try:
-        return 0 if run(parser.parse_args()) else 1
-    except BenchError as error:
-        print(f"bench/policies.py: {error}", file=sys.stderr)
-        return 2
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(__doc__, run, ["wrk"]))

@@ -31,10 +31,10 @@ def find_programs(names: list[str], progress: Progress) -> dict[str, str]:
     return found
 
 
-def build_nesoid(source: Path, progress: Progress) -> str:
+def build_nesoid(source: Path, progress: Progress, *other_targets: str) -> str:
     """The release preset's nesoid."""
     progress.note("building nesoid (release preset)")
-    _run(["scripts/build", "release", "nesoid"], source)
+    _run(["scripts/build", "release", "nesoid", *other_targets], source)
     return str(source / "build" / "release" / "daemon" / "nesoid")
 
 

@@ -2,12 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Compares a GET with a JWT and with a secret, and measures heartbeats beside floods of invalid JWTs and secrets.
+"""Compares a GET with a JWT and with a secret, and measures heartbeats beside floods of invalid JWTs and secrets."""
 
-Exit status: 0 if all requirements are met, 1 if one is missed, 2 if the measurement itself has failed.
-"""
-
-import argparse
 import base64
 import http.client
 import itertools
@@ -15,7 +11,6 @@ import json
 import os
 import subprocess
 import sys
-import tempfile
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -24,10 +19,8 @@ from pathlib import Path
 from statistics import median, quantiles
 
 from api import Request
-from files import SOURCE
+from commandline import main
 from measure import repeat_many, repeat_one, write_requests
-from prerequisites import build_nesoid, find_programs
-from progress import Progress
 from servers import BenchError, NesoidWithTokens
 
 ISSUER = "https://127.0.0.1:1"  # No node asks it, because the token has its keys.
@@ -178,30 +171,14 @@ def compare_floods(node: NesoidWithTokens, secret: str, jwt: str, seconds: int) 
     return all(results)
 
 
-def run(arguments: argparse.Namespace) -> bool:
-    progress = Progress()
-    find_programs(["wrk", "openssl"], progress)
-    program = str(arguments.nesoid.resolve()) if arguments.nesoid else build_nesoid(SOURCE, progress)
-    (SOURCE / "build").mkdir(exist_ok=True)
-    with (tempfile.TemporaryDirectory(dir=SOURCE / "build") as work,
-          NesoidWithTokens(program, Path(work, "nesoid")) as node):
+def run(program: str, work: Path, is_quick: bool) -> bool:
+    with NesoidWithTokens(program, work / "nesoid") as node:
         put(node, GET.path, config="x" * 130)
         secret = json.loads(put(node, "/tokens/shop", allow=ALLOW))["token"]
         jwt = trust_issuer(node)
-        rounds, seconds = (1, 1) if arguments.quick else (15, 10)
+        rounds, seconds = (1, 1) if is_quick else (15, 10)
         return all([compare_reads(node, secret, jwt, rounds), compare_floods(node, secret, jwt, seconds)])
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--nesoid", type=Path, help="measure this nesoid (default: build the release preset)")
-    parser.add_argument("--quick", action="store_true", help="measure each value for only a second")
-    try:
-        return 0 if run(parser.parse_args()) else 1
-    except BenchError as error:
-        print(f"bench/signin.py: {error}", file=sys.stderr)
-        return 2
-
-
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(main(__doc__, run, ["wrk", "openssl"]))
