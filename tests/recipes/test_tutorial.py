@@ -26,7 +26,7 @@ def as_script(command: str, shown: str) -> str:
         return f"set +e\n{command}\nset -e"
     if command.startswith("grep refused"):
         return f"{AWAIT_FALLBACK}\n{command}"
-    if command.startswith("nesoi rollout"):  # A terminal overwrites the progress on stderr.
+    if re.search("nesoi (rollout|secret rotate)", command):  # A terminal overwrites the progress on stderr.
         return f"code=0; {command} 2>/dev/null || code=$?; ((code == {int('Rolled back' in shown)}))"
     if "is protected" in shown:  # The node refuses the command.
         return f"if {command}; then exit 1; fi"

@@ -12,6 +12,7 @@ from pathlib import Path
 # We pretend that the database refuses more connections, and that every second order reads from one of its replicas.
 DATABASE_LIMIT = 100
 REPLICAS = ("db1", "db2")
+PASSWORD = "swordfish"  # It is checked if the file has one.
 
 settings = tomllib.loads(Path(sys.argv[1]).read_text("utf-8"))
 connections, replica = settings["database"]["connections"], settings["database"]["replica"]
@@ -24,6 +25,8 @@ class Page(BaseHTTPRequestHandler):
             self.send_text("\n".join(f'http_requests_total{{code="{code}"}} {orders[code]}' for code in orders))
         elif connections > DATABASE_LIMIT:
             self.send_error(500, "The database refuses this many connections")
+        elif settings["database"].get("password", PASSWORD) != PASSWORD:
+            self.send_error(500, "The database refuses this password")
         elif self.path == "/health":
             self.send_text("ok")
         elif replica not in REPLICAS and sum(orders.values()) % 2:
