@@ -51,13 +51,6 @@ std::optional<Error> checkUndo(UndoOptions &options)
     return std::nullopt;
 }
 
-ConfigValue withoutPins(const HttpResponse &application)
-{
-    ConfigValue document = parseResponse(application.body);
-    std::erase_if(document.children, isPinsMember);
-    return document;
-}
-
 /// Writes an earlier text of a resource again, unless the resource changes meanwhile. Functions that return an int
 /// return an exit code.
 class UndoCommand
@@ -116,7 +109,7 @@ int UndoCommand::run()
         const std::optional<std::string> version = versionName(m_earlier.etag);
         m_common.nodes.reason = version ? "Undo: back to " + *version : "Undo";
     }
-    if (m_options.rollsOut && !canBeRolledOut(withoutPins(current), withoutPins(m_earlier)))
+    if (m_options.rollsOut && !canBeRolledOut(parseResponse(current.body), parseResponse(m_earlier.body)))
         return Failure;
     if (m_options.rollsOut && !m_options.isDryRun)
         return rollOut(current);

@@ -149,6 +149,7 @@ bool canBeRolledOut(const ConfigValue &current, const ConfigValue &earlier)
     const auto otherFields = [](ConfigValue document) {
         document.remove("config");
         document.remove("updated_at");
+        std::erase_if(document.children, isPinsMember);
         if (hasFileMarker(document.at("config_file")))
             document.remove("config_file");
         return document;

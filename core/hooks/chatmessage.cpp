@@ -155,6 +155,7 @@ private:
     {
         return note.cause == "verify" ? u" has refused the file"_s
             : note.cause == "write"   ? u" cannot write the file"_s
+            : note.cause == "secret"  ? u" cannot use a secret"_s
             : note.cause == "exit"    ? u" has exited"_s
             : note.cause == "check"   ? u" is failing its health check"_s
             : note.cause == "expired" ? u" has expired"_s

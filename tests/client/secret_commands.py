@@ -3,8 +3,10 @@
 
 """nesoi secret, and the pins in the other commands. The tests write the hosts, as in rolling_out.py."""
 
+import contextlib
 import json
 import signal
+import sqlite3
 import subprocess
 import termios
 
@@ -238,6 +240,16 @@ class SecretPins(SecretTest):
         self.pass_step()
         self.assert_ends(client, 0, self.change, *PROMOTED)
         self.assertEqual(self.pin(), self.new)
+
+    def test_the_rollout_of_a_backup_returns_to_its_pin(self):
+        backup = self.folder / "backup.db"
+        with contextlib.closing(sqlite3.connect(f"file:{self.node.data_file}?mode=ro", uri=True)) as source, \
+                contextlib.closing(sqlite3.connect(backup)) as copy:
+            source.backup(copy)
+        self.admin(0, "apply", self.files)
+        result = self.admin(0, "restore", backup, SHOP, "--rollout", "--allow-untested")
+        self.assertIn(f"secret db: {self.new} → {self.old}\n", result.stdout)
+        self.assertEqual(self.pin(), self.old)
 
     def test_undo_returns_to_ordinary_text(self):
         self.admin(0, "put", f"{CONFIG}?pin=db:none", self.files / "shop.yaml")
