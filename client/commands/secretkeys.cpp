@@ -49,7 +49,8 @@ std::vector<std::string> adviseOnSecretKeys(const ConfigValue &survey)
         const std::string state = memberOf(key, "state").text;
         const std::string lacking = state == "needed" || encrypts(key) ? nodesLackingKey(survey, id) : "";
         if (!lacking.empty())
-            lines.push_back("Key " + id + " is missing on " + lacking + ". Add it to the key file there.");
+            lines.push_back(
+                ("Key " + id + " is missing on ").append(lacking).append(". Add it to the key file there."));
         else if (state == "needed")
             lines.push_back("Key " + id + " is still needed. To replace it, run nesoi secret reencrypt.");
         else if (state == "unused")
