@@ -112,10 +112,13 @@ class RecipeTest(ClientTest):
                                             text=True, stdout=subprocess.PIPE, env=clean_environment()).stdout.strip()
             node.start()
             nodes.append(node)
+        self.await_members(nodes)
+        return nodes
+
+    def await_members(self, nodes: list[Node]) -> None:
         for node in nodes:
             eventually("the nodes know each other",
                        lambda: [one["state"] for one in node.get("/cluster")["members"]] == ["alive"] * 3)
-        return nodes
 
     def set_hosts(self, nodes: list[Node], service: str, hosts: Mapping[str, dict]) -> None:
         """Makes these the only hosts of a service, and waits until the nodes have them."""

@@ -1,0 +1,61 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Three nodes with a secrets key, backups and an audit log."""
+
+import subprocess
+from pathlib import Path
+
+from common import LOOPBACK, RecipeTest
+from patience import eventually
+from processes import clean_environment, free_port
+
+PATIENT = 300  # Seconds that a rollout may take on a busy machine
+
+
+class SecretsTest(RecipeTest):
+    """Commands run in the test's folder, with the administrator's token."""
+
+    def setUp(self):
+        super().setUp()
+        self.backups = self.folder / "backups"
+        self.backups.mkdir()
+        self.prometheus = f"{LOOPBACK}:{free_port()}"  # A test that needs one starts it there.
+        self.key_file = self.make_key("secrets", "secrets.key")
+        self.nodes = self.start_cluster("--cluster-key-file", self.make_key("cluster", "cluster.key"),
+                                        "--secrets-key-file", self.key_file, "--copies", 3,
+                                        "--backup-dir", self.backups, "--backup-every", "2s", "--backup-keep", 1000,
+                                        "--audit-log", "-", "--log-level", "debug",
+                                        "--prometheus-url", f"http://{self.prometheus}")
+        (self.folder / "admin.token").write_text(self.nodes[0].token)
+        self.environment = {"NESOI_NODE": ",".join(node.url for node in self.nodes),
+                            "NESOI_TOKEN_FILE": str(self.folder / "admin.token")}
+
+    def make_key(self, kind: str, name: str) -> Path:
+        subprocess.run([self.nesoid, f"--new-{kind}-key", self.folder / name], check=True, capture_output=True)
+        return self.folder / name
+
+    def attempt(self, *arguments: object, text: str = "") -> subprocess.CompletedProcess:
+        """Runs nesoi. The result's stdout has both kinds of output."""
+        return subprocess.run([self.nesoi, *map(str, arguments)], input=text, encoding="utf-8", cwd=self.folder,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=PATIENT,
+                              env=clean_environment(self.environment))
+
+    def expect(self, code: int, *arguments: object, text: str = "") -> str:
+        result = self.attempt(*arguments, text=text)
+        self.assertEqual(result.returncode, code, f"{arguments}\n{result.stdout}")
+        return result.stdout
+
+    def create_token(self, name: str, *rules: str) -> Path:
+        result = self.call(None, "token", "create", name, *rules, environment=self.environment)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        file = self.folder / f"{name}.token"
+        file.write_text(result.stdout)
+        return file
+
+    def await_backup(self) -> Path:
+        """Returns a backup that the first node has begun after this call. The next one may have begun before."""
+        pattern = f"*-{self.nodes[0].get('/cluster')['self']['id']}.db"
+        count = len(list(self.backups.glob(pattern)))
+        eventually("the node has made two more backups", lambda: len(list(self.backups.glob(pattern))) >= count + 2)
+        return max(self.backups.glob(pattern))
