@@ -149,11 +149,14 @@ HttpRequest RolloutStarter::fileRequest(std::string method, const std::string &p
 HttpResponse RolloutStarter::sendStart(bool isDryRun)
 {
     HttpRequest request = fileRequest("POST", m_path + "/rollout");
+    std::string metric = m_options.metric; // Nodes refuse control characters in a URL, even encoded ones.
+    std::ranges::replace_if(
+        metric, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
     for (const auto &[name, value] :
          {std::pair("steps=", m_options.steps), std::pair("label=", m_options.label),
           std::pair("bake=", m_options.bake), std::pair("timeout=", m_options.timeout),
           std::pair("max_unavailable=", m_options.maxUnavailable), std::pair("tolerate=", m_options.tolerate),
-          std::pair("metric=", m_options.metric), std::pair("metric_limit=", m_options.metricLimit),
+          std::pair("metric=", metric), std::pair("metric_limit=", m_options.metricLimit),
           std::pair("metric_name=", m_options.metricName),
           std::pair("allow_untested=", std::string(m_proposesUntested ? "true" : "")),
           std::pair("dry_run=", std::string(isDryRun ? "true" : ""))}) {

@@ -381,7 +381,7 @@ class Metrics(RolloutTest):
 
     def test_bad_readings_roll_the_change_back(self):
         self.report(*(f"web{number}" for number in range(1, 13)))
-        client, version = self.measure("vector(0.49)")
+        client, version = self.measure("vector(\n\t0.49)")
         self.report("web1", version=version)
         self.await_state("taken-back")
         self.report("web1")

@@ -245,6 +245,8 @@ std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &n
          .check = [&options]() -> std::optional<Error> {
              if (!options.metric.empty() && options.metricLimit.empty())
                  return Error{"--metric needs --metric-limit, the highest good value of the query."};
+             if (options.metric.find('\n', options.metric.find('#')) != std::string::npos)
+                 return Error{"--metric joins the lines of its query, so remove the comments, or write one line."};
              return std::nullopt;
          }},
         {.synopsis = "--metric-limit NUMBER",
