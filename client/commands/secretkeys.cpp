@@ -54,9 +54,10 @@ std::vector<std::string> adviseOnSecretKeys(const ConfigValue &survey)
         else if (state == "needed")
             lines.push_back("Key " + id + " is still needed. To replace it, run nesoi secret reencrypt.");
         else if (state == "unused")
-            lines.push_back("Key " + id
-                            + " is no longer needed: you can remove it from the nodes. Keep a copy for as long as "
-                              "you keep earlier backups, because they still need it.");
+            lines.push_back(
+                "Key " + id
+                + " is no longer needed, unless it is the new key that still has to move to the top of each "
+                  "key file. You can remove an old key, but keep a copy for earlier backups.");
     }
     return lines;
 }

@@ -36,6 +36,11 @@ std::string listSecretUses(const std::vector<std::string> &uses)
     return uses.empty() ? "-" : listOf(uses);
 }
 
+std::string versionOrDash(const ConfigValue &version)
+{
+    return version.text.empty() ? "-" : version.text;
+}
+
 void printAllSecrets(const ConfigValue &list)
 {
     SecretRows rows{{"SECRET", "LATEST", "VERSIONS", "USED BY"}};
@@ -46,7 +51,7 @@ void printAllSecrets(const ConfigValue &list)
                            + (use.at("version").text == secret.at("latest").text ? "" : " (outdated)"));
         if (const std::size_t hidden = hiddenUsesOf(secret); hidden > 0)
             uses.push_back(std::to_string(hidden) + " hidden");
-        rows.push_back({secret.at("name").text, secret.at("latest").text,
+        rows.push_back({secret.at("name").text, versionOrDash(secret.at("latest")),
                         std::to_string(secret.at("versions").children.size()), listSecretUses(uses)});
     }
     printTable(rows);
@@ -73,10 +78,10 @@ void printSecretVersions(const ConfigValue &secret)
 
 void printPinsOfApplication(const ConfigValue &list)
 {
-    const auto shown = [](const ConfigValue &version) { return version.text.empty() ? "-" : version.text; };
     SecretRows rows{{"SECRET", "VERSION", "STATE", "LATEST"}};
     for (const ConfigValue &pin : list.at("secrets").children)
-        rows.push_back({pin.at("name").text, shown(pin.at("version")), pin.at("state").text, shown(pin.at("latest"))});
+        rows.push_back({pin.at("name").text, versionOrDash(pin.at("version")), pin.at("state").text,
+                        versionOrDash(pin.at("latest"))});
     printTable(rows);
 }
 

@@ -51,7 +51,7 @@ private:
     struct Application {
         ConfigValue document;
         std::string pin; ///< Empty if it does not use the secret
-        Candidate candidate; ///< Its present file, without a changed pin
+        Candidate candidate; ///< Its present file. It changes only the pins that have no version any more.
     };
 
     struct Outcome {
@@ -74,10 +74,11 @@ private:
     RolloutOptions m_options;
     std::string m_version; ///< The one to roll out; empty until a new value is stored
     std::string m_latest;
+    std::set<std::string> m_liveVersions;
     std::size_t m_hiddenUses = 0;
     std::set<std::string> m_users; ///< The paths of the applications, also if only their rollouts use the secret
     std::map<std::string, Outcome> m_outcomes; ///< By the paths of the applications that have a pin
-    std::set<std::string> m_oldVersions; ///< Those that the applications had at the start
+    std::set<std::string> m_oldVersions; ///< The live ones that the applications had at the start
 };
 
 int SecretRotation::run()
@@ -112,12 +113,13 @@ int SecretRotation::readSecret()
     const ConfigValue secret = parseResponse(response.body);
     m_latest = stringMember(secret, "latest");
     m_hiddenUses = hiddenUsesOf(secret);
-    if (m_version == "latest")
+    if (m_version == "latest" && !m_latest.empty())
         m_version = m_latest;
-    const auto isWanted = [this](const ConfigValue &version) { return version.at("version").text == m_version; };
-    if (!isSecretVersionId(m_latest)) {
+    for (const ConfigValue &version : secret.at("versions").children)
+        m_liveVersions.insert(version.at("version").text);
+    if (secret.find("versions") == nullptr) {
         log("The response is not a secret. Check --node, and any proxy in front of the node.");
-    } else if (!m_version.empty() && std::ranges::none_of(secret.at("versions").children, isWanted)) {
+    } else if (!m_version.empty() && !m_liveVersions.contains(m_version)) {
         log(m_name + " has no version " + m_version + ", or it is destroyed. To see the versions: nesoi secret list "
             + m_name);
     } else if (m_version.empty() && m_hiddenUses > 0) {
@@ -142,8 +144,16 @@ Result<SecretRotation::Application, int> SecretRotation::readApplication(const s
         return reportRefusal(response, m_common.printsJson);
     const ConfigValue document = parseResponse(response.body);
     const ConfigFile file = effectiveFile(document).value_or(EffectiveFile()).file;
-    return Application{
+    Application application{
         document, secretPinsOf(document)[m_name], {nameInPath(path), file.bytes(), file.format, response.etag}};
+    // A node refuses each write that keeps such a pin. So two of them could not be replaced one after the other.
+    const ConfigValue pins = parseResponse(get(path + "/secrets").body);
+    for (const ConfigValue &pin : pins.at("secrets").children) {
+        const std::string &state = pin.at("state").text;
+        if ((state == "missing" || state == "destroyed") && isSecretVersionId(pin.at("latest").text))
+            application.candidate.pins[pin.at("name").text] = pin.at("latest").text;
+    }
+    return application;
 }
 
 /// Logs what would prevent the rollout of an application.
@@ -156,7 +166,7 @@ int SecretRotation::check(const std::string &path)
     const bool isDone = !pin.empty() && pin == m_version;
     if (!pin.empty())
         m_outcomes[path] = isDone ? Outcome{pin, "done"} : Outcome{pin};
-    if (!pin.empty() && !isDone)
+    if (!isDone && m_liveVersions.contains(pin))
         m_oldVersions.insert(pin);
     if (m_common.nodes.isEmergency)
         return Success;
@@ -248,11 +258,12 @@ void SecretRotation::logNextSteps(int exitCode) const
     if (!isComplete)
         log("Not all applications have the version " + m_version + " yet. To continue, with the same options: " + rotate
             + m_version);
-    if (exitCode == Failure && countIn("done") + countIn("in progress") > 0)
+    const bool isShipped = exitCode == Failure && countIn("done") + countIn("in progress") > 0;
+    if (isShipped && !m_oldVersions.empty())
         log("To go back instead: " + rotate + old);
     if (exitCode == Failure || m_version != m_latest)
-        log("The latest version is " + m_latest
-            + ", so the next `nesoi apply` would pin it. If its value is wrong: " + destroy + m_latest);
+        log("The latest version is " + m_latest + ", so the next `nesoi apply` would pin it. If its value is wrong"
+            + (isShipped ? ", go back first, and then run: " : ": ") + destroy + m_latest);
     else if (isComplete && m_hiddenUses == 0 && !m_oldVersions.empty())
         log("Once you no longer need the old value for an undo: " + destroy + old);
 }

@@ -189,4 +189,13 @@ Result<ConfigFile, SecretRefusal> withSecretValues(const ConfigFile &file, const
     return SecretRefusal{"The secrets cannot be written into the file together. " + std::string(written.error())};
 }
 
+std::string_view whyReferencesAreUnusable(const ConfigFile &file, const SecretNames &names)
+{
+    SecretValues samples;
+    for (const std::string &name : names)
+        samples.emplace(name, "x");
+    const auto written = writeSecretValues(file, samples);
+    return written ? std::string_view() : written.error();
+}
+
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "config/configfile.h"
+#include "config/secretreferences.h"
 #include "config/value.h"
 #include "result.h"
 
@@ -31,5 +32,8 @@ struct SecretRefusal {
 /// The result is parsed again. It is refused if it has other values, or if the usual readers of the format would not
 /// agree on them.
 [[nodiscard]] Result<ConfigFile, SecretRefusal> withSecretValues(const ConfigFile &file, const SecretValues &secrets);
+
+/// Returns why not even the simplest value could replace the references to these secrets, or an empty text.
+[[nodiscard]] std::string_view whyReferencesAreUnusable(const ConfigFile &file, const SecretNames &names);
 
 } // namespace nesoi

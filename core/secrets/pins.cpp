@@ -4,6 +4,7 @@
 #include "secrets/pins.h"
 
 #include "config/format.h"
+#include "config/secretvalues.h"
 #include "rollout/proposal.h"
 #include "rollout/recordmembers.h"
 #include "rollout/rollout.h"
@@ -25,6 +26,15 @@ ConfigValue parseOrNull(std::string_view json)
     return value ? *std::move(value) : ConfigValue();
 }
 
+bool hasMalformedReferenceIn(const ConfigValue &value)
+{
+    size_t starts = 0;
+    for (size_t at = 0; (at = value.text.find(secretReferenceStart, at)) != std::string::npos; ++at)
+        ++starts;
+    return starts > findSecretReferences(value.text).size() || value.key.find(secretReferenceStart) != std::string::npos
+        || std::ranges::any_of(value.children, hasMalformedReferenceIn);
+}
+
 /// For a write of an application, 404 and 410 would say that the application is missing.
 Problem asConflict(Problem problem)
 {
@@ -41,13 +51,9 @@ public:
         , m_choice(choice)
         , m_kept(std::move(inRequest))
         , m_base(base ? base->body() : QByteArrayView())
-        , m_hasSecrets(choice.hasKey || store.size().of(ResourceKind::SecretVersion) > 0)
     {
         m_kept.merge(secretPinsIn(m_base));
     }
-
-    /// Returns whether the cluster has secrets at all.
-    [[nodiscard]] bool hasSecrets() const { return m_hasSecrets; }
 
     /// Returns the id of a version, or an empty text if the reference is ordinary text.
     [[nodiscard]] Result<std::string, Problem> choose(const std::string &name)
@@ -63,7 +69,7 @@ public:
             m_inBase = secretsReferredBy(parseOrNull(asStd(m_base)));
         if (m_inBase->contains(name))
             return std::string();
-        if (!latest.empty() || m_choice.isLenient || !m_hasSecrets)
+        if (!latest.empty() || m_choice.isLenient || !m_choice.hasSecrets)
             return latest;
         return asConflict(noSecret(name));
     }
@@ -74,8 +80,29 @@ private:
     SecretPins m_kept;
     QByteArrayView m_base;
     std::optional<SecretNames> m_inBase;
-    bool m_hasSecrets;
 };
+
+/// Refuses a file in which a program would get a reference, or which no instance could deliver. The values do not show
+/// a reference in a key that occurs again, so this reads the text. referred: the names in the values.
+std::optional<Problem> checkReferencesInFile(const ConfigValue &document, const SecretNames &referred,
+                                             const SecretPins &pins, QByteArrayView base)
+{
+    const std::optional<EffectiveFile> effective = effectiveFile(document);
+    if (!effective || effective->source != EffectiveFile::Source::File)
+        return std::nullopt;
+    std::set<std::string_view> inBase;
+    for (const SecretReference &reference : findSecretReferences(asStd(base)))
+        inBase.insert(reference.name);
+    SecretNames names;
+    for (const SecretReference &reference : findSecretReferences(effective->file.text)) {
+        if (pins.contains(reference.name) || (!referred.contains(reference.name) && !inBase.contains(reference.name)))
+            names.emplace(reference.name);
+    }
+    const std::string_view cause = names.empty() ? "" : whyReferencesAreUnusable(effective->file, names);
+    if (cause.empty())
+        return std::nullopt;
+    return Problem{400, "bad-reference", "A secret cannot be written into this file. " + toByteArray(cause)};
+}
 
 Result<Document, Problem> withPins(const Document &application, const SecretPins &pins)
 {
@@ -140,11 +167,28 @@ Result<Document, Problem> pinSecrets(const Store &store, Document application, c
         if (pins.emplace(name, *id); pins.size() > maxPins)
             return Problem{400, "bad-pin", "An application can refer to at most 256 secrets: split it."};
     }
+    if (auto problem = choice.hasSecrets && !choice.isLenient
+            ? checkReferencesInFile(document, names, pins, base ? base->body() : QByteArrayView())
+            : std::nullopt)
+        return *std::move(problem);
     // Without secrets, a field of this name is the user's own.
-    const bool hasOwnField = !chooser.hasSecrets() && secretPinsOf(document).empty();
+    const bool hasOwnField = !choice.hasSecrets && secretPinsOf(document).empty();
     if (pins.empty() && (hasOwnField || !document.find(secretPinsMember)))
         return application;
     return withPins(application, pins);
+}
+
+bool hasMalformedReference(QByteArrayView text)
+{
+    if (!mentionsSecrets(text))
+        return false;
+    const ConfigValue document = parseOrNull(asStd(text));
+    return hasMalformedReferenceIn(document.at("config")) || hasMalformedReferenceIn(document.at("for"));
+}
+
+bool hasUnpinnedReference(QByteArrayView text)
+{
+    return mentionsSecrets(text) && secretsReferredBy(parseOrNull(asStd(text))).size() > secretPinsIn(text).size();
 }
 
 std::map<std::string, std::vector<SecretUse>> usesOfSecrets(const Store &store)

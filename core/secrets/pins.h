@@ -19,7 +19,7 @@ namespace nesoi
 struct PinChoice {
     SecretPins given{}; ///< An empty id makes the reference ordinary text.
     bool takesLatest = false;
-    bool hasKey = false; ///< The node has a secrets key.
+    bool hasSecrets = false; ///< The node has a secrets key, or a secret.
     bool isLenient = false; ///< A new reference to a secret that does not exist is ordinary text.
     bool ignoresOldInstances = false;
 };
@@ -34,6 +34,12 @@ struct PinChoice {
 /// base: the application that it replaces; null if there is none.
 [[nodiscard]] Result<Document, Problem> pinSecrets(const Store &store, Document application, const RecordPointer &base,
                                                    const PinChoice &choice);
+
+/// Returns whether the configuration in the text of an application has `nesoi-secret(` in a key, or without a name.
+[[nodiscard]] bool hasMalformedReference(QByteArrayView text);
+
+/// Returns whether the text of an application has a reference that is ordinary text.
+[[nodiscard]] bool hasUnpinnedReference(QByteArrayView text);
 
 /// A pin in an application, in the candidate of a rollout that has not ended, or in a proposal that waits.
 struct SecretUse {

@@ -70,10 +70,11 @@ Result<RecordPointer, Problem> findSecretVersion(const Store &store, std::string
     const QByteArray version = "The version " + toByteArray(id) + " of the secret " + toByteArray(name);
     if (record)
         return Problem{410, "secret-destroyed",
-                       version + " was destroyed: use another one, for example with nesoi secret rotate "
-                           + toByteArray(name) + '.'};
+                       version + " was destroyed: roll out another one with nesoi secret rotate " + toByteArray(name)
+                           + '.'};
     return Problem{404, "no-secret",
-                   version + " does not exist on this node: see nesoi secret list " + toByteArray(name) + '.'};
+                   version + " does not exist on this node: see nesoi secret list " + toByteArray(name)
+                       + ". If it is lost, store a new value with nesoi secret put."};
 }
 
 Result<Document, Problem> newSecretVersion(const Store &store, const SecretKeys &keys, const ResourcePath &secret,

@@ -345,6 +345,17 @@ class SecretRotation(SecretTest):
         self.await_state("promoted")
         self.assertEqual(self.pin(), new)
 
+    def test_secrets_that_have_lost_all_versions_get_new_ones(self):
+        other = self.store(name="other")
+        self.admin(0, "set", MAIL, "key=nesoi-secret(other)")
+        for name, version in (("db", self.old), ("other", other)):
+            self.admin(0, "secret", "destroy", name, version, "--force")
+        self.assertRegex(self.admin(0, "secret", "list").stdout, f"db +- +0 +{MAIL}.*\nother +- +0 +{MAIL}")
+        self.assertIn("of the secret other was destroyed", self.rotate(1, "--allow-untested").stderr)
+        other = self.store(name="other")
+        self.assertNotIn(f"destroy db {self.old}", self.rotate(0, *EMERGENCY, name="admin").stderr)
+        self.assertEqual(self.node.get(MAIL)["nesoi_secrets"], {"db": self.versions()[0], "other": other})
+
     def test_an_emergency_needs_no_rollout(self):
         self.protect("--approvals", 1)
         self.rotate(0, *EMERGENCY, name="admin")

@@ -64,6 +64,25 @@ class Rules(PinTest):
             self.assertEqual(self.write(way, {"url": reference("typo")}), "409 no-secret", way)
             self.assertEqual(self.write(way, CONFIG), {"db": self.latest}, way)
 
+    def test_a_reference_in_a_repeated_key_is_refused_unless_it_was_stored_as_text(self):
+        target = "/app/unit/config?format=ini"
+        hidden = f"[Service]\nEnvironment=A={reference()}\nEnvironment=B=1\n"
+        for text in (hidden, f"{hidden}Password={reference()}\n"):
+            self.assertIn("several times", self.refuse(400, "bad-reference", "PUT", target, text.encode()))
+        self.ask("admin", 201, "PUT", target, f"; {reference('other')}\na=1\n".encode())
+        self.ask("admin", 200, "PUT", f"{target}&pin=db:none", f"a={reference()}\n".encode())
+        self.ask("admin", 200, "PUT", target, hidden.encode())
+
+    def test_a_typo_in_a_reference_gets_a_warning(self):
+        def warning(config: object) -> str | None:
+            response = self.ask("admin", 200, "POST", "/app/shop/check", {"name": "shop", "config": config})
+            return response.fields.get("Nesoi-Warning")
+
+        self.assertIsNone(warning(CONFIG))
+        for config in ("nesoi-secret(prod/db)", ["nesoi-secret( db )"], f"{reference()} nesoi-secret(db",
+                       {reference(): 1}):
+            self.assertIn("will get the text nesoi-secret(", warning(config))
+
     def test_an_unrelated_edit_keeps_a_pin_and_ordinary_text(self):
         for way in self.each_way(CONFIG, f"?pin=db:{self.old}"):
             self.assertEqual(self.write(way, self.changed), {"db": self.old}, way)

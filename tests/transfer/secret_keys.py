@@ -7,7 +7,7 @@ from patience import eventually
 from secret_nodes import SecretsTest, ciphertext, metric
 
 WITHOUT_KEY = "nesoi_secret_versions_without_key"
-UNUSED = "is no longer needed: you can remove it"
+UNUSED = "is no longer needed, unless it is the new key"
 
 
 class Rotation(SecretsTest):

@@ -188,7 +188,8 @@ class Imports(ShopTest):
     def test_pins_a_new_reference_only_if_its_secret_exists(self) -> None:
         text = {"name": "text", "config": "nesoi-secret(other)"}
         export = export_of({"/app/text": text, "/app/new": REFERENCE | {"name": "new"}})
-        self.send(200, self.node, "POST", "/import", export)
+        warning = self.send(200, self.node, "POST", "/import", export).fields["Nesoi-Warning"]
+        self.assertIn("The programs of /app/text get a reference as ordinary text", warning)
         self.assertEqual(self.node.get("/app/new")["nesoi_secrets"], pins_of(self.db))
         self.put_secret("other", "value")
         self.assertEqual(self.send(200, self.node, "POST", "/import", export).json(), {})

@@ -67,6 +67,7 @@ private:
     bool m_changesCheckedApplication = false; ///< One that has a stored schema.
     SomePaths m_mismatches; // Compat(0.1.0): Applications whose `config` disagrees with their file.
     SomePaths m_unsigned;
+    SomePaths m_unpinned;
     SomePaths m_ambiguous; ///< Applications whose files have warnings.
 };
 
@@ -129,6 +130,10 @@ std::optional<Problem> Import::readResources(const Spool &file)
     if (!m_ambiguous.isEmpty())
         m_pass.warn("Programs may read the files of " + m_ambiguous.toText()
                     + " differently than Nesoi does. To see the lines, store them again with nesoi put.");
+    if (!m_unpinned.isEmpty())
+        m_pass.warn("The programs of " + m_unpinned.toText()
+                    + " get a reference as ordinary text, because it has no pin. If it means a secret, store that, and "
+                      "then run nesoi apply.");
     if (!m_unsigned.isEmpty())
         m_pass.warn(
             "An export has no secrets, so notifications of " + m_unsigned.toText()
@@ -220,7 +225,8 @@ Result<Document, Problem> Import::parse(const QByteArray &key, QByteArrayView te
     if (document || (document.error().type != "no-secret" && document.error().type != "secret-destroyed"))
         return document;
     Problem problem = document.error();
-    problem.detail += " To use the versions of this cluster, remove `nesoi_secrets` from the file.";
+    problem.detail += " To use the versions of this cluster, store each secret first, and then remove `nesoi_secrets` "
+                      "from the file.";
     return problem;
 }
 
@@ -261,6 +267,8 @@ std::optional<Problem> Import::write(Document &&document)
         m_mismatches.add(path.text());
     if (path.kind() == ResourceKind::Application && hasWarnings(document))
         m_ambiguous.add(path.text());
+    if (path.kind() == ResourceKind::Application && hasUnpinnedReference(document.text) && hasSecrets(m_node))
+        m_unpinned.add(path.text());
     if (auto problem = m_pass.list(path.text(), m_node.store.holds(path) ? "replaced" : "created"))
         return problem;
     if (path.kind() == ResourceKind::Schema) {

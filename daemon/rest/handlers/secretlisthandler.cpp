@@ -36,14 +36,14 @@ QJsonObject describeSecretVersion(const SecretVersion &version)
     return object;
 }
 
-/// Returns nothing if the secret has no live version.
+/// Returns nothing if the secret has neither a live version nor a use.
 std::optional<QJsonObject> describeSecret(const ApiCall &call, const std::string &name,
                                           const std::vector<SecretUse> &uses)
 {
     QJsonArray versions;
     for (const SecretVersion &version : secretVersionsOf(call.node.store, name))
         versions.append(describeSecretVersion(version));
-    if (versions.isEmpty())
+    if (versions.isEmpty() && uses.empty())
         return std::nullopt;
     QJsonArray shown;
     for (const SecretUse &use : uses) {
@@ -53,7 +53,7 @@ std::optional<QJsonObject> describeSecret(const ApiCall &call, const std::string
                                      {u"version"_s, textOrNull(use.version)}});
     }
     return QJsonObject{{u"name"_s, textOrNull(name)},
-                       {u"latest"_s, versions.at(0)[u"version"_s]},
+                       {u"latest"_s, versions.isEmpty() ? QJsonValue() : versions.at(0)[u"version"_s]},
                        {u"versions"_s, versions},
                        {u"used_by"_s, shown},
                        {u"hidden_uses"_s, qint64(std::ssize(uses) - shown.size())}};
@@ -73,16 +73,14 @@ QString stateOfPin(const Store &store, const std::string &name, const std::strin
 
 std::optional<Response> getSecrets(const ApiCall &call)
 {
-    SecretNames names;
-    for (const RecordPointer &version : call.node.store.liveRecords(ResourceKind::SecretVersion)) {
-        const ResourcePath secret = version->path().collection();
-        if (mayRead(call.access, secret.text()) || call.access->rules.allows(Right::Store, secret.text()))
-            names.emplace(asStd(secret.name()));
-    }
     auto uses = usesOfSecrets(call.node.store);
+    for (const RecordPointer &version : call.node.store.liveRecords(ResourceKind::SecretVersion))
+        uses.try_emplace(std::string(asStd(version->path().collection().name())));
     QJsonArray secrets;
-    for (const std::string &name : names) {
-        if (const auto secret = describeSecret(call, name, uses[name]))
+    for (const auto &[name, ofSecret] : uses) {
+        const QByteArray path = ResourcePath::secrets().member(QByteArrayView(name))->text();
+        const bool isVisible = mayRead(call.access, path) || call.access->rules.allows(Right::Store, path);
+        if (const auto secret = isVisible ? describeSecret(call, name, ofSecret) : std::nullopt)
             secrets.append(*secret);
     }
     return Response{.body = toText({{u"secrets"_s, secrets}})};

@@ -129,7 +129,8 @@ std::optional<Problem> RestoredSecrets::end(Pass &pass)
     }
     if (!broken.isEmpty())
         pass.warn("Instances cannot get these versions of secrets: " + broken.toText()
-                  + ". Store new values with nesoi secret rotate.");
+                  + ". nesoi secret list shows all. Store a new value for each with nesoi secret put, and then run "
+                    "nesoi secret rotate NAME --to latest.");
     return std::nullopt;
 }
 

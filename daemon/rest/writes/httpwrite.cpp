@@ -10,6 +10,7 @@
 #include "resource/schemaviolations.h"
 #include "rest/read.h"
 #include "rest/writes/copies.h"
+#include "rest/writes/pinning.h"
 #include "rest/writes/writeentrance.h"
 #include "store/batch.h"
 #include "store/expiryindex.h"
@@ -123,6 +124,10 @@ QByteArray takeWarningHeader(const ApiCall &call, Document &document, QByteArray
     std::vector<std::string> warnings = takeWarnings(document, schema);
     if (auto warning = warnOfSkippedRules(schema, document.text))
         warnings.insert(warnings.begin(), *std::move(warning));
+    if (hasMalformedReference(document.text) && hasSecrets(call.node))
+        warnings.emplace(warnings.begin(),
+                         "A program will get the text nesoi-secret( as it is. A reference must stand in a value, as "
+                         "nesoi-secret(NAME) without quotes, blanks or slashes.");
     return toByteArray(joinWarnings(warnings));
 }
 

@@ -31,6 +31,11 @@ std::optional<Problem> checkSecretsLevel(const NodeContext &node, QByteArrayView
     return checkLevel(node.gossip.view()->members, traitsOf(ResourceKind::SecretVersion).level, feature);
 }
 
+bool hasSecrets(const NodeContext &node)
+{
+    return !node.secretKeys.get()->isEmpty() || node.store.size().of(ResourceKind::SecretVersion) > 0;
+}
+
 Result<SecretPins, Problem> parsePins(const Target &target, bool *takesLatest)
 {
     SecretPins pins;
@@ -55,7 +60,7 @@ Result<SecretPins, Problem> parsePins(const Target &target, bool *takesLatest)
 Result<Document, Problem> pinApplication(const NodeContext &node, Document application, const RecordPointer &base,
                                          PinChoice choice)
 {
-    choice.hasKey = !node.secretKeys.get()->isEmpty();
+    choice.hasSecrets = hasSecrets(node);
     auto pinned = pinSecrets(node.store, std::move(application), base, choice);
     const SecretPins pins = pinned ? secretPinsIn(pinned->text) : SecretPins();
     if (pins.empty())

@@ -15,10 +15,13 @@ namespace nesoi
 /// Returns why a feature around secrets must wait for an older member.
 [[nodiscard]] std::optional<Problem> checkSecretsLevel(const NodeContext &node, QByteArrayView feature);
 
-/// Reads the parameters ?pin. "latest" is only allowed if the flag is not null.
+/// Returns false if each reference is ordinary text, because this node has neither a secrets key nor a secret.
+[[nodiscard]] bool hasSecrets(const NodeContext &node);
+
+/// Reads the parameters ?pin. "latest" and "NAME:none" are only allowed if the flag is not null.
 [[nodiscard]] Result<SecretPins, Problem> parsePins(const Target &target, bool *takesLatest = nullptr);
 
-/// Does pinSecrets(), and checks that all members and instances understand the pins. It sets PinChoice::hasKey.
+/// Does pinSecrets(), and checks that all members and instances understand the pins. It sets PinChoice::hasSecrets.
 [[nodiscard]] Result<Document, Problem> pinApplication(const NodeContext &node, Document application,
                                                        const RecordPointer &base, PinChoice choice);
 
