@@ -137,6 +137,8 @@ void ChangeSetTest::listsChangesOfJson_data()
     add("whole", "1", "null", "config: 1 > null");
     add("secret", R"({"api_keys": {"k1": 1}})", R"({"api_keys": {"k2": 1}})", "api_keys: *** > *** (secret)");
     add("URL", R"({"u": "a://b:c@d"})", R"({"u": "a://b:c@e"})", R"(u: "a://b:***@d" > "a://b:***@e" (secret))");
+    add("reference", R"j({"u": "nesoi-secret(a)"})j", R"j({"u": "nesoi-secret(b)"})j",
+        R"j(u: "nesoi-secret(a)" > "nesoi-secret(b)" (secret))j");
     add("added with a secret", "{}", R"({"db": {"host": "h", "password": "p"}})",
         R"(db.host:  > "h" | db.password:  > *** (secret))");
 }
@@ -159,6 +161,8 @@ void ChangeSetTest::listsChangesOfFiles_data()
              const char *changes) { QTest::newRow(name) << format << before << after << QString::fromUtf8(changes); };
     add("adjacent", "yaml", "db:\n  host: a\n  password: b\n  port: 1\n", "db:\n  host: x\n  password: y\n  port: 2\n",
         "db.host: a > x | db.password: *** > *** (secret) | db.port: 1 > 2");
+    add("reference", "yaml", "u: nesoi-secret(a)\n", "u: nesoi-secret(b)\n",
+        "u: nesoi-secret(a) > nesoi-secret(b) (secret)");
     add("list", "yaml", "s:\n- h: a\n- h: b\n", "s:\n- h: a\n- h: c\n", "s[1].h: b > c");
     add("comment", "yaml", "# a\nb: 1\n", "# c\nb: 1\n", "Line 1: # a > # c");
     add("block scalar", "yaml", "key: |\n  a\n  b\nc: 1\n", "key: |\n  x\n  y\n  z\nc: 2\n",

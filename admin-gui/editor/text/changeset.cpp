@@ -4,6 +4,7 @@
 #include "editor/text/changeset.h"
 
 #include "config/difference.h"
+#include "config/secretreferences.h"
 #include "editor/text/filechanges.h"
 #include "editor/text/jsontext.h"
 #include "resource/document.h"
@@ -111,7 +112,7 @@ public:
                 : secrets.masked(part);
             plain = QString::fromStdString(printCompact(part));
             masked = QString::fromStdString(isSecret ? std::string(secretMask) : printCompact(shown));
-            entry.isSecret = entry.isSecret || masked != plain;
+            entry.isSecret = entry.isSecret || masked != plain || !secretsReferredIn(part).empty();
         };
         // A file that is added brings all of its secrets.
         const MaskedText &file = m_versions.configuration(After);

@@ -36,7 +36,7 @@ public:
         QString after{}; ///< Null if it is removed.
         QString maskedBefore{};
         QString maskedAfter{};
-        bool isSecret = false; ///< One of the two sides has a secret.
+        bool isSecret = false; ///< One of the two sides has a secret, or a reference to one.
         bool isHostSpecific = false; ///< It is in `for`.
         bool isChosen = true;
         LineChange lines{}; ///< Its place in the texts that a DiffView shows of the two versions.

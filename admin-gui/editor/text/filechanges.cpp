@@ -4,6 +4,7 @@
 #include "editor/text/filechanges.h"
 
 #include "config/difference.h"
+#include "config/secretreferences.h"
 #include "editor/text/filemap.h"
 #include "resource/canonicaljson.h"
 
@@ -145,7 +146,8 @@ private:
             const std::string text = spellingOf(*value);
             plain = QString::fromStdString(text);
             masked = QString::fromStdString(isSecret ? std::string(secretMask) : maskedSpelling(file, *value, text));
-            entry.isSecret = entry.isSecret || isSecret || masked != plain || file.hasMaskedOwnLines(value);
+            entry.isSecret = entry.isSecret || isSecret || masked != plain || file.hasMaskedOwnLines(value)
+                || !secretsReferredIn(*value).empty();
             file.giveToChange(value, int(m_result.m_changes.size()));
         };
         describe(m_before, change.before, entry.before, entry.maskedBefore);
