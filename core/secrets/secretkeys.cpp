@@ -21,6 +21,12 @@ const quint8 *unsignedBytes(QByteArrayView bytes)
 
 } // namespace
 
+QByteArray printableKeyId(QByteArrayView id)
+{
+    constexpr qsizetype digits = 8;
+    return id.toByteArray().left(digits).toPercentEncoding();
+}
+
 SecretKeys::SecretKeys(ClusterKeys keys)
     : m_keys(std::move(keys))
 {

@@ -15,6 +15,9 @@
 namespace nesoi
 {
 
+/// Returns the id of a key from a record or a message in a form that is safe for logs and responses.
+[[nodiscard]] QByteArray printableKeyId(QByteArrayView id);
+
 /// The keys in the secrets key file of a node. The first one encrypts, and all of them decrypt.
 class SecretKeys
 {

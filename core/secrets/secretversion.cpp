@@ -108,7 +108,7 @@ Result<QByteArray, Problem> decryptSecret(const SecretKeys &keys, const RecordPo
     const QByteArrayView key = plainStringIn(record->body(), "key");
     if (!keys.ids().contains(key))
         return Problem{503, "no-secrets-key",
-                       "This node lacks the secrets key " + key.toByteArray().left(8).toPercentEncoding() + " for "
+                       "This node lacks the secrets key " + printableKeyId(key) + " for "
                            + record->pathText().toByteArray()
                            + ": ask another node, or add the key to the --secrets-key-file of this one."};
     const QByteArray encrypted = QByteArray::fromBase64(plainStringIn(record->body(), "ciphertext").toByteArray());

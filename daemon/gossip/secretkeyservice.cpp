@@ -52,12 +52,6 @@ void parseMemberKeys(const QByteArray &response, MemberKeys &result)
 
 } // namespace
 
-QByteArray printableKeyId(QByteArrayView id)
-{
-    constexpr qsizetype digits = 8;
-    return id.toByteArray().left(digits).toPercentEncoding();
-}
-
 SecretKeyService::SecretKeyService(const Store &store, const CurrentSecretKeys &keys, const GossipService &gossip,
                                    PeerSecurity &security)
     : m_store(store)

@@ -23,9 +23,6 @@ namespace nesoi
 class CurrentSecretKeys;
 class GossipService;
 
-/// Returns the id of a key from a record or a message in a form that is safe for logs and responses.
-[[nodiscard]] QByteArray printableKeyId(QByteArrayView id);
-
 /// What a member says about its secrets keys.
 struct MemberKeys {
     Member member;

@@ -25,14 +25,14 @@ Problem secretsNeedClusterKey()
             "cluster key and a secrets key first."};
 }
 
-/// A version is a new record each time, so a condition could not mean what the client expects.
+/// Refuses conditions, too: a version is a new record each time, so they could not mean what the client expects.
 std::optional<Problem> checkSecretWrite(const ApiCall &call)
 {
     if (!call.access)
         return secretsNeedClusterKey();
     if (call.request.field("If-Match") || call.request.field("If-None-Match"))
         return Problem{400, "bad-condition", "A version of a secret never changes, so its writes take no condition."};
-    return std::nullopt;
+    return checkSecretsLevel(call.node, "A secret");
 }
 
 /// Returns the values of all these versions, and notes each one in the audit log.
@@ -82,8 +82,7 @@ std::optional<Problem> checkUnused(const ApiCall &call, const ResourcePath &vers
 std::optional<Response> putSecret(const ApiCall &call)
 {
     const NodeContext &node = call.node;
-    auto problem = checkSecretWrite(call);
-    if (problem || (problem = checkSecretsLevel(node, "A secret")))
+    if (const auto problem = checkSecretWrite(call))
         return Response::of(*problem);
     auto document = newSecretVersion(node.store, *node.secretKeys.get(), *call.resource, call.request.body,
                                      QRandomGenerator::system()->generate64(), node.liveness.now());
@@ -93,8 +92,9 @@ std::optional<Response> putSecret(const ApiCall &call)
 std::optional<Response> getSecretValue(const ApiCall &call)
 {
     const std::string name(asStd(call.resource->collection().name()));
-    std::string id(asStd(call.resource->name()));
-    if (id == "latest" && call.access && (id = latestSecretVersion(call.node.store, name)).empty())
+    const std::string_view wanted = asStd(call.resource->name());
+    const std::string id = wanted == "latest" ? latestSecretVersion(call.node.store, name) : std::string(wanted);
+    if (id.empty() && call.access)
         return Response::of(noSecret(name));
     const auto values = readSecrets(call, {{name, id}});
     if (!values)

@@ -3,7 +3,6 @@
 
 #include "rest/transfer/restoredsecrets.h"
 
-#include "gossip/secretkeyservice.h"
 #include "secrets/oldinstances.h"
 #include "secrets/pins.h"
 #include "secrets/secretversion.h"
