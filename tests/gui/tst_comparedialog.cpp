@@ -175,7 +175,7 @@ void CompareDialogTest::pinsStayBehind()
     QTemporaryFile file;
     QVERIFY(file.open());
     file.write(R"json({"nesoi_export": 1, "resources": {"/app/shop":
-        {"name": "shop", "config": ["nesoi-secret(db)"], "nesoi_secrets": {"db": "0123456789abcdef"}}}})json");
+        {"name": "shop", "config": {"url": "nesoi-secret(db)"}, "nesoi_secrets": {"db": "0123456789abcdef"}}}})json");
     file.close();
     CompareWithDialog *choice = fixture.choose();
     QVERIFY(choice);
@@ -183,6 +183,7 @@ void CompareDialogTest::pinsStayBehind()
     choice->reject();
     QVERIFY(fixture.waitForComparison());
     fixture.button(u"copyToLeft"_s).click();
+    QVERIFY(PlanReview(*fixture.dialog).toggleChange(u"url"_s)); // A reference is copied only on request.
     QVERIFY(fixture.confirm());
     const QByteArray copied = RestClient(fixture.node(0).port()).get("/app/shop").body;
     QVERIFY2(copied.contains("nesoi-secret(db)") && !copied.contains("nesoi_secrets"), copied);
