@@ -3,14 +3,33 @@
 
 """Three nodes with a secrets key, backups and an audit log."""
 
+import contextlib
+import signal
 import subprocess
+from collections.abc import Iterator
 from pathlib import Path
 
 from common import LOOPBACK, RecipeTest
 from patience import eventually
-from processes import clean_environment, free_port
+from processes import Node, clean_environment, free_port, is_running
 
 PATIENT = 300  # Seconds that a rollout may take on a busy machine
+
+
+def descendants_of(parent: int) -> Iterator[int]:
+    with contextlib.suppress(OSError):  # The process has ended.
+        for task in Path(f"/proc/{parent}/task").iterdir():
+            for child in map(int, (task / "children").read_text().split()):
+                yield child
+                yield from descendants_of(child)
+
+
+def crash(node: Node) -> None:
+    """Kills a node, and waits for its backup process, which changes files until it notices that."""
+    node.send_signal(signal.SIGSTOP)  # So that it starts no other one.
+    children = list(descendants_of(node.pid))
+    node.kill()
+    eventually("the backup process has ended", lambda: not any(map(is_running, children)))
 
 
 class SecretsTest(RecipeTest):

@@ -17,7 +17,7 @@ from pathlib import Path
 from common import LOOPBACK, ROOT, program
 from patience import eventually
 from processes import LIMIT
-from secretsetup import SecretsTest
+from secretsetup import SecretsTest, crash, descendants_of
 
 MARKER = "Xq7markerOfTheValue4Zk9"
 PATHS = json.loads((ROOT / "docs/openapi.json").read_text("utf-8"))["paths"]
@@ -43,14 +43,6 @@ def has_marker(data: bytes) -> bool:
 
 def settings(number: int) -> str:
     return f"url: postgres://shop:nesoi-secret(db)@db/shop\npool: {number}\n"
-
-
-def descendants_of(parent: int) -> Iterator[int]:
-    with contextlib.suppress(OSError):  # The process has ended.
-        for task in Path(f"/proc/{parent}/task").iterdir():
-            for child in map(int, (task / "children").read_text().split()):
-                yield child
-                yield from descendants_of(child)
 
 
 class Marker(SecretsTest):
@@ -288,7 +280,7 @@ class Marker(SecretsTest):
         self.assertEqual(list(filter(has_marker, self.notifications)), [])
         self.send("POST", "/cluster/leave")
         for node in self.nodes:
-            node.kill()  # This leaves the write-ahead log.
+            crash(node)  # This leaves the write-ahead log.
             self.assertIn(b"ciphertext", b"".join(map(Path.read_bytes, self.folder.glob(f"{node.data_file.name}*"))))
         files = [file for file in self.folder.rglob("*") if file.is_file() and self.home not in file.parents]
         self.assertEqual([file for file in files if has_marker(file.read_bytes())], [])

@@ -14,7 +14,7 @@ from pathlib import Path
 from common import LOOPBACK, fetch, listens, program
 from patience import eventually
 from processes import Client, free_port
-from secretsetup import SecretsTest
+from secretsetup import SecretsTest, crash
 
 STEM = "opensesame"  # of all passwords
 OLD, NEW, WRONG = (f'{STEM} "{word}" \\ #ü' for word in ("old", "new", "wrong"))  # TOML has to escape them.
@@ -95,7 +95,7 @@ class Redis(SecretsTest):
     def lose_disks(self) -> None:
         self.backup = self.await_backup()
         for node in self.nodes:
-            node.kill()
+            crash(node)
             for file in self.folder.glob(f"{node.data_file.name}*"):
                 file.unlink()
         self.instances["web1"].stop()
