@@ -6,7 +6,7 @@
 #include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 #include "editing/resource/snapshot.h"
-#include "pages/changes/versionlist.h"
+#include "editing/versionlist.h"
 
 #include <QHash>
 #include <QWidget>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "pages/changes/versionlist.h"
+#include "editing/versionlist.h"
 
 #include "shell/language/keeptranslated.h"
 
