@@ -102,6 +102,10 @@ void ApplicationsPage::select(const QString &selection)
     const std::optional<ResourcePath> path = ResourcePath::fromKnownRecordText(selection.toLatin1());
     if (path && path->kind() == ResourcePath::Kind::Application)
         m_browser->show(*path);
+    if (path && path->kind() == ResourcePath::Kind::Rollout) {
+        m_browser->show(path->subject());
+        m_browser->editor().showTab(m_rollout);
+    }
 }
 
 void ApplicationsPage::create()
