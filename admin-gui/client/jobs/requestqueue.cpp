@@ -92,7 +92,8 @@ void RequestQueue::makeBatches()
         } else {
             bytes += entry.request.body.size();
             if (!open || m_pending.at(*open).size() >= maxBatchEntries || bytes > maxBatchBodyBytes
-                || m_pending.at(*open).first().request.reason != entry.request.reason) {
+                || m_pending.at(*open).first().request.reason != entry.request.reason
+                || m_pending.at(*open).first().request.isEmergency != entry.request.isEmergency) {
                 open = m_pending.size();
                 m_pending.emplace_back();
                 bytes = entry.request.body.size();
@@ -133,7 +134,8 @@ void RequestQueue::sendPending()
                        .path = "/batch",
                        .body = R"({"requests":[)" + texts.join(',') + "]}",
                        .reason = request.reason,
-                       .isBatchOfReads = std::ranges::all_of(batch, &ApiRequest::isReading, &Entry::request)};
+                       .isBatchOfReads = std::ranges::all_of(batch, &ApiRequest::isReading, &Entry::request),
+                       .isEmergency = request.isEmergency};
         }
         ++m_inFlight;
         const auto received = [this, batch](const ApiResponse &response) {

@@ -32,6 +32,7 @@ struct ApiRequest {
     QByteArray ifNoneMatch{};
     QByteArray reason{}; ///< Why the user makes a change, for the history: one line of UTF-8.
     bool isBatchOfReads = false; ///< A POST that changes nothing.
+    bool isEmergency = false; ///< The write goes around the policy of its application. It needs a reason.
 
     [[nodiscard]] static ApiRequest get(const ResourcePath &path, Query query = {});
     /// Creates a resource. The node responds with 412 if it exists.

@@ -102,6 +102,8 @@ RequestHandle HttpClient::send(const NodeAddress &node, const ApiRequest &reques
         networkRequest.setRawHeader("If-None-Match", request.ifNoneMatch);
     if (!request.reason.isEmpty())
         networkRequest.setRawHeader("Nesoi-Reason", request.reason);
+    if (request.isEmergency)
+        networkRequest.setRawHeader("Nesoi-Emergency", "true");
     if (limits.wait.count() > 0)
         networkRequest.setRawHeader("Prefer", "wait=" + QByteArray::number(static_cast<qint64>(limits.wait.count())));
     if (!request.body.isEmpty() || request.method == ApiRequest::Method::Post)
