@@ -8,11 +8,11 @@
 namespace nesoi
 {
 
-Sample sampleAt(const QList<Sample> &samples, qint64 atMs)
+Sample sampleAt(const QList<Sample> &samples, qint64 atMs, qint64 maxGapMs)
 {
     const auto next = std::upper_bound(samples.begin(), samples.end(), atMs,
                                        [](qint64 time, const Sample &sample) { return time < sample.atMs; });
-    if (next == samples.begin() || atMs - std::prev(next)->atMs > maxSampleGapMs)
+    if (next == samples.begin() || atMs - std::prev(next)->atMs > maxGapMs)
         return {atMs};
     return *std::prev(next);
 }

@@ -34,7 +34,7 @@ struct TimeSeries {
 /// If two samples are further apart, there is a gap between them. The console measures once a second.
 inline constexpr qint64 maxSampleGapMs = 5000;
 
-/// Returns the newest sample up to this time. If it is older than maxSampleGapMs, returns a gap.
-[[nodiscard]] Sample sampleAt(const QList<Sample> &samples, qint64 atMs);
+/// Returns the newest sample up to this time. If it is older than maxGapMs, returns a gap.
+[[nodiscard]] Sample sampleAt(const QList<Sample> &samples, qint64 atMs, qint64 maxGapMs = maxSampleGapMs);
 
 } // namespace nesoi

@@ -151,7 +151,7 @@ QList<TimePlot::Reading> TimePlot::readings() const
         return readings;
     for (qsizetype i = 0; i < m_content.series.size(); ++i) {
         const TimeSeries &series = m_content.series.at(i);
-        const Sample sample = sampleAt(series.samples, *m_crosshair);
+        const Sample sample = sampleAt(series.samples, *m_crosshair, m_content.maxGapMs);
         if (sample.isKnown() && !m_content.hidden.contains(series.key))
             readings << Reading{i, sample.value};
     }
@@ -328,7 +328,7 @@ void TimePlot::paintLines(QPainter &painter, const PlotScale &scale, const Chart
             QColor color = colorOf(i, theme);
             if (picked && !isTop) // Opaque, because overlapping segments of a translucent line would be visible.
                 color = mixed(theme.window, color, 0.18);
-            for (const QPolygonF &line : scale.lines(series.samples)) {
+            for (const QPolygonF &line : scale.lines(series.samples, m_content.maxGapMs)) {
                 nothing = false;
                 if (m_content.colors.isEmpty())
                     scale.fillBelow(painter, line, color);

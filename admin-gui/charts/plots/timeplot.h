@@ -36,6 +36,7 @@ public:
         QByteArray highlighted{}; ///< Key of the highlighted series. All others are drawn pale. Empty: none.
         qint64 fromMs = 0;
         qint64 toMs = 1;
+        qint64 maxGapMs = maxSampleGapMs; ///< No line joins samples that are further apart.
 
         bool operator==(const Content &) const = default;
     };
