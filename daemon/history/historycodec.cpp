@@ -14,7 +14,15 @@ namespace
 {
 
 /// Compat(0.1.0): Find and Read are the requests in format 2.
-enum class RequestType : quint8 { Find = 1, Read = 2, Scan = 3, ReadRows = 4, FindInFormat3 = 5, ReadInFormat3 = 6 };
+enum class RequestType : quint8 {
+    Find = 1,
+    Read = 2,
+    Scan = 3,
+    ReadRows = 4,
+    FindInFormat3 = 5,
+    ReadInFormat3 = 6,
+    FindKinds = 7
+};
 
 constexpr size_t maxPaths = 64;
 constexpr quint64 maxVersionCount = 10'000;
@@ -184,9 +192,15 @@ QByteArray encode(const HistoryRequest &request, quint64 cluster, WireFormat for
     Encoder out;
     out.fixed64(cluster);
     if (const auto *query = std::get_if<HistoryQuery>(&request)) {
+        const bool hasKinds = query->kinds != HistoryKinds();
         // Compat(0.1.0): Format 2 has its own type of request.
-        out.byte(quint8(format == WireFormat::V2 ? RequestType::Find : RequestType::FindInFormat3));
+        const RequestType plain = format == WireFormat::V2 ? RequestType::Find : RequestType::FindInFormat3;
+        out.byte(quint8(hasKinds ? RequestType::FindKinds : plain));
         put(out, *query);
+        if (hasKinds) {
+            out.byte(query->kinds.hasHosts ? 1 : 0);
+            out.byte(quint8(query->kinds.rollouts));
+        }
         return out.take();
     }
     if (const auto *scan = std::get_if<ScanRequest>(&request)) {
@@ -220,6 +234,13 @@ std::optional<HistoryRequest> decodeHistoryRequest(QByteArrayView bytes, quint64
     case RequestType::FindInFormat3: {
         HistoryRequest query = getQuery(in);
         return complete(in, std::move(query));
+    }
+    case RequestType::FindKinds: {
+        HistoryQuery query = getQuery(in);
+        query.kinds = {getFlag(in), HistoryKinds::Rollouts(in.byte())};
+        if (query.kinds.rollouts > HistoryKinds::Rollouts::Only)
+            in.fail();
+        return complete(in, HistoryRequest(std::move(query)));
     }
     case RequestType::Read: // Compat(0.1.0): The request in format 2.
     case RequestType::ReadInFormat3: {

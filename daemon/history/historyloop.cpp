@@ -4,9 +4,12 @@
 #include "history/historyloop.h"
 
 #include "gossip/gossipservice.h"
+#include "history/pagedescriber.h"
 #include "history/stateprinter.h"
 #include "history/statesearch.h"
+#include "rollout/rollout.h"
 #include "storage/writer.h"
+#include "store/recordfields.h"
 
 #include <algorithm>
 #include <iterator>
@@ -22,10 +25,23 @@ namespace
 {
 
 constexpr int historyTimeoutMs = 1000;
+constexpr int historyKindsLevel = 2;
 
 Problem unreadableHistory(const StorageError &error)
 {
     return {503, "storage", error.sentence.toUtf8()};
+}
+
+/// Marks the states of rollouts that have a later state as overwritten, and no others. versions: of one path, the
+/// newest first.
+void markEarlierStates(std::span<Version> versions)
+{
+    const Record *later = nullptr;
+    for (Version &version : versions) {
+        version.isOverwritten
+            = later && !later->isTombstone() && later->time.toMicroseconds() < momentAfterRanks(version.record);
+        later = version.record.data();
+    }
 }
 
 } // namespace
@@ -70,6 +86,37 @@ void HistoryLoop::find(const HistoryQuery &query, const std::function<void(Histo
         HistoryPage page = merge(query, std::move(versions));
         page.hasSilentMembers = responses.hasSilentMembers;
         answer(std::move(page));
+    });
+}
+
+void HistoryLoop::describe(const HistoryQuery &query, bool findsKeys,
+                           const std::function<void(HistoryService::Found &&)> &answer)
+{
+    const auto finish = [=, this](PageDescriber &describer) {
+        HistoryPage page = describer.finish();
+        if (!page.versions.empty() || !page.hasMore)
+            return answer(std::move(page));
+        HistoryQuery next = query;
+        next.before = describer.reached();
+        const auto keepGap = [answer, hasGap = page.hasHiddenGap](HistoryService::Found &&found) {
+            if (found && hasGap)
+                found->hasHiddenGap = true;
+            answer(std::move(found));
+        };
+        m_access.post([=, this] { describe(next, findsKeys, keepGap); });
+    };
+    find(query, [=, this](HistoryService::Found &&found) {
+        if (!found)
+            return answer(std::move(found));
+        const auto describer = std::make_shared<PageDescriber>(m_access, query, findsKeys, *std::move(found));
+        const std::vector<VersionName> missing = describer->begin();
+        if (missing.empty())
+            return finish(*describer);
+        askMembers(missing, [describer, finish](Responses &&responses) {
+            for (const auto &[response, format] : responses.contents)
+                describer->addTexts(decodeRecords(response, format).value_or(std::vector<RecordPointer>()));
+            finish(*describer);
+        });
     });
 }
 
@@ -134,7 +181,10 @@ void HistoryLoop::askMembers(const HistoryRequest &request, std::function<void(R
     };
     for (const Member &member : members) {
         const WireFormat format = historyFormatFor(member.level); // Compat(0.1.0): Level 0 responds in format 2.
-        m_access.ask(member, request, historyTimeoutMs, [=](std::optional<QByteArray> &&response) {
+        HistoryRequest understood = request;
+        if (auto *query = std::get_if<HistoryQuery>(&understood); query && member.level < historyKindsLevel)
+            query->kinds = {}; // Compat(0.2.0): merge() removes the unwanted versions of these members.
+        m_access.ask(member, understood, historyTimeoutMs, [=](std::optional<QByteArray> &&response) {
             if (response)
                 collected->responses.contents.emplace_back(*std::move(response), format);
             else
@@ -167,13 +217,17 @@ HistoryPage HistoryLoop::merge(const HistoryQuery &query, std::vector<Version> &
             return version.record->pathText() != begin->record->pathText();
         });
         relate({begin, end});
+        if (query.kinds.adds(begin->record->pathKind()))
+            markEarlierStates({begin, end});
         std::move(begin, end, std::back_inserter(page.versions));
         begin = end;
     }
 
-    if (query.before)
-        std::erase_if(page.versions,
-                      [&](const Version &version) { return version.record->version() >= *query.before; });
+    std::erase_if(page.versions, [&query](const Version &version) {
+        const Record &record = *version.record;
+        return (query.before && record.version() >= *query.before) || !query.selects(record.path())
+            || (!query.kinds.hasHosts && record.pathKind() == ResourceKind::Host && reasonOf(record).isEmpty());
+    });
     std::ranges::sort(page.versions, std::ranges::greater(),
                       [](const Version &version) { return version.record->version(); });
     page.hasMore = page.versions.size() > query.limit;

@@ -35,6 +35,8 @@ public:
     void rebuild(const StateQuery &query, const std::shared_ptr<void> &reservation,
                  const std::function<void(HistoryService::Rebuilt &&)> &answer);
     void find(const HistoryQuery &query, const std::function<void(HistoryService::Found &&)> &answer);
+    void describe(const HistoryQuery &query, bool findsKeys,
+                  const std::function<void(HistoryService::Found &&)> &answer);
     void read(const VersionName &version, const std::function<void(HistoryService::Text &&)> &answer);
     [[nodiscard]] std::optional<QByteArray> respondToPeer(const QByteArray &request);
 

@@ -76,6 +76,11 @@ void HistoryService::find(const HistoryQuery &query, const std::function<void(Fo
     run<Found>(m_waiting, answer, tooManyReaders(), [this, query, answer] { m_loop->find(query, answer); });
 }
 
+void HistoryService::describe(const HistoryQuery &query, bool findsKeys, const std::function<void(Found &&)> &answer)
+{
+    run<Found>(m_waiting, answer, tooManyReaders(), [=, this] { m_loop->describe(query, findsKeys, answer); });
+}
+
 void HistoryService::read(const VersionName &version, const std::function<void(Text &&)> &answer)
 {
     run<Text>(m_waiting, answer, tooManyReaders(), [this, version, answer] { m_loop->read(version, answer); });

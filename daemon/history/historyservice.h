@@ -12,6 +12,7 @@
 #include "store/version.h"
 
 #include <QByteArray>
+#include <QJsonObject>
 #include <QString>
 #include <QThread>
 
@@ -34,6 +35,8 @@ struct HistoryPage {
     std::vector<Version> versions; ///< The newest first.
     bool hasMore = false; ///< There are older ones.
     bool hasSilentMembers = false; ///< A member that may know further versions is dead or has not responded.
+    bool hasHiddenGap = false; ///< A state of a rollout follows a gap, so earlier rollouts may be missing.
+    std::vector<QJsonObject> details{}; ///< Further attributes of each version. Only describe() sets them.
 };
 
 struct HistoryText {
@@ -68,6 +71,9 @@ public:
     using Found = Result<HistoryPage, Problem>;
     /// query: without `at`.
     void find(const HistoryQuery &query, const std::function<void(Found &&)> &answer);
+    /// Like find(), but also reads the texts (PageDescriber). A page may be shorter, but only the last one can be
+    /// empty.
+    void describe(const HistoryQuery &query, bool findsKeys, const std::function<void(Found &&)> &answer);
     using Text = Result<HistoryText, Problem>;
     void read(const VersionName &version, const std::function<void(Text &&)> &answer);
 

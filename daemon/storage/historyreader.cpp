@@ -7,6 +7,7 @@
 #include "storage/datafile.h"
 #include "storage/schema.h"
 #include "store/hash128.h"
+#include "store/recordfields.h"
 
 #include <QScopeGuard>
 
@@ -64,7 +65,15 @@ private:
 
 bool HistoryQuery::selects(const ResourcePath &record) const
 {
-    return anySelects(paths, record) && access.allows(Right::Read, record.text());
+    bool isAtPath = anySelects(paths, record);
+    if (kinds.adds(record.kind())) {
+        const ResourcePath application = record.subject();
+        isAtPath = isAtPath || anySelects(paths, application)
+            || std::ranges::binary_search(paths, QByteArray(application.text() + '/'));
+    } else if (kinds.rollouts == HistoryKinds::Rollouts::Only) {
+        return false;
+    }
+    return isAtPath && access.allows(Right::Read, record.text());
 }
 
 void RowFilter::add(QByteArrayView path)
@@ -140,7 +149,8 @@ std::vector<size_t> HistoryReader::choosePage(const HistoryQuery &query, size_t 
     end = m_entries.size();
     for (quint64 taken = 0; end > 0 && taken < query.limit;) {
         const Entry &entry = m_entries[--end];
-        if ((query.before && entry.version >= *query.before) || states[entry.path] == PathStates::Ignored)
+        if ((query.before && entry.version >= *query.before) || (entry.isMadeByHost && !query.kinds.hasHosts)
+            || states[entry.path] == PathStates::Ignored)
             continue;
         states[entry.path] = PathStates::IsInPage;
         // A version has two rows for a while if it has arrived again with its fields.
@@ -203,6 +213,16 @@ Result<std::vector<RecordPointer>, StorageError> HistoryReader::read(std::span<c
         }
     }
     return records;
+}
+
+QHash<ResourcePath, std::vector<VersionName>> HistoryReader::schemaVersions() const
+{
+    QHash<ResourcePath, std::vector<VersionName>> versions;
+    for (const Entry &entry : m_entries) {
+        if (const ResourcePath &path = m_paths[entry.path]; path.kind() == ResourceKind::Schema)
+            versions[path].push_back({path, entry.version});
+    }
+    return versions;
 }
 
 Result<RowPage, StorageError> HistoryReader::scan(const RowFilter &filter, quint64 after)
@@ -285,10 +305,12 @@ std::optional<StorageError> HistoryReader::updateIndex()
     const std::optional<qint64> last = m_database.integer("SELECT max(seq) FROM log");
     if (!last)
         return m_database.readError();
+    if (*last == m_lastSequence)
+        return std::nullopt;
     const auto added = std::ssize(m_entries);
     // Refreshes of hosts are no versions.
     Statement row(m_database.handle(),
-                  "SELECT seq, time, author, path FROM log WHERE seq > ?1 AND seq <= ?2 AND changed_at = time");
+                  "SELECT seq, time, author, path, fields FROM log WHERE seq > ?1 AND seq <= ?2 AND changed_at = time");
     row.bind(1, m_lastSequence);
     row.bind(2, *last);
     int result = row.step();
@@ -316,7 +338,8 @@ void HistoryReader::addEntry(const Statement &row)
     }
     m_entries.push_back({.version = {{quint64(row.integer(1))}, {quint64(row.integer(2))}},
                          .sequence = row.integer(0),
-                         .path = *index});
+                         .path = *index,
+                         .isMadeByHost = path->kind() == ResourceKind::Host && reasonIn(row.bytes(4)).isEmpty()});
 }
 
 } // namespace nesoi

@@ -19,6 +19,21 @@
 namespace nesoi
 {
 
+/// Changes which kinds of versions the paths of a HistoryQuery select.
+struct HistoryKinds {
+    enum class Rollouts : quint8 { No, Also, Only };
+
+    bool hasHosts = true; ///< False: a change of a host counts only if it has a reason.
+    Rollouts rollouts = Rollouts::No; ///< The rollouts and proposals of the selected applications.
+
+    /// Returns whether records of this kind are selected because of `rollouts`.
+    [[nodiscard]] bool adds(ResourceKind kind) const
+    {
+        return rollouts != Rollouts::No && (kind == ResourceKind::Rollout || kind == ResourceKind::Proposal);
+    }
+    bool operator==(const HistoryKinds &) const = default;
+};
+
 /// Selects versions from the history.
 struct HistoryQuery {
     std::vector<QByteArray> paths{"/"}; ///< Filter paths (pathfilter.h), sorted.
@@ -28,6 +43,7 @@ struct HistoryQuery {
     std::optional<RecordVersion> before{}; ///< Only older versions than this one.
     /// The versions at this time, of resources that have changed since.
     std::optional<HybridTime> at{};
+    HistoryKinds kinds{};
 
     [[nodiscard]] bool selects(const ResourcePath &record) const;
     bool operator==(const HistoryQuery &) const = default;
@@ -94,6 +110,8 @@ public:
     [[nodiscard]] Result<std::vector<Version>, StorageError> find(const HistoryQuery &query);
     /// Returns those of these versions that still exist, with their texts.
     [[nodiscard]] Result<std::vector<RecordPointer>, StorageError> read(std::span<const VersionName> versions);
+    /// Returns the versions of all schemas as of the last find() or read(), the oldest first.
+    [[nodiscard]] QHash<ResourcePath, std::vector<VersionName>> schemaVersions() const;
     void dropIndex();
 
     /// Returns the next selected versions in the order of the file. after: RowPage::reached, or 0.
@@ -106,6 +124,7 @@ private:
         RecordVersion version;
         qint64 sequence; ///< 0: the row was deleted.
         quint32 path; ///< Index in m_paths.
+        bool isMadeByHost; ///< It changes a host, and has no reason.
     };
 
     explicit HistoryReader(Database &&database);

@@ -259,6 +259,10 @@ class OpenNode(ApiTest):
         self.send(200, "GET", f"{path}?for=/srv/shop/web1")
         self.send(200, "GET", "/app/shop?rollout_for=/srv/shop/web1&rollout_tag=none")
         self.send(200, "POST", f"{path}/abort?now=true")
+        listed = self.send(200, "GET", "/history?rollouts=true&keys=true&hosts=false").json()
+        self.assertEqual(listed[0]["rollout"]["state"], "aborted")
+        for name in ("rollouts", "keys", "hosts"):
+            self.send(400, "GET", f"/history?{name}=some")
         self.send(201, "PUT", report, {"stopped": {"/app/shop": version}})
         refusal = {"version": version, "cause": "exit", "detail": "The program exited."}
         tag = self.send(200, "PUT", report, {"refused": {"/app/shop": refusal}}).fields["ETag"].strip('"')

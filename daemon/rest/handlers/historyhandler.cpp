@@ -69,7 +69,7 @@ QString nameOf(Version::Event event)
     return {};
 }
 
-QByteArray printVersion(const Version &version, const QByteArray &baseUrl)
+QByteArray printVersion(const Version &version, const QByteArray &baseUrl, const QJsonObject &details)
 {
     const Record &record = *version.record;
     const QString path = QString::fromLatin1(record.pathText());
@@ -97,6 +97,10 @@ QByteArray printVersion(const Version &version, const QByteArray &baseUrl)
         object[u"overwritten"_s] = true;
     if (version.followsGap)
         object[u"follows_gap"_s] = true;
+    if (details.contains(u"rollout"_s))
+        object.remove(u"reason"_s); // That of an abort would seem to be the author's.
+    for (auto detail = details.begin(); detail != details.end(); ++detail)
+        object.insert(detail.key(), detail.value());
     return toText(object);
 }
 
@@ -117,12 +121,27 @@ auto unlessRefused(const Reply &reply, Continue next)
     });
 }
 
-std::optional<Response> listVersions(const ApiCall &call, std::vector<QByteArray> &&paths)
+Result<HistoryKinds, Problem> parseHistoryKinds(const Target &target)
+{
+    const auto hosts = target.flag("hosts");
+    if (!hosts)
+        return hosts.error();
+    const qsizetype rollouts
+        = QByteArrayList{"false", "true", "only"}.indexOf(target.value("rollouts").value_or("false"));
+    if (rollouts < 0)
+        return invalidQuery("?rollouts must be true, false or only.");
+    return HistoryKinds{*hosts || !target.value("hosts"), HistoryKinds::Rollouts(rollouts)};
+}
+
+std::optional<Response> listVersions(const ApiCall &call, std::vector<QByteArray> &&paths, HistoryKinds kinds = {},
+                                     bool findsKeys = false)
 {
     const auto selection = call.target.selection();
     if (!selection)
         return Response::of(selection.error());
-    HistoryQuery query{.paths = std::move(paths), .access = historyRules(call.access), .limit = defaultVersions};
+    HistoryQuery query{
+        .paths = std::move(paths), .access = historyRules(call.access), .limit = defaultVersions, .kinds = kinds};
+    const bool isDescribed = findsKeys || kinds != HistoryKinds() || (!call.resource && call.target.value("hosts"));
     if (selection->limit > 0)
         query.limit = std::min(quint64(selection->limit), maxVersions);
     if (const auto before = call.target.value("before")) {
@@ -132,17 +151,18 @@ std::optional<Response> listVersions(const ApiCall &call, std::vector<QByteArray
     }
     QByteArray next = "?limit=" + QByteArray::number(query.limit);
     for (const auto &[name, value] : call.target.query) {
-        if (name == "path")
-            next += "&path=" + value.toPercentEncoding("/");
+        if (name == "path" || name == "hosts" || name == "keys" || name == "rollouts")
+            next += '&' + name + '=' + value.toPercentEncoding("/");
     }
     const auto current
         = call.resource && !query.before ? call.node.store.findIncludingTombstone(*call.resource) : RecordPointer();
-    const auto print = [next, current, base = call.baseUrl(), path = call.target.path](const HistoryPage &page) {
+    const auto print = [=, base = call.baseUrl(), path = call.target.path](const HistoryPage &page) {
         QByteArrayList texts;
-        for (const Version &version : page.versions)
-            texts.append(printVersion(version, base));
+        for (size_t i = 0; i < page.versions.size(); ++i)
+            texts.append(printVersion(page.versions[i], base, isDescribed ? page.details[i] : QJsonObject()));
         Response response{.body = toArray(texts)};
-        if (lacksLastChange(current, page) || std::ranges::any_of(page.versions, &Version::followsGap))
+        if (lacksLastChange(current, page) || std::ranges::any_of(page.versions, &Version::followsGap)
+            || page.hasHiddenGap || (isDescribed && page.hasSilentMembers))
             response.addField("Nesoi-History", "incomplete");
         if (page.hasMore) {
             const QByteArray last = entityTag(*page.versions.back().record);
@@ -151,7 +171,10 @@ std::optional<Response> listVersions(const ApiCall &call, std::vector<QByteArray
         }
         return response;
     };
-    call.node.history.find(query, unlessRefused(call.request.reply(), print));
+    if (isDescribed)
+        call.node.history.describe(query, findsKeys, unlessRefused(call.request.reply(), print));
+    else
+        call.node.history.find(query, unlessRefused(call.request.reply(), print));
     return std::nullopt;
 }
 
@@ -302,7 +325,11 @@ std::optional<Response> getHistory(const ApiCall &call)
         return Response::of(filter.error());
     if (const auto time = call.target.value("at"))
         return stateAt(call, *time, withAllBelow(std::move(filter->paths)));
-    return listVersions(call, std::move(filter->paths));
+    const auto kinds = parseHistoryKinds(call.target);
+    const auto findsKeys = call.target.flag("keys");
+    if (!kinds || !findsKeys)
+        return Response::of(kinds ? findsKeys.error() : kinds.error());
+    return listVersions(call, std::move(filter->paths), *kinds, *findsKeys);
 }
 
 std::optional<Response> getVersion(const ApiCall &call)

@@ -1,0 +1,202 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "history/pagedescriber.h"
+
+#include "config/changedkeys.h"
+#include "config/configfile.h"
+#include "config/format.h"
+#include "history/historyaccess.h"
+#include "resource/canonicaljson.h"
+#include "store/entitytag.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+using namespace Qt::StringLiterals;
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qsizetype maxDescribedBytes = 2 * 1024 * 1024;
+constexpr size_t maxMissingTexts = 32;
+constexpr size_t maxMaskingSchemas = 20;
+
+/// Returns the members of a rollout or a proposal that a list shows. isCurrent: no later one has replaced it.
+QJsonObject summarizeRollout(const ConfigValue &record, bool isCurrent)
+{
+    ConfigValue members{ConfigValue::Type::Object};
+    for (const char *name : {"approvals", "approved_by", "base_tag", "client", "detail", "ended_at", "failure",
+                             "reason", "rejected_by", "state", "step"}) {
+        if (const ConfigValue *member = record.find(name))
+            members.children.push_back(*member);
+    }
+    QJsonObject summary = QJsonDocument::fromJson(toByteArray(printCompact(members))).object();
+    if (const ConfigValue *steps = record.find("steps"))
+        summary[u"steps"_s] = qint64(steps->children.size());
+    const std::string &state = record.at("state").text;
+    if (!isCurrent && state == "waiting")
+        summary[u"state"_s] = u"superseded"_s;
+    else if (state.empty() || (!isCurrent && (state == "running" || state == "promoting")))
+        summary[u"state"_s] = u"unknown"_s;
+    return summary;
+}
+
+} // namespace
+
+PageDescriber::PageDescriber(HistoryAccess &access, HistoryQuery query, bool findsKeys, HistoryPage page)
+    : m_access(access)
+    , m_query(std::move(query))
+    , m_findsKeys(findsKeys)
+    , m_page(std::move(page))
+{
+    if (const auto reader = access.reader(); reader && findsKeys)
+        m_schemas = (*reader)->schemaVersions();
+}
+
+std::vector<VersionName> PageDescriber::begin()
+{
+    for (const Version &version : m_page.versions) {
+        const size_t missing = m_missing.size();
+        if (m_bytes >= maxDescribedBytes || missing >= maxMissingTexts) {
+            m_page.hasMore = true;
+            break;
+        }
+        m_details.push_back(describe(version));
+        if (m_missing.size() > missing)
+            m_unfinished.insert(m_details.size() - 1);
+    }
+    m_page.versions.resize(m_details.size());
+    return m_missing;
+}
+
+void PageDescriber::addTexts(const std::vector<RecordPointer> &records)
+{
+    for (const RecordPointer &record : records)
+        m_received[{record->path(), record->version()}] = record;
+}
+
+HistoryPage PageDescriber::finish()
+{
+    HistoryPage page{.versions = {}, .hasMore = m_page.hasMore, .hasSilentMembers = m_page.hasSilentMembers};
+    for (size_t i = 0; i < m_details.size(); ++i) {
+        const Version &version = m_page.versions[i];
+        if (auto details = m_unfinished.contains(i) ? describe(version) : m_details[i]) {
+            page.versions.push_back(version);
+            page.details.push_back(*std::move(details));
+        } else if (version.followsGap) {
+            page.hasHiddenGap = true;
+        }
+    }
+    return page;
+}
+
+std::optional<QJsonObject> PageDescriber::describe(const Version &version)
+{
+    const ResourcePath path = version.record->path();
+    if (m_query.kinds.adds(path.kind()))
+        return describeRollout(version);
+    if (!m_findsKeys)
+        return QJsonObject();
+    if (!path.traits().isListed) // A rollout's record has a configuration, whose secrets only the schema tells.
+        return describeKeys(path, {}, {});
+    return describeKeys(path, version.event == Version::Event::Created ? ConfigValue() : read(path, version.replaces),
+                        version.event == Version::Event::Deleted ? ConfigValue()
+                                                                 : read(path, version.record->version()));
+}
+
+std::optional<QJsonObject> PageDescriber::describeRollout(const Version &version)
+{
+    if (version.isOverwritten || version.record->isTombstone())
+        return std::nullopt;
+    const ConfigValue record = read(version.record->path(), version.record->version()).value_or(ConfigValue());
+    if (record.at("state").text == "started") // The rollout stands for its proposal.
+        return std::nullopt;
+    QJsonObject details;
+    if (m_findsKeys) {
+        const ResourcePath application = version.record->path().subject();
+        const auto base = parseRecordTag(toByteArray(record.at("base_tag").text));
+        const bool mayRead = m_query.access.allows(Right::Read, application.text());
+        details = describeKeys(application, mayRead ? read(application, base) : Text(), record.at("application"));
+    }
+    QJsonObject summary = summarizeRollout(record, version.isCurrent);
+    // The leader writes most states, so only the text tells who has asked for the rollout, and why.
+    details[u"by"_s] = summary.contains(u"client"_s) ? summary.take(u"client"_s) : QJsonValue();
+    for (const QString &name : {u"approved_by"_s, u"reason"_s}) {
+        if (const QJsonValue value = summary.take(name); value != QJsonValue(QJsonArray()))
+            details.insert(name, value);
+    }
+    details[u"rollout"_s] = summary;
+    return details;
+}
+
+QJsonObject PageDescriber::describeKeys(const ResourcePath &path, Text before, Text after)
+{
+    if (!before || !after)
+        return {{u"keys"_s, QJsonArray()}, {u"keys_incomplete"_s, true}};
+    const bool isApplication = path.kind() == ResourceKind::Application;
+    const std::vector<ConfigValue> schemas = isApplication ? readSchemas(path) : std::vector<ConfigValue>();
+    Secrets secrets;
+    for (ConfigValue *document : {&*before, &*after}) {
+        for (const QByteArrayView name : path.traits().addedMembers)
+            document->remove(asStd(name));
+        document->remove("name");
+        if (hasFileMarker(document->at("config_file")))
+            document->remove("config_file");
+        if (path.kind() == ResourceKind::Schema)
+            secrets.findInSchema(*document);
+        else
+            secrets.findInApplication(*document, schemas);
+    }
+    const ChangedKeys changed = findChangedKeys(*before, *after, secrets);
+    QJsonArray keys;
+    for (const std::string &name : changed.names) {
+        const bool isInConfig = isApplication && name.starts_with("config.");
+        keys.append(QString::fromStdString(name.substr(isInConfig ? name.find('.') + 1 : 0)));
+        m_bytes += std::ssize(name);
+    }
+    QJsonObject details{{u"keys"_s, keys}};
+    if (changed.isCut)
+        details[u"keys_incomplete"_s] = true;
+    return details;
+}
+
+/// Returns the latest schemas of an application. What an earlier one has marked as a secret is still one.
+std::vector<ConfigValue> PageDescriber::readSchemas(const ResourcePath &application)
+{
+    const std::vector<VersionName> &names = m_schemas[application.part(ResourceKind::Schema)];
+    std::vector<ConfigValue> schemas;
+    for (const VersionName &name : std::span(names).last(std::min(names.size(), maxMaskingSchemas))) {
+        if (Text schema = read(name.path, name.version))
+            schemas.push_back(*std::move(schema));
+    }
+    return schemas;
+}
+
+PageDescriber::Text PageDescriber::read(const ResourcePath &path, const std::optional<RecordVersion> &version)
+{
+    if (!version)
+        return std::nullopt;
+    const VersionName name{path, *version};
+    const auto reader = m_access.reader();
+    const auto found = reader ? (*reader)->read({&name, 1}) : reader.error();
+    const RecordPointer record = found && !found->empty() ? found->front() : m_received[name];
+    if (!record) {
+        m_missing.push_back(name);
+        return std::nullopt;
+    }
+    m_bytes += record->body().size();
+    ParseLimits limits;
+    ++limits.maxDepth; // A rollout encloses its application.
+    auto value = parseStrictJson(asStd(record->shownBody()), limits);
+    return value ? Text(*std::move(value)) : std::nullopt;
+}
+
+} // namespace nesoi

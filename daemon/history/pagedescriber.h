@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/value.h"
+#include "history/historyservice.h"
+
+#include <QHash>
+#include <QJsonObject>
+
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+namespace nesoi
+{
+
+class HistoryAccess;
+
+/// Adds to a page of versions what only their texts tell: the changed keys, and the outcomes of rollouts. Of each
+/// rollout, only the last state stays in the page. To bound the work, it ends the page after some megabytes of text.
+///
+/// Threads: "history".
+class PageDescriber
+{
+public:
+    PageDescriber(HistoryAccess &access, HistoryQuery query, bool findsKeys, HistoryPage page);
+
+    /// Describes the versions with the texts of this node. Returns the texts that it lacks.
+    [[nodiscard]] std::vector<VersionName> begin();
+    void addTexts(const std::vector<RecordPointer> &records); ///< Adds texts from another member.
+    [[nodiscard]] HistoryPage finish();
+    /// Returns the oldest version that begin() has looked at.
+    [[nodiscard]] RecordVersion reached() const { return m_page.versions.back().record->version(); }
+
+private:
+    using Text = std::optional<ConfigValue>; ///< Nothing if it is unknown; a JSON null if the resource did not exist.
+
+    [[nodiscard]] std::optional<QJsonObject> describe(const Version &version);
+    [[nodiscard]] std::optional<QJsonObject> describeRollout(const Version &version);
+    [[nodiscard]] QJsonObject describeKeys(const ResourcePath &path, Text before, Text after);
+    [[nodiscard]] std::vector<ConfigValue> readSchemas(const ResourcePath &application);
+    [[nodiscard]] Text read(const ResourcePath &path, const std::optional<RecordVersion> &version);
+
+    HistoryAccess &m_access;
+    const HistoryQuery m_query;
+    const bool m_findsKeys;
+    HistoryPage m_page;
+    std::vector<std::optional<QJsonObject>> m_details; ///< For each version. Nothing if it is left out.
+    std::set<size_t> m_unfinished; ///< The versions for which a text is missing.
+    std::vector<VersionName> m_missing;
+    std::map<VersionName, RecordPointer> m_received;
+    QHash<ResourcePath, std::vector<VersionName>> m_schemas;
+    qsizetype m_bytes = 0; ///< Of the texts that were read, and the keys that were found.
+};
+
+} // namespace nesoi
