@@ -18,6 +18,8 @@
 #include <string_view>
 #include <utility>
 
+#include <unistd.h>
+
 namespace nesoi
 {
 
@@ -78,10 +80,13 @@ private:
     std::optional<int> forEachMember(const std::string &path, std::function<void(const ConfigValue &)> function);
     int printCollection(const std::string &path);
     std::optional<int> markDisabledHosts(const std::string &path, std::vector<std::vector<std::string>> &rows);
+    std::string markOfVersion(const std::string &application, const std::string &version);
     int printHosts(const std::string &path);
 
     CommonOptions &m_common;
     Requester m_requester;
+    /// The current version and the candidate of each application that markOfVersion() has read
+    std::map<std::string, std::pair<std::string, std::string>> m_versions;
 };
 
 /// Calls the function with each member of a collection of any size. Returns the exit code if there is no table to
@@ -166,13 +171,30 @@ std::optional<int> ResourcePrinter::markDisabledHosts(const std::string &path,
     return std::nullopt;
 }
 
+/// Returns how the version of an instance differs from the stored one, such as " (outdated)".
+std::string ResourcePrinter::markOfVersion(const std::string &application, const std::string &version)
+{
+    const auto read = [this](const std::string &path) {
+        return parseResponse(sendAndWait(m_requester.loop(), m_common.nodes, commandRequest("GET", path)).body);
+    };
+    const auto [known, isNew] = m_versions.try_emplace(application);
+    auto &[current, candidate] = known->second;
+    if (isNew && namesApplication(application) && hasOwnHistory(application)) {
+        const ConfigValue rollout = read(application + "/rollout");
+        candidate = rollout.find("ended_at") == nullptr ? rollout.at("version").text : "";
+        current = read(application).at("updated_at").text;
+    }
+    if (current.empty())
+        return " (not compared)";
+    return version == current ? "" : version == candidate ? " (candidate)" : " (outdated)";
+}
+
 int ResourcePrinter::printHosts(const std::string &path)
 {
     std::vector<std::vector<std::string>> rows{{"HOST", "STATE", "ENDPOINTS", "LABELS", "USING", "REFUSED", "REASON"}};
+    std::vector<std::map<std::string, std::string>> used(1); // For each row
     const auto addRow = [&](const ConfigValue &host) {
-        std::string versions;
-        for (const auto &[application, version] : usedApplications(host))
-            versions += (versions.empty() ? "" : ", ") + application + " of " + shortTime(version);
+        used.push_back(usedApplications(host));
         std::string refusals;
         for (const auto &[application, refusal] : refusedApplications(host))
             refusals += (refusals.empty() ? "" : " ") + application + " of " + shortTime(refusal.version) + ": "
@@ -181,12 +203,18 @@ int ResourcePrinter::printHosts(const std::string &path)
                         {},
                         joined(memberOf(host, "endpoints")),
                         joinedArray(memberOf(host, "labels")),
-                        versions,
+                        {},
                         refusals,
                         {}});
     };
     if (const std::optional<int> exitCode = forEachMember(path, addRow))
         return *exitCode;
+    const bool hasMarks = isatty(STDOUT_FILENO) != 0; // Compat(0.2.0): Scripts read this column.
+    for (std::size_t i = 1; i < rows.size(); ++i) {
+        for (const auto &[application, version] : used[i])
+            rows[i][4] += (rows[i][4].empty() ? "" : ", ") + application + " of " + shortTime(version)
+                + (hasMarks ? markOfVersion(application, version) : "");
+    }
     std::set<std::string> alive;
     const auto addAlive = [&](const ConfigValue &host) { alive.insert(host.key); };
     if (const std::optional<int> exitCode = forEachMember(withParameter(path, "alive=true"), addAlive))

@@ -6,6 +6,8 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "commands/common/options.h"
+#include "commands/historyfilter.h"
+#include "net/historypages.h"
 #include "net/nodes.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
@@ -27,6 +29,7 @@ struct HistoryOptions {
     int limit = 20; ///< Upper limit for the number of versions
     bool showsDifferences = false;
     bool showsSecrets = false;
+    HistoryFilter filter;
 };
 
 /// Prints the latest changes, the newest first. An entry is an element of the node's list of versions.
@@ -55,6 +58,8 @@ private:
     std::optional<Texts> fetchTexts(const ConfigValue &entry);
     const ResourceChanges &changesOf(const std::string &path);
     std::string summarize(const ConfigValue &entry);
+    int list();
+    int search();
     void printEntries(const ConfigValue &entries);
     void printDifferences(const ConfigValue &entries);
 
@@ -146,6 +151,8 @@ std::string HistoryCommand::summarize(const ConfigValue &entry)
 {
     constexpr std::size_t maxLength = 40;
     const std::string &event = memberOf(entry, "event").text;
+    if (!m_options.filter.key.empty() && event == "replaced")
+        return listOf(m_options.filter.wantedKeysOf(entry), 3);
     const std::optional<Texts> texts = event == "replaced" ? fetchTexts(entry) : std::nullopt;
     if (!texts)
         return event;
@@ -196,7 +203,49 @@ void HistoryCommand::printDifferences(const ConfigValue &entries)
     }
 }
 
-int HistoryCommand::run()
+/// Prints the changes that the filter selects. It reads the history until it has enough of them.
+int HistoryCommand::search()
+{
+    const HistoryFilter &filter = m_options.filter;
+    const bool needsKeys = !filter.key.empty();
+    ConfigValue entries{ConfigValue::Type::Array};
+    int unsearched = 0;
+    bool hasMore = false;
+    const auto add = [&](const ConfigValue &entry) {
+        if (entryText(entry, "updated_at") < filter.since)
+            return false;
+        if (!filter.admits(entry))
+            return true;
+        if (needsKeys && filter.wantedKeysOf(entry).empty())
+            unsearched += entry.find("keys_incomplete") != nullptr ? 1 : 0;
+        else if (std::ssize(entries.children) < m_options.limit)
+            entries.children.push_back(entry);
+        else
+            hasMore = true;
+        return !hasMore;
+    };
+    const std::string parameters
+        = std::string(filter.hidesHosts ? "&hosts=false" : "&hosts=true") + (needsKeys ? "&keys=true" : "");
+    if (const int code = forEachHistoryEntry(m_common.nodes, m_options.path, parameters, needsKeys ? "keys" : "", add))
+        return code;
+    if (m_common.printsJson)
+        printBody(printIndented(entries));
+    else if (entries.children.empty())
+        log("No known change of " + m_options.path + " matches.");
+    else if (m_options.showsDifferences)
+        printDifferences(entries);
+    else
+        printEntries(entries);
+    if (unsearched > 0)
+        log("Warning: " + std::to_string(unsearched)
+            + " of the other changes may have changed this key, too. Their keys are too many, or the version before is "
+              "not kept.");
+    if (hasMore)
+        log("Older changes match, too. To see them, use --limit or --until.");
+    return Success;
+}
+
+int HistoryCommand::list()
 {
     const HttpResponse response = get(listPath("limit=" + std::to_string(m_options.limit)));
     if (response.status != 200)
@@ -221,7 +270,13 @@ int HistoryCommand::run()
         if (!parseResponse(get(listPath("limit=1&before=" + oldest)).body).children.empty())
             log("There are older versions. --limit shows up to 1000.");
     }
-    return m_failure ? logRefusal(*m_failure, "Some changes are therefore shown without details.") : Success;
+    return Success;
+}
+
+int HistoryCommand::run()
+{
+    const int code = m_options.filter.isEmpty() ? list() : search();
+    return m_failure ? logRefusal(*m_failure, "Some changes are therefore shown without details.") : code;
 }
 
 } // namespace
@@ -242,11 +297,16 @@ Command makeHistoryCommand(CommonOptions &common)
          .range = {1, 1000}},
         showSecretsOption(options->showsSecrets),
     };
+    command.options = joinOptions({command.options, options->filter.options()});
     command.examples = {
         {"List the latest changes of all applications", "nesoi history /app"},
+        {"Find out who has changed a key this week", "nesoi history /app --key pool.max --since 7d"},
         {"Show the last change in full", "nesoi history /app/shop --diff --limit 1"},
     };
-    command.check = [options] { return normalizeResourcePath("history", options->path); };
+    command.check = [options] {
+        const std::optional<Error> error = options->filter.normalize();
+        return error ? error : normalizeResourcePath("history", options->path);
+    };
     command.run = [options, &common] { return HistoryCommand(common, *options).run(); };
     return command;
 }

@@ -14,9 +14,6 @@
 namespace nesoi
 {
 
-namespace
-{
-
 std::string describeFailure(const RolloutRecord::HostCause &failure)
 {
     static const std::map<std::string, std::string> phrases{
@@ -37,6 +34,9 @@ std::string describeFailure(const RolloutRecord::HostCause &failure)
     return exitCode == std::string::npos ? found->second + '.'
                                          : found->second + ", " + failure.detail.substr(exitCode, 30);
 }
+
+namespace
+{
 
 std::string describeToleratedFailure(const RolloutRecord::HostCause &failure)
 {

@@ -20,6 +20,9 @@ struct Recovery {
     RolloutRecord::HostCause refusal; ///< What the host that has failed says itself; may be empty
 };
 
+/// Returns why a host has failed, such as "it has expired since the change.".
+std::string describeFailure(const RolloutRecord::HostCause &failure);
+
 /// Makes the lines that describe a rollout. They contain texts from nodes, so they need printable().
 class RolloutReport
 {

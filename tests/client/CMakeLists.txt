@@ -22,6 +22,7 @@ foreach(case
     FishCompletion
     FolderWarnings
     HiddenChanges
+    HistorySearch
     LoggingIn
     Members
     Metrics
@@ -36,6 +37,7 @@ foreach(case
     RollingOut
     RolloutBatches
     RolloutFailures
+    RolloutList
     SecretCommands
     SecretPins
     SecretRotation

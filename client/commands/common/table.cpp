@@ -26,6 +26,7 @@ std::vector<Command> makeCommands(CommonOptions &common)
         NESOI_COMMAND(makeEnableCommand),
         NESOI_COMMAND(makeSetCommand),
         NESOI_COMMAND(makeRolloutCommand),
+        NESOI_COMMAND(makeRolloutsCommand),
         NESOI_COMMAND(makeApproveCommand),
         NESOI_COMMAND(makeRejectCommand),
         NESOI_COMMAND(makeDiffCommand),

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "commands/common/command.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The options of `nesoi history` that select changes. An entry is an element of the node's list of versions.
+struct HistoryFilter {
+    std::string key;
+    std::string author;
+    // normalize() turns these two into the beginning of an `updated_at`, such as "2026-11-24 21:13".
+    std::string since;
+    std::string until;
+    bool hidesHosts = false;
+
+    [[nodiscard]] std::vector<Option> options();
+    [[nodiscard]] std::optional<Error> normalize();
+
+    [[nodiscard]] bool isEmpty() const { return (key + author + since + until).empty() && !hidesHosts; }
+    /// Returns whether an entry meets all conditions but `key` and `since`.
+    [[nodiscard]] bool admits(const ConfigValue &entry) const;
+    [[nodiscard]] std::vector<std::string> wantedKeysOf(const ConfigValue &entry) const;
+};
+
+} // namespace nesoi
