@@ -687,6 +687,45 @@
     </message>
 </context>
 <context>
+    <name>nesoi::ChangeSearchBar</name>
+    <message>
+        <source>Key, such as pool.max</source>
+        <translation>Schlüssel, etwa pool.max</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <translation>Autor</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Any time</source>
+        <translation>Beliebige Zeit</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Heute</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>Gestern</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Letzte 7 Tage</translation>
+    </message>
+    <message>
+        <source>Start of the time range</source>
+        <translation>Beginn des Zeitraums</translation>
+    </message>
+    <message>
+        <source>End of the time range</source>
+        <translation>Ende des Zeitraums</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ChangeSet</name>
     <message>
         <source>Order of the keys</source>
@@ -934,10 +973,6 @@
         <translation>Schreibt die aufgelisteten Änderungen in eine Datei, auch die älteren</translation>
     </message>
     <message>
-        <source>Filter by path, author or reason</source>
-        <translation>Nach Pfad, Autor oder Grund filtern</translation>
-    </message>
-    <message>
         <source>&amp;Load All</source>
         <extracomment>Button: reads the whole history.</extracomment>
         <translation>A&amp;lle laden</translation>
@@ -949,6 +984,15 @@
     <message>
         <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>Jede Instanz ändert ihren Host, wenn sie eine neue Konfiguration erhält</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Nach Pfad, Autor, Schlüssel oder Grund filtern</translation>
+    </message>
+    <message>
+        <source>State at</source>
+        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <translation>Stand vom</translation>
     </message>
 </context>
 <context>
@@ -5980,13 +6024,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln change(s) of hosts are left out.</source>
-        <translation>
-            <numerusform>%Ln Änderung an Hosts ist ausgeblendet.</numerusform>
-            <numerusform>%Ln Änderungen an Hosts sind ausgeblendet.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The history has %Ln gap(s): some versions are not kept.</source>
         <translation>
             <numerusform>Der Verlauf hat %Ln Lücke: Einige Versionen sind nicht gespeichert.</numerusform>
@@ -5998,6 +6035,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>
             <numerusform>%Ln Knoten ist nicht erreichbar und hat möglicherweise weitere Änderungen.</numerusform>
             <numerusform>%Ln Knoten sind nicht erreichbar und haben möglicherweise weitere Änderungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This node is too old to list changed keys and rollouts.</source>
+        <translation>Dieser Knoten ist zu alt, um geänderte Schlüssel und Rollouts aufzulisten.</translation>
+    </message>
+    <message>
+        <source>The history has no rollouts here.</source>
+        <translation>Der Verlauf enthält hier keine Rollouts.</translation>
+    </message>
+    <message>
+        <source>Changes of hosts are left out.</source>
+        <translation>Änderungen an Hosts sind ausgeblendet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The keys of %Ln change(s) are not fully known.</source>
+        <translation>
+            <numerusform>Die Schlüssel von %Ln Änderung sind nicht vollständig bekannt.</numerusform>
+            <numerusform>Die Schlüssel von %Ln Änderungen sind nicht vollständig bekannt.</numerusform>
         </translation>
     </message>
 </context>
@@ -6026,10 +6082,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Von</translation>
     </message>
     <message>
-        <source>Size</source>
-        <translation>Größe</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <extracomment>Title of a column: why a change was made.</extracomment>
         <translation>Grund</translation>
@@ -6038,6 +6090,60 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%1, after a gap</source>
         <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
         <translation>%1, nach einer Lücke</translation>
+    </message>
+    <message>
+        <source>rollout waiting</source>
+        <translation>Rollout wartet</translation>
+    </message>
+    <message>
+        <source>rollout running</source>
+        <translation>Rollout läuft</translation>
+    </message>
+    <message>
+        <source>rollout promoted</source>
+        <translation>Rollout freigegeben</translation>
+    </message>
+    <message>
+        <source>rollout rolled back</source>
+        <translation>Rollout zurückgerollt</translation>
+    </message>
+    <message>
+        <source>rollout aborted</source>
+        <translation>Rollout abgebrochen</translation>
+    </message>
+    <message>
+        <source>rollout superseded</source>
+        <translation>Rollout abgelöst</translation>
+    </message>
+    <message>
+        <source>rollout rejected</source>
+        <translation>Rollout abgelehnt</translation>
+    </message>
+    <message>
+        <source>rollout not started</source>
+        <translation>Rollout nicht gestartet</translation>
+    </message>
+    <message>
+        <source>stored without a trial</source>
+        <translation>ohne Erprobung gespeichert</translation>
+    </message>
+    <message>
+        <source>rollout, outcome unknown</source>
+        <translation>Rollout, Ergebnis unbekannt</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <extracomment>It is not known which keys a change has changed.</extracomment>
+        <translation>(unbekannt)</translation>
+    </message>
+    <message>
+        <source>Changed keys</source>
+        <translation>Geänderte Schlüssel</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <extracomment>Title of a column: why a rollout has failed.</extracomment>
+        <translation>Ursache</translation>
     </message>
 </context>
 <context>

@@ -687,6 +687,45 @@
     </message>
 </context>
 <context>
+    <name>nesoi::ChangeSearchBar</name>
+    <message>
+        <source>Key, such as pool.max</source>
+        <translation>Key, such as pool.max</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <translation>Author</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Time range</translation>
+    </message>
+    <message>
+        <source>Any time</source>
+        <translation>Any time</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Today</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>Yesterday</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Last 7 days</translation>
+    </message>
+    <message>
+        <source>Start of the time range</source>
+        <translation>Start of the time range</translation>
+    </message>
+    <message>
+        <source>End of the time range</source>
+        <translation>End of the time range</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ChangeSet</name>
     <message>
         <source>Order of the keys</source>
@@ -934,10 +973,6 @@
         <translation>Writes the listed changes to a file, including older ones</translation>
     </message>
     <message>
-        <source>Filter by path, author or reason</source>
-        <translation>Filter by path, author or reason</translation>
-    </message>
-    <message>
         <source>&amp;Load All</source>
         <extracomment>Button: reads the whole history.</extracomment>
         <translation>&amp;Load All</translation>
@@ -949,6 +984,15 @@
     <message>
         <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>Each instance updates its host record when it gets a new configuration</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Filter by path, author, key or reason</translation>
+    </message>
+    <message>
+        <source>State at</source>
+        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <translation>State at</translation>
     </message>
 </context>
 <context>
@@ -5980,13 +6024,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln change(s) of hosts are left out.</source>
-        <translation>
-            <numerusform>%Ln change of a host is left out.</numerusform>
-            <numerusform>%Ln changes of hosts are left out.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The history has %Ln gap(s): some versions are not kept.</source>
         <translation>
             <numerusform>The history has %Ln gap: some versions are not kept.</numerusform>
@@ -5998,6 +6035,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>
             <numerusform>%Ln node cannot be reached, and may have more changes.</numerusform>
             <numerusform>%Ln nodes cannot be reached, and may have more changes.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This node is too old to list changed keys and rollouts.</source>
+        <translation>This node is too old to list changed keys and rollouts.</translation>
+    </message>
+    <message>
+        <source>The history has no rollouts here.</source>
+        <translation>The history has no rollouts here.</translation>
+    </message>
+    <message>
+        <source>Changes of hosts are left out.</source>
+        <translation>Changes of hosts are left out.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The keys of %Ln change(s) are not fully known.</source>
+        <translation>
+            <numerusform>The keys of %Ln change are not fully known.</numerusform>
+            <numerusform>The keys of %Ln changes are not fully known.</numerusform>
         </translation>
     </message>
 </context>
@@ -6026,10 +6082,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>By</translation>
     </message>
     <message>
-        <source>Size</source>
-        <translation>Size</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <extracomment>Title of a column: why a change was made.</extracomment>
         <translation>Reason</translation>
@@ -6038,6 +6090,60 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%1, after a gap</source>
         <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
         <translation>%1, after a gap</translation>
+    </message>
+    <message>
+        <source>rollout waiting</source>
+        <translation>rollout waiting</translation>
+    </message>
+    <message>
+        <source>rollout running</source>
+        <translation>rollout running</translation>
+    </message>
+    <message>
+        <source>rollout promoted</source>
+        <translation>rollout promoted</translation>
+    </message>
+    <message>
+        <source>rollout rolled back</source>
+        <translation>rollout rolled back</translation>
+    </message>
+    <message>
+        <source>rollout aborted</source>
+        <translation>rollout aborted</translation>
+    </message>
+    <message>
+        <source>rollout superseded</source>
+        <translation>rollout superseded</translation>
+    </message>
+    <message>
+        <source>rollout rejected</source>
+        <translation>rollout rejected</translation>
+    </message>
+    <message>
+        <source>rollout not started</source>
+        <translation>rollout not started</translation>
+    </message>
+    <message>
+        <source>stored without a trial</source>
+        <translation>stored without a trial</translation>
+    </message>
+    <message>
+        <source>rollout, outcome unknown</source>
+        <translation>rollout, outcome unknown</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <extracomment>It is not known which keys a change has changed.</extracomment>
+        <translation>(not known)</translation>
+    </message>
+    <message>
+        <source>Changed keys</source>
+        <translation>Changed keys</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <extracomment>Title of a column: why a rollout has failed.</extracomment>
+        <translation>Cause</translation>
     </message>
 </context>
 <context>

@@ -687,6 +687,45 @@
     </message>
 </context>
 <context>
+    <name>nesoi::ChangeSearchBar</name>
+    <message>
+        <source>Key, such as pool.max</source>
+        <translation>Clave, como pool.max</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <translation>Autor</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Periodo</translation>
+    </message>
+    <message>
+        <source>Any time</source>
+        <translation>Cualquier fecha</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Hoy</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>Ayer</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Últimos 7 días</translation>
+    </message>
+    <message>
+        <source>Start of the time range</source>
+        <translation>Inicio del periodo</translation>
+    </message>
+    <message>
+        <source>End of the time range</source>
+        <translation>Fin del periodo</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ChangeSet</name>
     <message>
         <source>Order of the keys</source>
@@ -934,10 +973,6 @@
         <translation>Escribe los cambios de la lista en un archivo, también los más antiguos</translation>
     </message>
     <message>
-        <source>Filter by path, author or reason</source>
-        <translation>Filtrar por ruta, autor o motivo</translation>
-    </message>
-    <message>
         <source>&amp;Load All</source>
         <extracomment>Button: reads the whole history.</extracomment>
         <translation>Car&amp;gar todo</translation>
@@ -949,6 +984,15 @@
     <message>
         <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>Cada instancia cambia su host cuando recibe una configuración nueva</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Filtrar por ruta, autor, clave o motivo</translation>
+    </message>
+    <message>
+        <source>State at</source>
+        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <translation>Estado del</translation>
     </message>
 </context>
 <context>
@@ -5980,13 +6024,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln change(s) of hosts are left out.</source>
-        <translation>
-            <numerusform>Se omite %Ln cambio de hosts.</numerusform>
-            <numerusform>Se omiten %Ln cambios de hosts.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The history has %Ln gap(s): some versions are not kept.</source>
         <translation>
             <numerusform>El historial tiene %Ln laguna: algunas versiones no se conservan.</numerusform>
@@ -5998,6 +6035,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>
             <numerusform>%Ln nodo no es accesible y puede tener más cambios.</numerusform>
             <numerusform>%Ln nodos no son accesibles y pueden tener más cambios.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This node is too old to list changed keys and rollouts.</source>
+        <translation>Este nodo es demasiado antiguo para listar claves cambiadas y despliegues.</translation>
+    </message>
+    <message>
+        <source>The history has no rollouts here.</source>
+        <translation>El historial no tiene despliegues aquí.</translation>
+    </message>
+    <message>
+        <source>Changes of hosts are left out.</source>
+        <translation>Se omiten los cambios de hosts.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The keys of %Ln change(s) are not fully known.</source>
+        <translation>
+            <numerusform>No se conocen todas las claves de %Ln cambio.</numerusform>
+            <numerusform>No se conocen todas las claves de %Ln cambios.</numerusform>
         </translation>
     </message>
 </context>
@@ -6026,10 +6082,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Por</translation>
     </message>
     <message>
-        <source>Size</source>
-        <translation>Tamaño</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <extracomment>Title of a column: why a change was made.</extracomment>
         <translation>Motivo</translation>
@@ -6038,6 +6090,60 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%1, after a gap</source>
         <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
         <translation>%1, tras una laguna</translation>
+    </message>
+    <message>
+        <source>rollout waiting</source>
+        <translation>despliegue en espera</translation>
+    </message>
+    <message>
+        <source>rollout running</source>
+        <translation>despliegue en curso</translation>
+    </message>
+    <message>
+        <source>rollout promoted</source>
+        <translation>despliegue promovido</translation>
+    </message>
+    <message>
+        <source>rollout rolled back</source>
+        <translation>despliegue revertido</translation>
+    </message>
+    <message>
+        <source>rollout aborted</source>
+        <translation>despliegue abortado</translation>
+    </message>
+    <message>
+        <source>rollout superseded</source>
+        <translation>despliegue sustituido</translation>
+    </message>
+    <message>
+        <source>rollout rejected</source>
+        <translation>despliegue rechazado</translation>
+    </message>
+    <message>
+        <source>rollout not started</source>
+        <translation>despliegue no iniciado</translation>
+    </message>
+    <message>
+        <source>stored without a trial</source>
+        <translation>guardado sin prueba</translation>
+    </message>
+    <message>
+        <source>rollout, outcome unknown</source>
+        <translation>despliegue, resultado desconocido</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <extracomment>It is not known which keys a change has changed.</extracomment>
+        <translation>(desconocidas)</translation>
+    </message>
+    <message>
+        <source>Changed keys</source>
+        <translation>Claves cambiadas</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <extracomment>Title of a column: why a rollout has failed.</extracomment>
+        <translation>Causa</translation>
     </message>
 </context>
 <context>

@@ -687,6 +687,45 @@
     </message>
 </context>
 <context>
+    <name>nesoi::ChangeSearchBar</name>
+    <message>
+        <source>Key, such as pool.max</source>
+        <translation>Clé, par exemple pool.max</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <translation>Auteur</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Période</translation>
+    </message>
+    <message>
+        <source>Any time</source>
+        <translation>Toute période</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>Aujourd’hui</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>Hier</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>7 derniers jours</translation>
+    </message>
+    <message>
+        <source>Start of the time range</source>
+        <translation>Début de la période</translation>
+    </message>
+    <message>
+        <source>End of the time range</source>
+        <translation>Fin de la période</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ChangeSet</name>
     <message>
         <source>Order of the keys</source>
@@ -934,10 +973,6 @@
         <translation>Écrit les modifications de la liste dans un fichier, y compris les plus anciennes</translation>
     </message>
     <message>
-        <source>Filter by path, author or reason</source>
-        <translation>Filtrer par chemin, auteur ou motif</translation>
-    </message>
-    <message>
         <source>&amp;Load All</source>
         <extracomment>Button: reads the whole history.</extracomment>
         <translation>Tout char&amp;ger</translation>
@@ -949,6 +984,15 @@
     <message>
         <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>Chaque instance modifie son hôte quand elle reçoit une nouvelle configuration</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Filtrer par chemin, auteur, clé ou motif</translation>
+    </message>
+    <message>
+        <source>State at</source>
+        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <translation>État au</translation>
     </message>
 </context>
 <context>
@@ -5980,13 +6024,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln change(s) of hosts are left out.</source>
-        <translation>
-            <numerusform>%Ln modification d’hôtes est omise.</numerusform>
-            <numerusform>%Ln modifications d’hôtes sont omises.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The history has %Ln gap(s): some versions are not kept.</source>
         <translation>
             <numerusform>L’historique a %Ln lacune&#xa0;: certaines versions ne sont pas conservées.</numerusform>
@@ -5998,6 +6035,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>
             <numerusform>%Ln nœud est injoignable et peut avoir d’autres modifications.</numerusform>
             <numerusform>%Ln nœuds sont injoignables et peuvent avoir d’autres modifications.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This node is too old to list changed keys and rollouts.</source>
+        <translation>Ce nœud est trop ancien pour lister les clés modifiées et les déploiements.</translation>
+    </message>
+    <message>
+        <source>The history has no rollouts here.</source>
+        <translation>L’historique ne contient aucun déploiement ici.</translation>
+    </message>
+    <message>
+        <source>Changes of hosts are left out.</source>
+        <translation>Les modifications des hôtes sont omises.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The keys of %Ln change(s) are not fully known.</source>
+        <translation>
+            <numerusform>Les clés de %Ln modification ne sont pas toutes connues.</numerusform>
+            <numerusform>Les clés de %Ln modifications ne sont pas toutes connues.</numerusform>
         </translation>
     </message>
 </context>
@@ -6026,10 +6082,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Par</translation>
     </message>
     <message>
-        <source>Size</source>
-        <translation>Taille</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <extracomment>Title of a column: why a change was made.</extracomment>
         <translation>Motif</translation>
@@ -6038,6 +6090,60 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%1, after a gap</source>
         <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
         <translation>%1, après une lacune</translation>
+    </message>
+    <message>
+        <source>rollout waiting</source>
+        <translation>déploiement en attente</translation>
+    </message>
+    <message>
+        <source>rollout running</source>
+        <translation>déploiement en cours</translation>
+    </message>
+    <message>
+        <source>rollout promoted</source>
+        <translation>déploiement promu</translation>
+    </message>
+    <message>
+        <source>rollout rolled back</source>
+        <translation>retour arrière du déploiement</translation>
+    </message>
+    <message>
+        <source>rollout aborted</source>
+        <translation>déploiement interrompu</translation>
+    </message>
+    <message>
+        <source>rollout superseded</source>
+        <translation>déploiement remplacé</translation>
+    </message>
+    <message>
+        <source>rollout rejected</source>
+        <translation>déploiement rejeté</translation>
+    </message>
+    <message>
+        <source>rollout not started</source>
+        <translation>déploiement non démarré</translation>
+    </message>
+    <message>
+        <source>stored without a trial</source>
+        <translation>enregistré sans essai</translation>
+    </message>
+    <message>
+        <source>rollout, outcome unknown</source>
+        <translation>déploiement, résultat inconnu</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <extracomment>It is not known which keys a change has changed.</extracomment>
+        <translation>(inconnues)</translation>
+    </message>
+    <message>
+        <source>Changed keys</source>
+        <translation>Clés modifiées</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <extracomment>Title of a column: why a rollout has failed.</extracomment>
+        <translation>Cause</translation>
     </message>
 </context>
 <context>

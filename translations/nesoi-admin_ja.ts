@@ -679,6 +679,45 @@
     </message>
 </context>
 <context>
+    <name>nesoi::ChangeSearchBar</name>
+    <message>
+        <source>Key, such as pool.max</source>
+        <translation>キー（例: pool.max）</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <translation>変更者</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>期間</translation>
+    </message>
+    <message>
+        <source>Any time</source>
+        <translation>全期間</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>今日</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>昨日</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>過去 7 日間</translation>
+    </message>
+    <message>
+        <source>Start of the time range</source>
+        <translation>期間の開始</translation>
+    </message>
+    <message>
+        <source>End of the time range</source>
+        <translation>期間の終了</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ChangeSet</name>
     <message>
         <source>Order of the keys</source>
@@ -925,10 +964,6 @@
         <translation>一覧の変更を、古いものも含めてファイルに書き出します</translation>
     </message>
     <message>
-        <source>Filter by path, author or reason</source>
-        <translation>パス、変更者、理由で絞り込み</translation>
-    </message>
-    <message>
         <source>&amp;Load All</source>
         <extracomment>Button: reads the whole history.</extracomment>
         <translation>すべて読み込む(&amp;L)</translation>
@@ -940,6 +975,15 @@
     <message>
         <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>各インスタンスは、新しい設定を受け取ると自身のホストを変更します</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>パス、変更者、キー、理由で絞り込み</translation>
+    </message>
+    <message>
+        <source>State at</source>
+        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <translation>比較する時点</translation>
     </message>
 </context>
 <context>
@@ -5884,12 +5928,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln change(s) of hosts are left out.</source>
-        <translation>
-            <numerusform>ホストの変更 %Ln 件は除外されています。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The history has %Ln gap(s): some versions are not kept.</source>
         <translation>
             <numerusform>履歴に %Ln 箇所の欠落があります: 一部のバージョンは保持されていません。</numerusform>
@@ -5899,6 +5937,24 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%Ln node(s) cannot be reached, and may have more changes.</source>
         <translation>
             <numerusform>%Ln 台のノードに接続できません。そこにほかの変更がある可能性があります。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This node is too old to list changed keys and rollouts.</source>
+        <translation>このノードは古いため、変更されたキーとロールアウトを一覧表示できません。</translation>
+    </message>
+    <message>
+        <source>The history has no rollouts here.</source>
+        <translation>ここにはロールアウトの履歴がありません。</translation>
+    </message>
+    <message>
+        <source>Changes of hosts are left out.</source>
+        <translation>ホストの変更は省略されています。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The keys of %Ln change(s) are not fully known.</source>
+        <translation>
+            <numerusform>%Ln 件の変更はキーの一部が不明です。</numerusform>
         </translation>
     </message>
 </context>
@@ -5927,10 +5983,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>変更者</translation>
     </message>
     <message>
-        <source>Size</source>
-        <translation>サイズ</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <extracomment>Title of a column: why a change was made.</extracomment>
         <translation>理由</translation>
@@ -5939,6 +5991,60 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%1, after a gap</source>
         <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
         <translation>%1 (欠落の後)</translation>
+    </message>
+    <message>
+        <source>rollout waiting</source>
+        <translation>ロールアウト待機中</translation>
+    </message>
+    <message>
+        <source>rollout running</source>
+        <translation>ロールアウト実行中</translation>
+    </message>
+    <message>
+        <source>rollout promoted</source>
+        <translation>ロールアウト昇格済み</translation>
+    </message>
+    <message>
+        <source>rollout rolled back</source>
+        <translation>ロールバック済み</translation>
+    </message>
+    <message>
+        <source>rollout aborted</source>
+        <translation>ロールアウト中止</translation>
+    </message>
+    <message>
+        <source>rollout superseded</source>
+        <translation>ロールアウト置き換え済み</translation>
+    </message>
+    <message>
+        <source>rollout rejected</source>
+        <translation>ロールアウト却下</translation>
+    </message>
+    <message>
+        <source>rollout not started</source>
+        <translation>ロールアウト開始失敗</translation>
+    </message>
+    <message>
+        <source>stored without a trial</source>
+        <translation>試行なしで保存</translation>
+    </message>
+    <message>
+        <source>rollout, outcome unknown</source>
+        <translation>ロールアウト（結果不明）</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <extracomment>It is not known which keys a change has changed.</extracomment>
+        <translation>（不明）</translation>
+    </message>
+    <message>
+        <source>Changed keys</source>
+        <translation>変更されたキー</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <extracomment>Title of a column: why a rollout has failed.</extracomment>
+        <translation>原因</translation>
     </message>
 </context>
 <context>

@@ -687,6 +687,45 @@
     </message>
 </context>
 <context>
+    <name>nesoi::ChangeSearchBar</name>
+    <message>
+        <source>Key, such as pool.max</source>
+        <translation>Nyckel, till exempel pool.max</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <translation>Författare</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Tidsintervall</translation>
+    </message>
+    <message>
+        <source>Any time</source>
+        <translation>När som helst</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>I dag</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>I går</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Senaste 7 dagarna</translation>
+    </message>
+    <message>
+        <source>Start of the time range</source>
+        <translation>Tidsintervallets början</translation>
+    </message>
+    <message>
+        <source>End of the time range</source>
+        <translation>Tidsintervallets slut</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ChangeSet</name>
     <message>
         <source>Order of the keys</source>
@@ -934,10 +973,6 @@
         <translation>Skriver de listade ändringarna till en fil, även de äldre</translation>
     </message>
     <message>
-        <source>Filter by path, author or reason</source>
-        <translation>Filtrera på sökväg, användare eller anledning</translation>
-    </message>
-    <message>
         <source>&amp;Load All</source>
         <extracomment>Button: reads the whole history.</extracomment>
         <translation>&amp;Läs in alla</translation>
@@ -949,6 +984,15 @@
     <message>
         <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>Varje instans ändrar sin värd när den får en ny konfiguration</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>Filtrera på sökväg, författare, nyckel eller anledning</translation>
+    </message>
+    <message>
+        <source>State at</source>
+        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <translation>Läget den</translation>
     </message>
 </context>
 <context>
@@ -5980,13 +6024,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln change(s) of hosts are left out.</source>
-        <translation>
-            <numerusform>%Ln ändring av värdar är dold.</numerusform>
-            <numerusform>%Ln ändringar av värdar är dolda.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The history has %Ln gap(s): some versions are not kept.</source>
         <translation>
             <numerusform>Historiken har %Ln lucka: vissa versioner finns inte sparade.</numerusform>
@@ -5998,6 +6035,25 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>
             <numerusform>%Ln nod kan inte nås och kan ha fler ändringar.</numerusform>
             <numerusform>%Ln noder kan inte nås och kan ha fler ändringar.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This node is too old to list changed keys and rollouts.</source>
+        <translation>Noden är för gammal för att lista ändrade nycklar och utrullningar.</translation>
+    </message>
+    <message>
+        <source>The history has no rollouts here.</source>
+        <translation>Historiken har inga utrullningar här.</translation>
+    </message>
+    <message>
+        <source>Changes of hosts are left out.</source>
+        <translation>Ändringar av värdar är utelämnade.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The keys of %Ln change(s) are not fully known.</source>
+        <translation>
+            <numerusform>Alla nycklar i %Ln ändring är inte kända.</numerusform>
+            <numerusform>Alla nycklar i %Ln ändringar är inte kända.</numerusform>
         </translation>
     </message>
 </context>
@@ -6026,10 +6082,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Av</translation>
     </message>
     <message>
-        <source>Size</source>
-        <translation>Storlek</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <extracomment>Title of a column: why a change was made.</extracomment>
         <translation>Anledning</translation>
@@ -6038,6 +6090,60 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%1, after a gap</source>
         <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
         <translation>%1, efter en lucka</translation>
+    </message>
+    <message>
+        <source>rollout waiting</source>
+        <translation>utrullning väntar</translation>
+    </message>
+    <message>
+        <source>rollout running</source>
+        <translation>utrullning pågår</translation>
+    </message>
+    <message>
+        <source>rollout promoted</source>
+        <translation>utrullning släppt till alla</translation>
+    </message>
+    <message>
+        <source>rollout rolled back</source>
+        <translation>utrullning tillbakarullad</translation>
+    </message>
+    <message>
+        <source>rollout aborted</source>
+        <translation>utrullning avbruten</translation>
+    </message>
+    <message>
+        <source>rollout superseded</source>
+        <translation>utrullning ersatt</translation>
+    </message>
+    <message>
+        <source>rollout rejected</source>
+        <translation>utrullning avvisad</translation>
+    </message>
+    <message>
+        <source>rollout not started</source>
+        <translation>utrullning inte startad</translation>
+    </message>
+    <message>
+        <source>stored without a trial</source>
+        <translation>sparad utan prov</translation>
+    </message>
+    <message>
+        <source>rollout, outcome unknown</source>
+        <translation>utrullning, okänt resultat</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <extracomment>It is not known which keys a change has changed.</extracomment>
+        <translation>(okända)</translation>
+    </message>
+    <message>
+        <source>Changed keys</source>
+        <translation>Ändrade nycklar</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <extracomment>Title of a column: why a rollout has failed.</extracomment>
+        <translation>Orsak</translation>
     </message>
 </context>
 <context>

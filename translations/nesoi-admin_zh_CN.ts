@@ -679,6 +679,45 @@
     </message>
 </context>
 <context>
+    <name>nesoi::ChangeSearchBar</name>
+    <message>
+        <source>Key, such as pool.max</source>
+        <translation>键，例如 pool.max</translation>
+    </message>
+    <message>
+        <source>Author</source>
+        <translation>作者</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>时间范围</translation>
+    </message>
+    <message>
+        <source>Any time</source>
+        <translation>任何时间</translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>今天</translation>
+    </message>
+    <message>
+        <source>Yesterday</source>
+        <translation>昨天</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>最近 7 天</translation>
+    </message>
+    <message>
+        <source>Start of the time range</source>
+        <translation>时间范围的起点</translation>
+    </message>
+    <message>
+        <source>End of the time range</source>
+        <translation>时间范围的终点</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ChangeSet</name>
     <message>
         <source>Order of the keys</source>
@@ -925,10 +964,6 @@
         <translation>将列出的更改写入文件，包括较早的更改</translation>
     </message>
     <message>
-        <source>Filter by path, author or reason</source>
-        <translation>按路径、操作者或原因筛选</translation>
-    </message>
-    <message>
         <source>&amp;Load All</source>
         <extracomment>Button: reads the whole history.</extracomment>
         <translation>全部加载(&amp;L)</translation>
@@ -940,6 +975,15 @@
     <message>
         <source>Each instance updates its host record when it gets a new configuration</source>
         <translation>每个实例收到新配置时都会更改其主机</translation>
+    </message>
+    <message>
+        <source>Filter by path, author, key or reason</source>
+        <translation>按路径、作者、键或原因筛选</translation>
+    </message>
+    <message>
+        <source>State at</source>
+        <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
+        <translation>比较时间点</translation>
     </message>
 </context>
 <context>
@@ -5884,12 +5928,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln change(s) of hosts are left out.</source>
-        <translation>
-            <numerusform>已略过 %Ln 处主机更改。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The history has %Ln gap(s): some versions are not kept.</source>
         <translation>
             <numerusform>历史记录有 %Ln 处缺失：部分版本未保留。</numerusform>
@@ -5899,6 +5937,24 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%Ln node(s) cannot be reached, and may have more changes.</source>
         <translation>
             <numerusform>%Ln 个节点无法连接，其中可能还有更多更改。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This node is too old to list changed keys and rollouts.</source>
+        <translation>此节点版本过旧，无法列出更改的键和灰度发布。</translation>
+    </message>
+    <message>
+        <source>The history has no rollouts here.</source>
+        <translation>此处的历史记录中没有灰度发布。</translation>
+    </message>
+    <message>
+        <source>Changes of hosts are left out.</source>
+        <translation>已省略主机的更改。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The keys of %Ln change(s) are not fully known.</source>
+        <translation>
+            <numerusform>%Ln 项更改的键不完全可知。</numerusform>
         </translation>
     </message>
 </context>
@@ -5927,10 +5983,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>操作者</translation>
     </message>
     <message>
-        <source>Size</source>
-        <translation>大小</translation>
-    </message>
-    <message>
         <source>Reason</source>
         <extracomment>Title of a column: why a change was made.</extracomment>
         <translation>原因</translation>
@@ -5939,6 +5991,60 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>%1, after a gap</source>
         <extracomment>%1: what happened to a resource, such as &quot;changed&quot;. The version before is missing in the history.</extracomment>
         <translation>%1（此前有缺失）</translation>
+    </message>
+    <message>
+        <source>rollout waiting</source>
+        <translation>灰度发布等待中</translation>
+    </message>
+    <message>
+        <source>rollout running</source>
+        <translation>灰度发布进行中</translation>
+    </message>
+    <message>
+        <source>rollout promoted</source>
+        <translation>已全量发布</translation>
+    </message>
+    <message>
+        <source>rollout rolled back</source>
+        <translation>灰度发布已回滚</translation>
+    </message>
+    <message>
+        <source>rollout aborted</source>
+        <translation>灰度发布已中止</translation>
+    </message>
+    <message>
+        <source>rollout superseded</source>
+        <translation>灰度发布已被取代</translation>
+    </message>
+    <message>
+        <source>rollout rejected</source>
+        <translation>灰度发布被拒绝</translation>
+    </message>
+    <message>
+        <source>rollout not started</source>
+        <translation>灰度发布未能开始</translation>
+    </message>
+    <message>
+        <source>stored without a trial</source>
+        <translation>未经试用即保存</translation>
+    </message>
+    <message>
+        <source>rollout, outcome unknown</source>
+        <translation>灰度发布，结果未知</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <extracomment>It is not known which keys a change has changed.</extracomment>
+        <translation>（未知）</translation>
+    </message>
+    <message>
+        <source>Changed keys</source>
+        <translation>更改的键</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <extracomment>Title of a column: why a rollout has failed.</extracomment>
+        <translation>起因</translation>
     </message>
 </context>
 <context>

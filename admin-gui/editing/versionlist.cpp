@@ -3,6 +3,7 @@
 
 #include "editing/versionlist.h"
 
+#include "config/changedkeys.h"
 #include "shell/language/keeptranslated.h"
 
 #include <QHeaderView>
@@ -25,7 +26,7 @@ constexpr int rowsAtFirst = 100;
 constexpr int rowsAtOnce = 1000; // Maximum of GET /history.
 constexpr int maxRowsUnasked = 5000; // If nearly all rows are hidden, the list reads up to these to find others.
 
-/// The history does not tell what has changed in a host. But its own reports have no reason.
+/// Compat(0.2.0): These nodes do not leave out the reports of hosts, which have no reason.
 bool isMadeByHost(const ShownVersion &version)
 {
     return version.path.kind() == ResourcePath::Kind::Host && version.reason.isEmpty();
@@ -49,9 +50,11 @@ VersionList::VersionList(ClusterClient &client, QWidget *parent)
     header()->setStretchLastSection(false);
     header()->setResizeContentsPrecision(0);
     header()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    header()->setSectionResizeMode(VersionModel::Resource, QHeaderView::Stretch);
+    header()->setSectionResizeMode(VersionModel::Keys, QHeaderView::Stretch);
     header()->setSectionResizeMode(VersionModel::Reason, QHeaderView::Stretch);
-    setShowsHosts(false);
+    header()->setSectionResizeMode(VersionModel::Cause, QHeaderView::Stretch);
+    hideColumn(VersionModel::Cause);
+    setSearch({});
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(500ms);
     connect(&m_refresh, &QTimer::timeout, this, &VersionList::readChanges);
@@ -59,6 +62,7 @@ VersionList::VersionList(ClusterClient &client, QWidget *parent)
         if (isVisible() && !m_refresh.isActive())
             m_refresh.start();
     };
+    connect(&m_poll, &QTimer::timeout, this, readSoon);
     connect(&client, &ClusterClient::reloadNeeded, this, readSoon);
     connect(&client, &ClusterClient::changed, this, readSoon);
     connect(&client, &ClusterClient::collectionChanged, this, readSoon);
@@ -90,8 +94,44 @@ void VersionList::setFilter(const QString &text)
 void VersionList::setShowsHosts(bool showsHosts)
 {
     m_showsHosts = showsHosts;
-    m_rows->setCondition([this](int row) { return m_showsHosts || !isMadeByHost(m_versions->at(row)); });
+    restart();
+}
+
+void VersionList::showRollouts()
+{
+    m_showsRollouts = true;
+    m_poll.start(3s);
+    restart();
+}
+
+void VersionList::showOnlyRollouts()
+{
+    m_showsChanges = false;
+    hideColumn(VersionModel::Resource);
+    showColumn(VersionModel::Cause);
+    showRollouts();
+}
+
+void VersionList::setSearch(const VersionSearch &search)
+{
+    m_search = search;
+    m_rows->setCondition([this](int row) { return isWanted(m_versions->at(row)); });
     readOn();
+}
+
+/// Returns whether a version meets all conditions that do not depend on its keys.
+bool VersionList::isInScope(const ShownVersion &version) const
+{
+    return (m_showsChanges || version.rollout) && (m_showsHosts || !isMadeByHost(version))
+        && version.updatedAt >= m_search.since && version.updatedAt < m_search.until
+        && (m_search.author.isEmpty() || version.by.contains(m_search.author, Qt::CaseInsensitive));
+}
+
+bool VersionList::isWanted(const ShownVersion &version) const
+{
+    const auto matches
+        = [wanted = m_search.key.toStdString()](const QString &key) { return isKeyWanted(key.toStdString(), wanted); };
+    return isInScope(version) && (m_search.key.isEmpty() || std::ranges::any_of(version.keys, matches));
 }
 
 void VersionList::setPaused(bool isPaused)
@@ -127,9 +167,14 @@ void VersionList::reportSelection()
 
 // ---- What is missing
 
+bool VersionList::needsOlder() const
+{
+    return m_versions->hasOlder() && m_versions->versions().last().updatedAt >= m_search.since;
+}
+
 bool VersionList::isComplete() const
 {
-    return m_isRead && m_failure.isEmpty() && m_gap.isEmpty() && !m_versions->hasOlder();
+    return m_isRead && m_failure.isEmpty() && m_gap.isEmpty() && !needsOlder();
 }
 
 QString VersionList::summary() const
@@ -139,6 +184,9 @@ QString VersionList::summary() const
         return tr("The history could not be read. %1").arg(m_failure);
     if (!m_isRead || isReading())
         return tr("Reading the history: %Ln change(s) so far…", nullptr, count);
+    if (!m_showsChanges && m_rows->rowCount() == 0)
+        return m_isOldNode ? tr("This node is too old to list changed keys and rollouts.")
+                           : tr("The history has no rollouts here.");
     if (!isComplete())
         return tr("Only the newest %Ln change(s) have been read.", nullptr, count);
     if (m_rows->rowCount() < count)
@@ -151,8 +199,14 @@ QStringList VersionList::caveats() const
 {
     QStringList caveats;
     const QList<ShownVersion> &all = m_versions->versions();
-    if (const auto hidden = m_showsHosts ? 0 : std::ranges::count_if(all, isMadeByHost))
-        caveats << tr("%Ln change(s) of hosts are left out.", nullptr, static_cast<int>(hidden));
+    if (!m_showsHosts && (m_path.size() <= 1 || m_path.startsWith("/srv")))
+        caveats << tr("Changes of hosts are left out.");
+    const auto lacksKeys = [this](const ShownVersion &version) { return !version.hasAllKeys && isInScope(version); };
+    const bool needsKeys = !m_search.key.isEmpty() || !m_rows->filter().isEmpty();
+    if (m_isOldNode)
+        caveats << tr("This node is too old to list changed keys and rollouts.");
+    else if (const auto unknown = needsKeys ? std::ranges::count_if(all, lacksKeys) : 0)
+        caveats << tr("The keys of %Ln change(s) are not fully known.", nullptr, static_cast<int>(unknown));
     if (const auto gaps = std::ranges::count_if(all, &ShownVersion::followsGap))
         caveats << tr("The history has %Ln gap(s): some versions are not kept.", nullptr, static_cast<int>(gaps));
     const auto isSilent = [](const MemberStatus &member) {
@@ -176,6 +230,7 @@ void VersionList::restart()
     m_request.cancel();
     m_isRead = false;
     m_gap.clear();
+    m_fresh.clear();
     m_failure.clear();
     m_versions->clear();
     for (const auto &done : std::exchange(m_waiting, {}))
@@ -208,8 +263,10 @@ void VersionList::readOn()
     if (!m_request.isActive() && m_failure.isEmpty()) {
         if (!m_gap.isEmpty())
             read(m_gap);
-        else if (hasFewRows || !m_waiting.isEmpty() || !m_rows->filter().isEmpty())
+        else if (hasFewRows || !m_waiting.isEmpty() || !m_rows->filter().isEmpty() || m_search != VersionSearch())
             readOlder();
+        if (!m_request.isActive())
+            rereadOlderRollout();
     }
     Q_EMIT summaryChanged();
     if (m_request.isActive())
@@ -220,18 +277,37 @@ void VersionList::readOn()
 
 void VersionList::readOlder()
 {
-    if (m_versions->hasOlder() && !m_request.isActive())
+    if (needsOlder() && !m_request.isActive())
         read(m_versions->versions().last().etag);
 }
 
-void VersionList::read(const QByteArray &before)
+/// A rollout keeps its place in the list when its state changes. So the newest page does not show each such change.
+void VersionList::rereadOlderRollout()
 {
-    ApiRequest request{.path = "/history"};
-    request.query.append({"limit", QByteArray::number(before.isEmpty() ? rowsAtFirst : rowsAtOnce)});
+    const QList<ShownVersion> &all = m_versions->versions();
+    const QByteArray fresh = std::exchange(m_fresh, {});
+    const auto stale = std::ranges::find_if(all, [&fresh](const ShownVersion &version) {
+        return version.rollout && version.rollout->isInProgress() && version.etag < fresh;
+    });
+    if (stale != all.end() && stale != all.begin())
+        read((stale - 1)->etag, true);
+}
+
+void VersionList::read(const QByteArray &before, bool isRepeated)
+{
+    ApiRequest request{.path = "/history",
+                       .query = {{"keys", "true"},
+                                 {"hosts", m_showsHosts ? "true" : "false"},
+                                 {"rollouts",
+                                  !m_showsChanges       ? "only"
+                                      : m_showsRollouts ? "true"
+                                                        : "false"}}};
+    request.query.append({"limit", QByteArray::number(before.isEmpty() || isRepeated ? rowsAtFirst : rowsAtOnce)});
     if (!m_path.isEmpty())
         request.query.append({"path", m_path});
     if (!before.isEmpty())
         request.query.append({"before", before});
+    m_isRefreshing = m_isRead && (before.isEmpty() || isRepeated);
     m_request
         = m_client.send(request, this, [this, before](const ApiResponse &response) { processPage(before, response); });
     if (!m_isRead)
@@ -242,6 +318,10 @@ void VersionList::processPage(const QByteArray &before, const ApiResponse &respo
 {
     const auto page = response.ok() ? parseVersions(response.body) : std::nullopt;
     m_failure = page ? QString() : response.reason();
+    if (page && !page->isEmpty()) {
+        m_isOldNode = !response.body.contains(R"("keys":)");
+        m_fresh = page->last().etag;
+    }
     if (page)
         addPage(before, *page, response.hasNext);
     readOn();

@@ -11,10 +11,21 @@
 #include <QTreeView>
 
 #include <functional>
+#include <limits>
 #include <utility>
 
 namespace nesoi
 {
+
+/// Selects changes. The default selects all.
+struct VersionSearch {
+    QString key{}; ///< As for isKeyWanted().
+    QString author{}; ///< A part of the name.
+    qint64 since = 0; ///< In microseconds since 1970.
+    qint64 until = std::numeric_limits<qint64>::max(); ///< This time is not included.
+
+    bool operator==(const VersionSearch &) const = default;
+};
 
 /// Lists versions of resources, the newest first. It follows changes, and reads older versions when the user scrolls to
 /// the end. While there is a filter, it reads all.
@@ -27,20 +38,25 @@ public:
 
     /// Shows only versions at this path, as for GET /history. Empty: all.
     void setPath(const QByteArray &path);
-    /// Shows only versions whose path, author or reason contains all words of the text.
+    /// Shows only versions whose path, author, keys or reason contain all words of the text.
     void setFilter(const QString &text);
+    void setSearch(const VersionSearch &search);
+    /// Adds a row for each rollout and each proposal.
+    void showRollouts();
+    void showOnlyRollouts(); ///< For the path of one application.
     /// Shows or hides the changes that hosts make themselves: each instance reports a new configuration with them.
     void setShowsHosts(bool showsHosts);
     /// Stops to follow changes, or continues.
     void setPaused(bool isPaused);
+    void readChanges(); ///< Reads the newest versions again, if the list is visible.
     /// Reads all older versions. Calls done when it has them, or has failed: isComplete() tells which.
     void readAll(std::function<void()> done = [] {});
 
     [[nodiscard]] FilterModel &rows() const { return *m_rows; } ///< The rows that are shown.
     [[nodiscard]] const ShownVersion &version(int row) const; ///< row: of rows().
     [[nodiscard]] QList<ShownVersion> selectedVersions() const; ///< Returns them in the order of the list.
-    [[nodiscard]] bool isComplete() const; ///< Returns whether all versions were read.
-    [[nodiscard]] bool isReading() const { return !isComplete() && m_request.isActive(); }
+    [[nodiscard]] bool isComplete() const; ///< Returns whether all versions in the time range were read.
+    [[nodiscard]] bool isReading() const { return !isComplete() && m_request.isActive() && !m_isRefreshing; }
     [[nodiscard]] QString summary() const; ///< Says how many changes are listed, or why they are not all.
     [[nodiscard]] QStringList caveats() const; ///< Says what is missing even if all versions were read.
 
@@ -52,12 +68,15 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
+    [[nodiscard]] bool isInScope(const ShownVersion &version) const;
+    [[nodiscard]] bool isWanted(const ShownVersion &version) const;
+    [[nodiscard]] bool needsOlder() const;
     void restart();
+    void rereadOlderRollout();
     void reportSelection();
-    void readChanges();
     void readOn();
     void readOlder();
-    void read(const QByteArray &before);
+    void read(const QByteArray &before, bool isRepeated = false);
     void processPage(const QByteArray &before, const ApiResponse &response);
     void addPage(const QByteArray &before, const QList<ShownVersion> &page, bool hasMore);
 
@@ -66,10 +85,17 @@ private:
     FilterModel *m_rows;
     RequestHandle m_request;
     QTimer m_refresh; ///< Several changes cause only one request.
+    QTimer m_poll; ///< Rollouts cause no events.
+    VersionSearch m_search;
+    QByteArray m_fresh{}; ///< The versions down to this one were just read again. Empty: no more need that.
     QByteArray m_path{};
     bool m_isRead = false; ///< The first page has arrived.
+    bool m_isRefreshing = false; ///< The request only keeps the rows up to date.
     bool m_isPaused = false;
     bool m_showsHosts = false;
+    bool m_showsRollouts = false;
+    bool m_showsChanges = true;
+    bool m_isOldNode = false; ///< Compat(0.2.0): It tells neither keys nor rollouts.
     QString m_failure{}; ///< Why the last request has failed.
     QList<std::function<void()>> m_waiting; ///< The arguments of readAll().
     /// The selected versions and the newest version of their resource at the last selectionRead().

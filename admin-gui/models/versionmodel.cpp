@@ -4,7 +4,9 @@
 #include "models/versionmodel.h"
 
 #include "models/changemodel.h"
+#include "models/hostmodel.h"
 
+#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -20,6 +22,50 @@ namespace nesoi
 namespace
 {
 
+std::optional<ShownRollout> parseShownRollout(const QJsonValue &value)
+{
+    if (!value.isObject())
+        return std::nullopt;
+    const QJsonValue failure = value["failure"_L1];
+    return ShownRollout{value["state"_L1].toString(), value["base_tag"_L1].toString().toLatin1(),
+                        failure["host"_L1].toString(value["rejected_by"_L1].toString()),
+                        failure["cause"_L1].toString().toUtf8(),
+                        failure["detail"_L1].toString(value["detail"_L1].toString()).toUtf8()};
+}
+
+QString shownRolloutText(const ShownRollout &rollout)
+{
+    const QHash<QString, QString> texts{
+        {u"waiting"_s, VersionModel::tr("rollout waiting")},
+        {u"running"_s, VersionModel::tr("rollout running")},
+        {u"promoting"_s, VersionModel::tr("rollout running")},
+        {u"promoted"_s, VersionModel::tr("rollout promoted")},
+        {u"taken-back"_s, VersionModel::tr("rollout rolled back")},
+        {u"aborted"_s, VersionModel::tr("rollout aborted")},
+        {u"superseded"_s, VersionModel::tr("rollout superseded")},
+        {u"rejected"_s, VersionModel::tr("rollout rejected")},
+        {u"failed"_s, VersionModel::tr("rollout not started")},
+        {u"stored"_s, VersionModel::tr("stored without a trial")},
+    };
+    return texts.value(rollout.state, VersionModel::tr("rollout, outcome unknown"));
+}
+
+QString versionClockText(const ShownVersion &version)
+{
+    const QDateTime time = QDateTime::fromMSecsSinceEpoch(version.updatedAt / 1000);
+    return QLocale().toString(time, QLocale::ShortFormat);
+}
+
+QString versionKeysText(const ShownVersion &version)
+{
+    constexpr qsizetype maxShown = 20;
+    if (version.keys.isEmpty() && !version.hasAllKeys)
+        //: It is not known which keys a change has changed.
+        return VersionModel::tr("(not known)");
+    return version.keys.mid(0, maxShown).join(u", "_s)
+        + (version.keys.size() > maxShown || !version.hasAllKeys ? u", …"_s : QString());
+}
+
 std::optional<ShownVersion> parseVersion(const QJsonObject &object)
 {
     const auto change = parseChangeEvent(object["event"_L1].toString().toLatin1(), object);
@@ -31,7 +77,10 @@ std::optional<ShownVersion> parseVersion(const QJsonObject &object)
                         object["by"_L1].toString(),
                         object["size"_L1].toInteger(),
                         object["reason"_L1].toString(),
-                        object["follows_gap"_L1].toBool()};
+                        object["follows_gap"_L1].toBool(),
+                        object["keys"_L1].toVariant().toStringList(),
+                        object.contains("keys"_L1) && !object["keys_incomplete"_L1].toBool(),
+                        parseShownRollout(object["rollout"_L1])};
 }
 
 } // namespace
@@ -53,23 +102,39 @@ std::optional<QList<ShownVersion>> parseVersions(const QByteArray &json)
 VersionModel::VersionModel(QObject *parent)
     : RowModel(parent)
 {
-    const auto size = [](const ShownVersion &row) {
-        return row.kind == ChangeEvent::Kind::Deleted ? QString() : QLocale().formattedDataSize(row.size);
+    const auto resource = [](const ShownVersion &row) {
+        return QString::fromLatin1((row.rollout ? row.path.subject() : row.path).text());
     };
-    addAgeColumn(QT_TR_NOOP("Time"), &ShownVersion::updatedAt);
-    addColumn({QT_TR_NOOP("Resource"), [](const ShownVersion &row) { return QString::fromLatin1(row.path.text()); }});
+    addColumn({QT_TR_NOOP("Time"), versionClockText, &ShownVersion::updatedAt,
+               [](const ShownVersion &row) { return timeText(row.updatedAt); }});
+    addColumn({QT_TR_NOOP("Resource"), resource});
     addColumn({QT_TR_NOOP("Change"), changeText});
     //: Title of a column: who made a change.
     addColumn({QT_TR_NOOP("By"), &ShownVersion::by});
+    addColumn({QT_TR_NOOP("Changed keys"), versionKeysText});
     //: Title of a column: why a change was made.
     addColumn({QT_TR_NOOP("Reason"), &ShownVersion::reason});
-    addColumn({.title = QT_TR_NOOP("Size"), .text = size, .isNumber = true});
+    //: Title of a column: why a rollout has failed.
+    addColumn({QT_TR_NOOP("Cause"), causeText});
     setRole(PathRole, [](const ShownVersion &row) { return row.path.text(); });
     setRole(StateRole, [](const ShownVersion &row) { return static_cast<int>(row.kind); });
 }
 
+QString VersionModel::causeText(const ShownVersion &version)
+{
+    const ShownRollout rollout = version.rollout.value_or(ShownRollout());
+    const bool isOfHost = !rollout.cause.isEmpty() && !rollout.source.isEmpty();
+    QStringList parts{rollout.source,
+                      isOfHost ? instanceFailureText(rollout.cause, rollout.detail)
+                               : QString::fromUtf8(rollout.detail)};
+    parts.removeAll(QString());
+    return parts.join(u": "_s);
+}
+
 QString VersionModel::changeText(const ShownVersion &version)
 {
+    if (version.rollout)
+        return shownRolloutText(*version.rollout);
     const QString kind = changeKindText(version.kind);
     if (version.isOverwritten)
         //: %1: what happened to a resource, such as "changed". Another user changed it at the same time and won.
@@ -117,7 +182,8 @@ bool VersionModel::matches(int row, QByteArrayView folded) const
 {
     const ShownVersion &version = m_rows.at(row);
     return containsFolded(version.path.text(), folded) || containsFolded(version.by.toUtf8(), folded)
-        || version.reason.toLower().toUtf8().contains(folded);
+        || version.reason.toLower().toUtf8().contains(folded)
+        || version.keys.join(u' ').toLower().toUtf8().contains(folded);
 }
 
 } // namespace nesoi

@@ -8,11 +8,27 @@
 
 #include <QList>
 #include <QString>
+#include <QStringList>
 
 #include <optional>
 
 namespace nesoi
 {
+
+/// How far a rollout or a proposal has come, as GET /history describes it.
+struct ShownRollout {
+    QString state{}; ///< Such as "taken-back".
+    QByteArray base{}; ///< ETag of the version of the application that it replaces.
+    QString source{}; ///< The host that has failed, or who has rejected it.
+    QByteArray cause{};
+    QByteArray detail{};
+
+    [[nodiscard]] bool isInProgress() const
+    {
+        return state == u"waiting" || state == u"running" || state == u"promoting";
+    }
+    bool operator==(const ShownRollout &) const = default;
+};
 
 /// A version of a resource, as GET /history describes it. Here, deletions have an ETag as well.
 struct ShownVersion : ChangeEvent {
@@ -22,6 +38,9 @@ struct ShownVersion : ChangeEvent {
     qint64 size = 0; ///< Of the text, in bytes.
     QString reason{}; ///< Why the change was made. Empty: none was given.
     bool followsGap = false; ///< The version before this one is not kept.
+    QStringList keys{}; ///< Those whose values have changed.
+    bool hasAllKeys = false;
+    std::optional<ShownRollout> rollout{}; ///< Nothing if the version is an ordinary change.
 
     /// Returns the ETag of the text that a user wants back: this one, or the one that was deleted.
     [[nodiscard]] const QByteArray &restorable() const { return kind == Kind::Deleted ? replaces : etag; }
@@ -51,7 +70,7 @@ public:
     /// If more versions than these are new at once, all older ones are removed instead of reading what is between.
     static constexpr int maxNewRows = 10'000;
 
-    enum Column : quint8 { Time, Resource, What, By, Reason, Size, ColumnCount };
+    enum Column : quint8 { Time, Resource, What, By, Keys, Reason, Cause, ColumnCount };
 
     explicit VersionModel(QObject *parent = nullptr);
 
@@ -65,7 +84,9 @@ public:
     /// Returns the ETag of the newest version of this resource; empty if there is none.
     [[nodiscard]] QByteArray newestOf(const ResourcePath &path) const;
 
-    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override; ///< By path, author and reason.
+    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override; ///< By path, author, key and reason.
+    /// Returns why a rollout has failed or was rejected; otherwise an empty text.
+    [[nodiscard]] static QString causeText(const ShownVersion &version);
 
 private:
     [[nodiscard]] static QString changeText(const ShownVersion &version);

@@ -4,11 +4,11 @@
 #include "applicationfiles.h"
 #include "editor/diffview.h"
 #include "editor/pane/codepane.h"
-#include "models/changemodel.h"
 #include "pages/changes/changespage.h"
 #include "pages/compare/comparedialog.h"
 #include "pagewindow.h"
 #include "planreview.h"
+#include "shell/language/languageswitch.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
@@ -17,6 +17,8 @@
 #include <QJsonDocument>
 #include <QLabel>
 #include <QLineEdit>
+#include <QScopeGuard>
+#include <QSettings>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTreeWidget>
@@ -79,6 +81,7 @@ struct Fixture : PageWindow {
         const auto *label = page->findChild<QLabel *>(name);
         return waitFor([&] { return label->isVisible() && label->text().contains(part); });
     }
+    void type(const QString &field, const QString &text) const { page->findChild<QLineEdit *>(field)->setText(text); }
     [[nodiscard]] QString diffText() const
     {
         QString text;
@@ -114,7 +117,9 @@ private Q_SLOTS:
     void aSchemaIsRestored();
     void gapsAreNamed();
     void anUnreadHistoryIsNotCalledEmpty();
-    void recentChangesBeginWithTheHistory();
+    void aKeyIsFoundByAuthorAndTime();
+    void aRolloutIsOneRowWithItsOutcome();
+    void datesFollowTheLanguage();
     void anEarlierTimeIsComparedWithNow();
     void aTimeWithGapsIsNotCompared();
     void aFileThatDisagreesWithItsValuesIsRestored();
@@ -356,10 +361,11 @@ void ChangesPageTest::changesOfHostsAreHiddenVisibly()
     QVERIFY(fixture.begin());
     for (const QByteArray name : {"web1", "web2", "web3"})
         fixture.rest().put("/srv/shop/" + name, hostBody(name));
-    QVERIFY(fixture.waitForLabel(u"summary"_s, u"2 of 5 "_s));
+    fixture.rest().put("/app/mail", applicationBody("mail"));
+    QVERIFY(fixture.waitForRows(3));
     QVERIFY(fixture.waitForLabel(u"summary"_s, u" of hosts "_s));
     QVERIFY(click(*fixture.page, u"showHosts"_s));
-    QVERIFY(fixture.waitForRows(5));
+    QVERIFY(fixture.waitForRows(6));
     QVERIFY(click(*fixture.page, u"showHosts"_s));
     fixture.page->select(u"/srv/shop/web1"_s);
     QVERIFY(fixture.waitForRows(1));
@@ -409,6 +415,8 @@ void ChangesPageTest::gapsAreNamed()
     QVERIFY(fixture.waitForLabel(u"problem"_s, u"not known"_s));
     QVERIFY(!fixture.page->diff().isVisible()); // It does not look as if the application had been created.
     takePicture(fixture.window, u"changes-gap"_s);
+    fixture.type(u"key"_s, u"pool"_s);
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u"The keys of 1 "_s));
 }
 
 void ChangesPageTest::anUnreadHistoryIsNotCalledEmpty()
@@ -426,23 +434,85 @@ void ChangesPageTest::anUnreadHistoryIsNotCalledEmpty()
     QVERIFY(!QFile::exists(file));
 }
 
-void ChangesPageTest::recentChangesBeginWithTheHistory()
+void ChangesPageTest::aKeyIsFoundByAuthorAndTime()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    for (const QByteArray name : {"web1", "web2", "web3"})
-        fixture.rest().put("/srv/shop/" + name, hostBody(name));
-    QVERIFY(fixture.waitForLabel(u"summary"_s, u"2 of 5 "_s));
-    ChangeModel model;
-    model.followHistory(fixture.client);
-    connect(&fixture.client, &ClusterClient::changed, &model, &ChangeModel::add);
-    fixture.rest().put("/app/mail", applicationBody("mail")); // It is both in the history and an event.
-    fixture.rest().put("/app/news", applicationBody("news"));
-    QVERIFY(waitFor([&] { return model.rowCount() > 0; }));
-    fixture.rest().remove("/app/news");
-    QVERIFY(waitFor([&] { return model.change(0).kind == ChangeEvent::Kind::Deleted; }));
-    QCOMPARE(model.rowCount(), 6);
-    QVERIFY(model.index(3, ChangeModel::Path).data().toString().startsWith("/srv/shop/web3, and 2 more"_L1));
+    for (const char *file :
+         {"billing: {vat: 19}\nttl: 1\n", "billing: {vat: 7}\nttl: 2\n", "billing: {vat: 7}\nttl: 3\n"})
+        fixture.rest().put("/app/till/config?format=yaml", file);
+    QVERIFY(fixture.importMany(1200));
+    fixture.reopen();
+    fixture.type(u"filter"_s, u"ttl"_s);
+    QVERIFY(fixture.waitForRows(3));
+    fixture.type(u"key"_s, u"vat"_s);
+    QVERIFY(fixture.waitForRows(2));
+    QCOMPARE(fixture.cell(0, VersionModel::Keys), u"billing.vat, ttl"_s);
+    fixture.type(u"author"_s, u"alice"_s);
+    QVERIFY(fixture.waitForRows(0));
+    fixture.type(u"author"_s, u"127.0"_s);
+
+    const QDateTime time = QDateTime::fromMSecsSinceEpoch(fixture.page->versions().version(0).updatedAt / 1000);
+    QVERIFY(fixture.cell(0, VersionModel::Time).contains(QLocale().toString(time.time(), QLocale::ShortFormat)));
+    fixture.page->findChild<QComboBox *>(u"period"_s)->setCurrentText(u"Time range"_s);
+    const auto rowsBetween = [&](int since, int until) {
+        fixture.page->findChild<QDateTimeEdit *>(u"since"_s)->setDateTime(time.addSecs(since));
+        fixture.page->findChild<QDateTimeEdit *>(u"until"_s)->setDateTime(time.addSecs(until));
+        return fixture.page->versions().rows().rowCount();
+    };
+    QCOMPARE(rowsBetween(-7200, -3600), 0);
+    QCOMPARE(rowsBetween(60, 3600), 0);
+    QCOMPARE(rowsBetween(-3600, 0), 2);
+    takePicture(fixture.window, u"changes-key"_s);
+}
+
+void ChangesPageTest::aRolloutIsOneRowWithItsOutcome()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/app/shop/config?format=yaml", "pool: 20\npassword: hunter1\n");
+    const auto versionOf
+        = [&](const QByteArray &path, const QString &name) { return jsonOf(fixture.rest().get(path)).value(name); };
+    QJsonObject host{{u"name"_s, u"web1"_s},
+                     {u"endpoints"_s, QJsonObject()},
+                     {u"nesoi_rollout"_s, 1},
+                     {u"using"_s, QJsonObject{{u"/app/shop"_s, versionOf("/app/shop", u"updated_at"_s)}}}};
+    fixture.rest().put("/srv/shop/web1", QJsonDocument(host).toJson());
+    QCOMPARE(fixture.rest().post("/app/shop/rollout?timeout=3600", "pool: 2000\npassword: hunter2\n").status, 201);
+    QTRY_COMPARE(fixture.cell(0, VersionModel::What), u"rollout running"_s);
+    QVERIFY(fixture.importMany(150)); // The rollout is no longer on the newest page.
+    QVERIFY(fixture.waitForRows(154));
+    fixture.type(u"filter"_s, u"shop"_s);
+
+    const QJsonObject refusal{{u"version"_s, versionOf("/app/shop/rollout", u"version"_s)},
+                              {u"cause"_s, u"verify"_s},
+                              {u"detail"_s, u"No."_s}};
+    host[u"refused"_s] = QJsonObject{{u"/app/shop"_s, refusal}};
+    fixture.rest().put("/srv/shop/web1", QJsonDocument(host).toJson());
+    QTRY_COMPARE(fixture.cell(0, VersionModel::What), u"rollout rolled back"_s);
+    QVERIFY(fixture.waitForRows(4));
+    QCOMPARE(fixture.cell(0, VersionModel::Keys), u"password, pool"_s);
+    fixture.select(0);
+    QVERIFY(fixture.waitForLabel(u"outcome"_s, u"web1"_s));
+    QTRY_VERIFY(fixture.diffText().contains("pool: 2000"_L1));
+    QVERIFY(!fixture.diffText().contains("hunter"_L1));
+    QVERIFY(!button(*fixture.page, u"undoChanges"_s)->isEnabled());
+    takePicture(fixture.window, u"changes-rollout"_s);
+}
+
+void ChangesPageTest::datesFollowTheLanguage()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    const QTemporaryDir folder;
+    QSettings settings(folder.filePath(u"settings"_s), QSettings::IniFormat);
+    const auto restoreLocale = qScopeGuard([locale = QLocale()] { QLocale::setDefault(locale); });
+    LanguageSwitch languages(settings);
+    auto *time = fixture.page->findChild<QDateTimeEdit *>(u"time"_s);
+    time->setDateTime({{2026, 11, 24}, {21, 13}});
+    languages.choose(u"de"_s);
+    QTRY_COMPARE(time->text(), u"24.11.2026 21:13"_s);
+    takePicture(fixture.window, u"changes-german"_s);
 }
 
 void ChangesPageTest::anEarlierTimeIsComparedWithNow()

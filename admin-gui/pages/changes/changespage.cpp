@@ -3,6 +3,7 @@
 
 #include "pages/changes/changespage.h"
 
+#include "config/format.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/fileexchange.h"
@@ -10,6 +11,7 @@
 #include "editing/rightsnotice.h"
 #include "editor/diffview.h"
 #include "models/agetext.h"
+#include "pages/changes/searchbar.h"
 #include "pages/compare/comparedialog.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
@@ -61,6 +63,14 @@ QByteArray timeOf(const ShownVersion &version)
     return HybridTime::fromMicroseconds(version.updatedAt).toUpdatedAt();
 }
 
+/// Returns a response with a rollout or a proposal as if it had only the application in it.
+ApiResponse withOnlyCandidate(ApiResponse response)
+{
+    const auto record = parseStrictJson(asStd(response.body));
+    response.body = record ? toByteArray(printIndented(record->at("application"))) : QByteArray();
+    return response;
+}
+
 /// Returns the version as GET /history describes it.
 QByteArray toJsonLine(const ShownVersion &version)
 {
@@ -95,18 +105,21 @@ ChangesPage::ChangesPage(PageContext context, QWidget *parent)
     , m_context(std::move(context))
     , m_title(new Label(Label::Rank::Title, this))
     , m_hint(new Label(Label::Rank::Hint, this))
+    , m_timeLabel(new Label(Label::Rank::Hint, this))
+    , m_time(makeTimeField("time", this))
+    , m_compareTime(named("compareTime", new QPushButton(this)))
     , m_pause(named("pause", new QPushButton(this)))
     , m_export(named("export", new QPushButton(this)))
     , m_path(named("path", new QLineEdit(this)))
     , m_filter(named("filter", new QLineEdit(this)))
-    , m_time(named("time", new QDateTimeEdit(QDateTime::currentDateTime().addDays(-1), this)))
-    , m_compareTime(named("compareTime", new QPushButton(this)))
+    , m_search(new ChangeSearchBar(this))
     , m_rights(new RightsNotice(m_context.client, "/", this))
     , m_summary(named("summary", new Label(Label::Rank::Hint, this)))
     , m_loadAll(named("loadAll", new QPushButton(this)))
     , m_hosts(named("showHosts", new QCheckBox(this)))
     , m_versions(new VersionList(m_context.client, this))
     , m_other(named("other", new QComboBox(this)))
+    , m_outcome(named("outcome", new Label(Label::Rank::Hint, this)))
     , m_merge(named("merge", new QPushButton(this)))
     , m_restore(named("restore", new QPushButton(this)))
     , m_undo(named("undoChanges", new QPushButton(this)))
@@ -126,7 +139,8 @@ void ChangesPage::createLayout()
     m_filter->setClearButtonEnabled(true);
     m_filter->addAction(symbol(u"search"_s), QLineEdit::LeadingPosition);
     m_pause->setCheckable(true);
-    m_time->setCalendarPopup(true);
+    m_timeLabel->setWordWrap(false);
+    m_versions->showRollouts();
     m_other->addItems({{}, {}}); // In the order of Other.
 
     m_problem->setAlignment(Qt::AlignCenter);
@@ -134,14 +148,16 @@ void ChangesPage::createLayout()
     auto *list = new QWidget(this);
     boxColumn(4, {boxRow(12, {{m_summary, 1}, m_loadAll, m_hosts}), {m_versions, 1}}, list);
     auto *detail = new QWidget(this);
-    boxColumn(8, {boxRow(6, {m_other, freeSpace, m_merge, m_restore, m_undo}), {m_problem, 1}, {m_diff, 1}}, detail);
+    boxColumn(8, {boxRow(6, {m_other, {m_outcome, 1}, m_merge, m_restore, m_undo}), {m_problem, 1}, {m_diff, 1}},
+              detail);
     auto *splitter = named("changes", new QSplitter(Qt::Vertical, this));
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(list);
     splitter->addWidget(detail);
     splitter->setSizes({260, 340});
-    auto *head = boxColumn(4, {boxRow(8, {{m_title, 1}, m_pause, m_export}), m_hint});
-    auto *fields = boxRow(24, {{boxRow(8, {m_path, m_filter}), 1}, boxRow(8, {m_time, m_compareTime})});
+    auto *tools = boxRow(24, {boxRow(8, {m_timeLabel, m_time, m_compareTime}), boxRow(8, {m_pause, m_export})});
+    auto *head = boxColumn(4, {boxRow(8, {{m_title, 1}, tools}), m_hint});
+    auto *fields = boxColumn(6, {boxRow(8, {m_path, m_filter}), m_search});
     boxColumn(10, {head, fields, m_rights, {splitter, 1}}, this)->setContentsMargins(20, 16, 20, 16);
     forwardFocus(*this, *m_versions);
 }
@@ -154,6 +170,7 @@ void ChangesPage::connectSignals()
         m_versions->setPath(path());
     });
     connect(m_filter, &QLineEdit::textChanged, m_versions, &VersionList::setFilter);
+    connect(m_search, &ChangeSearchBar::changed, m_versions, &VersionList::setSearch);
     connect(m_hosts, &QCheckBox::toggled, m_versions, &VersionList::setShowsHosts);
     connect(m_loadAll, &QPushButton::clicked, this, [this] { m_versions->readAll(); });
     connect(m_pause, &QPushButton::toggled, m_versions, &VersionList::setPaused);
@@ -165,7 +182,7 @@ void ChangesPage::connectSignals()
     connect(m_other, &QComboBox::currentIndexChanged, this, &ChangesPage::showDifference);
     connect(m_merge, &QPushButton::clicked, this, &ChangesPage::merge);
     connect(m_restore, &QPushButton::clicked, this, [this] {
-        const ShownVersion version = m_versions->selectedVersions().first();
+        const ShownVersion version = selectedChanges().first();
         Plan plan = restorePlan(version.path, version.restorable());
         plan.schemas = m_schemas;
         review(PlanTarget::of(m_context), std::move(plan), *this);
@@ -184,6 +201,13 @@ QByteArray ChangesPage::path() const
     return typed.isEmpty() || typed.startsWith('/') ? typed : "/"_ba.append(typed);
 }
 
+QList<ShownVersion> ChangesPage::selectedChanges() const
+{
+    QList<ShownVersion> selected = m_versions->selectedVersions();
+    selected.removeIf([](const ShownVersion &version) { return version.rollout.has_value(); });
+    return selected;
+}
+
 void ChangesPage::showSummary()
 {
     m_summary->setText((QStringList(m_versions->summary()) + m_versions->caveats()).join(u' '));
@@ -192,7 +216,7 @@ void ChangesPage::showSummary()
 
 void ChangesPage::showState()
 {
-    const QList<ShownVersion> selected = m_versions->selectedVersions();
+    const QList<ShownVersion> selected = selectedChanges();
     const bool isOne = selected.size() == 1;
     const bool mayWrite = isOne && m_context.client.mayWrite(selected.first().path);
     m_other->setEnabled(isOne);
@@ -209,9 +233,15 @@ void ChangesPage::showState()
 /// Compares the selected version with another one, or two selected versions of the same resource.
 void ChangesPage::showDifference()
 {
-    const QList<ShownVersion> selected = m_versions->selectedVersions();
+    const QList<ShownVersion> selected = selectedChanges();
     m_schemas.clear();
-    if (selected.size() == 2 && selected.first().path == selected.last().path) {
+    const QList<ShownVersion> rows = m_versions->selectedVersions();
+    const ShownVersion *rollout = rows.size() == 1 && selected.isEmpty() ? &rows.first() : nullptr;
+    m_other->setVisible(!rollout);
+    m_outcome->setText(rollout ? VersionModel::causeText(*rollout) : QString());
+    if (rollout) {
+        compare(rollout->path.subject(), {rollout->rollout->base, rollout->etag}, {}, rollout);
+    } else if (selected.size() == 2 && selected.first().path == selected.last().path) {
         compare(selected.first().path, {versionAfter(selected.last()), versionAfter(selected.first())},
                 {timeText(selected.last().updatedAt), timeText(selected.first().updatedAt)});
     } else if (selected.size() != 1) {
@@ -224,9 +254,10 @@ void ChangesPage::showDifference()
     }
 }
 
-void ChangesPage::compare(const ResourcePath &path, const QByteArrayList &versions, const QStringList &titles)
+void ChangesPage::compare(const ResourcePath &path, const QByteArrayList &versions, const QStringList &titles,
+                          const ShownVersion *rollout)
 {
-    readTexts(path, versions, [this, path, titles](const QList<ResourceSnapshot> &texts) {
+    const auto showTexts = [this, path, titles](const QList<ResourceSnapshot> &texts) {
         m_diff->setTitles(titles.value(0), titles.value(1));
         QByteArrayList schemas{texts[2].text, texts[3].text};
         schemas.removeAll(QByteArray());
@@ -234,7 +265,8 @@ void ChangesPage::compare(const ResourcePath &path, const QByteArrayList &versio
         m_diff->setDocuments(path, texts[0].text, texts[1].text, m_schemas.value(path));
         m_problem->hide();
         m_diff->show();
-    });
+    };
+    readTexts(path, versions, showTexts, rollout);
 }
 
 /// Shows this text instead of a difference.
@@ -247,7 +279,9 @@ void ChangesPage::showProblem(const QString &problem)
 }
 
 /// Reads versions of a resource, and ends an earlier call. If one cannot be read, shows why and does not call done.
-void ChangesPage::readTexts(const ResourcePath &path, const QByteArrayList &versions, const TextsRead &done)
+/// rollout: if it is not null, its ETag stands for its candidate.
+void ChangesPage::readTexts(const ResourcePath &path, const QByteArrayList &versions, const TextsRead &done,
+                            const ShownVersion *rollout)
 {
     m_requests.clear();
     if (versions.contains(QByteArray())) {
@@ -257,10 +291,12 @@ void ChangesPage::readTexts(const ResourcePath &path, const QByteArrayList &vers
     const auto texts = std::make_shared<QList<ResourceSnapshot>>(versions.size() + 2);
     const auto read = [&](qsizetype index, const ResourcePath &of, const QByteArray &version) {
         const bool isCurrent = version == currentVersion;
+        const bool isCandidate = rollout && version == rollout->etag;
         const auto processResponse = [=, this](const ApiResponse &response) {
             const bool isMissing
                 = isCurrent ? response.status == 404 || (of != path && response.status == 403) : of != path;
-            const auto text = response.ok() ? parseSnapshot(of, response) : std::nullopt;
+            const auto text = response.ok() ? parseSnapshot(of, isCandidate ? withOnlyCandidate(response) : response)
+                                            : std::nullopt;
             (*texts)[index] = text.value_or(ResourceSnapshot());
             if (!text && !isMissing) {
                 showProblem(tr("The difference is not known. %1").arg(response.reason()));
@@ -269,7 +305,8 @@ void ChangesPage::readTexts(const ResourcePath &path, const QByteArrayList &vers
                 done(*texts);
             }
         };
-        const ApiRequest request = isCurrent ? ApiRequest::get(of) : ApiRequest::earlier(of, version);
+        const ApiRequest request
+            = isCurrent ? ApiRequest::get(of) : ApiRequest::earlier(isCandidate ? rollout->path : of, version);
         m_requests.push_back(m_context.client.send(request, this, processResponse));
     };
     for (qsizetype i = 0; i < versions.size(); ++i) {
@@ -292,7 +329,7 @@ void ChangesPage::undo()
     QHash<ResourcePath, qsizetype> indexes; // In changes.
     QList<UndoableChange> changes;
     QStringList notes;
-    const QList<ShownVersion> versions = m_versions->selectedVersions(); // The newest first.
+    const QList<ShownVersion> versions = selectedChanges(); // The newest first.
     for (const ShownVersion &version : versions) {
         const qsizetype index = indexes.value(version.path, changes.size());
         indexes.insert(version.path, index);
@@ -315,7 +352,7 @@ void ChangesPage::undo()
 /// Merges an overwritten change with the current version.
 void ChangesPage::merge()
 {
-    const ShownVersion version = m_versions->selectedVersions().first();
+    const ShownVersion version = selectedChanges().first();
     const ResourcePath path = version.path;
     readTexts(path, {version.replaces, version.etag, currentVersion}, [=, this](const QList<ResourceSnapshot> &texts) {
         const auto check = [=](const QByteArray &json) { return findProblem(path, json, &texts[2]); };
@@ -376,10 +413,14 @@ void ChangesPage::exportTo(const QString &file)
 void ChangesPage::writeFile(const QString &file)
 {
     const auto toLine = file.endsWith(u".jsonl"_s) ? toJsonLine : toTextLine;
-    const int count = m_versions->rows().rowCount();
+    int count = 0;
     QByteArray content;
-    for (int row = count - 1; row >= 0; --row)
+    for (int row = m_versions->rows().rowCount() - 1; row >= 0; --row) {
+        if (m_versions->version(row).rollout)
+            continue;
         content += toLine(m_versions->version(row)) + '\n';
+        ++count;
+    }
     if (const auto error = m_versions->isComplete() ? writePrivateFile(file, content) : m_versions->summary()) {
         //: %1: name of a file.
         m_context.banners.post(Banner::failed(tr("%1 could not be written").arg(file), *error));
@@ -408,13 +449,15 @@ void ChangesPage::retranslate()
     m_export->setToolTip(tr("Writes the listed changes to a file, including older ones"));
     m_path->setPlaceholderText(tr("Path, such as /app/shop or /srv/"));
     m_path->setAccessibleName(tr("Path"));
-    m_filter->setPlaceholderText(tr("Filter by path, author or reason"));
+    m_filter->setPlaceholderText(tr("Filter by path, author, key or reason"));
     m_filter->setAccessibleName(m_filter->placeholderText());
     //: Button: reads the whole history.
     m_loadAll->setText(tr("&Load All"));
     m_hosts->setText(tr("Show h&osts"));
     m_hosts->setToolTip(tr("Each instance updates its host record when it gets a new configuration"));
     showSummary();
+    //: Label before a date and a time, which the button "Compare With Now" follows.
+    m_timeLabel->setText(tr("State at"));
     m_time->setAccessibleName(tr("Point in time"));
     //: Button beside a point in time.
     m_compareTime->setText(tr("&Compare With Now…"));

@@ -23,6 +23,7 @@ class QPushButton;
 namespace nesoi
 {
 
+class ChangeSearchBar;
 class DiffView;
 class Label;
 class RightsNotice;
@@ -56,14 +57,17 @@ private:
     void showState();
     void showSummary();
     void showDifference();
-    void compare(const ResourcePath &path, const QByteArrayList &versions, const QStringList &titles);
+    void compare(const ResourcePath &path, const QByteArrayList &versions, const QStringList &titles,
+                 const ShownVersion *rollout = nullptr);
     void showProblem(const QString &problem);
-    void readTexts(const ResourcePath &path, const QByteArrayList &versions, const TextsRead &done);
+    void readTexts(const ResourcePath &path, const QByteArrayList &versions, const TextsRead &done,
+                   const ShownVersion *rollout = nullptr);
     void undo();
     void merge();
     void compareWithTime();
     void askToExport();
     void writeFile(const QString &file);
+    [[nodiscard]] QList<ShownVersion> selectedChanges() const; ///< Without the rollouts.
     [[nodiscard]] QByteArray path() const;
 
     PageContext m_context;
@@ -72,18 +76,21 @@ private:
 
     Label *m_title;
     Label *m_hint;
+    Label *m_timeLabel;
+    QDateTimeEdit *m_time;
+    QPushButton *m_compareTime;
     QPushButton *m_pause;
     QPushButton *m_export;
     QLineEdit *m_path;
     QLineEdit *m_filter;
-    QDateTimeEdit *m_time;
-    QPushButton *m_compareTime;
+    ChangeSearchBar *m_search;
     RightsNotice *m_rights;
     Label *m_summary;
     QPushButton *m_loadAll;
     QCheckBox *m_hosts;
     VersionList *m_versions;
     QComboBox *m_other;
+    Label *m_outcome; ///< Of the selected rollout.
     QPushButton *m_merge;
     QPushButton *m_restore;
     QPushButton *m_undo;
