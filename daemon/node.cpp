@@ -42,6 +42,7 @@
 #include "rollout/rolloutservice.h"
 #include "secrets/oldinstances.h"
 #include "secrets/secretkeys.h"
+#include "status/statusservice.h"
 #include "storage/writer.h"
 #include "store/store.h"
 
@@ -161,9 +162,11 @@ struct Node::Private {
     [[nodiscard]] Liveness::Clocks livenessClocks() const;
     [[nodiscard]] NetworkAddress advertised() const;
     [[nodiscard]] QByteArray scheme() const { return options.tlsCertificate.isEmpty() ? "http" : "https"; }
+    [[nodiscard]] bool isOpenToOthers() const { return tokens->isOpen() && !options.address.isLoopback(); }
     void makeWorkers();
     void makeViews();
     void makeBackups();
+    void makeStatus();
     void makeContext(std::function<void()> leave);
 
     // In the order of creation; they are destroyed in reverse order.
@@ -204,6 +207,7 @@ struct Node::Private {
     std::unique_ptr<RolloutService> rollouts;
     std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
     std::unique_ptr<BackupService> backups; ///< Null without --backup-dir.
+    std::unique_ptr<StatusService> status;
     RepresentationCache representations{steadyMicroseconds};
     std::unique_ptr<NodeContext> context;
     QByteArray tlsFilesHash; ///< Taken before the last attempt to load them, so that no change is missed.
@@ -220,6 +224,8 @@ Node::Node(Options options, ClusterKeys keys)
 Node::~Node()
 {
     d->listener.reset();
+    if (d->status)
+        d->status->stop(); // It wakes the workers.
     if (d->schemaChecker)
         d->schemaChecker->queue().stop(); // Its tasks write, and respond through the workers.
     if (d->writer)
@@ -259,7 +265,6 @@ Result<quint16, QString> Node::start()
     connect(d->hooks.get(), &HookService::stopped, d->gossip.get(), &GossipService::leave);
     connect(d->gossip.get(), &GossipService::leadingChanged, this, [this] { d->rollouts->wake(); });
     d->makeViews();
-    d->makeBackups();
     d->makeContext([this] { QMetaObject::invokeMethod(this, &Node::stop, Qt::QueuedConnection); });
 
     d->liveness->start([expiry = d->expiry.get()] { expiry->wake(); });
@@ -271,11 +276,15 @@ Result<quint16, QString> Node::start()
     d->hooks->start();
     d->history->start();
     d->rollouts->start();
+    d->status->start([this] {
+        for (const auto &worker : d->workers)
+            worker->wake();
+    });
     if (d->dns)
         d->dns->start();
     for (size_t i = 0; i < d->workers.size(); ++i)
         d->workers[i]->start(static_cast<int>(i));
-    if (d->security.keys()->isEmpty() && !d->options.address.isLoopback())
+    if (d->isOpenToOthers())
         qCWarning(lcNode,
                   "This node is open: anyone who can reach it may read and change all data. See --cluster-key-file.");
     qCInfo(lcNode, "Node %s serves %s://%s, data file %ls.", d->writer->nodeId().toHex().constData(),
@@ -328,6 +337,18 @@ void Node::Private::makeBackups()
                                 .keep = options.backupKeep},
         *writer);
     QObject::connect(gossip.get(), &GossipService::ready, gossip.get(), [this] { backups->start(); });
+}
+
+void Node::Private::makeStatus()
+{
+    status = std::make_unique<StatusService>(
+        StatusSetup{.own = {store, *writer, budget.tls, *secretKeyService, backups.get()},
+                    .liveness = *liveness,
+                    .services = *services,
+                    .gossip = *gossip,
+                    .hooks = *hooks,
+                    .security = security,
+                    .isOpenToOthers = isOpenToOthers()});
 }
 
 /// REST and gossip use the same port number.
@@ -411,7 +432,10 @@ void Node::Private::join()
                              .policy = hookPolicy,
                              .maxConnections = affordableHookConnections(budget.limits.maxConnections + dnsClients)}});
     services = std::make_unique<ServiceIndex>(store, *liveness);
-    feed = std::make_unique<ChangeFeed>(*liveness, std::vector<CommitListener *>{services.get(), hooks.get(), &events});
+    makeBackups();
+    makeStatus();
+    feed = std::make_unique<ChangeFeed>(
+        *liveness, std::vector<CommitListener *>{services.get(), hooks.get(), status.get(), &events});
     expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
     rollouts = std::make_unique<RolloutService>(store, *writer, *gossip, *liveness, options.prometheusUrl);
 }
@@ -531,6 +555,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .consul = consul.get(),
                                                         .prometheus = prometheus.get(),
                                                         .secretKeyService = secretKeyService.get(),
+                                                        .status = status.get(),
                                                         .backups = backups.get(),
                                                         .dns = dns.get(),
                                                         .jwts = jwts.get(),
@@ -634,6 +659,7 @@ void Node::finishWhenIdle()
     if (!idle && std::chrono::steady_clock::now() < d->drainUntil)
         return;
     d->drainCheck.stop();
+    d->status->stop();
     d->gossip->finish();
     d->writer->stop();
     qCInfo(lcNode, "Stopped.");

@@ -31,7 +31,11 @@ QByteArray stringIn(const CanonicalObject &object, QByteArrayView key)
 
 std::optional<qint64> momentIn(const CanonicalObject &object, QByteArrayView key)
 {
-    const QByteArray text = stringIn(object, key);
+    return parseMoment(stringIn(object, key));
+}
+
+std::optional<qint64> parseMoment(const QByteArray &text)
+{
     const auto number = [&text](qsizetype at, qsizetype size) { return text.mid(at, size).toInt(); };
     const qint64 days = QDate(1970, 1, 1).daysTo(QDate(number(0, 4), number(5, 2), number(8, 2)));
     const qint64 seconds = ((days * 24 + number(11, 2)) * 60 + number(14, 2)) * 60 + number(17, 2);

@@ -16,6 +16,7 @@ namespace nesoi
 {
 
 [[nodiscard]] QByteArray momentText(qint64 moment); ///< Written like updated_at.
+[[nodiscard]] std::optional<qint64> parseMoment(const QByteArray &text);
 
 /// Returns a top-level string that needs no escaping, such as a state or a time, without parsing all of the text.
 [[nodiscard]] QByteArrayView plainStringIn(QByteArrayView text, QByteArrayView key);

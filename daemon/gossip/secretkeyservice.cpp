@@ -132,6 +132,19 @@ qint64 SecretKeyService::unreadableVersions() const
     return unreadable;
 }
 
+bool SecretKeyService::lacksKeys()
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        if (m_missing.isEmpty())
+            return false;
+    }
+    const auto keys = m_keys.get();
+    return std::ranges::any_of(m_store.liveRecords(ResourceKind::SecretVersion), [&](const RecordPointer &record) {
+        return !keys->ids().contains(printableKeyId(SecretVersion::of(record).key));
+    });
+}
+
 void SecretKeyService::keysChanged()
 {
     {

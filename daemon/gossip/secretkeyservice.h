@@ -48,6 +48,8 @@ public:
     [[nodiscard]] QByteArray respondToPeer() const;
     /// Returns how many versions are encrypted with a key that this node lacks.
     [[nodiscard]] qint64 unreadableVersions() const;
+    /// Returns whether there are any. It reads the versions only if a key has been missing.
+    [[nodiscard]] bool lacksKeys();
 
     void keysChanged();
     void committed(const Commit &commit) override;

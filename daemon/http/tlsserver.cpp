@@ -11,6 +11,7 @@
 #include <openssl/pem.h>
 #include <openssl/ssl.h>
 
+#include <ctime>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -129,6 +130,19 @@ bool TlsServer::isLoaded() const
 {
     const std::lock_guard lock(m_mutex);
     return m_context != nullptr;
+}
+
+std::optional<TlsServer::Validity> TlsServer::validity() const
+{
+    const std::lock_guard lock(m_mutex);
+    const X509 *certificate = m_context ? SSL_CTX_get0_certificate(m_context.get()) : nullptr;
+    if (!certificate)
+        return std::nullopt;
+    const auto toMicroseconds = [](const ASN1_TIME *time) {
+        std::tm parts{};
+        return ASN1_TIME_to_tm(time, &parts) == 1 ? qint64(timegm(&parts)) * 1'000'000 : 0;
+    };
+    return Validity{toMicroseconds(X509_get0_notBefore(certificate)), toMicroseconds(X509_get0_notAfter(certificate))};
 }
 
 TlsSession TlsServer::accept(int descriptor) const

@@ -30,6 +30,14 @@ public:
     [[nodiscard]] std::optional<QString> load(const QString &certificateFile, const QString &keyFile);
 
     [[nodiscard]] bool isLoaded() const;
+
+    /// In microseconds since 1970.
+    struct Validity {
+        qint64 from = 0;
+        qint64 until = 0;
+    };
+    /// Returns when the certificate is valid, or nothing if there is none.
+    [[nodiscard]] std::optional<Validity> validity() const;
     /// Returns the TLS session for a new connection; null if load() has not been called yet: the node uses plain HTTP.
     [[nodiscard]] TlsSession accept(int descriptor) const;
 

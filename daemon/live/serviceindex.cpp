@@ -192,6 +192,13 @@ ServiceIndex::Summary ServiceIndex::summaryOf(QByteArrayView service, Scope scop
     return find(service).summary(scope);
 }
 
+ServiceIndex::Counts ServiceIndex::countsOf(QByteArrayView service) const
+{
+    const std::lock_guard lock(m_mutex);
+    const auto &hosts = find(service).hosts;
+    return {hosts[Service::InService].size(), hosts[Service::InMaintenance].size(), hosts[Service::Dead].size()};
+}
+
 ServiceIndex::HostChanges ServiceIndex::hostsSince(QByteArrayView service, Stamp since, Scope scope) const
 {
     std::unique_lock lock(m_mutex);

@@ -56,6 +56,12 @@ public:
         QByteArray entityTag{}; ///< selectionTag() of the hosts in the Scope that was asked for.
     };
 
+    struct Counts {
+        qint64 inService = 0;
+        qint64 inMaintenance = 0; ///< Without the expired ones.
+        qint64 expired = 0;
+    };
+
     struct HostChanges {
         Summary summary{};
         /// The earlier stamp is too old or 0, or the service has been empty since. So `hosts` has all hosts, and the
@@ -82,6 +88,7 @@ public:
     [[nodiscard]] Stamp stamp() const; ///< Of the last change of any service; never 0.
     [[nodiscard]] Stamp stampOf(QByteArrayView service) const; ///< Summary::stamp.
     [[nodiscard]] Summary summaryOf(QByteArrayView service, Scope scope) const;
+    [[nodiscard]] Counts countsOf(QByteArrayView service) const;
     /// Returns the hosts that have changed after a stamp. scope: only for Summary::entityTag.
     [[nodiscard]] HostChanges hostsSince(QByteArrayView service, Stamp since, Scope scope = Scope::InService) const;
     /// Returns the services that have changed after a stamp().

@@ -50,6 +50,7 @@ class RolloutService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It 
 class SchemaChecker;
 class SecretKeyService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class ServiceIndex; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
+class StatusService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class UnreadableLogger;
 class WriteEntrance; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 
@@ -103,6 +104,7 @@ struct NodeContext {
     ConsulCache *consul = nullptr;
     HostTables<PrometheusHost> *prometheus = nullptr;
     SecretKeyService *secretKeyService = nullptr;
+    StatusService *status = nullptr;
     const BackupService *backups = nullptr; ///< Null without --backup-dir.
     const DnsServer *dns = nullptr; ///< Null without --dns-port.
     JwtVerifier *jwts = nullptr; ///< Null in open mode.

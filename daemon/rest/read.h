@@ -52,6 +52,7 @@ struct Read {
     TokenPointer access{}; ///< The client's token. Members of a collection that it may not read are left out.
     /// If set, this is a blocking query of Consul's API, and only `path` and `access` count besides it.
     std::shared_ptr<const ConsulQuery> consul{};
+    QByteArray statusOf{}; ///< If set, this is GET /status for the entries below this path, and `path` does not count.
 
     /// Creates a read from a request. Returns a 400 Problem if the query or a condition is invalid.
     [[nodiscard]] static Result<Read, Problem> of(const ResourcePath &path, const Request &request);

@@ -7,8 +7,10 @@
 #include "rest/access/requestnote.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/readhandler.h"
+#include "rest/handlers/statuslisthandler.h"
 #include "rest/writes/httpwrite.h"
 #include "rollout/rolloutservice.h"
+#include "status/statusservice.h"
 
 #include <algorithm>
 #include <functional>
@@ -36,7 +38,7 @@ bool isList(const RouteMatch &match)
     const Route::Handler handler = match.route->handler;
     if (match.resource)
         return !match.resource->isRecord();
-    return handler == getPrometheusTargets || handler == getHistory || handler == getSearch;
+    return handler == getPrometheusTargets || handler == getHistory || handler == getSearch || handler == getStatus;
 }
 
 /// Returns what a request is for the audit log. The requests of a batch have their own notes.
@@ -270,6 +272,7 @@ void RestApi::woken()
 {
     const auto now = Clock::now();
     m_streams.eventsAdded(now);
+    m_waiting.noteStatus(m_node.status->announcedRevision());
     m_waiting.eventsAdded(now);
     // The clients would wait for changes that do not come. Only a new response can tell them.
     const bool isStale = m_node.budget.isStale.load(std::memory_order_relaxed);

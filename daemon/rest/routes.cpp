@@ -9,7 +9,9 @@
 #include "rest/handlers/clusterhandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
+#include "rest/handlers/statuslisthandler.h"
 #include "secrets/secretversion.h"
+#include "status/nodereports.h"
 #include "writes/writecodec.h"
 
 #include <QRegularExpression>
@@ -86,6 +88,7 @@ constexpr auto routeTable = [] {
         {Post, "/restore", Access::Administrator, postRestore, Route::upload},
         {Post, "/batch", Access::Selection, postBatch, large},
         {Get, "/search", Access::Selection, getSearch},
+        {Get, "/status", Access::AnyToken, getStatus},
         {Get, "/cluster", Access::AnyToken, getCluster},
         {Post, "/cluster/leave", Access::Administrator, postLeave},
         {Delete, "/cluster/members/{id}", Access::Administrator, deleteMember},
@@ -95,6 +98,7 @@ constexpr auto routeTable = [] {
         {Post, "/cluster/history", Access::Members, postHistoryRequest, large},
         {Post, "/cluster/writes", Access::Members, postWriteRequest, maxWriteMessageBytes},
         {Post, "/cluster/secret-keys", Access::Members, postSecretKeysRequest},
+        {Post, "/cluster/status", Access::Members, postStatusReport, NodeReports::maxRequestBytes},
         {Get, "/discovery/prometheus", Access::SomeHosts, getPrometheusTargets},
         {Get, "/events", Access::Selection, getEvents},
         {Get, "/livez", Access::EverybodyWithoutTls, getLiveness},

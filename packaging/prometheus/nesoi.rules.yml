@@ -155,3 +155,87 @@ groups:
         annotations:
           summary: "Expired hosts in {{ $labels.job }}: {{ $value }}."
           description: Find them with nesoi get /srv/NAME or the console. Start these instances, or delete their hosts.
+
+  # These count the entries in the leader's GET /status. The rules above cover the other types. They also work for a node
+  # that cannot reach the leader, or runs an older release.
+  - name: nesoi-status
+    rules:
+      - alert: NesoiServiceDown
+        expr: max by (job, cluster) (nesoi_status_entries{type="service-down"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Services without a usable host in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Start an instance, or put a host back into service.
+
+      - alert: NesoiCertificateExpired
+        expr: max by (job, cluster) (nesoi_status_entries{type="certificate-expired"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Expired certificates in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Replace the files of --tls-cert and --tls-key.
+
+      - alert: NesoiServiceGone
+        expr: max by (job, cluster) (nesoi_status_entries{type="service-gone"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Services that have lost their last instance in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Read the logs of their instances.
+
+      - alert: NesoiVersionRefused
+        expr: max by (job, cluster) (nesoi_status_entries{type="version-refused"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Applications with a refused version in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Fix the configuration, or undo the change.
+
+      - alert: NesoiVersionOutdated
+        expr: max by (job, cluster) (nesoi_status_entries{type="version-outdated"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Applications with outdated instances in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Read the logs of these instances.
+
+      - alert: NesoiRolledBack
+        expr: max by (job, cluster) (nesoi_status_entries{type="rollout-rolled-back"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Changes that were rolled back in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Fix the change, and roll it out again.
+
+      - alert: NesoiEmergencyWrite
+        expr: max by (job, cluster) (nesoi_status_entries{type="emergency-write"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Recent emergency writes in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Review them with nesoi history.
+
+      - alert: NesoiTokenExpiring
+        expr: max by (job, cluster) (nesoi_status_entries{type="token-expiring"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Tokens that expire soon in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Give them a later expiry, or revoke them.
+
+      - alert: NesoiCertificateExpiring
+        expr: max by (job, cluster) (nesoi_status_entries{type="certificate-expiring"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Certificates that expire soon in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Replace the files of --tls-cert and --tls-key.
+
+      - alert: NesoiMixedReleases
+        expr: max by (job, cluster) (nesoi_status_entries{type="mixed-releases"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Unfinished upgrades in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Upgrade the older nodes.

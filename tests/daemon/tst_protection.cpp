@@ -97,6 +97,7 @@ const QByteArrayList harmlessRows{
     "POST /cluster/history",
     "POST /cluster/writes",
     "POST /cluster/secret-keys",
+    "POST /cluster/status",
 };
 
 QByteArray withName(QByteArray text, const QByteArray &name)

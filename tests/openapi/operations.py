@@ -24,7 +24,8 @@ HOST = {"name": "web1", "endpoints": {"metrics": "http://127.0.0.1:9100/stats"},
 TOKEN = {"name": "ci", "allow": {"/app/shop": "read", "/srv": "none"}, "expires": "2999-01-31 12:00:00"}
 SECRET = "correct horse battery staple"
 SUBJECTS = {"/app/shop": ("/app/shop", APPLICATION), "/srv/shop": ("/srv/shop/web1", HOST)}
-PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history", "/cluster/writes", "/cluster/secret-keys")
+PEER_PATHS = ("/cluster/compare", "/cluster/hooks", "/cluster/history", "/cluster/writes", "/cluster/secret-keys",
+              "/cluster/status")
 CATCH_UP = "/cluster/catch-up"
 REASON = {"Nesoi-Reason": "larger pool"}
 EMERGENCY = REASON | {"Nesoi-Emergency": "true"}
@@ -459,6 +460,14 @@ class OpenNode(ApiTest):
         eventually("the node is cut off", lambda: self.node.get("/cluster")["cut_off"])
         self.assertEqual(self.send(404, "DELETE", "/cluster/members/x").fields["Nesoi-Cut-Off"], "true")
         self.assertNotIn("Nesoi-Cut-Off", self.send(204, "DELETE", path).fields)
+
+    def test_status(self) -> None:
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        self.send(201, "PUT", "/srv/shop/web1", HOST)
+        self.send(201, "PUT", "/srv/shop/web1/maintenance", {})
+        eventually("the list is complete", lambda: self.send(200, "GET", "/status").json()["complete"])
+        self.assertEqual(self.send(200, "GET", "/status?limit=1").json()["entries"][0]["type"], "service-down")
+        self.read_conditionally("/status?path=/app/shop")
 
     def test_leave(self) -> None:
         self.send(202, "POST", "/cluster/leave")

@@ -18,6 +18,24 @@ from situations import SituationTest, addresses
 RULES = ROOT / "packaging/prometheus/nesoi.rules.yml"
 MINUTES = 70  # Of each series, and longer than each rule waits.
 
+STATUS_ALERTS = {
+    "service-down": ("NesoiServiceDown", "Services without a usable host"),
+    "certificate-expired": ("NesoiCertificateExpired", "Expired certificates"),
+    "service-gone": ("NesoiServiceGone", "Services that have lost their last instance"),
+    "version-refused": ("NesoiVersionRefused", "Applications with a refused version"),
+    "version-outdated": ("NesoiVersionOutdated", "Applications with outdated instances"),
+    "rollout-rolled-back": ("NesoiRolledBack", "Changes that were rolled back"),
+    "emergency-write": ("NesoiEmergencyWrite", "Recent emergency writes"),
+    "token-expiring": ("NesoiTokenExpiring", "Tokens that expire soon"),
+    "certificate-expiring": ("NesoiCertificateExpiring", "Certificates that expire soon"),
+    "mixed-releases": ("NesoiMixedReleases", "Unfinished upgrades"),
+}
+
+
+def entries(kind: str) -> str:
+    return f'nesoi_status_entries{{type="{kind}"}}'
+
+
 # The metrics of a node in a healthy cluster, in the notation of promtool without the number of samples.
 HEALTHY = {
     "up": "1",
@@ -43,7 +61,7 @@ HEALTHY = {
     "nesoi_hook_oldest_waiting_seconds": "300",
     "nesoi_hooks_failing": "0",
     "nesoi_hosts_expired": "0",
-}
+} | {entries(kind): "0" for kind in STATUS_ALERTS}
 
 
 class Case(NamedTuple):
@@ -87,6 +105,9 @@ CASES = [
     Case("NesoiHostsExpired", {"nesoi_hosts_expired": "3"}, {"nesoi_hosts_expired": "4"},
          "Expired hosts in nesoid: 3."),
     Case(None, {}, {"nesoi_hosts_expired": "4"}),
+    *(Case(alert, {entries(kind): "3"}, {entries(kind): "4"}, f"{subject} in nesoid: 3.")
+      for kind, (alert, subject) in STATUS_ALERTS.items()),
+    Case(None, {}, {entries(kind): "4" for kind in STATUS_ALERTS}),
 ]
 
 
@@ -173,7 +194,7 @@ class Rules(SituationTest):
         used = re.findall(r"nesoi_\w+(?:\{.*?\})?", " ".join(rule["expr"] for rule in self.rules.values()))
         self.assertEqual(set(used) - HEALTHY.keys(), set())
         for selector in HEALTHY.keys() - {"up"}:
-            self.assertRegex(page, rf"(?m)^{re.escape(selector)}[ {{]")
+            self.assertRegex(page, rf"(?m)^{re.escape(selector.rstrip('}'))}[ {{}},]")
 
 
 class Prometheus(SituationTest):

@@ -18,6 +18,7 @@ std::vector<Command> makeCommands(CommonOptions &common)
     // clang-format off
     return {
         NESOI_COMMAND(makeRunCommand),
+        NESOI_COMMAND(makeStatusCommand),
         NESOI_COMMAND(makeGetCommand),
         NESOI_COMMAND(makePutCommand),
         NESOI_COMMAND(makeEditCommand),

@@ -108,6 +108,7 @@ std::optional<Response> postHookRequest(const ApiCall &call);
 std::optional<Response> postHistoryRequest(const ApiCall &call);
 std::optional<Response> postWriteRequest(const ApiCall &call);
 std::optional<Response> postSecretKeysRequest(const ApiCall &call);
+std::optional<Response> postStatusReport(const ApiCall &call);
 // statushandler.cpp
 std::optional<Response> getIndex(const ApiCall &call);
 std::optional<Response> getOpenApi(const ApiCall &call);

@@ -16,6 +16,7 @@
 #include "rest/access/auditlog.h"
 #include "rest/routes.h"
 #include "rollout/rolloutservice.h"
+#include "status/statusservice.h"
 
 #include <QFile>
 
@@ -331,6 +332,22 @@ void addRollouts(const RolloutService::Statistics &rollouts, MetricsText &text)
         text.sample(written(state), "state=\"" + rolloutStateName(state).toByteArray() + '"');
 }
 
+// ---- The status
+
+void addStatus(const StatusBoard::State &status, MetricsText &text)
+{
+    std::array<double, statusTypeCount> counts{};
+    for (const auto &[key, row] : status.rows)
+        ++counts.at(size_t(row.entry.type));
+    text.family("nesoi_status_entries", "gauge", "Entries of GET /status, by type.");
+    for (size_t type = 0; type < counts.size(); ++type) {
+        const StatusTraits &traits = traitsOf(StatusType(type));
+        const QByteArray severity = statusSeverityNames.at(size_t(traits.severity));
+        text.sample(counts.at(type), "type=" + jsonString(traits.name) + ",severity=" + jsonString(severity));
+    }
+    text.single("nesoi_status_complete", "gauge", "1 if this node knows all entries.", status.gaps.empty());
+}
+
 // ---- The cluster
 
 void addTraffic(const GossipNode::Statistics &gossip, MetricsText &text)
@@ -478,6 +495,7 @@ std::optional<Response> getMetrics(const ApiCall &call)
     addDeprecated(*view, *node.changes, text); // Compat(preview): Dashboards may ask for these metrics.
     addHooks(node.hooks.statistics(), text);
     addRollouts(node.rollouts.statistics(), text);
+    node.status->board().read([&text](const auto &status) { addStatus(status, text); });
     addLive(node, text);
     addProcess(node, text);
     return Response{.contentType = "text/plain; version=0.0.4; charset=utf-8", .body = text.take()};

@@ -11,6 +11,7 @@
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
 #include "rest/handlers/handlers.h"
+#include "status/statusservice.h"
 
 #include <QHostAddress>
 
@@ -90,6 +91,13 @@ std::optional<Response> postSecretKeysRequest(const ApiCall &call)
 {
     return openRequest(call, [&](const PeerSecurity::IncomingRequest &opened) {
         return binary(PeerSecurity::sealResponse(opened, call.node.secretKeyService->respondToPeer()));
+    });
+}
+
+std::optional<Response> postStatusReport(const ApiCall &call)
+{
+    return openRequest(call, [&](const PeerSecurity::IncomingRequest &opened) {
+        return respond(opened, call.node.status->respondToPeer(opened.content), "bad-status-report");
     });
 }
 

@@ -8,6 +8,7 @@
 #include "rest/handlers/collectionhandler.h"
 #include "rest/handlers/handlers.h"
 #include "rest/handlers/rolloutparthandler.h"
+#include "rest/handlers/statuslisthandler.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
 #include "rollout/reviews.h"
@@ -101,6 +102,8 @@ std::optional<Response> evaluateRead(const NodeContext &node, const Read &read)
 {
     if (read.consul)
         return evaluateConsulQuery(node, *read.consul, read.access);
+    if (!read.statusOf.isEmpty())
+        return evaluateStatus(node, read);
     if (!hasSeenVersion(node, read))
         return LongPolls::notSeenYet();
     if (!read.rolloutHost.isEmpty())

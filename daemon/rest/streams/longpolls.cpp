@@ -114,6 +114,12 @@ void LongPolls::eventsAdded(Clock::time_point now)
         step(now);
 }
 
+void LongPolls::noteStatus(quint64 revision)
+{
+    if (std::exchange(m_statusRevision, revision) != revision)
+        wake(Topic::Status, {});
+}
+
 void LongPolls::receiveStates(const HookSelection &hooks, const ShownHookStates &states, Clock::time_point now)
 {
     m_asked.erase(hooks);
@@ -207,6 +213,8 @@ std::vector<LongPolls::Subject> LongPolls::subjectsOf(const Read &read)
 {
     if (read.consul) // Its client may spell the name of a service in any case.
         return {{Topic::Consul, read.path.text().toLower()}};
+    if (!read.statusOf.isEmpty())
+        return {{Topic::Status, {}}};
     if (read.electionFor)
         return {{Topic::Roles, read.path.text()}, {Topic::Changes, read.electionFor->text()}};
     std::vector<Subject> subjects{{isOfMaster(read) ? Topic::Roles : Topic::Changes, read.path.text()}};

@@ -74,6 +74,8 @@ public:
 
     /// Call this after events were added to the buffer.
     void eventsAdded(Clock::time_point now);
+    /// Call this with StatusService::announcedRevision() if that may have changed.
+    void noteStatus(quint64 revision);
     /// Processes the states that Callbacks::requestStates() has requested.
     void receiveStates(const HookSelection &hooks, const ShownHookStates &states, Clock::time_point now);
     [[nodiscard]] std::optional<Clock::time_point> nextDeadline() const;
@@ -91,6 +93,7 @@ private:
     enum class Topic : quint8 {
         Changes, ///< Of the resource or the members of the collection at a path, without refreshes.
         Roles, ///< Changes of the service at a path that are LiveEvent::concernsRoles.
+        Status, ///< Changes of the StatusBoard.
         Refreshes, ///< Of the host at a path, or of the masters of the service.
         Consul, ///< Changes in the scope of a blocking query.
     };
@@ -155,6 +158,7 @@ private:
     std::set<std::pair<Clock::time_point, quint64>> m_deadlines;
     quint64 m_position = 0; ///< Number of the last event that was processed, while there are reads.
     bool m_hasEvents = false; ///< There may be later ones.
+    quint64 m_statusRevision = 0;
     int m_readsOfRefreshes = 0;
     bool m_isDraining = false;
 

@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/apipath.h"
+#include "base/output.h"
+#include "commands/common/options.h"
+#include "commands/common/requester.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace nesoi
+{
+
+namespace
+{
+
+void printStatusEntry(const ConfigValue &entry)
+{
+    const std::string &since = entry.at("since").text;
+    std::vector<std::string> lines{entry.at("severity").text + "  " + entry.at("type").text + "  "
+                                       + entry.at("path").text + "  since " + since.substr(0, since.find('.')) + " UTC",
+                                   "  " + entry.at("summary").text};
+    const auto addDetail = [&](const char *label, const char *subject, const char *explanation) {
+        const std::string &name = entry.at("details").at(subject).text;
+        const std::string &text = entry.at("details").at(explanation).text;
+        if (!name.empty())
+            lines.push_back(label + name + (text.empty() ? "" : ": " + text));
+    };
+    addDetail("  By ", "by", "reason");
+    addDetail("  Host ", "host", "detail");
+    lines.push_back("  Next: " + entry.at("next_step").text);
+    lines.emplace_back();
+    printLines(lines);
+}
+
+void printStatus(const ConfigValue &status)
+{
+    std::ranges::for_each(status.at("entries").children, printStatusEntry);
+    if (const ConfigValue *instances = status.find("instances"))
+        printLines({"Instances: " + instances->at("current").text + " current, " + instances->at("candidate").text
+                    + " with a candidate, " + instances->at("refused").text + " refused, "
+                    + instances->at("outdated").text + " outdated."});
+    const ConfigValue &counts = status.at("counts");
+    if (!status.at("entries").children.empty())
+        printLines({counts.at("critical").text + " critical, " + counts.at("warning").text + " warning, "
+                    + counts.at("info").text + " info."});
+    else
+        printLines({status.at("complete").text == "true" ? "Nothing needs attention." : "No problem is known."});
+    for (const ConfigValue &gap : status.at("incomplete").children)
+        log("The list is incomplete. " + gap.at("summary").text);
+}
+
+/// A node that cannot know is no good news. But a client has no use for what its token hides, and `counts` has no
+/// limit.
+bool isGoodStatus(const ConfigValue &status)
+{
+    const auto isHarmless = [](const ConfigValue &gap) {
+        return gap.at("reason").text == "permissions" || gap.at("reason").text == "limit";
+    };
+    return status.at("counts").at("critical").text == "0" && status.at("counts").at("warning").text == "0"
+        && std::ranges::all_of(status.at("incomplete").children, isHarmless);
+}
+
+/// Returns whether a path without entries exists. Otherwise a typing error would look like good news.
+bool confirmStatusPath(Requester &requester, const std::string &path)
+{
+    if (path.find('/', 1) == std::string::npos)
+        return true;
+    const bool isService = matchesPath(path, {"/srv/*"});
+    const std::optional<std::string> body = requester.read(isService ? path + "?limit=1" : path);
+    if (body && isService && parseResponse(*body).children.empty()) {
+        log(path + " has no hosts: nesoi get /srv lists the services.");
+        return false;
+    }
+    return body.has_value();
+}
+
+int showStatus(CommonOptions &common, const std::string &path)
+{
+    Requester requester(common);
+    const auto text = requester.send(commandRequest("GET", "/status?limit=100000&path=" + percentEncoded(path)), true);
+    if (!text)
+        return requester.exitCode();
+    const ConfigValue status = parseResponse(*text);
+    if (status.find("entries") == nullptr) { // Compat(0.2.0): These nodes respond with 404.
+        log("This node has no status: upgrade it to 0.3.0, or ask another one.");
+        return Failure;
+    }
+    if (status.at("entries").children.empty() && !confirmStatusPath(requester, path))
+        return std::max<int>(requester.exitCode(), Failure);
+    if (common.printsJson)
+        printBody(*text);
+    else
+        printStatus(status);
+    return isGoodStatus(status) ? Success : Failure;
+}
+
+} // namespace
+
+Command makeStatusCommand(CommonOptions &common)
+{
+    const auto path = std::make_shared<std::string>("/");
+    Command command;
+    command.name = "status";
+    command.summary = "Shows what needs attention, and exits with 1 if something is wrong";
+    Option argument = pathArgument(*path, "Only this part, such as /app/shop, /srv or /cluster",
+                                   {"/app", "/app/*", "/srv", "/srv/*", "/tokens", "/cluster"});
+    argument.synopsis = "[PATH]";
+    command.options = {argument};
+    command.examples = {
+        {"See what is wrong right now", "nesoi status"},
+        {"See whether the instances of an application have its current version", "nesoi status /app/shop"},
+    };
+    command.check = [path] { return normalizeResourcePath("status", *path); };
+    command.run = [path, &common] { return showStatus(common, *path); };
+    return command;
+}
+
+} // namespace nesoi

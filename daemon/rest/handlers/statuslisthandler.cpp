@@ -1,0 +1,179 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/handlers/statuslisthandler.h"
+
+#include "rest/jsontext.h"
+#include "rest/streams/longpolls.h"
+#include "rollout/recordmembers.h"
+#include "status/statusservice.h"
+
+#include <QJsonArray>
+
+using namespace Qt::StringLiterals;
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qsizetype defaultStatusLimit = 1000;
+constexpr qsizetype maxStatusLimit = 100'000;
+
+/// The `reason` and the `summary` of each StatusGap.
+constexpr auto statusGapTexts = std::to_array<std::pair<const char *, const char *>>({
+    {"not-ready", "This node may lack changes of other nodes: ask another one."},
+    {"cut-off", "This node sees no majority: ask another one."},
+    {"no-leader", "Without a leader, the state of web-hooks and of other nodes is unknown."},
+    {"node-silent",
+     "A node has not reported its state. It has just started, runs an older release, or lacks a TCP "
+     "connection to the leader."},
+    {"permissions", "Your token may not read all resources."},
+    {"limit", "There are more entries: raise the limit, or choose a path."},
+});
+
+struct StatusPage {
+    QByteArrayList entries;
+    std::array<qint64, statusSeverityNames.size()> counts{};
+    std::set<StatusGap> gaps;
+    InstanceCounts instances;
+};
+
+bool isInStatusScope(QByteArrayView path, QByteArrayView scope)
+{
+    return scope.size() == 1 || (path.startsWith(scope) && (path.size() == scope.size() || path[scope.size()] == '/'));
+}
+
+/// A client sees an entry if it may read the records from which that follows.
+bool maySeeEntry(const Token &token, const StatusEntry &entry)
+{
+    const auto allows
+        = [&](const char *part) { return token.rules.allows(Right::Read, QByteArray(entry.path + part)); };
+    switch (entry.type) {
+    case StatusType::ServiceDown:
+    case StatusType::ServiceGone:
+    case StatusType::HostsExpired:
+        return token.rules.allowsAllBelow(entry.path, Right::Read);
+    case StatusType::RolloutRunning:
+    case StatusType::RolloutRolledBack:
+        return allows("/rollout");
+    case StatusType::RolloutWaiting:
+        return allows("/rollout/proposal");
+    case StatusType::TokenExpiring:
+        return allows("") || entry.path == "/tokens/" + token.name;
+    default:
+        return isInStatusScope(entry.path, "/cluster") || allows("");
+    }
+}
+
+/// Judges by the rules alone, so that the response does not give away whether hidden entries exist.
+bool maySeeAllEntries(const AccessRules &rules, const QByteArray &scope)
+{
+    if (scope == "/")
+        return std::ranges::all_of(std::array{"/app", "/srv", "/tokens"},
+                                   [&](const char *root) { return rules.allowsAllBelow(root, Right::Read); });
+    return isInStatusScope(scope, "/cluster")
+        || (rules.allows(Right::Read, scope) && rules.allowsAllBelow(scope, Right::Read));
+}
+
+StatusPage selectEntries(const StatusBoard::State &state, const Read &read)
+{
+    StatusPage page{{}, {}, state.gaps, state.instances.value(read.statusOf)};
+    const bool seesAll = !read.access || maySeeAllEntries(read.access->rules, "/");
+    if (!seesAll && !maySeeAllEntries(read.access->rules, read.statusOf))
+        page.gaps.insert(StatusGap::Permissions);
+    for (const auto &[key, row] : state.rows) {
+        if (!isInStatusScope(row.entry.path, read.statusOf) || (!seesAll && !maySeeEntry(*read.access, row.entry)))
+            continue;
+        ++page.counts.at(size_t(traitsOf(row.entry.type).severity));
+        if (page.entries.size() < read.selection.limit)
+            page.entries.append(row.host.isEmpty() || mayRead(read.access, row.host) ? row.text : row.textWithoutHost);
+        else
+            page.gaps.insert(StatusGap::Limit);
+    }
+    return page;
+}
+
+/// application: null unless the client has asked for one, and may read it.
+QByteArray printStatusPage(const StatusPage &page, const RecordPointer &application)
+{
+    QJsonObject counts;
+    for (size_t severity = 0; severity < page.counts.size(); ++severity)
+        counts[QLatin1StringView(statusSeverityNames.at(severity))] = page.counts.at(severity);
+    QJsonArray gaps;
+    for (const StatusGap gap : page.gaps) {
+        const auto &[reason, summary] = statusGapTexts.at(size_t(gap));
+        gaps.append(QJsonObject{{u"reason"_s, QLatin1StringView(reason)}, {u"summary"_s, QLatin1StringView(summary)}});
+    }
+    QJsonObject object{
+        {u"complete"_s, gaps.isEmpty()}, {u"counts"_s, counts}, {u"entries"_s, QJsonArray()}, {u"incomplete"_s, gaps}};
+    if (application) {
+        const InstanceCounts &instances = page.instances;
+        const qint64 version = instances.total() > 0 ? instances.version : application->updatedAt().toMicroseconds();
+        object[u"instances"] = QJsonObject{{u"version"_s, QString::fromLatin1(momentText(version))},
+                                           {u"total"_s, instances.total()},
+                                           {u"current"_s, instances.current},
+                                           {u"candidate"_s, instances.candidate},
+                                           {u"refused"_s, instances.refused},
+                                           {u"outdated"_s, instances.outdated}};
+    }
+    QByteArray text = toText(object);
+    if (!page.entries.isEmpty()) // They are the first array.
+        text.insert(text.indexOf(']'), QByteArray('\n' + page.entries.join(",\n") + "\n  "));
+    return text;
+}
+
+/// Refuses the paths that can have no entry, because their empty list would look like good news.
+Result<QByteArray, Problem> parseStatusScope(const Target &target)
+{
+    QByteArray scope = target.value("path").value_or("/");
+    if (scope.size() > 1 && scope.endsWith('/'))
+        scope.chop(1);
+    using Kind = ResourceKind;
+    constexpr std::array kinds{Kind::Applications, Kind::Application, Kind::Services, Kind::Service,
+                               Kind::Hooks,        Kind::Hook,        Kind::Tokens,   Kind::Token};
+    const auto path = ResourcePath::parse(scope);
+    const bool isKnown = path ? std::ranges::count(kinds, path->kind()) > 0 : scope == "/" || scope == "/cluster";
+    if (!isKnown || std::ranges::count_if(target.query, [](const auto &pair) { return pair.first == "path"; }) > 1)
+        return Problem{
+            400, "bad-query",
+            "?path must be one application, service, web-hook or token, or /app, /srv, /tokens or /cluster."};
+    return path ? path->text() : scope;
+}
+
+} // namespace
+
+Response evaluateStatus(const NodeContext &node, const Read &read)
+{
+    const StatusPage page = node.status->board().read([&](const auto &state) { return selectEntries(state, read); });
+    const auto path = ResourcePath::fromKnownRecordText(read.statusOf);
+    const bool hasInstances = path && path->kind() == ResourceKind::Application && mayRead(read.access, path->text());
+    Response response{.body = printStatusPage(page, hasInstances ? node.store.find(*path) : RecordPointer())};
+    response.entityTag = '"' + QByteArray::number(quint64(::qHash(response.body)), 16) + '"';
+    return answerConditions(read.conditions, response.entityTag).value_or(response);
+}
+
+std::optional<Response> getStatus(const ApiCall &call)
+{
+    auto read = Read::of(ResourcePath::applications(), call.request);
+    const auto scope = parseStatusScope(call.target);
+    if (!read || !scope)
+        return Response::of(read ? scope.error() : read.error());
+    read->statusOf = *scope;
+    read->access = call.access;
+    qsizetype &limit = read->selection.limit;
+    limit = limit < 0 ? defaultStatusLimit : std::min(limit, maxStatusLimit);
+
+    if (read->wait) {
+        auto response = call.worker.longPolls.begin(call.request.token, *std::move(read), LongPolls::Clock::now());
+        call.handling.isLongPoll = !response;
+        return response;
+    }
+    call.node.status->afterUpdate([&node = call.node, reply = call.request.reply(), asked = *read] {
+        reply.post([&node, asked] { return evaluateStatus(node, asked); });
+    });
+    return std::nullopt;
+}
+
+} // namespace nesoi

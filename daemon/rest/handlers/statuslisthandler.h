@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rest/handlers/handlers.h"
+#include "rest/read.h"
+
+namespace nesoi
+{
+
+/// GET /status (docs/reference/status.md).
+std::optional<Response> getStatus(const ApiCall &call);
+/// Returns the present response to a read with Read::statusOf.
+[[nodiscard]] Response evaluateStatus(const NodeContext &node, const Read &read);
+
+} // namespace nesoi

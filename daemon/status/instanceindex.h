@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "store/store.h"
+
+#include <QHash>
+#include <QSet>
+
+#include <map>
+#include <set>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The live hosts that use each application, grouped by the versions that they report. With it, a change of an
+/// application costs as much as its groups, however many instances it has.
+///
+/// Threads: one.
+class InstanceIndex
+{
+public:
+    /// In microseconds since 1970; 0: none.
+    struct Versions {
+        qint64 used = 0;
+        qint64 refused = 0;
+
+        auto operator<=>(const Versions &) const = default;
+    };
+    using Groups = std::map<Versions, std::set<QByteArray>>; ///< With the paths of their hosts. None is empty.
+
+    /// Notes what a host reports. record: null if the host is deleted or has expired. concerned: receives the
+    /// applications that it has named before, or names now.
+    void put(const Store &store, const ResourcePath &host, const RecordPointer &record, QSet<ResourcePath> &concerned);
+
+    [[nodiscard]] const Groups &groupsOf(const ResourcePath &application) const;
+
+private:
+    QHash<ResourcePath, Groups> m_applications;
+    QHash<QByteArray, std::vector<std::pair<ResourcePath, Versions>>> m_hosts; ///< Those that name an application.
+};
+
+} // namespace nesoi

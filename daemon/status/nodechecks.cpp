@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "status/nodechecks.h"
+
+#include "backup/backupservice.h"
+#include "gossip/secretkeyservice.h"
+#include "http/tlsserver.h"
+#include "resource/token.h"
+#include "storage/writer.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+using namespace Qt::StringLiterals;
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qint64 maxUncomparedMs = 60'000;
+constexpr double maxClockErrorMs = 1000;
+constexpr qint64 minSpareDiskBytes = qint64(256) * 1024 * 1024; ///< Beyond the room for a copy of the data file.
+constexpr double maxStorageRatio = 0.8;
+
+StatusEntry entryAbout(const Member &member, StatusType type)
+{
+    return {type, pathOfMember(member.id), {{u"address"_s, QString::fromLatin1(member.address.toText())}}};
+}
+
+/// Returns 0 if it is unknown.
+qint64 uptimeMsOf(const Member &member, qint64 now)
+{
+    const auto ownNowMs = double(now) / 1000 + member.clockOffsetMs.value_or(0);
+    return member.startedAtMs == 0 ? 0 : qint64(std::clamp(ownNowMs - double(member.startedAtMs), 0.0, 1e15));
+}
+
+bool areBackupsLate(const BackupService::Status &backups, qint64 uptimeMs)
+{
+    return backups.isFailing
+        || backups.ageSeconds.value_or(double(uptimeMs) / 1000) > 2 * double(backups.intervalSeconds);
+}
+
+} // namespace
+
+QByteArray pathOfMember(NodeId id)
+{
+    return "/cluster/members/" + id.toHex();
+}
+
+std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now)
+{
+    std::vector<StatusEntry> entries;
+    std::set<QByteArray> releases;
+    const bool canCompare = std::ranges::count(view.members, MemberState::Alive, &Member::state) > 1;
+    for (const Member &member : view.members) {
+        if (member.state == MemberState::Dead)
+            entries.push_back(entryAbout(member, StatusType::NodeDead));
+        if (!member.isLive())
+            continue;
+        if (member.state == MemberState::Suspect)
+            entries.push_back(entryAbout(member, StatusType::NodeSuspect));
+        else if (canCompare && member.comparedAgoMs.value_or(uptimeMsOf(member, now)) > maxUncomparedMs)
+            entries.push_back(entryAbout(member, StatusType::NodeBehind));
+        if (!member.version.isEmpty())
+            releases.insert(member.version);
+    }
+    if (view.leader == NodeId())
+        entries.push_back({StatusType::NoLeader, "/cluster"});
+    if (releases.size() > 1) {
+        const QByteArray list = QByteArrayList(releases.begin(), releases.end()).join(", ");
+        entries.push_back({StatusType::MixedReleases, "/cluster", {{u"releases"_s, QString::fromUtf8(list)}}});
+    }
+    return entries;
+}
+
+std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &view, qint64 now)
+{
+    const auto self = std::ranges::find(view.members, view.self, &Member::id);
+    if (self == view.members.end())
+        return {};
+    std::vector<StatusEntry> entries;
+    const auto addIf = [&](bool holds, StatusType type) {
+        if (holds)
+            entries.push_back(entryAbout(*self, type));
+    };
+    const Writer &writer = parts.writer;
+    addIf(view.isCutOff, StatusType::NodeCutOff);
+    addIf(std::abs(view.clockOffsetMs) > maxClockErrorMs, StatusType::NodeClockWrong);
+    addIf(writer.storageError().has_value(), StatusType::NodeDiskFailing);
+    addIf(writer.diskFreeBytes() < writer.statistics().fileBytes + minSpareDiskBytes, StatusType::NodeDiskLow);
+    addIf(double(parts.store.size().stored) > maxStorageRatio * double(writer.maxStorage()),
+          StatusType::NodeStorageFull);
+    addIf(parts.secretKeys.lacksKeys(), StatusType::SecretsKeyMissing);
+    addIf(parts.backups != nullptr && areBackupsLate(parts.backups->status(), uptimeMsOf(*self, now)),
+          StatusType::BackupOld);
+
+    if (const auto valid = parts.tls.validity()) {
+        const bool hasExpired = valid->until <= now;
+        StatusEntry entry
+            = entryAbout(*self, hasExpired ? StatusType::CertificateExpired : StatusType::CertificateExpiring);
+        entry.details[u"expires"] = QString::fromLatin1(printExpiry(valid->until));
+        entry.since = hasExpired ? valid->until : startOfExpiryWarning(valid->from, valid->until);
+        if (entry.since <= now)
+            entries.push_back(entry);
+    }
+    return entries;
+}
+
+} // namespace nesoi

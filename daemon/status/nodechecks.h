@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "gossip/clusterview.h"
+#include "status/statusentry.h"
+
+#include <vector>
+
+namespace nesoi
+{
+
+class BackupService;
+class SecretKeyService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
+class Store;
+class TlsServer;
+class Writer;
+
+/// The parts of this node whose faults no other node can see.
+struct OwnParts {
+    const Store &store;
+    const Writer &writer;
+    const TlsServer &tls;
+    SecretKeyService &secretKeys;
+    const BackupService *backups; ///< Null without --backup-dir.
+};
+
+[[nodiscard]] QByteArray pathOfMember(NodeId id);
+
+// The limits of these checks are also in packaging/prometheus/nesoi.rules.yml. now: in microseconds since 1970.
+
+/// Returns what gossip shows about all nodes.
+[[nodiscard]] std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now);
+
+/// Returns what only this node knows about itself.
+[[nodiscard]] std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &view, qint64 now);
+
+} // namespace nesoi

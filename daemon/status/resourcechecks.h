@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "live/serviceindex.h"
+#include "status/instanceindex.h"
+#include "status/statusboard.h"
+
+#include <span>
+
+namespace nesoi
+{
+
+/// Keeps the entries for services, applications and tokens up to date. It checks such a subject again when one of its
+/// records has changed, or when a time has come that the last check has named.
+///
+/// Threads: one.
+class ResourceChecks
+{
+public:
+    ResourceChecks(const Store &store, const Liveness &liveness, const ServiceIndex &services, StatusBoard &board);
+
+    /// Checks all that the store has. now: the cluster's time, in microseconds since 1970.
+    void load(qint64 now);
+    /// changed: the records that were written since the last call, and the hosts that have expired or come back.
+    void update(std::span<const RecordPointer> changed, qint64 now);
+
+private:
+    using Entries = std::vector<StatusEntry>;
+
+    /// What is needed of a rollout, whose record is too large to parse it after each change of a host.
+    struct RolloutFacts {
+        qint64 startedAt = 0;
+        qint64 endedAt = 0; ///< 0 while it runs.
+        RecordVersion base{};
+        std::optional<StatusEntry> entry{};
+    };
+
+    void note(const ResourcePath &path, QSet<ResourcePath> &subjects);
+    void noteRollout(const ResourcePath &path);
+    void noteProposal(const ResourcePath &path);
+
+    [[nodiscard]] Entries checkService(const ResourcePath &service);
+    [[nodiscard]] qint64 startOfOutage(const ResourcePath &service) const;
+    [[nodiscard]] Entries checkApplication(const ResourcePath &application);
+    [[nodiscard]] Entries checkInstances(const Record &application, const RolloutFacts &rollout);
+    [[nodiscard]] Entries checkToken(const ResourcePath &path);
+
+    /// Returns whether a moment has come. If not, the subject is checked again then.
+    bool hasCome(qint64 moment, const ResourcePath &subject);
+
+    const Store &m_store;
+    const Liveness &m_liveness;
+    const ServiceIndex &m_services;
+    StatusBoard &m_board;
+
+    qint64 m_now = 0;
+    InstanceIndex m_instances;
+    QHash<ResourcePath, RolloutFacts> m_rollouts; ///< By application.
+    QHash<ResourcePath, qint64> m_departures; ///< When the host of an instance was last deleted, by service.
+    QHash<ResourcePath, qint64> m_nextChecks;
+    std::set<std::pair<qint64, ResourcePath>> m_schedule; ///< The same, ordered by time.
+};
+
+} // namespace nesoi

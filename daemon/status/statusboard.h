@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "status/statusentry.h"
+
+#include <QHash>
+
+#include <map>
+#include <mutex>
+#include <set>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Why entries may be missing.
+enum class StatusGap : quint8 { NotReady, CutOff, NoLeader, NodeSilent, Permissions, Limit };
+
+/// How many live instances of an application have which version.
+struct InstanceCounts {
+    qint64 version = 0; ///< The application's `updated_at`, in microseconds since 1970.
+    qint64 current = 0;
+    qint64 candidate = 0;
+    qint64 refused = 0;
+    qint64 outdated = 0;
+
+    [[nodiscard]] qint64 total() const { return current + candidate + refused + outdated; }
+    bool operator==(const InstanceCounts &) const = default;
+};
+
+/// The list of what needs attention. Each entry is printed once, when it changes.
+///
+/// Threads: one changes it, and any may call read().
+class StatusBoard
+{
+public:
+    using Key = std::pair<StatusType, QByteArray>; ///< With the path.
+
+    struct Row {
+        StatusEntry entry;
+        QByteArray text{};
+        QByteArray host{}; ///< The path of the host that the details name, if any.
+        QByteArray textWithoutHost{}; ///< For clients that may not read that host.
+    };
+
+    struct State {
+        std::map<Key, Row> rows;
+        QHash<QByteArray, InstanceCounts> instances; ///< By the paths of the applications that have any.
+        std::set<StatusGap> gaps{StatusGap::NotReady};
+    };
+
+    /// Calls a function with the State, under the lock.
+    template <typename Reader>
+    auto read(Reader reader) const
+    {
+        const std::lock_guard lock(m_mutex);
+        return reader(m_state);
+    }
+
+    /// Returns a number that differs after each change.
+    [[nodiscard]] quint64 revision() const { return m_revision; }
+
+    /// Replaces the entries of a source, such as the path of a resource. No two sources have the same Key. Returns the
+    /// entries, each with a StatusEntry::since.
+    std::vector<StatusEntry> replace(const QByteArray &source, std::vector<StatusEntry> entries, qint64 now);
+    void setInstances(const QByteArray &application, const InstanceCounts &counts);
+    void setGaps(const std::set<StatusGap> &gaps);
+    /// Makes waiting clients look again, because an application may have another version.
+    void touch() { ++m_revision; }
+
+    [[nodiscard]] bool has(const Key &key) const { return m_state.rows.contains(key); }
+
+private:
+    QHash<QByteArray, std::set<Key>> m_sources;
+    quint64 m_revision = 0;
+    mutable std::mutex m_mutex; ///< Guards m_state. The thread that changes it reads it without the lock.
+    State m_state;
+};
+
+} // namespace nesoi

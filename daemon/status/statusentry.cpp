@@ -1,0 +1,139 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "status/statusentry.h"
+
+#include "config/jsonsyntax.h"
+#include "resource/canonicaljson.h"
+#include "resource/resourcepath.h"
+#include "rollout/recordmembers.h"
+
+#include <QJsonDocument>
+#include <QVariant>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// In the order of StatusType.
+constexpr auto statusTable = [] {
+    using enum StatusSeverity;
+    return std::to_array<StatusTraits>({
+        {"service-down", Critical, "The service has no usable host: {expired} expired, {maintenance} out of service.",
+         "See nesoi get {path}. Start an instance, or put a host back into service with nesoi enable."},
+        {"no-leader", Critical, "The nodes have not agreed on a leader, so web-hooks and rollouts wait.",
+         "Check /readyz and --priority of the nodes. At least one must be able to lead."},
+        {"node-dead", Critical, "The node {address} is dead, or cannot be reached.",
+         "Start it, or check the network. If it will not return, run nesoi members --remove {name}."},
+        {"node-cut-off", Critical, "The node {address} sees no majority, and may serve stale data.",
+         "Check the other nodes, the network, the seeds and the cluster key."},
+        {"node-disk-failing", Critical, "The node {address} cannot write to its data file.",
+         "Its /readyz and its log say what to do."},
+        {"certificate-expired", Critical, "The certificate of the node {address} expired at {expires}.",
+         "Replace the files of --tls-cert and --tls-key."},
+        {"service-gone", Warning, "The last instance of the service has gone.",
+         "If this is not intended, read the logs of its instances, and start them again."},
+        {"version-refused", Warning, "The current version was refused by {count} of {instances} instances.",
+         "Fix the configuration, or go back with nesoi undo {path}."},
+        {"rollout-rolled-back", Warning, "A change was rolled back.",
+         "See nesoi rollouts {path}. Fix the change, and roll it out again."},
+        {"emergency-write", Warning, "An emergency write has bypassed the policy.",
+         "Review it with nesoi history {path} --diff, and bring your own files up to date."},
+        {"node-suspect", Warning, "The node {address} has been silent for longer than usual.",
+         "Check its load and its network."},
+        {"node-behind", Warning, "The node {address} has not compared its data for a minute, and may lack changes.",
+         "Read its log. Allow TCP between the nodes, and check its disk."},
+        {"node-clock-wrong", Warning, "The clock of the node {address} is off by more than a second.",
+         "Run NTP or chrony on all machines."},
+        {"node-disk-low", Warning, "The disk of the node {address} is almost full.",
+         "Free some space, or enlarge the disk."},
+        {"node-storage-full", Warning, "The node {address} uses more than 80% of --max-storage.",
+         "Delete resources, or raise the limit on all nodes."},
+        {"secrets-key-missing", Warning, "The node {address} cannot decrypt some secrets.",
+         "Run nesoi secret keys, and add the missing key to the --secrets-key-file of this node."},
+        {"mixed-releases", Warning, "The nodes run different releases: {releases}.",
+         "Find the older nodes with nesoi members, and finish the upgrade."},
+        {"certificate-expiring", Warning, "The certificate of the node {address} expires at {expires}.",
+         "Replace the files of --tls-cert and --tls-key."},
+        {"backup-old", Warning, "The backups of the node {address} fail or hang.",
+         "Read its log. Check the space and the permissions of --backup-dir."},
+        {"token-expiring", Warning, "The token is only valid until {expires}.",
+         "Give it a later expiry, or remove it with nesoi token revoke {name}."},
+        {"version-outdated", Warning, "An outdated version runs on {count} of {instances} instances.",
+         "Read the logs of these instances, and check that they can read {path}."},
+        {"hosts-expired", Warning, "Heartbeats have stopped for {expired} of {hosts} hosts.",
+         "See nesoi get {path}. Start these instances, or delete their hosts."},
+        {"web-hook-failing", Warning, "The receiver does not accept its notifications.",
+         "See nesoi get {path}/deliveries. Fix the receiver, or delete the web-hook."},
+        {"rollout-waiting", Info, "A change is waiting to start, with {approved} of {approvals} approvals.",
+         "Review it with nesoi approve {path}, or end it with nesoi reject {path}."},
+        {"rollout-running", Info, "A rollout is in step {step} of {steps}.", "Follow it with nesoi rollout {path}."},
+        {"cluster-open", Info, "Anyone who can reach this node may read and change all data.",
+         "Give all nodes a --cluster-key-file."},
+    });
+}();
+static_assert(statusTable.size() == statusTypeCount);
+static_assert(std::ranges::is_sorted(statusTable, {}, &StatusTraits::severity));
+
+QString fillSentence(const char *sentence, const StatusEntry &entry)
+{
+    QJsonObject values = entry.details;
+    values[u"path"] = QString::fromLatin1(entry.path);
+    values[u"name"] = QString::fromLatin1(entry.path).section(u'/', -1);
+    QStringList parts = QString::fromLatin1(sentence).replace(u'}', u'{').split(u'{');
+    for (qsizetype i = 1; i < parts.size(); i += 2)
+        parts[i] = values.value(parts[i]).toVariant().toString();
+    return parts.join(QString());
+}
+
+} // namespace
+
+const StatusTraits &traitsOf(StatusType type)
+{
+    return statusTable.at(static_cast<size_t>(type));
+}
+
+QJsonObject StatusEntry::toJson() const
+{
+    return {{u"type"_s, QLatin1StringView(traitsOf(type).name)},
+            {u"path"_s, QString::fromLatin1(path)},
+            {u"details"_s, details},
+            {u"since"_s, QString::fromLatin1(momentText(since))}};
+}
+
+std::optional<StatusEntry> StatusEntry::parse(const QJsonObject &object)
+{
+    const QByteArray name = object[u"type"].toString().toLatin1();
+    const auto *traits = std::ranges::find_if(statusTable, [&](const StatusTraits &row) { return name == row.name; });
+    StatusEntry entry{StatusType(traits - statusTable.begin()), object[u"path"].toString().toLatin1(),
+                      object[u"details"].toObject(), parseMoment(object[u"since"].toString().toLatin1()).value_or(0)};
+    if (traits == statusTable.end() || !ResourcePath::fromRecordText(entry.path))
+        return std::nullopt;
+    return entry;
+}
+
+QByteArray StatusEntry::print() const
+{
+    const StatusTraits &traits = traitsOf(type);
+    QJsonObject object = toJson();
+    object[u"severity"] = QLatin1StringView(statusSeverityNames.at(size_t(traits.severity)));
+    object[u"summary"] = fillSentence(traits.summary, *this);
+    object[u"next_step"] = fillSentence(traits.nextStep, *this);
+    const QByteArray compact = QJsonDocument(object).toJson(QJsonDocument::Compact);
+    return "    " + toByteArray(indentJson(asStd(compact), 2));
+}
+
+qint64 startOfExpiryWarning(qint64 issued, qint64 expires)
+{
+    constexpr qint64 twoWeeks = qint64(14) * 24 * 3600 * 1'000'000;
+    // What is short-lived and renewed in time never causes a warning.
+    return expires - std::clamp<qint64>((expires - issued) / 4, 0, twoWeeks);
+}
+
+} // namespace nesoi

@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <QByteArray>
+#include <QJsonObject>
+
+#include <array>
+#include <optional>
+
+namespace nesoi
+{
+
+enum class StatusSeverity : quint8 { Critical, Warning, Info };
+inline constexpr std::array statusSeverityNames{"critical", "warning", "info"};
+
+/// In the order of the list. Only the names are sent, never the numbers.
+enum class StatusType : quint8 {
+    ServiceDown,
+    NoLeader,
+    NodeDead,
+    NodeCutOff,
+    NodeDiskFailing,
+    CertificateExpired,
+    ServiceGone,
+    VersionRefused,
+    RolloutRolledBack,
+    EmergencyWrite,
+    NodeSuspect,
+    NodeBehind,
+    NodeClockWrong,
+    NodeDiskLow,
+    NodeStorageFull,
+    SecretsKeyMissing,
+    MixedReleases,
+    CertificateExpiring,
+    BackupOld,
+    TokenExpiring,
+    VersionOutdated,
+    HostsExpired,
+    WebHookFailing,
+    RolloutWaiting,
+    RolloutRunning,
+    ClusterOpen,
+};
+inline constexpr size_t statusTypeCount = static_cast<size_t>(StatusType::ClusterOpen) + 1;
+
+struct StatusTraits {
+    const char *name;
+    StatusSeverity severity;
+    // In these sentences, {path} is the path, {name} its last segment, and any other word in braces a detail.
+    const char *summary;
+    const char *nextStep;
+};
+
+[[nodiscard]] const StatusTraits &traitsOf(StatusType type);
+
+/// One thing that needs attention (docs/reference/status.md).
+struct StatusEntry {
+    StatusType type;
+    QByteArray path;
+    QJsonObject details{};
+    qint64 since = 0; ///< In microseconds since 1970; 0: since this node has noticed it.
+
+    /// Returns the form in which nodes exchange it.
+    [[nodiscard]] QJsonObject toJson() const;
+    /// Returns nothing if the object is malformed, or has a type of a later release.
+    [[nodiscard]] static std::optional<StatusEntry> parse(const QJsonObject &object);
+
+    /// Returns the text for clients, indented as an element of `entries`.
+    [[nodiscard]] QByteArray print() const;
+
+    bool operator==(const StatusEntry &) const = default;
+};
+
+/// Returns when a token or a certificate with this lifetime is about to expire. In microseconds since 1970.
+[[nodiscard]] qint64 startOfExpiryWarning(qint64 issued, qint64 expires);
+
+} // namespace nesoi

@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "status/statusservice.h"
+
+#include "clocks.h"
+#include "gossip/gossipservice.h"
+
+#include <QEventLoop>
+#include <QTimer>
+
+using namespace Qt::StringLiterals;
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr int statusUpdateMs = 250;
+constexpr int minFailedDeliveries = 3; ///< In a row. Fewer are usual while a receiver restarts.
+
+} // namespace
+
+StatusService::StatusService(const StatusSetup &setup)
+    : m_setup(setup)
+    , m_resources(setup.own.store, setup.liveness, setup.services, m_board)
+    , m_thread(QThread::create([this] { run(); }))
+{
+    m_thread->setObjectName(u"status"_s);
+    m_receiver.moveToThread(m_thread.get());
+}
+
+StatusService::~StatusService()
+{
+    stop();
+}
+
+void StatusService::start(std::function<void()> changed)
+{
+    m_changed = std::move(changed);
+    m_thread->start();
+}
+
+void StatusService::stop()
+{
+    m_thread->quit();
+    m_thread->wait();
+}
+
+void StatusService::committed(const Commit &commit)
+{
+    const std::lock_guard lock(m_mutex);
+    for (const Change &change : commit.changes) {
+        if (!isRefresh(change))
+            m_queue.push_back(change.after);
+    }
+    m_queue.insert(m_queue.end(), commit.expired.begin(), commit.expired.end());
+    m_queue.insert(m_queue.end(), commit.revived.begin(), commit.revived.end());
+}
+
+void StatusService::afterUpdate(std::function<void()> done)
+{
+    const std::lock_guard lock(m_mutex);
+    m_waiting.push_back(std::move(done));
+    if (m_waiting.size() == 1)
+        QMetaObject::invokeMethod(
+            &m_receiver, [this] { update(); }, Qt::QueuedConnection);
+}
+
+std::optional<QByteArray> StatusService::respondToPeer(const QByteArray &request)
+{
+    return m_reports.respond(*m_setup.gossip.view(), request);
+}
+
+// ---- The thread "status"
+
+void StatusService::run()
+{
+    m_resources.load(m_setup.liveness.now());
+    if (m_setup.isOpenToOthers)
+        m_board.replace("settings", {{StatusType::ClusterOpen, "/cluster"}}, m_setup.liveness.now());
+    update();
+
+    PeerClient client(m_setup.security, nullptr);
+    QTimer updates;
+    updates.callOnTimeout([&] {
+        update();
+        if (m_announced.exchange(m_board.revision()) != m_board.revision())
+            m_changed();
+    });
+    updates.start(statusUpdateMs);
+    QTimer reports;
+    reports.callOnTimeout([&] { report(client); });
+    reports.start(int(NodeReports::minInterval));
+    QEventLoop().exec();
+    client.stop();
+}
+
+void StatusService::update()
+{
+    std::unique_lock lock(m_mutex);
+    const auto changed = std::exchange(m_queue, {});
+    const auto waiting = std::exchange(m_waiting, {});
+    lock.unlock();
+    const qint64 now = m_setup.liveness.now();
+    m_resources.update(changed, now);
+    checkNodes(now);
+    for (const auto &done : waiting)
+        done();
+}
+
+void StatusService::checkNodes(qint64 now)
+{
+    const auto view = m_setup.gossip.view();
+    m_board.replace("gossip", checkMembers(*view, now), now);
+    m_ownEntries = m_board.replace("own", checkOwnNode(m_setup.own, *view, now), now);
+    if (auto reported = m_reports.takeChanged()) {
+        std::erase_if(*reported, [own = pathOfMember(view->self)](const auto &entry) { return entry.path == own; });
+        m_board.replace("reports", *std::move(reported), now);
+    }
+
+    std::set<StatusGap> gaps;
+    if (!view->isReady || view->isStale())
+        gaps.insert(StatusGap::NotReady);
+    if (view->isCutOff)
+        gaps.insert(StatusGap::CutOff);
+    if (view->leader == NodeId())
+        gaps.insert(StatusGap::NoLeader);
+    else if (!m_reports.isComplete(*view))
+        gaps.insert(StatusGap::NodeSilent);
+    m_board.setGaps(gaps);
+}
+
+void StatusService::report(PeerClient &client)
+{
+    const auto view = m_setup.gossip.view();
+    checkHooks(view->isLeading());
+    std::vector<StatusEntry> entries = m_ownEntries;
+    entries.insert(entries.end(), m_hookEntries.begin(), m_hookEntries.end());
+    m_reports.exchange(*view, entries, client);
+}
+
+/// Reads the states of all web-hooks only while a notification is pending, and less often if there are many.
+void StatusService::checkHooks(bool isLeading)
+{
+    const NotificationQueue::Depth depth = m_setup.hooks.statistics().depth;
+    if (!isLeading || (depth.failing == 0 && depth.oldest < NodeReports::minInterval)) {
+        m_hookEntries.clear();
+        m_hookStates = {};
+        return;
+    }
+    if (m_hookStates.valid() && m_hookStates.wait_for(std::chrono::seconds(0)) == std::future_status::ready) {
+        const ShownHookStates states = m_hookStates.get();
+        m_nextHookCheck = monotonicMilliseconds() + std::ssize(states) / 2;
+        m_hookEntries.clear();
+        for (const auto &[hook, state] : states) {
+            if (state.isFailing || state.failures >= minFailedDeliveries)
+                m_hookEntries.push_back({StatusType::WebHookFailing, hook.text(), {{u"attempts"_s, state.failures}}});
+        }
+    }
+    if (!m_hookStates.valid() && monotonicMilliseconds() >= m_nextHookCheck) {
+        const auto promise = std::make_shared<std::promise<ShownHookStates>>();
+        m_hookStates = promise->get_future();
+        m_setup.hooks.states({ResourcePath::allHooks()},
+                             [promise](ShownHookStates &&states) { promise->set_value(std::move(states)); });
+    }
+}
+
+} // namespace nesoi

@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "hooks/hookservice.h"
+#include "status/nodechecks.h"
+#include "status/nodereports.h"
+#include "status/resourcechecks.h"
+
+#include <QThread>
+
+#include <future>
+
+namespace nesoi
+{
+
+struct StatusSetup {
+    OwnParts own;
+    const Liveness &liveness;
+    const ServiceIndex &services;
+    const GossipService &gossip;
+    HookService &hooks;
+    PeerSecurity &security;
+    bool isOpenToOthers = false; ///< Other machines can reach this node, and need no token.
+};
+
+/// Keeps the StatusBoard up to date, on a thread of its own ("status"). A write only adds its record to a queue.
+///
+/// It must receive a commit after the ServiceIndex.
+///
+/// Threads: created, started, stopped and destroyed on the main thread; the rest can be called from any thread.
+class StatusService final : public CommitListener
+{
+public:
+    explicit StatusService(const StatusSetup &setup);
+    ~StatusService();
+    Q_DISABLE_COPY_MOVE(StatusService)
+
+    /// changed: called after the board has changed, a few times a second at most.
+    void start(std::function<void()> changed);
+    void stop(); ///< Afterwards, no function is called.
+
+    [[nodiscard]] const StatusBoard &board() const { return m_board; }
+    /// Returns StatusBoard::revision() at the last call of `changed`.
+    [[nodiscard]] quint64 announcedRevision() const { return m_announced.load(); }
+    /// Calls a function on the thread "status", once the board shows all commits so far.
+    void afterUpdate(std::function<void()> done);
+    /// NodeReports::respond().
+    [[nodiscard]] std::optional<QByteArray> respondToPeer(const QByteArray &request);
+
+    void committed(const Commit &commit) override;
+
+private:
+    void run();
+    void update();
+    void checkNodes(qint64 now);
+    void report(PeerClient &client);
+    void checkHooks(bool isLeading);
+
+    const StatusSetup m_setup;
+    StatusBoard m_board;
+    ResourceChecks m_resources;
+    NodeReports m_reports;
+    std::function<void()> m_changed;
+    std::atomic<quint64> m_announced{0};
+    std::vector<StatusEntry> m_ownEntries;
+    std::vector<StatusEntry> m_hookEntries;
+    std::future<ShownHookStates> m_hookStates;
+    MonotonicMs m_nextHookCheck = 0;
+
+    std::unique_ptr<QThread> m_thread;
+    QObject m_receiver; ///< Takes calls for that thread.
+
+    std::mutex m_mutex; ///< Guards what follows.
+    std::vector<RecordPointer> m_queue;
+    std::vector<std::function<void()>> m_waiting;
+};
+
+} // namespace nesoi
