@@ -108,6 +108,11 @@ private Q_SLOTS:
     void renamesWithFileAndSchema();
     void renamingRefusesToLoseAnything();
     void halfDoneRenameSaysSo();
+    void reviewsAndBannersNameTheResource();
+    void everyDeletionSaysSo();
+    void warnsOfTheLastHostHoweverItLeaves();
+    void anUnsentReasonComesBack();
+    void tabReachesOptionsBeforeTheReason();
 };
 
 namespace
@@ -589,6 +594,113 @@ void PlansTest::halfDoneRenameSaysSo()
     QVERIFY(f.bannerTexts().first().startsWith(u"1 resource"_s));
     QVERIFY(f.undo().send());
     QCOMPARE(namesIn(f.rest().get("/app")), QByteArrayList{"old"});
+}
+
+void PlansTest::reviewsAndBannersNameTheResource()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const auto isInBanner = [&f] {
+        return std::ranges::any_of(f.banners->findChildren<QLabel *>(),
+                                   [](const QLabel *label) { return label->text().contains("/app/a"_L1); });
+    };
+    f.rest().put("/app/a", applicationBody("a", "1"));
+    Plan plan = planOf({{"/app/a", applicationBody("a", "2")}});
+    QVERIFY(f.open(plan).send() && isInBanner());
+    const PlanReview undo = f.undo();
+    VERIFY_SHOWN(undo, u"/app/a will be changed"_s);
+    QVERIFY(undo.send() && isInBanner());
+
+    plan.doneText = [](int) { return QString(); }; // Like a rollout
+    QVERIFY(f.open(plan).send());
+    QCOMPARE(f.banners->count(), 0);
+}
+
+void PlansTest::everyDeletionSaysSo()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    QVERIFY(f.open(planOf({{"/app/a", applicationBody("a")}})).send());
+    const PlanReview undo = f.undo();
+    VERIFY_SHOWN(undo, u"/app/a will be deleted"_s);
+    QCOMPARE(undo.child<QPushButton>("send").text(), u"&Delete"_s);
+    takePicture(undo.dialog(), u"plan-undo-deletes"_s);
+    QTest::keyClick(&undo.dialog(), Qt::Key_Return);
+    QVERIFY(!undo.isOpen() && !f.stored("/app/a").isNull());
+
+    const PlanReview mixed = f.open(planOf({{"/app/a", {}}, {"/app/b", applicationBody("b")}}));
+    const auto &send = mixed.child<QPushButton>("send");
+    QVERIFY(send.text() == u"&Send and Delete"_s && !send.isDefault() && send.property("destructive").toBool());
+    QVERIFY(mixed.toggle(u"/app/a"_s));
+    QVERIFY(send.text() == u"&Send"_s && send.isDefault() && !send.property("destructive").toBool());
+}
+
+void PlansTest::warnsOfTheLastHostHoweverItLeaves()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const ResourcePath a = pathOf("/srv/shop/a");
+    const ResourcePath b = pathOf("/srv/shop/b");
+    const QString warning = u"shop will have no host left"_s;
+    f.rest().put(a.text(), hostBody("a"));
+    f.rest().put(b.text(), hostBody("b"));
+    f.rest().put("/srv/shop/dead", hostBody("dead", R"(, "ttl": 0.1)"));
+    QVERIFY(f.waitForHosts(3) && waitFor([&] { return f.catalog.counts().expiredHosts == 1; }));
+    const PlanReview both = f.open(maintenancePlan({a, b}, true));
+    VERIFY_SHOWN(both, warning);
+    takePicture(both.dialog(), u"plan-last-hosts"_s);
+    QVERIFY(both.toggle(u"/srv/shop/b"_s) && !both.text().contains(warning));
+    VERIFY_SHOWN(both, u"Hosts that stay in service in shop: b"_s);
+    both.cancel();
+
+    const PlanReview one = f.open(maintenancePlan({b}, true));
+    f.rest().put("/srv/shop/a/maintenance", "{}"); // Another user takes the other host out meanwhile.
+    QTRY_VERIFY(one.text().contains(warning));
+    takePicture(one.dialog(), u"plan-last-host"_s);
+    one.cancel();
+    const auto warns = [&](const Plan &plan) {
+        const PlanReview review = f.open(plan);
+        const bool hasWarning = review.text().contains(warning);
+        review.cancel();
+        return hasWarning;
+    };
+    QVERIFY(warns(deletePlan({b}, f.catalog)));
+    QVERIFY(warns(undoPlan({{.path = b, .existed = false, .text = f.stored(b.text())}})));
+    QVERIFY(!warns(renamePlan(b, pathOf("/srv/shop/c"))));
+    QVERIFY(!warns(deletePlan({a, pathOf("/srv/shop/dead")}, f.catalog)));
+}
+
+void PlansTest::anUnsentReasonComesBack()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    const auto reasonOf = [&f](const Plan &plan, const QString &typed = {}) {
+        const PlanReview review = f.open(plan);
+        QTest::keyClicks(&review.dialog().reasonField(), typed);
+        QString reason = review.dialog().reasonField().text();
+        review.cancel();
+        return reason;
+    };
+    const Plan plan = planOf({{"/app/a", applicationBody("a")}});
+    reasonOf(plan, u"new"_s);
+    QCOMPARE(reasonOf(planOf({{"/app/b", applicationBody("b")}})), QString());
+    QCOMPARE(reasonOf(plan, u" shop"_s), u"new shop"_s);
+    QVERIFY(f.open(plan).send());
+    QCOMPARE(reasonOf(plan), QString());
+}
+
+void PlansTest::tabReachesOptionsBeforeTheReason()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    Plan plan = planOf({{"/app/a", applicationBody("a")}});
+    plan.options = new QLineEdit;
+    const PlanReview review = f.open(plan);
+    plan.options->setFocus();
+    for (const QString &next : {u"reasonField"_s, u"send"_s, u"cancel"_s, u"changes"_s}) {
+        QTest::keyClick(review.dialog().focusWidget(), Qt::Key_Tab);
+        QCOMPARE(review.dialog().focusWidget()->objectName(), next);
+    }
 }
 
 QTEST_MAIN(PlansTest)

@@ -105,6 +105,7 @@ class TypingTest : public QObject
 
 private Q_SLOTS:
     void theReasonOfASaveReachesTheHistory();
+    void theReasonStaysWithTheDraft();
     void textIsKeptWhileTheReviewReads();
     void textInListsAndOnButtonsGoesToTheReason();
     void tabAndSpaceStillSend();
@@ -132,6 +133,30 @@ void TypingTest::theReasonOfASaveReachesTheHistory()
     QCOMPARE(f.get("/app/shop/config").body, "ttl: 600");
     QVERIFY(waitFor([&] { return !f.editor().isEdited(); }));
     QCOMPARE(f.file().text(), "ttl: 600");
+}
+
+void TypingTest::theReasonStaysWithTheDraft()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    f.edit();
+    press(Qt::Key_S, Qt::ControlModifier);
+    QVERIFY(f.typeIntoReview());
+    press(Qt::Key_Escape);
+    QTRY_VERIFY(f.file().pane().hasFocus());
+    press(Qt::Key_Backspace);
+    QTRY_VERIFY(!f.editor().isEdited());
+    type("1");
+    f.editor().close();
+    f.editor().open(*ResourcePath::parse("/app/shop"));
+    QTRY_VERIFY(f.editor().isEdited());
+    f.editor().save();
+    QVERIFY(PlanReview(f.window()).send());
+    QVERIFY(waitForReason(f.node(0).port(), "/app/shop"));
+
+    f.file().replaceText("ttl: 5");
+    f.editor().save();
+    QCOMPARE(PlanReview(f.window()).dialog().reasonField().text(), QString());
 }
 
 void TypingTest::textIsKeptWhileTheReviewReads()

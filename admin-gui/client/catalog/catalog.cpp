@@ -143,8 +143,10 @@ void Catalog::updateCounts()
 {
     m_countsTimer.stop();
     CatalogCounts counts{applications().size(), services().size(), hosts().size()};
-    for (const ServiceRow &service : services().rows())
+    for (const ServiceRow &service : services().rows()) {
         counts.expiredHosts += service.expired;
+        counts.outOfServiceHosts += service.outOfService;
+    }
     counts.hooks = hooks().size();
     counts.failingHooks = std::ranges::count_if(hooks().rows(), &HookRow::needsAttention);
     const CatalogProgress progress{counts.applications + counts.hosts + counts.hooks,

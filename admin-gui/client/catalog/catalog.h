@@ -33,6 +33,7 @@ struct CatalogCounts {
     qsizetype expiredHosts = 0;
     qsizetype hooks = 0;
     qsizetype failingHooks = 0; ///< HookRow::needsAttention()
+    qsizetype outOfServiceHosts = 0;
 
     bool operator==(const CatalogCounts &) const = default;
 };

@@ -5,9 +5,12 @@
 
 #include "editing/plan/plandialog.h"
 #include "editing/plan/planeffects.h"
+#include "editing/resource/drafts.h"
 #include "editing/resource/secretdialog.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/window/mainwindow.h"
+
+#include <QLineEdit>
 
 #include <algorithm>
 
@@ -61,6 +64,7 @@ Plan inverseOf(const Plan &plan, const PlanResult &items)
     Plan inverse = undoPlan(changes);
     inverse.isOrdered = plan.isOrdered;
     inverse.isIndivisible = plan.isIndivisible; // Half of a rename would delete the only copy.
+    inverse.hidesTexts = plan.hidesTexts;
     inverse.schemas = plan.schemas;
     inverse.changed = plan.changed;
     if (plan.isUndo) {
@@ -88,24 +92,53 @@ void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &
     if (done == 0)
         return;
     QStringList warnings;
+    QStringList paths;
     for (const PlanItem &item : items) {
+        if (item.isDone())
+            paths << item.shownPath();
         for (const QString &warning : item.isDone() ? item.outcome->warnings : QStringList())
             warnings << QString::fromLatin1(item.path.text()) + u": "_s + warning;
     }
     reportWarnings(target, warnings);
     Banner banner = resultBanner(
         target, hasOwnText ? plan.doneText(done) : PlanDialog::tr("%Ln resource(s) changed", nullptr, done));
-    QStringList details{banner.reason, keptText};
+    const bool isNamed = done == 1 && banner.text.contains(paths.first());
+    QStringList details{isNamed ? QString() : joinFirst(paths, u", "_s, 3), banner.reason, keptText};
     if (missed > 0) {
         banner.severity = Banner::Severity::Warning;
         details << PlanDialog::tr("%Ln other(s) could not be changed.", nullptr, missed);
     }
     details.removeAll(QString());
     banner.reason = details.join(u'\n');
-    if (!banner.text.isEmpty() && plan.request)
+    if (banner.text.isEmpty()) // The previous banner would look like the result of this plan.
+        target.banners.remove(banner.key);
+    else if (plan.request)
         target.banners.post(banner);
-    else if (!banner.text.isEmpty())
+    else
         postWithUndo(target, banner, inverseOf(plan, items));
+}
+
+/// Brings back a reason that was typed for the same change, but not sent. A draft keeps its own reason. Of the other
+/// plans, the window remembers the last one.
+void keepReason(PlanDialog &dialog, const PlanTarget &target)
+{
+    const Plan &plan = dialog.run().plan();
+    const Draft *draft = target.drafts && plan.paths.size() == 1 ? target.drafts->find(plan.paths.first()) : nullptr;
+    std::function<void(const QString &)> keep;
+    if (draft && !plan.editedText.isNull() && draft->text == plan.editedText) {
+        dialog.reasonField().setText(draft->reason);
+        keep = [drafts = target.drafts, path = plan.paths.first()](const QString &text) {
+            drafts->setReason(path, text);
+        };
+    } else {
+        const QString key = QString::number(qHashMulti(0, target.shown.title, plan.title, plan.paths));
+        dialog.reasonField().setText(target.banners.property("unsentReason").toHash().value(key).toString());
+        keep = [&banners = target.banners, key](const QString &text) {
+            banners.setProperty("unsentReason", QVariantHash{{key, text}});
+        };
+    }
+    QObject::connect(&dialog.reasonField(), &QLineEdit::textChanged, &dialog, keep);
+    QObject::connect(&dialog, &QDialog::accepted, &dialog, [keep] { keep({}); });
 }
 
 } // namespace
@@ -123,6 +156,7 @@ QDialog &review(const PlanTarget &target, Plan plan, QWidget &parent)
     };
     auto *dialog = new PlanDialog(named, std::move(plan), &parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    keepReason(*dialog, named);
     QObject::connect(
         dialog, &QDialog::finished, dialog,
         [dialog, target, &parent] {

@@ -45,6 +45,11 @@ struct PlanItem {
     QStringList fileWarnings{}; ///< About `text`. Those that the stored file does not have come first.
     std::optional<WriteOutcome> outcome{}; ///< Of the last attempt to send it.
 
+    /// Returns the path that the user knows: that of the host, if the item takes it out of service or puts it back.
+    [[nodiscard]] QString shownPath() const
+    {
+        return QString::fromLatin1((path.kind() == ResourceKind::Maintenance ? path.collection() : path).text());
+    }
     [[nodiscard]] bool isDone() const { return state == State::Done; }
     [[nodiscard]] bool isToSend() const { return state == State::Ready && isChosen && problem.isEmpty(); }
 };
@@ -88,12 +93,14 @@ struct Plan {
     QHash<ResourcePath, ResourceSnapshot> seen{}; ///< Versions that the user has seen. They are not read again.
     /// By application. They say what is secret, instead of the schemas of the cluster.
     QHash<ResourcePath, QByteArray> schemas{};
+    QByteArray editedText{}; ///< If the draft of the only path has this text, it keeps the reason.
     QStringList notes{}; ///< What else the user should know.
     std::function<bool(const HostRow &)> reaches{}; ///< Whether the change gets to an instance. Null: to all.
     bool leavesSecretsOut = false; ///< Changes of secrets and of `for` are not chosen at first.
     bool isOrdered = false; ///< Sends one resource after the other, and stops at the first failure.
     bool isIndivisible = false; ///< The user can leave nothing out.
-    bool isDeletion = false; ///< Enter cancels.
+    bool isDeletion = false; ///< Enter cancels from the start. Other plans find out whether they delete by reading.
+    bool hidesTexts = false; ///< The documents mean nothing to the user, so the review shows no difference.
     bool isUndo = false; ///< The banner offers "Redo".
     bool closesOnFailure = false; ///< If sending fails, the dialog closes, and `finished` deals with the outcome.
     QWidget *options = nullptr; ///< Shown above the reason. It becomes a child of the dialog.
@@ -112,8 +119,12 @@ struct PlanTarget {
     const Catalog &catalog; ///< Of the client, and lives as long. It knows the running instances.
     BannerStack &banners;
     ShownConnection shown{}; ///< Name and colour. Without a title: those of the main window that has the banners.
+    Drafts *drafts = nullptr;
 
-    [[nodiscard]] static PlanTarget of(const PageContext &page) { return {page.client, page.catalog, page.banners}; }
+    [[nodiscard]] static PlanTarget of(const PageContext &page)
+    {
+        return {page.client, page.catalog, page.banners, {}, &page.drafts};
+    }
 };
 
 /// Opens the dialog in which the user reviews and sends the plan. Afterwards, it shows the secrets of new tokens, and

@@ -5,6 +5,7 @@
 
 #include "client/catalog/catalog.h"
 #include "editing/plan/planmodel.h"
+#include "editing/plan/serviceeffects.h"
 #include "editor/changeview.h"
 #include "editor/diffview.h"
 #include "shell/banner/bannerstack.h"
@@ -21,6 +22,7 @@
 #include <QRegularExpression>
 #include <QShortcut>
 #include <QSplitter>
+#include <QStyle>
 #include <QTextDocument>
 #include <QTreeView>
 
@@ -42,6 +44,26 @@ bool hasFailed(const PlanItem &item)
 bool isBlocked(const PlanItem &item)
 {
     return item.isChosen && item.state != PlanItem::State::Failed && !item.problem.isEmpty();
+}
+
+bool isToDelete(const PlanItem &item)
+{
+    return item.isToSend() && item.text.isNull() && item.path.kind() != ResourceKind::Maintenance;
+}
+
+/// Returns a sentence with %1 for the path of the item and %2 for the name of its cluster.
+QString intentOf(const PlanItem &item)
+{
+    if (!item.isToSend())
+        //: Here and in the next texts, %1 is the path of a resource, and %2 the name of a cluster.
+        return PlanDialog::tr("%1 will not be changed on %2.");
+    if (item.path.kind() == ResourceKind::Maintenance)
+        return item.text.isNull() ? PlanDialog::tr("%1 will be put back in service on %2.")
+                                  : PlanDialog::tr("%1 will be taken out of service on %2.");
+    if (item.text.isNull())
+        return PlanDialog::tr("%1 will be deleted on %2.");
+    return item.before.text.isNull() ? PlanDialog::tr("%1 will be created on %2.")
+                                     : PlanDialog::tr("%1 will be changed on %2.");
 }
 
 /// Compat(0.1.0): such nodes would drop a reason without a notice.
@@ -102,19 +124,27 @@ void PlanDialog::createLayout()
     stays.setRetainSizeWhenHidden(true);
     m_changes->setSizePolicy(stays);
     m_send->setToolTip(QKeySequence(Qt::CTRL | Qt::Key_Return).toString(QKeySequence::NativeText));
-    (plan.isDeletion ? &cancelButton() : m_send)->setDefault(true);
 
     auto *splitter = new QSplitter(this);
     auto *detail = new QWidget(splitter);
-    boxColumn(8, {{m_changes, 1}, m_notices}, detail);
+    boxColumn(8, {{m_changes, 1}}, detail);
+    detail->setVisible(!plan.hidesTexts);
     splitter->insertWidget(0, m_list);
     splitter->setChildrenCollapsible(false);
     splitter->setSizes({320, 860});
-    QVBoxLayout *below = boxColumn(12, {m_notes, m_reason});
+    QVBoxLayout *below = boxColumn(12, {m_notices, m_notes, m_reason});
     if (plan.options)
-        below->insertWidget(1, plan.options);
-    addContent({boxRow(12, {{m_summary, 1}, m_progress}), {splitter, 1}, below});
-    resize(plan.paths.size() > 1 ? 1240 : 1040, 660);
+        below->insertWidget(2, plan.options);
+    addContent({boxRow(12, {{m_summary, 1}, m_progress}), {splitter, 1}, freeSpace, below});
+    QWidget *last = previousInFocusChain(); // The options were added last, but Tab reaches them before the reason.
+    while (!(last->focusPolicy() & Qt::TabFocus) || last->focusProxy())
+        last = last->previousInFocusChain();
+    setTabOrder(last, m_reason);
+    setTabOrder(m_reason, m_send);
+    if (plan.hidesTexts)
+        resize(720, plan.paths.size() > 1 ? 560 : 320);
+    else
+        resize(plan.paths.size() > 1 ? 1240 : 1040, 660);
     setSizeGripEnabled(true);
     ConnectionBand::addTo(*this, m_target.shown);
 }
@@ -265,14 +295,17 @@ void PlanDialog::showNotices()
 {
     m_notices->clear();
     QStringList notes = m_run.plan().notes;
-    if (m_phase == Phase::Reviewing)
-        notes << m_effects.instancesText(m_run.items());
+    const auto post = [this](Banner::Severity severity, const QString &text) {
+        if (!text.isEmpty())
+            m_notices->post({.severity = severity, .text = text, .dismissible = false});
+    };
+    if (m_phase == Phase::Reviewing) {
+        const ServiceEffects services(m_target, m_run.items());
+        post(Banner::Severity::Warning, joinFirst(services.warnings, u"\n"_s, maxNoticeLines));
+        notes << joinFirst(services.notes, u"\n"_s, maxNoticeLines) << m_effects.instancesText(m_run.items());
+    }
     if (currentIndex() >= 0) {
         const PlanItem &item = m_run.items().at(currentIndex());
-        const auto post = [this](Banner::Severity severity, const QString &text) {
-            if (!text.isEmpty())
-                m_notices->post({.severity = severity, .text = text, .dismissible = false});
-        };
         const QStringList warnings = m_effects.warningsOf(item);
         post(Banner::Severity::Warning, joinFirst(warnings, u"\n"_s, maxNoticeLines));
         const QString all = Qt::convertFromPlainText(warnings.join(u'\n'), Qt::WhiteSpaceNormal);
@@ -293,6 +326,9 @@ QString PlanDialog::summary() const
     if (m_phase == Phase::Sending)
         return tr("Sending…");
     if (m_phase == Phase::Failed) {
+        if (m_run.items().size() == 1)
+            //: %1: path of a resource.
+            return tr("The operation on %1 failed.").arg(m_run.items().first().shownPath());
         const int done = count(&PlanItem::isDone);
         return done > 0 ? tr("%Ln resource(s) changed. The others are in the list.", nullptr, done)
                         : tr("The operation failed.");
@@ -300,6 +336,10 @@ QString PlanDialog::summary() const
     //: %1: name of a cluster.
     QStringList texts{
         tr("%Ln resource(s) will be changed on %1.", nullptr, count(&PlanItem::isToSend)).arg(m_target.shown.title)};
+    if (m_run.items().size() == 1)
+        texts = {intentOf(m_run.items().first()).arg(m_run.items().first().shownPath(), m_target.shown.title)};
+    else if (const int deleted = count(isToDelete))
+        texts << tr("%Ln of them will be deleted.", nullptr, deleted);
     if (const int blocked = count(isBlocked); blocked > 0 && m_run.items().size() > 1)
         texts << tr("%Ln cannot be changed: the list says why.", nullptr, blocked);
     const auto isUnchanged = [this](const PlanItem &item) {
@@ -317,13 +357,24 @@ QString PlanDialog::summary() const
 
 void PlanDialog::updateTexts()
 {
-    const Plan &plan = m_run.plan();
     m_summary->setText(summary());
     showNotices();
+    updateButtons();
+}
+
+void PlanDialog::updateButtons()
+{
+    const Plan &plan = m_run.plan();
     const bool canSend = count(&PlanItem::isToSend) > 0 && (!plan.isIndivisible || count(isBlocked) == 0);
     m_send->setEnabled(m_phase == Phase::Failed || (m_phase == Phase::Reviewing && canSend));
     //: Button: sends the displayed changes to the node.
-    const QString send = plan.button.isEmpty() ? tr("&Send") : plan.button;
+    QString send = plan.button.isEmpty() ? tr("&Send") : plan.button;
+    const bool deletes = plan.isDeletion || (!plan.isOrdered && count(isToDelete) > 0); // A rename loses nothing.
+    if (deletes)
+        send = count(isToDelete) == count(&PlanItem::isToSend) ? tr("&Delete") : tr("&Send and Delete");
+    (deletes ? &cancelButton() : m_send)->setDefault(true);
+    m_send->setProperty("destructive", deletes && m_phase != Phase::Failed);
+    m_send->style()->polish(m_send);
     //: Button: reads the resources again that could not be changed, and shows the differences.
     m_send->setText(m_phase == Phase::Failed ? tr("&Review Again") : send);
     const QString close = m_phase == Phase::Failed ? tr("&Close") : tr("Cancel");

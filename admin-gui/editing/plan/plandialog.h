@@ -34,6 +34,7 @@ public:
 
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] const PlanRun &run() const { return m_run; }
+    [[nodiscard]] QLineEdit &reasonField() const { return *m_reason; }
     [[nodiscard]] bool hasLeftCluster() const { return m_hasLeftCluster; }
 
     void reject() override; ///< Stops if changes are being sent; otherwise closes the dialog.
@@ -48,6 +49,7 @@ private:
     void setPhase(Phase phase);
     void showChanges();
     void updateTexts();
+    void updateButtons();
     void showNotices();
     [[nodiscard]] qsizetype currentIndex() const; ///< Of the item that is shown. −1: none.
     [[nodiscard]] QString summary() const;

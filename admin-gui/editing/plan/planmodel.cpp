@@ -48,6 +48,9 @@ QString PlanModel::resultText(const PlanItem &item)
     if (item.changes && item.changes->chosenCount() < item.changes->changes().size())
         //: How many of the changes of a resource the user has chosen.
         return tr("%L1 of %L2 changes").arg(item.changes->chosenCount()).arg(item.changes->changes().size());
+    if (item.path.kind() == ResourceKind::Maintenance)
+        //: What a plan does to a host: it is in service afterwards, or out of service.
+        return item.text.isNull() ? tr("put back") : tr("take out");
     if (item.text.isNull())
         //: What a plan does to a resource.
         return tr("delete");
@@ -60,7 +63,7 @@ QVariant PlanModel::data(const QModelIndex &index, int role) const
     const PlanItem &item = m_run.items().at(m_rows.at(index.row()));
     const bool isResult = index.column() == Result;
     if (role == Qt::DisplayRole || role == Qt::ToolTipRole)
-        return isResult ? resultText(item) : QString::fromLatin1(item.path.text());
+        return isResult ? resultText(item) : item.shownPath();
     if (role == Qt::CheckStateRole && !isResult && m_hasBoxes && item.state == PlanItem::State::Ready)
         return item.isChosen ? Qt::Checked : Qt::Unchecked;
     if (role == Qt::ForegroundRole && isResult)

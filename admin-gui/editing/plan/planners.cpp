@@ -203,7 +203,8 @@ Plan writePlan(const ResourcePath &path, const QByteArray &text, const ResourceS
             .doneText = [name](int) { return Planners::tr("%1 was saved").arg(name); },
             .paths = {path},
             .decide = [text](const PlanStep &step) { step.write(text); },
-            .seen = {{path, seen}}};
+            .seen = {{path, seen}},
+            .editedText = text};
 }
 
 Plan deletePlan(const QList<ResourcePath> &paths, const Catalog &catalog)
@@ -216,7 +217,6 @@ Plan deletePlan(const QList<ResourcePath> &paths, const Catalog &catalog)
             expired.insert(path, catalog.hosts().at(row).updatedAt);
     }
     Plan plan{.title = deletionTitle(paths.first(), static_cast<int>(paths.size())),
-              .button = Planners::tr("&Delete"),
               .paths = paths,
               .notes = deletionNotes(paths, catalog, expired.size() == paths.size()),
               .isDeletion = true};
@@ -242,7 +242,13 @@ Plan maintenancePlan(const QList<ResourcePath> &hosts, bool takesOut)
     const int count = static_cast<int>(hosts.size());
     Plan plan{.title = takesOut ? Planners::tr("Take %Ln host(s) out of service", nullptr, count)
                                 : Planners::tr("Put %Ln host(s) back in service", nullptr, count),
-              .isIndivisible = count == 1};
+              .button = takesOut ? Planners::tr("&Take Out of Service") : Planners::tr("&Put Back in Service"),
+              .isIndivisible = count == 1,
+              .hidesTexts = true};
+    plan.doneText = [takesOut](int done) {
+        return takesOut ? Planners::tr("%Ln host(s) taken out of service", nullptr, done)
+                        : Planners::tr("%Ln host(s) put back in service", nullptr, done);
+    };
     if (takesOut)
         plan.notes << Planners::tr(
             "Clients do not find a host that is out of service, even if it sends heartbeats or restarts.");

@@ -15,6 +15,12 @@ void Drafts::put(const ResourcePath &path, const Draft &draft)
     Q_EMIT contentChanged();
 }
 
+void Drafts::setReason(const ResourcePath &path, const QString &reason)
+{
+    if (const Draft *draft = find(path))
+        put(path, {draft->base, draft->text, reason});
+}
+
 void Drafts::remove(const ResourcePath &path)
 {
     if (m_drafts.remove(path) == 0)

@@ -15,6 +15,7 @@ namespace nesoi
 struct Draft {
     ResourceSnapshot base; ///< The version that was edited.
     QByteArray text; ///< Can be anything, even invalid JSON.
+    QString reason{}; ///< What the user has typed in its review.
 
     bool operator==(const Draft &) const = default;
 };
@@ -28,6 +29,7 @@ public:
     using QObject::QObject;
 
     void put(const ResourcePath &path, const Draft &draft);
+    void setReason(const ResourcePath &path, const QString &reason); ///< Does nothing if there is no draft.
     void remove(const ResourcePath &path);
     void clear();
     /// Returns null if the resource has no draft. The pointer is valid until the next change.

@@ -71,7 +71,8 @@ void DraftStore::takeOver(const QString &path)
         return;
     for (const QString &key : keys) {
         const auto member = [&](const char *name) { return all[key][QLatin1StringView(name)].toString().toUtf8(); };
-        m_drafts.put(*pathOf(key), {{member("base"), member("etag")}, member("text")});
+        m_drafts.put(*pathOf(key),
+                     {{member("base"), member("etag")}, member("text"), QString::fromUtf8(member("reason"))});
     }
     if (!keys.isEmpty() && write())
         file.remove();
@@ -92,6 +93,7 @@ bool DraftStore::write()
         const Draft &draft = *m_drafts.find(path);
         all[QString::fromLatin1(path.text())] = QJsonObject{{u"base"_s, QString::fromUtf8(draft.base.text)},
                                                             {u"etag"_s, QString::fromUtf8(draft.base.etag)},
+                                                            {u"reason"_s, draft.reason},
                                                             {u"text"_s, QString::fromUtf8(draft.text)}};
     }
     // Drafts can contain secrets.

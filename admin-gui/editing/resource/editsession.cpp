@@ -180,8 +180,10 @@ void EditSession::setBase(const ResourceSnapshot &base, const QByteArray &text)
         m_document.replaceText(text);
     }
     updateDraft();
-    if (!m_state.isEdited)
+    if (!m_state.isEdited) {
+        m_state.reason.clear();
         m_document.json().setModified(false);
+    }
 }
 
 // ---- Editing
@@ -203,8 +205,10 @@ void EditSession::updateDraft()
 {
     const QByteArray text = m_document.text();
     m_state.isEdited = text != m_state.base->text;
+    if (const Draft *draft = m_context.drafts.find(*m_state.path))
+        m_state.reason = draft->reason;
     if (m_state.isEdited)
-        m_context.drafts.put(*m_state.path, {*m_state.base, text});
+        m_context.drafts.put(*m_state.path, {*m_state.base, text, m_state.reason});
     else
         m_context.drafts.remove(*m_state.path);
 }

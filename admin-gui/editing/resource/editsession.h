@@ -42,6 +42,7 @@ public:
         std::optional<ResourceSnapshot> theirs{};
         std::optional<WriteOutcome> failure{}; ///< Why the text could not be sent the last time.
         QString readFailure{};
+        QString reason{}; ///< Of the draft. It outlasts a moment in which the typed text equals `base` again.
         bool isGone = false; ///< The resource does not exist.
         bool isEdited = false;
         bool isSaving = false;

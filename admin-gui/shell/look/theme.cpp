@@ -35,12 +35,17 @@ QPushButton:default { background: %accent; color: %onAccent; border-color: %acce
 QPushButton:default:hover { background: %accentHover; border-color: %accentHover; }
 QPushButton:focus { border: 2px solid %accent; padding: 5px 15px; }
 QPushButton:default:focus { border: 2px solid %text; }
+QPushButton[destructive="true"]:enabled { background: %bad; color: %onAccent; border-color: %bad; }
+QPushButton[destructive="true"]:focus, QPushButton[destructive="true"]:hover { border-color: %text; }
 QPushButton:disabled { color: %disabled; background: %window; border-color: %border; }
 
 QToolButton { background: transparent; border: 1px solid transparent; border-radius: 6px; padding: 4px; }
 QToolButton:hover { background: %hover; }
 QToolButton:pressed, QToolButton:checked { background: %border; }
 QToolButton:focus { border: 2px solid %accent; padding: 3px; }
+QToolButton#more { padding-right: 20px; }
+QToolButton#more::menu-indicator { image: url(:/shell/icons/chevron-%scheme.svg); width: 12px; height: 12px;
+    subcontrol-position: center right; right: 5px; }
 
 QLineEdit, QPlainTextEdit, QTextEdit, QAbstractSpinBox, QComboBox {
     background: %surface; border: 1px solid %outline; border-radius: 6px; padding: 5px 8px;
