@@ -26,7 +26,7 @@ namespace
 {
 
 const ResourcePath shop = *ResourcePath::applications().member("shop");
-const Draft draft{{"{}\n", "\"1\""}, "{\r\n\t\"é"};
+const Draft draft{{"{}\n", "\"1\""}, "{\r\n\t\"é", QStringLiteral("für alle")};
 
 struct Window {
     explicit Window(const QString &folder, const QString &cluster = u"staging"_s)

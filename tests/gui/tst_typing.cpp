@@ -143,6 +143,7 @@ void TypingTest::theReasonStaysWithTheDraft()
     press(Qt::Key_S, Qt::ControlModifier);
     QVERIFY(f.typeIntoReview());
     press(Qt::Key_Escape);
+    f.window().activateWindow(); // There is no window manager that does this.
     QTRY_VERIFY(f.file().pane().hasFocus());
     press(Qt::Key_Backspace);
     QTRY_VERIFY(!f.editor().isEdited());

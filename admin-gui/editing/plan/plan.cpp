@@ -156,7 +156,6 @@ QDialog &review(const PlanTarget &target, Plan plan, QWidget &parent)
     };
     auto *dialog = new PlanDialog(named, std::move(plan), &parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    keepReason(*dialog, named);
     QObject::connect(
         dialog, &QDialog::finished, dialog,
         [dialog, target, &parent] {
@@ -173,6 +172,7 @@ QDialog &review(const PlanTarget &target, Plan plan, QWidget &parent)
         },
         Qt::SingleShotConnection);
     dialog->open();
+    keepReason(*dialog, named); // Opening would select the reason, so that the next key replaces it.
     return *dialog;
 }
 
