@@ -232,6 +232,7 @@ void ChangeSetTest::leavesSecretsOutOfANewResource()
     ChangeSet file(pathOf(), {}, withFile("yaml", "a: 1\r\ntoken: t\r\nkey: |\r\n  x\r\n  y\r\nb: 2"));
     QCOMPARE(file.leaveOutSecrets(), 2);
     QCOMPARE(resultingFile(file), "a: 1\r\nb: 2");
+    QCOMPARE(file.chosenCount(), 2); // The name has no box.
 }
 
 void ChangeSetTest::aKeptSecretStaysWithItsElement()

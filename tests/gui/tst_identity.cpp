@@ -305,7 +305,7 @@ void IdentityTest::savedMembersReplaceADeadNode()
     QVERIFY(fixture.startNodes(2));
     const Connection connection = production(fixture.address(0));
     QVERIFY(fixture.open(connection) && fixture.waitForMembers(2));
-    QCOMPARE(fixture.window().findChild<QPushButton *>(u"identity"_s)->text(), u"Open cluster"_s);
+    QCOMPARE(fixture.window().findChild<QPushButton *>(u"identity"_s)->text(), u"No token needed"_s);
     fixture.choose("disconnect");
     const quint16 port = fixture.node(0).port();
     fixture.node(0).kill();

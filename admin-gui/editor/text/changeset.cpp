@@ -149,6 +149,8 @@ private:
             return key.isEmpty() ? ChangeSet::tr("Order of the keys") : ChangeSet::tr("Order in %1").arg(key);
         if (key.isEmpty())
             return ChangeSet::tr("The whole resource");
+        if (member == "name" && !m_versions.version(Before).exists)
+            return ChangeSet::tr("Create the resource");
         if (!m_isApplication || member == "config" || member == "for")
             return key;
         if (member != "config_file" || !m_versions.hasFile())
@@ -243,10 +245,17 @@ ChangeSet::ChangeSet(const ResourcePath &path, const QByteArray &before, const Q
         m_changes = m_file->changes();
     }
     ChangeDescriber describer(path, *m_versions);
+    qsizetype name = -1;
     applyToDocument(path, *m_versions, [&](const std::string &member, const ValueChange &change) {
+        name = member == "name" && before.isEmpty() ? m_changes.size() : name;
         m_changes.append(describer.describe(member, change));
         return true;
     });
+    // A new resource needs a box for its name only if a copy would leave out everything else.
+    const auto isCopied = [](const Change &change) { return !change.isSecret && !change.isHostSpecific; };
+    m_impliesName = name >= 0 && std::ranges::count_if(m_changes, isCopied) > 1;
+    if (m_impliesName)
+        m_changes.removeAt(name);
 }
 
 qsizetype ChangeSet::chosenCount() const
@@ -278,7 +287,7 @@ ChangeSet::Preview ChangeSet::preview() const
     ConfigValue document = applyToDocument(m_path, *m_versions, [&](const std::string &member, const ValueChange &) {
         if (member == "config_file" && m_changes[next].isChosen)
             source = &m_versions->version(After);
-        return m_changes[next++].isChosen;
+        return (m_impliesName && member == "name") || m_changes[next++].isChosen;
     });
     if (m_before.isEmpty() && m_path.kind() != ResourceKind::Schema)
         document.set("name", ConfigValue::string(std::string(asStd(m_path.name()))));

@@ -77,6 +77,7 @@ private:
     QByteArray m_schemaText;
     std::shared_ptr<const VersionPair> m_versions;
     std::shared_ptr<const FileChanges> m_file; ///< Null unless VersionPair::comparesFiles(). Its changes come first.
+    bool m_impliesName = false; ///< The name of a new resource is not among the changes.
     QList<Change> m_changes;
 };
 

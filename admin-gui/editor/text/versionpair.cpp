@@ -6,6 +6,8 @@
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
 
 namespace nesoi
@@ -47,6 +49,26 @@ ParsedVersion parseForComparing(const ResourcePath &path, const QByteArray &text
     return version;
 }
 
+/// Replaces the keys in the description of a file with the labels that their changes have.
+void labelDescription(ConfigValue &description)
+{
+    for (ConfigValue &member : description.children) {
+        if (member.key == "last_line_end")
+            member.key = QCoreApplication::translate("nesoi::ChangeSet", "Line break at the end").toStdString();
+        else if (member.key == "line_ends")
+            member.key = QCoreApplication::translate("nesoi::ChangeSet", "Line breaks").toStdString();
+    }
+}
+
+/// Returns whether an application consists only of its name and its file.
+bool hasOnlyFile(const ParsedVersion &version)
+{
+    return version.file && !version.otherValues
+        && std::ranges::all_of(version.document.children, [](const ConfigValue &member) {
+               return member.key == "name" || member.key == "config" || member.key == "config_file";
+           });
+}
+
 } // namespace
 
 VersionPair::VersionPair(const ResourcePath &path, const QByteArray &before, const QByteArray &after,
@@ -81,9 +103,15 @@ bool VersionPair::comparesFiles() const
 
 std::array<MaskedText, 2> VersionPair::shownTexts() const
 {
+    if ((!m_versions[Before].exists && hasOnlyFile(m_versions[After]))
+        || (!m_versions[After].exists && hasOnlyFile(m_versions[Before])))
+        return m_configurations;
     const auto print = [this](Side side, ConfigValue document) {
         if (hasFile())
             document.remove("config");
+        const auto description = std::ranges::find(document.children, "config_file", &ConfigValue::key);
+        if (m_versions[side].file && description != document.children.end())
+            labelDescription(*description);
         return toByteArray(m_versions[side].isValid ? printIndented(document) : document.text);
     };
     const std::array rests{print(Before, m_versions[Before].document), print(After, m_versions[After].document)};

@@ -47,6 +47,7 @@ DurationField::DurationField(double seconds, QWidget *parent)
         m_unit->addItem({});
     m_number->setButtonSymbols(QAbstractSpinBox::NoButtons);
     m_number->setRange(0, 1e9); // The node has a lower limit, which the form explains.
+    m_unit->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     ignoreWheel(*m_number);
     ignoreWheel(*m_unit);
     showSeconds(seconds);
@@ -58,15 +59,25 @@ DurationField::DurationField(double seconds, QWidget *parent)
     }
     connect(m_isSet, &QCheckBox::toggled, this, &DurationField::edited);
     connect(m_number, &QDoubleSpinBox::valueChanged, this, &DurationField::edited);
+    connect(m_number, &QDoubleSpinBox::valueChanged, this, &DurationField::showUnits);
     connect(m_unit, &QComboBox::currentIndexChanged, this, &DurationField::edited);
 }
 
-void DurationField::setTexts(const QString &label, const QStringList &units)
+void DurationField::setLabel(const QString &label)
 {
     m_isSet->setText(label);
     m_number->setAccessibleName(label);
-    for (int i = 0; i < units.size(); ++i)
-        m_unit->setItemText(i, units.at(i));
+    showUnits();
+}
+
+void DurationField::showUnits()
+{
+    //: Units of time after the number 1.
+    const QStringList one{HostForm::tr("second"), HostForm::tr("minute"), HostForm::tr("hour"), HostForm::tr("day")};
+    const QStringList many{HostForm::tr("seconds"), HostForm::tr("minutes"), HostForm::tr("hours"),
+                           HostForm::tr("days")};
+    for (int i = 0; i < one.size(); ++i)
+        m_unit->setItemText(i, (m_number->value() == 1 ? one : many).at(i));
 }
 
 void DurationField::setJson(const QByteArray &seconds)
@@ -133,12 +144,11 @@ void HostForm::retranslate()
                            .remove = tr("Remove this address")});
     //: Heading of a list: where other programs reach a host.
     m_endpointsField->setTexts(tr("Addresses"), tr("Other programs find the host here. Each address has a name."));
-    const QStringList names{tr("seconds"), tr("minutes"), tr("hours"), tr("days")};
     //: Followed by a number and a unit, such as "30 seconds".
-    m_ttl->setTexts(tr("Expire after no heartbeat for"), names);
+    m_ttl->setLabel(tr("Expire after no heartbeat for"));
     m_ttlField->setTexts({}, tr("The host must register again within this time. Otherwise, it counts as expired."));
     //: Followed by a number and a unit, such as "30 seconds".
-    m_reap->setTexts(tr("Delete after being expired for"), names);
+    m_reap->setLabel(tr("Delete after being expired for"));
     m_reapField->setTexts({}, tr("Without this, an expired host stays in the list."));
     //: Check box: one host of a service can be its master.
     m_master->setText(tr("Is the master of the service"));

@@ -23,7 +23,7 @@ public:
     /// seconds: proposed when the user ticks the check box.
     explicit DurationField(double seconds, QWidget *parent = nullptr);
 
-    void setTexts(const QString &label, const QStringList &units);
+    void setLabel(const QString &label);
     void setJson(const QByteArray &seconds); ///< seconds: a JSON number; null: none.
     [[nodiscard]] QByteArray json() const;
 
@@ -31,6 +31,7 @@ Q_SIGNALS:
     void edited();
 
 private:
+    void showUnits();
     void showSeconds(double seconds);
 
     QCheckBox *m_isSet;

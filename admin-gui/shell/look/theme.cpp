@@ -80,6 +80,9 @@ QHeaderView::section { background: %surface; color: %mutedText; border: none; bo
     padding: 6px; }
 QTableCornerButton::section { background: %surface; border: none; }
 
+nesoi--PaneColumn > nesoi--CodePane { border: 1px solid transparent; }
+nesoi--PaneColumn > nesoi--CodePane:focus { border: 1px solid %accent; }
+
 QTabWidget::pane { border: none; border-top: 1px solid %border; }
 QTabBar { qproperty-drawBase: 0; }
 QTabBar::tab { padding: 7px 14px; border: none; border-bottom: 2px solid transparent; color: %mutedText; }

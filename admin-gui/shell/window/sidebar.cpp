@@ -78,7 +78,7 @@ void Sidebar::showToken()
     QString text = tr("Token: %1").arg(m_state.token);
     if (m_state.isOpen)
         //: The cluster needs no tokens.
-        text = tr("Open cluster");
+        text = tr("No token needed");
     else if (m_state.token.isEmpty())
         text = m_state.isSignedIn && !m_state.needsToken ? tr("Token not checked") : tr("Not signed in");
     else if (!m_state.isSignedIn)
