@@ -810,6 +810,10 @@
         <extracomment>A change of a file that changes no value.</extracomment>
         <translation>Kommentare, Reihenfolge und Layout</translation>
     </message>
+    <message>
+        <source>Create the resource</source>
+        <translation>Ressource anlegen</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -1590,6 +1594,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Discard what you have entered?</source>
         <translation>Ihre Eingaben verwerfen?</translation>
     </message>
+    <message>
+        <source>&amp;Open File…</source>
+        <translation>Datei ö&amp;ffnen…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -1896,6 +1904,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Document</source>
         <extracomment>Tab: shows all of an application as JSON.</extracomment>
         <translation>Dokument</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Secrets zeigen</translation>
     </message>
 </context>
 <context>
@@ -2569,10 +2581,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>All receivers accept their notifications.</source>
         <translation>Alle Empfänger nehmen ihre Benachrichtigungen an.</translation>
     </message>
-    <message>
-        <source>Show secrets</source>
-        <translation>Secrets zeigen</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>
@@ -2741,6 +2749,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients that need exactly one host of the service use this one.</source>
         <translation>Clients, die genau einen Host des Dienstes brauchen, verwenden diesen.</translation>
+    </message>
+    <message>
+        <source>second</source>
+        <extracomment>Units of time after the number 1.</extracomment>
+        <translation>Sekunde</translation>
+    </message>
+    <message>
+        <source>minute</source>
+        <translation>Minute</translation>
+    </message>
+    <message>
+        <source>hour</source>
+        <translation>Stunde</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>Tag</translation>
     </message>
 </context>
 <context>
@@ -3618,6 +3643,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: path of an application.</extracomment>
         <translation>Die Datei von %1 wurde anderswo geändert</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Secrets zeigen</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Ihre Eingaben verwerfen?</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -4092,6 +4125,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The node has accepted the change with warnings</source>
         <translation>Der Knoten hat die Änderung mit Warnungen angenommen</translation>
     </message>
+    <message>
+        <source>%1 will not be changed on %2.</source>
+        <extracomment>Here and in the next texts, %1 is the path of a resource, and %2 the name of a cluster.</extracomment>
+        <translation>%1 wird auf %2 nicht geändert.</translation>
+    </message>
+    <message>
+        <source>%1 will be put back in service on %2.</source>
+        <translation>%1 wird auf %2 wieder in Betrieb genommen.</translation>
+    </message>
+    <message>
+        <source>%1 will be taken out of service on %2.</source>
+        <translation>%1 wird auf %2 außer Betrieb genommen.</translation>
+    </message>
+    <message>
+        <source>%1 will be deleted on %2.</source>
+        <translation>%1 wird auf %2 gelöscht.</translation>
+    </message>
+    <message>
+        <source>%1 will be created on %2.</source>
+        <translation>%1 wird auf %2 angelegt.</translation>
+    </message>
+    <message>
+        <source>%1 will be changed on %2.</source>
+        <translation>%1 wird auf %2 geändert.</translation>
+    </message>
+    <message>
+        <source>The operation on %1 failed.</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Der Vorgang für %1 ist fehlgeschlagen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of them will be deleted.</source>
+        <translation>
+            <numerusform>%Ln davon wird gelöscht.</numerusform>
+            <numerusform>%Ln davon werden gelöscht.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Löschen</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Delete</source>
+        <translation>&amp;Senden und löschen</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4199,6 +4277,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>change</source>
         <translation>Änderung</translation>
+    </message>
+    <message>
+        <source>put back</source>
+        <extracomment>What a plan does to a host: it is in service afterwards, or out of service.</extracomment>
+        <translation>in Betrieb</translation>
+    </message>
+    <message>
+        <source>take out</source>
+        <translation>außer Betrieb</translation>
     </message>
 </context>
 <context>
@@ -4383,10 +4470,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 wurde gespeichert</translation>
     </message>
     <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Löschen</translation>
-    </message>
-    <message>
         <source>%1 was deleted</source>
         <extracomment>%1: name of a resource.</extracomment>
         <translation>%1 wurde gelöscht</translation>
@@ -4439,6 +4522,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>Clients finden einen solchen Host nicht mehr, auch wenn er Heartbeats sendet oder neu startet.</translation>
+    </message>
+    <message>
+        <source>&amp;Take Out of Service</source>
+        <translation>Außer &amp;Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>&amp;Put Back in Service</source>
+        <translation>Wieder in &amp;Betrieb nehmen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) taken out of service</source>
+        <translation>
+            <numerusform>%Ln Host außer Betrieb genommen</numerusform>
+            <numerusform>%Ln Hosts außer Betrieb genommen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) put back in service</source>
+        <translation>
+            <numerusform>%Ln Host wieder in Betrieb genommen</numerusform>
+            <numerusform>%Ln Hosts wieder in Betrieb genommen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4664,12 +4769,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Updated %1</source>
         <extracomment>When a resource was last written. %1: such as &quot;3 minutes ago&quot;.</extracomment>
-        <translation>Aktualisiert %1</translation>
+        <translation>Stand: %1</translation>
     </message>
     <message>
-        <source>ETag %1</source>
-        <extracomment>ETag is an HTTP term: it identifies the version of a resource.</extracomment>
-        <translation>ETag %1</translation>
+        <source>Changed by %1</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>Geändert von %1</translation>
     </message>
 </context>
 <context>
@@ -4756,6 +4861,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>New Token</source>
         <translation>Neues Token</translation>
+    </message>
+    <message>
+        <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
+        <translation>Ihre nicht gesendeten Änderungen werden ebenfalls gelöscht. „Rückgängig“ kann sie nicht wiederherstellen.</translation>
     </message>
 </context>
 <context>
@@ -5347,6 +5456,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceEffects</name>
+    <message>
+        <source>Hosts that stay in service in %1: %2</source>
+        <extracomment>%1: name of a service. %2: names of hosts.</extracomment>
+        <translation>Hosts, die in %1 in Betrieb bleiben: %2</translation>
+    </message>
+    <message>
+        <source>%1 will have no host left that clients can use.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>%1 hat danach keinen Host mehr, den Clients nutzen können.</translation>
+    </message>
+    <message>
+        <source>%1 may have no host left. The console does not know all of its hosts.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>%1 hat danach vielleicht keinen Host mehr. Die Konsole kennt nicht alle Hosts dieses Dienstes.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServiceHeader</name>
     <message numerus="yes">
         <source>%Ln host(s)</source>
@@ -5616,11 +5743,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Token: %1</translation>
     </message>
     <message>
-        <source>Open cluster</source>
-        <extracomment>The cluster needs no tokens.</extracomment>
-        <translation>Offener Cluster</translation>
-    </message>
-    <message>
         <source>Token not checked</source>
         <translation>Token nicht geprüft</translation>
     </message>
@@ -5636,6 +5758,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Anyone who can reach a node can read and change everything.</source>
         <translation>Wer einen Knoten erreicht, darf alles lesen und ändern.</translation>
+    </message>
+    <message>
+        <source>No token needed</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>Kein Token nötig</translation>
     </message>
 </context>
 <context>

@@ -810,6 +810,10 @@
         <extracomment>A change of a file that changes no value.</extracomment>
         <translation>Comentarios, orden y disposición</translation>
     </message>
+    <message>
+        <source>Create the resource</source>
+        <translation>Crear el recurso</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -1590,6 +1594,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Discard what you have entered?</source>
         <translation>¿Descartar lo que ha introducido?</translation>
     </message>
+    <message>
+        <source>&amp;Open File…</source>
+        <translation>&amp;Abrir archivo…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -1896,6 +1904,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Document</source>
         <extracomment>Tab: shows all of an application as JSON.</extracomment>
         <translation>Documento</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Mostrar secretos</translation>
     </message>
 </context>
 <context>
@@ -2569,10 +2581,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>All receivers accept their notifications.</source>
         <translation>Todos los receptores aceptan sus notificaciones.</translation>
     </message>
-    <message>
-        <source>Show secrets</source>
-        <translation>Mostrar secretos</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>
@@ -2741,6 +2749,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients that need exactly one host of the service use this one.</source>
         <translation>Los clientes que necesitan exactamente un host del servicio usan este.</translation>
+    </message>
+    <message>
+        <source>second</source>
+        <extracomment>Units of time after the number 1.</extracomment>
+        <translation>segundo</translation>
+    </message>
+    <message>
+        <source>minute</source>
+        <translation>minuto</translation>
+    </message>
+    <message>
+        <source>hour</source>
+        <translation>hora</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>día</translation>
     </message>
 </context>
 <context>
@@ -3618,6 +3643,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: path of an application.</extracomment>
         <translation>El archivo de %1 se cambió en otro lugar</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Mostrar secretos</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>¿Descartar lo que ha introducido?</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -4092,6 +4125,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The node has accepted the change with warnings</source>
         <translation>El nodo ha aceptado el cambio con advertencias</translation>
     </message>
+    <message>
+        <source>%1 will not be changed on %2.</source>
+        <extracomment>Here and in the next texts, %1 is the path of a resource, and %2 the name of a cluster.</extracomment>
+        <translation>%1 no se cambiará en %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be put back in service on %2.</source>
+        <translation>%1 volverá a ponerse en servicio en %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be taken out of service on %2.</source>
+        <translation>%1 se retirará del servicio en %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be deleted on %2.</source>
+        <translation>%1 se eliminará en %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be created on %2.</source>
+        <translation>%1 se creará en %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be changed on %2.</source>
+        <translation>%1 se cambiará en %2.</translation>
+    </message>
+    <message>
+        <source>The operation on %1 failed.</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>La operación en %1 ha fallado.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of them will be deleted.</source>
+        <translation>
+            <numerusform>%Ln de ellos se eliminará.</numerusform>
+            <numerusform>%Ln de ellos se eliminarán.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Eliminar</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Delete</source>
+        <translation>&amp;Enviar y eliminar</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4199,6 +4277,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>change</source>
         <translation>cambio</translation>
+    </message>
+    <message>
+        <source>put back</source>
+        <extracomment>What a plan does to a host: it is in service afterwards, or out of service.</extracomment>
+        <translation>en servicio</translation>
+    </message>
+    <message>
+        <source>take out</source>
+        <translation>fuera de servicio</translation>
     </message>
 </context>
 <context>
@@ -4383,10 +4470,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 se guardó</translation>
     </message>
     <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Eliminar</translation>
-    </message>
-    <message>
         <source>%1 was deleted</source>
         <extracomment>%1: name of a resource.</extracomment>
         <translation>Se eliminó %1</translation>
@@ -4439,6 +4522,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>Los clientes ya no encuentran un host así, aunque envíe latidos o se reinicie.</translation>
+    </message>
+    <message>
+        <source>&amp;Take Out of Service</source>
+        <translation>&amp;Retirar del servicio</translation>
+    </message>
+    <message>
+        <source>&amp;Put Back in Service</source>
+        <translation>&amp;Volver a poner en servicio</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) taken out of service</source>
+        <translation>
+            <numerusform>%Ln host retirado del servicio</numerusform>
+            <numerusform>%Ln hosts retirados del servicio</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) put back in service</source>
+        <translation>
+            <numerusform>%Ln host puesto de nuevo en servicio</numerusform>
+            <numerusform>%Ln hosts puestos de nuevo en servicio</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4667,9 +4772,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Actualizado %1</translation>
     </message>
     <message>
-        <source>ETag %1</source>
-        <extracomment>ETag is an HTTP term: it identifies the version of a resource.</extracomment>
-        <translation>ETag %1</translation>
+        <source>Changed by %1</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>Cambiado por %1</translation>
     </message>
 </context>
 <context>
@@ -4756,6 +4861,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>New Token</source>
         <translation>Nuevo token</translation>
+    </message>
+    <message>
+        <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
+        <translation>Sus cambios sin enviar también se eliminan. Deshacer no puede restaurarlos.</translation>
     </message>
 </context>
 <context>
@@ -5347,6 +5456,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceEffects</name>
+    <message>
+        <source>Hosts that stay in service in %1: %2</source>
+        <extracomment>%1: name of a service. %2: names of hosts.</extracomment>
+        <translation>Hosts que siguen en servicio en %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 will have no host left that clients can use.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>A %1 no le quedará ningún host que los clientes puedan usar.</translation>
+    </message>
+    <message>
+        <source>%1 may have no host left. The console does not know all of its hosts.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>Puede que a %1 no le quede ningún host. La consola no conoce todos sus hosts.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServiceHeader</name>
     <message numerus="yes">
         <source>%Ln host(s)</source>
@@ -5616,11 +5743,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Token: %1</translation>
     </message>
     <message>
-        <source>Open cluster</source>
-        <extracomment>The cluster needs no tokens.</extracomment>
-        <translation>Clúster abierto</translation>
-    </message>
-    <message>
         <source>Token not checked</source>
         <translation>Token sin comprobar</translation>
     </message>
@@ -5636,6 +5758,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Anyone who can reach a node can read and change everything.</source>
         <translation>Cualquiera que llegue a un nodo puede leerlo y modificarlo todo.</translation>
+    </message>
+    <message>
+        <source>No token needed</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>No requiere token</translation>
     </message>
 </context>
 <context>

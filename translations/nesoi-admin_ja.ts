@@ -802,6 +802,10 @@
         <extracomment>A change of a file that changes no value.</extracomment>
         <translation>コメント、順序、レイアウト</translation>
     </message>
+    <message>
+        <source>Create the resource</source>
+        <translation>リソースを作成</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -1577,6 +1581,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Discard what you have entered?</source>
         <translation>入力した内容を破棄しますか?</translation>
     </message>
+    <message>
+        <source>&amp;Open File…</source>
+        <translation>ファイルを開く(&amp;O)…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -1879,6 +1887,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Document</source>
         <extracomment>Tab: shows all of an application as JSON.</extracomment>
         <translation>ドキュメント</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>シークレットを表示</translation>
     </message>
 </context>
 <context>
@@ -2538,10 +2550,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>All receivers accept their notifications.</source>
         <translation>すべての受信側が通知を受け取っています。</translation>
     </message>
-    <message>
-        <source>Show secrets</source>
-        <translation>シークレットを表示</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>
@@ -2709,6 +2717,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients that need exactly one host of the service use this one.</source>
         <translation>サービスのホストが 1 つだけ必要なクライアントは、このホストを使います。</translation>
+    </message>
+    <message>
+        <source>second</source>
+        <extracomment>Units of time after the number 1.</extracomment>
+        <translation>秒</translation>
+    </message>
+    <message>
+        <source>minute</source>
+        <translation>分</translation>
+    </message>
+    <message>
+        <source>hour</source>
+        <translation>時間</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>日</translation>
     </message>
 </context>
 <context>
@@ -3573,6 +3598,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: path of an application.</extracomment>
         <translation>%1 のファイルがほかで変更されました</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>シークレットを表示</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>入力した内容を破棄しますか?</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -4026,6 +4059,50 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The node has accepted the change with warnings</source>
         <translation>ノードは変更を受け付けましたが、警告があります</translation>
     </message>
+    <message>
+        <source>%1 will not be changed on %2.</source>
+        <extracomment>Here and in the next texts, %1 is the path of a resource, and %2 the name of a cluster.</extracomment>
+        <translation>%2 の %1 は変更されません。</translation>
+    </message>
+    <message>
+        <source>%1 will be put back in service on %2.</source>
+        <translation>%2 の %1 の運用を再開します。</translation>
+    </message>
+    <message>
+        <source>%1 will be taken out of service on %2.</source>
+        <translation>%2 の %1 の運用を停止します。</translation>
+    </message>
+    <message>
+        <source>%1 will be deleted on %2.</source>
+        <translation>%2 の %1 を削除します。</translation>
+    </message>
+    <message>
+        <source>%1 will be created on %2.</source>
+        <translation>%2 に %1 を作成します。</translation>
+    </message>
+    <message>
+        <source>%1 will be changed on %2.</source>
+        <translation>%2 の %1 を変更します。</translation>
+    </message>
+    <message>
+        <source>The operation on %1 failed.</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>%1 の操作に失敗しました。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of them will be deleted.</source>
+        <translation>
+            <numerusform>そのうち %Ln 件を削除します。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>削除(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Delete</source>
+        <translation>送信して削除(&amp;S)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4130,6 +4207,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>change</source>
         <translation>変更</translation>
+    </message>
+    <message>
+        <source>put back</source>
+        <extracomment>What a plan does to a host: it is in service afterwards, or out of service.</extracomment>
+        <translation>再開</translation>
+    </message>
+    <message>
+        <source>take out</source>
+        <translation>停止</translation>
     </message>
 </context>
 <context>
@@ -4307,10 +4393,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 を保存しました</translation>
     </message>
     <message>
-        <source>&amp;Delete</source>
-        <translation>削除(&amp;D)</translation>
-    </message>
-    <message>
         <source>%1 was deleted</source>
         <extracomment>%1: name of a resource.</extracomment>
         <translation>%1 を削除しました</translation>
@@ -4360,6 +4442,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>ハートビートを送信しても再起動しても、このホストはクライアントから見つからなくなります。</translation>
+    </message>
+    <message>
+        <source>&amp;Take Out of Service</source>
+        <translation>運用を停止(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Put Back in Service</source>
+        <translation>運用を再開(&amp;P)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) taken out of service</source>
+        <translation>
+            <numerusform>%Ln 台のホストの運用を停止しました</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) put back in service</source>
+        <translation>
+            <numerusform>%Ln 台のホストの運用を再開しました</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4588,9 +4690,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>更新: %1</translation>
     </message>
     <message>
-        <source>ETag %1</source>
-        <extracomment>ETag is an HTTP term: it identifies the version of a resource.</extracomment>
-        <translation>ETag %1</translation>
+        <source>Changed by %1</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>変更者: %1</translation>
     </message>
 </context>
 <context>
@@ -4677,6 +4779,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>New Token</source>
         <translation>新しいトークン</translation>
+    </message>
+    <message>
+        <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
+        <translation>未送信の変更も削除されます。これは元に戻せません。</translation>
     </message>
 </context>
 <context>
@@ -5265,6 +5371,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceEffects</name>
+    <message>
+        <source>Hosts that stay in service in %1: %2</source>
+        <extracomment>%1: name of a service. %2: names of hosts.</extracomment>
+        <translation>%1 で稼働を続けるホスト: %2</translation>
+    </message>
+    <message>
+        <source>%1 will have no host left that clients can use.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>%1 にはクライアントが使えるホストがなくなります。</translation>
+    </message>
+    <message>
+        <source>%1 may have no host left. The console does not know all of its hosts.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>%1 のホストがなくなる可能性があります。コンソールが把握していないホストがあります。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServiceHeader</name>
     <message numerus="yes">
         <source>%Ln host(s)</source>
@@ -5526,11 +5650,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>トークン: %1</translation>
     </message>
     <message>
-        <source>Open cluster</source>
-        <extracomment>The cluster needs no tokens.</extracomment>
-        <translation>認証なしのクラスター</translation>
-    </message>
-    <message>
         <source>Token not checked</source>
         <translation>トークン未確認</translation>
     </message>
@@ -5546,6 +5665,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Anyone who can reach a node can read and change everything.</source>
         <translation>ノードに接続できる人は誰でも、すべてを読み取り、変更できます。</translation>
+    </message>
+    <message>
+        <source>No token needed</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>トークン不要</translation>
     </message>
 </context>
 <context>

@@ -810,6 +810,10 @@
         <extracomment>A change of a file that changes no value.</extracomment>
         <translation>Kommentarer, ordning och layout</translation>
     </message>
+    <message>
+        <source>Create the resource</source>
+        <translation>Skapa resursen</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -1590,6 +1594,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Discard what you have entered?</source>
         <translation>Vill du förkasta det du har angett?</translation>
     </message>
+    <message>
+        <source>&amp;Open File…</source>
+        <translation>Öppna &amp;fil…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -1896,6 +1904,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Document</source>
         <extracomment>Tab: shows all of an application as JSON.</extracomment>
         <translation>Dokument</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Visa hemligheter</translation>
     </message>
 </context>
 <context>
@@ -2569,10 +2581,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>All receivers accept their notifications.</source>
         <translation>Alla mottagare tar emot sina meddelanden.</translation>
     </message>
-    <message>
-        <source>Show secrets</source>
-        <translation>Visa hemligheter</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>
@@ -2741,6 +2749,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients that need exactly one host of the service use this one.</source>
         <translation>Klienter som behöver exakt en av tjänstens värdar använder den här.</translation>
+    </message>
+    <message>
+        <source>second</source>
+        <extracomment>Units of time after the number 1.</extracomment>
+        <translation>sekund</translation>
+    </message>
+    <message>
+        <source>minute</source>
+        <translation>minut</translation>
+    </message>
+    <message>
+        <source>hour</source>
+        <translation>timme</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>dag</translation>
     </message>
 </context>
 <context>
@@ -3618,6 +3643,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: path of an application.</extracomment>
         <translation>Filen för %1 ändrades på annat håll</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>Visa hemligheter</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Vill du förkasta det du har angett?</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -4092,6 +4125,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The node has accepted the change with warnings</source>
         <translation>Noden har godtagit ändringen med varningar</translation>
     </message>
+    <message>
+        <source>%1 will not be changed on %2.</source>
+        <extracomment>Here and in the next texts, %1 is the path of a resource, and %2 the name of a cluster.</extracomment>
+        <translation>%1 ändras inte på %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be put back in service on %2.</source>
+        <translation>%1 tas i drift igen på %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be taken out of service on %2.</source>
+        <translation>%1 tas ur drift på %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be deleted on %2.</source>
+        <translation>%1 tas bort på %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be created on %2.</source>
+        <translation>%1 skapas på %2.</translation>
+    </message>
+    <message>
+        <source>%1 will be changed on %2.</source>
+        <translation>%1 ändras på %2.</translation>
+    </message>
+    <message>
+        <source>The operation on %1 failed.</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>Åtgärden för %1 misslyckades.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of them will be deleted.</source>
+        <translation>
+            <numerusform>%Ln av dem tas bort.</numerusform>
+            <numerusform>%Ln av dem tas bort.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>&amp;Ta bort</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Delete</source>
+        <translation>&amp;Skicka och ta bort</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4199,6 +4277,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>change</source>
         <translation>ändring</translation>
+    </message>
+    <message>
+        <source>put back</source>
+        <extracomment>What a plan does to a host: it is in service afterwards, or out of service.</extracomment>
+        <translation>i drift</translation>
+    </message>
+    <message>
+        <source>take out</source>
+        <translation>ur drift</translation>
     </message>
 </context>
 <context>
@@ -4383,10 +4470,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 sparades</translation>
     </message>
     <message>
-        <source>&amp;Delete</source>
-        <translation>&amp;Ta bort</translation>
-    </message>
-    <message>
         <source>%1 was deleted</source>
         <extracomment>%1: name of a resource.</extracomment>
         <translation>%1 togs bort</translation>
@@ -4439,6 +4522,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>Klienter hittar inte längre en sådan värd, även om den skickar hjärtslag eller startas om.</translation>
+    </message>
+    <message>
+        <source>&amp;Take Out of Service</source>
+        <translation>&amp;Ta ur drift</translation>
+    </message>
+    <message>
+        <source>&amp;Put Back in Service</source>
+        <translation>&amp;Ta i drift igen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) taken out of service</source>
+        <translation>
+            <numerusform>%Ln värd togs ur drift</numerusform>
+            <numerusform>%Ln värdar togs ur drift</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) put back in service</source>
+        <translation>
+            <numerusform>%Ln värd togs i drift igen</numerusform>
+            <numerusform>%Ln värdar togs i drift igen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4667,9 +4772,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Uppdaterad %1</translation>
     </message>
     <message>
-        <source>ETag %1</source>
-        <extracomment>ETag is an HTTP term: it identifies the version of a resource.</extracomment>
-        <translation>ETag %1</translation>
+        <source>Changed by %1</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>Ändrad av %1</translation>
     </message>
 </context>
 <context>
@@ -4756,6 +4861,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>New Token</source>
         <translation>Ny token</translation>
+    </message>
+    <message>
+        <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
+        <translation>Dina oskickade ändringar tas också bort. Ångra kan inte återställa dem.</translation>
     </message>
 </context>
 <context>
@@ -5347,6 +5456,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceEffects</name>
+    <message>
+        <source>Hosts that stay in service in %1: %2</source>
+        <extracomment>%1: name of a service. %2: names of hosts.</extracomment>
+        <translation>Värdar som förblir i drift i %1: %2</translation>
+    </message>
+    <message>
+        <source>%1 will have no host left that clients can use.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>%1 kommer inte att ha någon värd kvar som klienter kan använda.</translation>
+    </message>
+    <message>
+        <source>%1 may have no host left. The console does not know all of its hosts.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>%1 kanske inte har någon värd kvar. Konsolen känner inte till alla dess värdar.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServiceHeader</name>
     <message numerus="yes">
         <source>%Ln host(s)</source>
@@ -5616,11 +5743,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Token: %1</translation>
     </message>
     <message>
-        <source>Open cluster</source>
-        <extracomment>The cluster needs no tokens.</extracomment>
-        <translation>Öppet kluster</translation>
-    </message>
-    <message>
         <source>Token not checked</source>
         <translation>Token ej kontrollerad</translation>
     </message>
@@ -5636,6 +5758,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Anyone who can reach a node can read and change everything.</source>
         <translation>Alla som når en nod får läsa och ändra allt.</translation>
+    </message>
+    <message>
+        <source>No token needed</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>Ingen token behövs</translation>
     </message>
 </context>
 <context>

@@ -802,6 +802,10 @@
         <extracomment>A change of a file that changes no value.</extracomment>
         <translation>注释、顺序和布局</translation>
     </message>
+    <message>
+        <source>Create the resource</source>
+        <translation>创建资源</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -1577,6 +1581,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Discard what you have entered?</source>
         <translation>放弃已输入的内容？</translation>
     </message>
+    <message>
+        <source>&amp;Open File…</source>
+        <translation>打开文件(&amp;O)…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CredentialStore</name>
@@ -1879,6 +1887,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Document</source>
         <extracomment>Tab: shows all of an application as JSON.</extracomment>
         <translation>文档</translation>
+    </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>显示密钥</translation>
     </message>
 </context>
 <context>
@@ -2538,10 +2550,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>All receivers accept their notifications.</source>
         <translation>所有接收方都接收了通知。</translation>
     </message>
-    <message>
-        <source>Show secrets</source>
-        <translation>显示密钥</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>
@@ -2709,6 +2717,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients that need exactly one host of the service use this one.</source>
         <translation>只需要该服务的一个主机的客户端会使用此主机。</translation>
+    </message>
+    <message>
+        <source>second</source>
+        <extracomment>Units of time after the number 1.</extracomment>
+        <translation>秒</translation>
+    </message>
+    <message>
+        <source>minute</source>
+        <translation>分钟</translation>
+    </message>
+    <message>
+        <source>hour</source>
+        <translation>小时</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>天</translation>
     </message>
 </context>
 <context>
@@ -3573,6 +3598,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: path of an application.</extracomment>
         <translation>%1 的文件已在别处更改</translation>
     </message>
+    <message>
+        <source>Show secrets</source>
+        <translation>显示密钥</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>放弃已输入的内容？</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MergeView</name>
@@ -4026,6 +4059,50 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The node has accepted the change with warnings</source>
         <translation>节点已接受更改，但有警告</translation>
     </message>
+    <message>
+        <source>%1 will not be changed on %2.</source>
+        <extracomment>Here and in the next texts, %1 is the path of a resource, and %2 the name of a cluster.</extracomment>
+        <translation>不会更改 %2 上的 %1。</translation>
+    </message>
+    <message>
+        <source>%1 will be put back in service on %2.</source>
+        <translation>%2 上的 %1 将恢复启用。</translation>
+    </message>
+    <message>
+        <source>%1 will be taken out of service on %2.</source>
+        <translation>%2 上的 %1 将停用。</translation>
+    </message>
+    <message>
+        <source>%1 will be deleted on %2.</source>
+        <translation>将删除 %2 上的 %1。</translation>
+    </message>
+    <message>
+        <source>%1 will be created on %2.</source>
+        <translation>将在 %2 上创建 %1。</translation>
+    </message>
+    <message>
+        <source>%1 will be changed on %2.</source>
+        <translation>将更改 %2 上的 %1。</translation>
+    </message>
+    <message>
+        <source>The operation on %1 failed.</source>
+        <extracomment>%1: path of a resource.</extracomment>
+        <translation>对 %1 的操作失败。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of them will be deleted.</source>
+        <translation>
+            <numerusform>其中 %Ln 个将被删除。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Delete</source>
+        <translation>删除(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Send and Delete</source>
+        <translation>发送并删除(&amp;S)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4130,6 +4207,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>change</source>
         <translation>更改</translation>
+    </message>
+    <message>
+        <source>put back</source>
+        <extracomment>What a plan does to a host: it is in service afterwards, or out of service.</extracomment>
+        <translation>恢复启用</translation>
+    </message>
+    <message>
+        <source>take out</source>
+        <translation>停用</translation>
     </message>
 </context>
 <context>
@@ -4307,10 +4393,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 已保存</translation>
     </message>
     <message>
-        <source>&amp;Delete</source>
-        <translation>删除(&amp;D)</translation>
-    </message>
-    <message>
         <source>%1 was deleted</source>
         <extracomment>%1: name of a resource.</extracomment>
         <translation>已删除 %1</translation>
@@ -4360,6 +4442,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Clients do not find a host that is out of service, even if it sends heartbeats or restarts.</source>
         <translation>即使这样的主机发送心跳或重新启动，客户端也不再能找到它。</translation>
+    </message>
+    <message>
+        <source>&amp;Take Out of Service</source>
+        <translation>停用(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Put Back in Service</source>
+        <translation>恢复启用(&amp;P)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) taken out of service</source>
+        <translation>
+            <numerusform>%Ln 台主机已停用</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) put back in service</source>
+        <translation>
+            <numerusform>%Ln 台主机已恢复启用</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -4588,9 +4690,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>更新于 %1</translation>
     </message>
     <message>
-        <source>ETag %1</source>
-        <extracomment>ETag is an HTTP term: it identifies the version of a resource.</extracomment>
-        <translation>ETag %1</translation>
+        <source>Changed by %1</source>
+        <extracomment>%1: name of a token, or an IP address.</extracomment>
+        <translation>更改者：%1</translation>
     </message>
 </context>
 <context>
@@ -4677,6 +4779,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>New Token</source>
         <translation>新建令牌</translation>
+    </message>
+    <message>
+        <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
+        <translation>未发送的更改也会被删除，撤销无法恢复它们。</translation>
     </message>
 </context>
 <context>
@@ -5265,6 +5371,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceEffects</name>
+    <message>
+        <source>Hosts that stay in service in %1: %2</source>
+        <extracomment>%1: name of a service. %2: names of hosts.</extracomment>
+        <translation>%1 中继续服务的主机：%2</translation>
+    </message>
+    <message>
+        <source>%1 will have no host left that clients can use.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>%1 将没有可供客户端使用的主机。</translation>
+    </message>
+    <message>
+        <source>%1 may have no host left. The console does not know all of its hosts.</source>
+        <extracomment>%1: name of a service.</extracomment>
+        <translation>%1 可能不再有主机。控制台不知道它的全部主机。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServiceHeader</name>
     <message numerus="yes">
         <source>%Ln host(s)</source>
@@ -5526,11 +5650,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>令牌：%1</translation>
     </message>
     <message>
-        <source>Open cluster</source>
-        <extracomment>The cluster needs no tokens.</extracomment>
-        <translation>开放的集群</translation>
-    </message>
-    <message>
         <source>Token not checked</source>
         <translation>令牌未验证</translation>
     </message>
@@ -5546,6 +5665,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Anyone who can reach a node can read and change everything.</source>
         <translation>任何能访问节点的人都可以读取和修改全部内容。</translation>
+    </message>
+    <message>
+        <source>No token needed</source>
+        <extracomment>The cluster needs no tokens.</extracomment>
+        <translation>无需令牌</translation>
     </message>
 </context>
 <context>

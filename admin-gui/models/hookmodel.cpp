@@ -38,16 +38,10 @@ HookModel::HookModel(const SortedTable<HookRow> &table, QObject *parent)
     setRole(StateRole, [](const HookRow &row) { return static_cast<int>(stateOf(row)); });
 }
 
-void HookModel::setShowsSecrets(bool showsSecrets)
-{
-    m_showsSecrets = showsSecrets;
-    retranslate();
-}
-
 QString HookModel::endpointText(const HookRow &row) const
 {
     const std::string endpoint = row.endpoint.toStdString();
-    return QString::fromStdString(m_showsSecrets ? endpoint : maskSecretsInText(endpoint));
+    return QString::fromStdString(maskSecretsInText(endpoint));
 }
 
 HookModel::State HookModel::stateOf(const HookRow &row)

@@ -27,7 +27,6 @@ public:
 
     explicit HookModel(const SortedTable<HookRow> &table, QObject *parent = nullptr);
 
-    void setShowsSecrets(bool showsSecrets); ///< By default, passwords in endpoints are masked.
     [[nodiscard]] static State stateOf(const HookRow &row);
 
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
@@ -36,8 +35,6 @@ private:
     [[nodiscard]] QString endpointText(const HookRow &row) const;
     [[nodiscard]] static QString statusText(const HookRow &row);
     [[nodiscard]] static QString statusToolTip(const HookRow &row);
-
-    bool m_showsSecrets = false;
 };
 
 } // namespace nesoi

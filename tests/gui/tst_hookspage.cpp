@@ -457,8 +457,8 @@ void HooksPageTest::masksPasswordsUntilAsked()
             .size();
     };
     QCOMPARE(passwords(), 0);
-    QVERIFY(click(f.window, u"hookSecrets"_s));
-    QCOMPARE(passwords(), 4);
+    QVERIFY(click(f.window, u"editorSecrets"_s));
+    QCOMPARE(passwords(), 2); // The list also has other web-hooks, so it stays masked.
 }
 
 void HooksPageTest::textsDoNotOverlapTheDeliveries()
@@ -686,7 +686,8 @@ void HooksPageTest::checksTheSubject()
     subject->setText(u"/srv"_s); // The text is not complete yet.
     QVERIFY(!problem->isVisible());
     QVERIFY(!button(*dialog, u"create"_s)->isEnabled());
-    for (const QString &wrong : {u"dm"_s, u"/app/d m"_s, u"/srv/db/host1"_s, u"/app/dm/web-hooks"_s, u"/web-hooks"_s}) {
+    for (const QString &wrong :
+         {u"none"_s, u"/app/d m"_s, u"/srv/db/host1"_s, u"/app/dm/web-hooks"_s, u"/web-hooks"_s}) {
         subject->setText(wrong);
         QVERIFY2(problem->isVisible(), qPrintable(wrong));
         QVERIFY(!button(*dialog, u"create"_s)->isEnabled());
@@ -699,6 +700,13 @@ void HooksPageTest::checksTheSubject()
     subject->setText(u"/app/dm"_s);
     QVERIFY(!hint->isVisible());
     QVERIFY(button(*dialog, u"create"_s)->isEnabled());
+    subject->setText(u"dm"_s);
+    QVERIFY(click(*dialog, u"create"_s) && !problem->isVisible());
+    f.rest().put("/srv/dm/h", hostBody("h"));
+    QTRY_COMPARE(f.catalog.services().size(), 1);
+    subject->clear();
+    subject->setText(u"dm"_s); // Now two resources have this name.
+    QVERIFY(problem->isVisible());
 }
 
 void HooksPageTest::duplicates()

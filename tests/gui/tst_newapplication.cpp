@@ -14,6 +14,7 @@
 #include "planreview.h"
 
 #include <QClipboard>
+#include <QFileDialog>
 #include <QMessageBox>
 #include <QTreeView>
 
@@ -71,6 +72,7 @@ private Q_SLOTS:
     void pastedTextBecomesTheFile_data();
     void pastedTextBecomesTheFile();
     void pastingIntoTheListOpensTheDialog();
+    void opensAFile();
     void droppedFileKeepsItsEncoding();
     void unknownExtensionKeepsTheFormatIfItFits();
     void syntaxErrorIsMarkedAtItsLine();
@@ -141,6 +143,20 @@ void NewApplicationTest::pastingIntoTheListOpensTheDialog()
     QVERIFY(dialog);
     QCOMPARE(editorOf(*dialog).fileFormat(), ConfigFormat::Env);
     QCOMPARE(f.create(*dialog), "MAX=30\n");
+}
+
+void NewApplicationTest::opensAFile()
+{
+    Fixture f;
+    QTemporaryFile file;
+    QVERIFY(f.begin() && file.open() && file.write("max: 30\n") > 0 && file.flush());
+    CreateDialog *dialog = f.openEmptyDialog();
+    QVERIFY(dialog && click(*dialog, u"Open File…"_s));
+    auto *chooser = openDialog<QFileDialog>(*dialog);
+    QVERIFY(chooser);
+    chooser->findChild<QLineEdit *>(u"fileNameEdit"_s)->setText(file.fileName());
+    static_cast<QDialog *>(chooser)->accept();
+    QCOMPARE(f.create(*dialog), "max: 30\n");
 }
 
 void NewApplicationTest::droppedFileKeepsItsEncoding()

@@ -150,7 +150,7 @@ void ResourceEditorTest::hidesMembersThatNodesAdd()
     QCOMPARE(f.label(u"path"_s), u"/app/shop"_s);
     QVERIFY(f.label(u"updated"_s).startsWith(u"Updated"_s));
     QVERIFY(!f.editor->findChild<QLabel *>(u"updated"_s)->toolTip().isEmpty());
-    QVERIFY(f.label(u"etag"_s).contains(u'"'));
+    QTRY_COMPARE(f.label(u"author"_s), u"Changed by 127.0.0.1"_s);
     QVERIFY(!f.editor->isEdited());
     QVERIFY(!f.editor->action(ResourceEditor::Action::Save)->isEnabled());
     takePicture(f.window, u"editor"_s);

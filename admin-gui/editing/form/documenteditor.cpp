@@ -4,12 +4,16 @@
 #include "editing/form/documenteditor.h"
 
 #include "editing/form/configeditor.h"
+#include "editing/form/maskedfield.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
+#include "editor/pane/secretcover.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/controls.h"
 #include "shell/window/navigator.h"
 
 #include <QAction>
+#include <QCheckBox>
 
 #include <algorithm>
 
@@ -45,9 +49,13 @@ DocumentEditor::DocumentEditor(QWidget *parent)
 void DocumentEditor::setForm(const ResourceForm::Maker &makeForm)
 {
     m_form = makeForm(*m_json);
-    insertTab(0, m_form, {});
-    setCurrentWidget(m_form);
-    showTitles();
+    addFirstView(m_form);
+    const auto maskFields = [this] {
+        for (MaskedField *field : m_form->findChildren<MaskedField *>())
+            field->setShowsSecrets(m_showsSecrets);
+    };
+    connect(m_json, &JsonEditor::checked, this, maskFields); // The form may have added fields.
+    connect(this, &DocumentEditor::showsSecretsChanged, this, maskFields);
 }
 
 void DocumentEditor::addConfiguration()
@@ -57,15 +65,63 @@ void DocumentEditor::addConfiguration()
     setObjectName({}); // Applications always open with their configuration.
     m_configuration = new ConfigEditor(*m_json);
     connect(m_configuration, &ConfigEditor::typed, this, &DocumentEditor::typed);
-    insertTab(0, m_configuration, {});
-    setCurrentWidget(m_configuration);
+    addFirstView(m_configuration);
+    maskSecrets();
+}
+
+void DocumentEditor::addFirstView(QWidget *view)
+{
+    insertTab(0, view, {});
+    setCurrentWidget(view);
     showTitles();
+    if (cornerWidget())
+        return;
+    auto *box = named("editorSecrets", new QCheckBox(this));
+    setCornerWidget(box);
+    box->show();
+    keepTranslated(*box, [box] { box->setText(tr("Show secrets")); });
+    connect(box, &QCheckBox::toggled, this, &DocumentEditor::setShowsSecrets);
+    connect(this, &DocumentEditor::showsSecretsChanged, box, &QCheckBox::setChecked);
+    connect(this, &QTabWidget::currentChanged, box, [this, box](int index) {
+        box->setVisible(index <= indexOf(m_json) || widget(index)->findChild<DocumentEditor *>());
+    });
 }
 
 void DocumentEditor::addPage(QWidget *page, std::function<QString()> title)
 {
     addTab(page, title());
     m_pages.emplace_back(page, std::move(title));
+    if (const auto *inner = page->findChild<DocumentEditor *>()) {
+        connect(this, &DocumentEditor::showsSecretsChanged, inner, &DocumentEditor::setShowsSecrets);
+        connect(inner, &DocumentEditor::showsSecretsChanged, this, &DocumentEditor::setShowsSecrets);
+    }
+}
+
+void DocumentEditor::setResource(const ResourcePath &path, const QByteArray &schema)
+{
+    m_path = path;
+    m_schema = schema;
+    if (m_configuration)
+        m_configuration->setSchema(schema);
+    maskSecrets();
+}
+
+void DocumentEditor::setShowsSecrets(bool showsSecrets)
+{
+    if (std::exchange(m_showsSecrets, showsSecrets) == showsSecrets)
+        return;
+    maskSecrets();
+    Q_EMIT showsSecretsChanged(showsSecrets);
+}
+
+void DocumentEditor::maskSecrets()
+{
+    const auto masker = [this](bool isConfiguration) {
+        return m_showsSecrets ? std::nullopt : std::optional(EditorMasker{m_path, m_schema, isConfiguration});
+    };
+    SecretCover::set(m_json->pane(), masker(false));
+    if (m_configuration)
+        SecretCover::set(m_configuration->json().pane(), masker(true));
 }
 
 void DocumentEditor::setText(const QByteArray &text, bool keepsPlace)

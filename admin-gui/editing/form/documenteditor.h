@@ -4,6 +4,7 @@
 #pragma once
 
 #include "editing/form/resourceform.h"
+#include "resource/resourcepath.h"
 
 #include <QTabWidget>
 
@@ -32,6 +33,10 @@ public:
     void addPage(QWidget *page, std::function<QString()> title);
     void showTitles();
 
+    /// Says what the text is, so that all views can mask its secrets. schema: of an application; may be empty.
+    void setResource(const ResourcePath &path, const QByteArray &schema = {});
+    void setShowsSecrets(bool showsSecrets);
+
     /// Replaces the text and clears the undo history. keepsPlace: carets and scroll bars stay in their lines.
     void setText(const QByteArray &text, bool keepsPlace = false);
     void replaceText(const QByteArray &text); ///< This can be undone in each view.
@@ -48,14 +53,20 @@ public:
 
 Q_SIGNALS:
     void typed(); ///< The user has changed the configuration. json() follows after a pause, or in text().
+    void showsSecretsChanged(bool showsSecrets);
 
 private:
+    void addFirstView(QWidget *view);
+    void maskSecrets();
     void changeText(const std::function<void()> &change);
 
     JsonEditor *m_json;
     ResourceForm *m_form = nullptr; ///< Null if there is none for this kind of resources.
     ConfigEditor *m_configuration = nullptr;
     QList<std::pair<QWidget *, std::function<QString()>>> m_pages;
+    ResourcePath m_path = ResourcePath::applications();
+    QByteArray m_schema;
+    bool m_showsSecrets = false;
 };
 
 } // namespace nesoi

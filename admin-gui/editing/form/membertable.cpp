@@ -3,6 +3,7 @@
 
 #include "editing/form/membertable.h"
 
+#include "editing/form/maskedfield.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 #include "shell/look/boxes.h"
@@ -73,7 +74,7 @@ void MemberTable::addRow()
     auto *widget = new QWidget(this);
     const Row row{.widget = widget,
                   .name = new QLineEdit(widget),
-                  .text = m_values.isEmpty() ? new QLineEdit(widget) : nullptr,
+                  .text = m_values.isEmpty() ? new MaskedField(MaskedField::Content::Address, widget) : nullptr,
                   .choice = m_values.isEmpty() ? nullptr : new QComboBox(widget),
                   .remove = new QToolButton(widget)};
     row.name->setObjectName(u"memberName"_s);
@@ -83,7 +84,6 @@ void MemberTable::addRow()
     QBoxLayout *line = boxRow(6, {{row.name, row.text ? 1 : 3}}, widget);
     if (row.text) {
         row.text->setObjectName(u"memberValue"_s);
-        row.text->setLayoutDirection(Qt::LeftToRight); // Addresses are ASCII.
         line->addWidget(row.text, 3);
         connect(row.text, &QLineEdit::textChanged, this, &MemberTable::edited);
     } else {

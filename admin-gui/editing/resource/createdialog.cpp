@@ -20,6 +20,7 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QFileDialog>
 #include <QFileInfo>
 #include <QMessageBox>
 #include <QPushButton>
@@ -50,6 +51,7 @@ CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection
     addContent({m_above, m_name, {m_document, 1}, m_problem});
     resize(620, 520);
     setSizeGripEnabled(true);
+    setSchema({});
     m_document->setText(withoutName(content));
     m_content->setCheck([this, original = ResourceSnapshot{content}](const QByteArray &json) {
         // If there is no name yet, any other name will do, because only the content is checked here.
@@ -78,12 +80,30 @@ void CreateDialog::addConfiguration()
         m_blank = {};
     // Queued, because Scintilla allows no changes in its change notification.
     connect(m_document, &DocumentEditor::typed, this, &CreateDialog::recognizePasted, Qt::QueuedConnection);
-    acceptDroppedFiles(*this, [this](const QString &file) {
+    const auto load = [this](const QString &file) {
         if (const auto bytes = readFile(file))
             setFile(QFileInfo(file).fileName(), *bytes);
         else
             showProblem(bytes.error());
+    };
+    acceptDroppedFiles(*this, load);
+    auto *open = new QPushButton(this);
+    open->setAutoDefault(false);
+    m_document->configuration()->json().setConfiguration(open);
+    keepTranslated(*open, [open] { open->setText(tr("&Open File…")); });
+    connect(open, &QPushButton::clicked, this, [this, load] {
+        m_name->setFocus();
+        auto *dialog = new QFileDialog(this, windowTitle());
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->setFileMode(QFileDialog::ExistingFile);
+        connect(dialog, &QFileDialog::fileSelected, this, load);
+        dialog->open();
     });
+}
+
+void CreateDialog::setSchema(const QByteArray &schema)
+{
+    m_document->setResource(*m_collection.member("name"), schema);
 }
 
 /// A text that is pasted into the empty configuration replaces it, and becomes a file of the format that it has.

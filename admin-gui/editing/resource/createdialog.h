@@ -40,6 +40,7 @@ public:
     void setForm(const ResourceForm::Maker &makeForm); ///< See DocumentEditor::setForm().
     /// Makes a file the configuration of a new application. fileName: suggests the format and the name; may be empty.
     void setFile(const QString &fileName, const QByteArray &bytes);
+    void setSchema(const QByteArray &schema); ///< Of the application that is duplicated. It tells further secrets.
     /// Adds another field above the name.
     void addAbove(QWidget *field);
     /// Changes the collection of the new resource, which must be of the same kind. Nothing: it is not known yet.

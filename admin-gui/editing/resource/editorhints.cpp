@@ -9,8 +9,6 @@
 #include "editor/errortext.h"
 #include "shell/language/keeptranslated.h"
 
-#include <QJsonDocument>
-
 namespace nesoi
 {
 
@@ -28,8 +26,6 @@ EditorHints::EditorHints(PageContext &context, EditSession &session)
 void EditorHints::showHints()
 {
     const EditSession::State &state = m_session.state();
-    if (state.theirs && state.theirs->etag != m_authorEtag)
-        readAuthor();
     showHint(u"changed"_s, state.theirs.has_value(), &EditorHints::changedBanner);
     showHint(u"gone"_s, state.isGone && state.base, &EditorHints::goneBanner);
     showHint(u"readOnly"_s, state.path && !m_context.client.mayWrite(*state.path), &EditorHints::readOnlyBanner);
@@ -48,20 +44,9 @@ void EditorHints::showHint(const QString &key, bool isDue, Banner (EditorHints::
     post(banner);
 }
 
-void EditorHints::readAuthor()
-{
-    const EditSession::State &state = m_session.state();
-    m_authorEtag = state.theirs->etag;
-    m_author.clear();
-    const ApiRequest request{.path = state.path->text() + "/history", .query = {{"limit", "1"}}};
-    m_request = m_context.client.send(request, this, [this](const ApiResponse &response) {
-        m_author = QJsonDocument::fromJson(response.body)[0]["by"_L1].toString();
-        showHints();
-    });
-}
-
 Banner EditorHints::changedBanner() const
 {
+    const QString &author = m_session.state().author;
     const QString advice = tr("Your text is kept. When you save, you can merge the two versions.");
     const auto takeTheirs = [this] {
         m_session.discard();
@@ -69,7 +54,7 @@ Banner EditorHints::changedBanner() const
     };
     return {.text = tr("This resource was changed elsewhere while you were editing it"),
             //: %1: name of a token, or an IP address.
-            .reason = m_author.isEmpty() ? advice : tr("Changed by %1.").arg(m_author) + u' ' + advice,
+            .reason = author.isEmpty() ? advice : tr("Changed by %1.").arg(author) + u' ' + advice,
             //: Button: shows the difference between two texts.
             .actions = {{tr("Show what changed"), [this] { m_session.showChanged(); }, false},
                         //: Button: merges two texts.

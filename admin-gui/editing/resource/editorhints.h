@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "client/transport/httpclient.h"
 #include "shell/banner/bannerstack.h"
 
 namespace nesoi
@@ -23,7 +22,6 @@ public:
 private:
     void showHints();
     void showHint(const QString &key, bool isDue, Banner (EditorHints::*make)() const);
-    void readAuthor();
     [[nodiscard]] Banner changedBanner() const;
     [[nodiscard]] Banner goneBanner() const;
     [[nodiscard]] Banner readOnlyBanner() const;
@@ -31,9 +29,6 @@ private:
 
     PageContext &m_context;
     EditSession &m_session;
-    QByteArray m_authorEtag; ///< The version that m_author belongs to.
-    QString m_author; ///< Who has changed the resource elsewhere. Empty: unknown.
-    RequestHandle m_request;
 };
 
 } // namespace nesoi

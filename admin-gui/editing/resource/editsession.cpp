@@ -3,7 +3,6 @@
 
 #include "editing/resource/editsession.h"
 
-#include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
@@ -54,14 +53,23 @@ EditSession::EditSession(PageContext &context, DocumentEditor &document, Propose
     , m_watch(new ResourceWatch(context.client, this))
     , m_partnerWatch(new ResourceWatch(context.client, this))
 {
-    connect(m_watch, &ResourceWatch::read, this, &EditSession::processVersion);
-    connect(m_watch, &ResourceWatch::gone, this, &EditSession::resourceGone);
+    connect(m_watch, &ResourceWatch::read, this,
+            [this](const ResourceSnapshot &now) { afterSchema([this, now] { processVersion(now); }); });
+    connect(m_watch, &ResourceWatch::gone, this, [this] { afterSchema([this] { resourceGone(); }); });
     connect(m_watch, &ResourceWatch::failed, this, [this](const QString &reason) {
         m_state.readFailure = reason; // If the resource is already shown, the window says that it may be out of date.
         update();
     });
     connect(m_partnerWatch, &ResourceWatch::read, this, [this](const ResourceSnapshot &now) { setPartner(now.text); });
     connect(m_partnerWatch, &ResourceWatch::gone, this, [this] { setPartner({}); });
+    const auto endWaiting = [this] {
+        if (m_afterSchema)
+            std::exchange(m_afterSchema, {})();
+    };
+    connect(m_partnerWatch, &ResourceWatch::read, this, endWaiting);
+    connect(m_partnerWatch, &ResourceWatch::gone, this, endWaiting);
+    connect(m_partnerWatch, &ResourceWatch::failed, this, endWaiting);
+    connect(this, &EditSession::read, this, &EditSession::readAuthor);
     connect(&document.json(), &JsonEditor::textChanged, this, &EditSession::textEdited);
     connect(&document, &DocumentEditor::typed, this, [this] {
         if (!m_state.isEdited)
@@ -77,8 +85,10 @@ void EditSession::open(const std::optional<ResourcePath> &path)
     Q_EMIT closing();
     static_cast<void>(m_document.text()); // Puts the last keys into the draft.
     m_partner = {};
-    if (ConfigEditor *configuration = m_document.configuration())
-        configuration->setSchema({});
+    m_authoredText.clear();
+    m_authorRequest.cancel();
+    m_document.setShowsSecrets(false);
+    m_afterSchema = path && path->kind() == ResourceKind::Application ? [] {} : std::function<void()>();
     m_state = {.path = path};
     m_watch->follow(path);
     if (path && path->kind() == ResourceKind::Application)
@@ -103,6 +113,28 @@ void EditSession::update()
 }
 
 // ---- Changes of the resource
+
+/// An application is not shown before its schema is known, because the schema may mark secrets.
+void EditSession::afterSchema(const std::function<void()> &show)
+{
+    if (m_afterSchema)
+        m_afterSchema = show;
+    else
+        show();
+}
+
+void EditSession::readAuthor(const ResourceSnapshot &version)
+{
+    if (std::exchange(m_authoredText, version.text) == version.text) // A heartbeat is no change.
+        return;
+    m_state.author.clear();
+    Q_EMIT changed();
+    const ApiRequest request{.path = m_state.path->text() + "/history", .query = {{"limit", "1"}}};
+    m_authorRequest = m_context.client.send(request, this, [this](const ApiResponse &response) {
+        m_state.author = QJsonDocument::fromJson(response.body)[0]["by"_L1].toString();
+        Q_EMIT changed();
+    });
+}
 
 void EditSession::processVersion(const ResourceSnapshot &theirs)
 {
@@ -142,8 +174,8 @@ void EditSession::setPartner(const QByteArray &text)
         return;
     if (m_propose && m_state.isGone)
         resourceGone(); // The proposal follows the application.
-    if (ConfigEditor *configuration = m_document.configuration())
-        configuration->setSchema(text);
+    if (m_state.base) // Until then, the text of the previous resource is shown.
+        m_document.setResource(*m_state.path, schema());
     m_document.json().check();
     Q_EMIT partnerChanged();
 }
@@ -155,6 +187,7 @@ void EditSession::showVersion(const ResourceSnapshot &version)
     const bool isFirst = !m_state.base;
     m_state.base = version;
     m_state.theirs.reset();
+    m_document.setResource(*m_state.path, schema());
     m_document.setText(version.text, !isFirst);
 }
 
@@ -345,7 +378,7 @@ void EditSession::merge()
         return;
     const ResourceSnapshot theirs = *m_state.theirs;
     auto *dialog = new MergeDialog(
-        {m_state.base->text, mine, theirs.text}, QString::fromLatin1(m_state.path->text()),
+        {m_state.base->text, mine, theirs.text, schema()}, QString::fromLatin1(m_state.path->text()),
         [this, theirs](const QByteArray &text) { return check(text, theirs); }, &m_document);
     connect(dialog, &QDialog::accepted, this, [this, dialog, theirs] {
         setBase(theirs, dialog->mergedText());
@@ -371,7 +404,7 @@ void EditSession::showChanged()
     diff->setTitles(tr("When you started editing"),
                     //: Title of the version that is stored on the server.
                     tr("Now"));
-    diff->setDocuments(*m_state.path, m_state.base->text, m_state.theirs->text, m_propose ? QByteArray() : m_partner);
+    diff->setDocuments(*m_state.path, m_state.base->text, m_state.theirs->text, schema());
     diff->setFocus();
     openDialog(dialog);
 }
@@ -379,7 +412,7 @@ void EditSession::showChanged()
 void EditSession::openDialog(QDialog *dialog)
 {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(this, &EditSession::closing, dialog, &QDialog::reject);
+    connect(this, &EditSession::closing, dialog, [dialog] { dialog->done(QDialog::Rejected); });
     connect(dialog, &QDialog::rejected, &m_document, &DocumentEditor::restoreFocus);
     dialog->open();
 }

@@ -42,6 +42,7 @@ public:
         std::optional<ResourceSnapshot> theirs{};
         std::optional<WriteOutcome> failure{}; ///< Why the text could not be sent the last time.
         QString readFailure{};
+        QString author{}; ///< Who has written the newest version that was read. Empty: unknown.
         QString reason{}; ///< Of the draft. It outlasts a moment in which the typed text equals `base` again.
         bool isGone = false; ///< The resource does not exist.
         bool isEdited = false;
@@ -57,6 +58,7 @@ public:
     [[nodiscard]] DocumentEditor &document() const { return m_document; }
     /// Returns the stored schema of an application, or the stored application of a schema. Null: there is none.
     [[nodiscard]] const QByteArray &partner() const { return m_partner; }
+    [[nodiscard]] QByteArray schema() const { return m_propose ? QByteArray() : m_partner; }
     [[nodiscard]] bool canSave() const;
 
     void save(); ///< Checks the text, and opens the review.
@@ -74,6 +76,8 @@ Q_SIGNALS:
 private:
     void processVersion(const ResourceSnapshot &theirs);
     void resourceGone();
+    void afterSchema(const std::function<void()> &show);
+    void readAuthor(const ResourceSnapshot &version);
     void setPartner(const QByteArray &text);
     void showVersion(const ResourceSnapshot &version);
     void restoreDraft();
@@ -94,6 +98,9 @@ private:
     ResourceWatch *m_partnerWatch;
     State m_state;
     QByteArray m_partner;
+    std::function<void()> m_afterSchema; ///< Not null until the node has responded about the schema.
+    QByteArray m_authoredText; ///< Of the version that State::author belongs to.
+    RequestHandle m_authorRequest;
     bool m_isSettingText = false; ///< The program changes the text, not the user.
 };
 

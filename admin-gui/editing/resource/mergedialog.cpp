@@ -4,10 +4,16 @@
 #include "editing/resource/mergedialog.h"
 
 #include "client/jobs/applicationfile.h"
+#include "editing/resource/unsavedguard.h"
 #include "editor/mergeview.h"
+#include "editor/pane/codepane.h"
+#include "editor/pane/secretcover.h"
 #include "resource/application.h"
 #include "shell/look/boxes.h"
 #include "shell/look/label.h"
+
+#include <QCheckBox>
+#include <QMessageBox>
 
 namespace nesoi
 {
@@ -47,11 +53,13 @@ QByteArray withLastLineEnd(const ConfigFile &file)
 MergeDialog::MergeDialog(const Texts &texts, QString path, JsonEditor::Check check, QWidget *parent)
     : QDialog(parent)
     , m_path(std::move(path))
+    , m_schema(texts.schema)
     , m_check(std::move(check))
     , m_title(new Label(Label::Rank::Heading, this))
+    , m_secrets(new QCheckBox(tr("Show secrets"), this))
     , m_view(new MergeView(this))
 {
-    boxColumn(8, {m_title, {m_view, 1}}, this)->setContentsMargins(20, 16, 20, 8);
+    boxColumn(8, {boxRow(12, {{m_title, 1}, m_secrets}), {m_view, 1}}, this)->setContentsMargins(20, 16, 20, 8);
     resize(1000, 620);
     setSizeGripEnabled(true);
     setWindowTitle(tr("Merge"));
@@ -66,6 +74,8 @@ MergeDialog::MergeDialog(const Texts &texts, QString path, JsonEditor::Check che
         }
     });
     connect(m_view, &MergeView::cancelled, this, &QDialog::reject);
+    connect(m_secrets, &QCheckBox::toggled, this, &MergeDialog::maskSecrets);
+    maskSecrets();
     m_view->setFocus();
 
     const auto base = fileToMerge(texts.base);
@@ -82,10 +92,26 @@ MergeDialog::MergeDialog(const Texts &texts, QString path, JsonEditor::Check che
     m_view->save(); // Does nothing if the user must decide.
 }
 
+void MergeDialog::reject()
+{
+    if (!m_view->result().isModified())
+        return QDialog::reject();
+    const auto discard = [this] { QDialog::reject(); };
+    UnsavedGuard::makeQuestion(*this, windowTitle(), tr("Discard what you have entered?"), discard)->open();
+}
+
+void MergeDialog::maskSecrets()
+{
+    const EditorMasker masker{*ResourcePath::fromRecordText(m_path.toLatin1()), m_schema, !m_otherMembers.isNull()};
+    for (CodePane *pane : m_view->findChildren<CodePane *>())
+        SecretCover::set(*pane, m_secrets->isChecked() ? std::nullopt : std::optional(masker));
+}
+
 void MergeDialog::mergeFiles(const QByteArray &otherMembers)
 {
     const auto &[base, mine, theirs] = *m_files;
     m_otherMembers = otherMembers;
+    maskSecrets();
     //: %1: path of an application.
     m_title->setText(tr("The file of %1 was changed elsewhere").arg(m_path));
     m_view->result().setConfiguration(nullptr);

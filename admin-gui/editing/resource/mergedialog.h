@@ -11,6 +11,8 @@
 
 #include <optional>
 
+class QCheckBox;
+
 namespace nesoi
 {
 
@@ -31,6 +33,7 @@ public:
         QByteArray base; ///< The common ancestor of the two others.
         QByteArray mine;
         QByteArray theirs;
+        QByteArray schema{}; ///< Of an application. It tells further secrets.
     };
 
     /// check: validates the merged document.
@@ -39,6 +42,8 @@ public:
     [[nodiscard]] const QByteArray &mergedText() const { return m_merged; }
     [[nodiscard]] MergeView &view() const { return *m_view; }
 
+    void reject() override; ///< Asks first if the user has changed the result.
+
 private:
     struct Files {
         ConfigFile base;
@@ -46,15 +51,18 @@ private:
         ConfigFile theirs;
     };
 
+    void maskSecrets();
     void mergeFiles(const QByteArray &otherMembers);
     [[nodiscard]] QByteArray documentOf(const QByteArray &result) const;
 
     const QString m_path;
+    const QByteArray m_schema;
     JsonEditor::Check m_check;
     std::optional<Files> m_files;
     QByteArray m_otherMembers; ///< Their merged document. Null until the files are shown.
     QByteArray m_merged;
     Label *m_title;
+    QCheckBox *m_secrets;
     MergeView *m_view;
 };
 

@@ -120,8 +120,7 @@ void ResourceBrowser::createLayout()
     m_right->setStretchFactor(0, 1);
     m_splitter->addWidget(right);
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->setStretchFactor(0, 2);
-    m_splitter->setStretchFactor(1, 3);
+    m_splitter->setStretchFactor(1, 1);
     m_splitter->setSizes({340, 620});
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -135,17 +134,24 @@ void ResourceBrowser::setForm(const ResourceForm::Maker &makeForm)
     m_operations->setForm(makeForm);
 }
 
-void ResourceBrowser::addBelow(QWidget *widget)
+void ResourceBrowser::addDetail(QWidget *widget)
 {
     m_right->addWidget(widget);
-    m_right->setSizes({370, 330});
+    m_right->setStretchFactor(1, 1);
+    m_right->setSizes({1000, 1000}); // Equal sizes
+    onEvents(*m_right, {QEvent::Resize}, [this, widget] {
+        const bool isWide = m_right->width()
+            >= std::max(740, m_editor->minimumSizeHint().width() + widget->minimumSizeHint().width() + 60);
+        m_right->setOrientation(isWide ? Qt::Horizontal : Qt::Vertical);
+        widget->setContentsMargins(isWide ? 10 : 0, 0, 0, 0);
+    });
 }
 
 void ResourceBrowser::setEditorBelow()
 {
     m_splitter->setOrientation(Qt::Vertical);
     m_right->parentWidget()->layout()->setContentsMargins(0, 8, 0, 0);
-    m_splitter->setSizes({240, 360});
+    m_splitter->setSizes({190, 410});
 }
 
 void ResourceBrowser::setParentList(ResourceList *parentList)
@@ -333,7 +339,7 @@ void ResourceBrowser::duplicate()
 {
     // The dialog accepts file and values as it gets them, so an edit must not have made them disagree.
     if (!hasConfigFile(*m_editor->path(), m_editor->document()) || !m_editor->isEdited() || m_editor->isValid())
-        m_operations->duplicate(*m_editor->path(), m_editor->document());
+        m_operations->duplicate(*m_editor->path(), m_editor->document(), m_editor->schema());
 }
 
 void ResourceBrowser::deleted(const QList<ResourcePath> &gone)

@@ -67,8 +67,7 @@ public:
     void showNothing();
 
     void setForm(const ResourceForm::Maker &makeForm); ///< Sets the form for the resources, also for new ones.
-    /// Adds a widget below the editor. The user can change its height.
-    void addBelow(QWidget *widget);
+    void addDetail(QWidget *widget); ///< Shows it beside the editor, or below it in a narrow window.
     /// Moves the editor below the list, instead of beside it.
     void setEditorBelow();
     /// Sets a list whose selection determines what this one shows. F6 and Ctrl+F include it. parentList: must outlive

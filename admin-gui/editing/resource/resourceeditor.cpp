@@ -291,7 +291,7 @@ void ResourceEditor::showState()
     else
         showNothing();
     if (state.base) {
-        m_header->setState(state.base->updatedAt, state.base->etag);
+        m_header->setState(state.base->updatedAt, state.theirs ? QString() : state.author);
         QString remark;
         if (state.isSaving)
             //: Beside the name of a resource: its changes are being sent to the node.

@@ -22,16 +22,16 @@ ResourceHeader::ResourceHeader(QWidget *parent)
     , m_path(named("path", new ElidedLabel(Label::Rank::Hint, this)))
     , m_facts(named("facts", new ElidedLabel(Label::Rank::Hint, this)))
     , m_updated(named("updated", new Label(Label::Rank::Hint, this)))
-    , m_tag(named("etag", new ElidedLabel(Label::Rank::Hint, this)))
+    , m_by(named("author", new ElidedLabel(Label::Rank::Hint, this)))
     , m_buttons(boxRow(8, {}))
 {
     m_facts->hide();
-    m_tag->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_by->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     QHBoxLayout *title = boxRow(10, {m_name, m_remark, freeSpace});
     title->setAlignment(m_name, Qt::AlignBaseline);
     title->setAlignment(m_remark, Qt::AlignBaseline);
-    // The ETag is elided before the others.
-    boxColumn(4, {boxRow(12, {{title, 1}, m_buttons}), boxRow(18, {m_path, m_facts, m_updated, {m_tag, 1}})}, this);
+    // The author is elided before the others.
+    boxColumn(4, {boxRow(12, {{title, 1}, m_buttons}), boxRow(18, {m_path, m_facts, m_updated, {m_by, 1}})}, this);
     m_tick.setSingleShot(true);
     onEvents(*this, {QEvent::Show}, [this] { showState(); });
     connect(&m_tick, &QTimer::timeout, this, &ResourceHeader::showState);
@@ -46,10 +46,10 @@ void ResourceHeader::setName(const QString &name, const QString &path)
     m_path->setFullText(path);
 }
 
-void ResourceHeader::setState(qint64 updatedAt, const QByteArray &etag)
+void ResourceHeader::setState(qint64 updatedAt, const QString &author)
 {
     m_updatedAt = updatedAt;
-    m_etag = etag;
+    m_author = author;
     showState();
 }
 
@@ -80,9 +80,8 @@ void ResourceHeader::showState()
         m_updated->setText(tr("Updated %1").arg(ageText(m_updatedAt, nowMicroseconds())));
         m_updated->setToolTip(timeText(m_updatedAt));
     }
-    m_tag->setVisible(!m_etag.isEmpty());
-    //: ETag is an HTTP term: it identifies the version of a resource.
-    m_tag->setFullText(tr("ETag %1").arg(QString::fromLatin1(m_etag)));
+    //: %1: name of a token, or an IP address.
+    m_by->setFullText(m_author.isEmpty() ? QString() : tr("Changed by %1").arg(m_author));
 }
 
 } // namespace nesoi

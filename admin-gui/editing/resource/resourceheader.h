@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include <QByteArray>
 #include <QTimer>
 #include <QWidget>
 
@@ -15,7 +14,7 @@ namespace nesoi
 class ElidedLabel;
 class Label;
 
-/// Shows the name and path of a resource, the time of its last change, and its ETag. Has room for buttons at the end.
+/// Shows the name and path of a resource, and the time and author of its last change. Has room for buttons at the end.
 class ResourceHeader : public QWidget
 {
     Q_OBJECT
@@ -25,7 +24,7 @@ public:
 
     void setName(const QString &name, const QString &path);
     /// updatedAt: microseconds since 1970; 0: unknown.
-    void setState(qint64 updatedAt, const QByteArray &etag);
+    void setState(qint64 updatedAt, const QString &author);
     /// Shows a text such as "Edited" beside the name; empty: none.
     void setRemark(const QString &remark);
     /// Shows other facts about the resource beside the path; empty: none.
@@ -36,13 +35,13 @@ private:
     void showState();
 
     qint64 m_updatedAt = 0;
-    QByteArray m_etag;
+    QString m_author;
     ElidedLabel *m_name;
     Label *m_remark;
     ElidedLabel *m_path;
     ElidedLabel *m_facts;
     Label *m_updated;
-    ElidedLabel *m_tag;
+    ElidedLabel *m_by;
     QHBoxLayout *m_buttons;
     QTimer m_tick; ///< Updates the text that says how long ago the resource was changed.
 };

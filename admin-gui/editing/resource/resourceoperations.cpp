@@ -69,9 +69,9 @@ CreateDialog &ResourceOperations::create(const ResourcePath &collection, const Q
     return openCreateDialog(collection, false, content, {});
 }
 
-void ResourceOperations::duplicate(const ResourcePath &path, const QByteArray &content)
+void ResourceOperations::duplicate(const ResourcePath &path, const QByteArray &content, const QByteArray &schema)
 {
-    openCreateDialog(path.collection(), true, content, unusedName(path));
+    openCreateDialog(path.collection(), true, content, unusedName(path)).setSchema(schema);
 }
 
 QString ResourceOperations::unusedName(const ResourcePath &path) const
@@ -134,6 +134,8 @@ void ResourceOperations::remove(const QList<ResourcePath> &paths)
     if (paths.isEmpty())
         return;
     Plan plan = deletePlan(paths, m_context.catalog);
+    if (std::ranges::any_of(paths, [this](const ResourcePath &path) { return m_context.drafts.contains(path); }))
+        plan.notes << tr("Your unsent changes are deleted as well. Undo cannot restore them.");
     plan.sending = [this, paths] { Q_EMIT deleting(paths); };
     plan.finished = [this](const PlanResult &items) {
         QList<ResourcePath> gone;

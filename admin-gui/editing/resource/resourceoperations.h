@@ -35,7 +35,7 @@ public:
     /// Returns the dialog, so that the caller can add fields. It is deleted when it is closed.
     CreateDialog &create(const ResourcePath &collection, const QByteArray &content);
     /// content: the text in the editor, including unsaved changes.
-    void duplicate(const ResourcePath &path, const QByteArray &content);
+    void duplicate(const ResourcePath &path, const QByteArray &content, const QByteArray &schema);
     void rename(const ResourcePath &path);
     void remove(const QList<ResourcePath> &paths); ///< paths: of the same kind.
 

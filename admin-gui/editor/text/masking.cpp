@@ -3,6 +3,7 @@
 
 #include "editor/text/masking.h"
 
+#include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 
 #include <algorithm>
@@ -23,6 +24,25 @@ void findSecretsOfRecord(Secrets &secrets, const ResourcePath &path, const Confi
         else if (path.kind() != ResourceKind::Token)
             secrets.findInConfig(member);
     }
+}
+
+void findSecretsOfDocument(Secrets &secrets, const ResourcePath &path, const ConfigValue &document,
+                           const std::vector<ConfigValue> &schemas)
+{
+    if (path.kind() == ResourceKind::Schema)
+        secrets.findInSchema(document);
+    else if (path.subject().kind() == ResourceKind::Application && !path.isOfHooks())
+        secrets.findInApplication(document, schemas);
+    else
+        findSecretsOfRecord(secrets, path, document);
+}
+
+std::vector<ConfigValue> parseMaskingSchemas(const QByteArray &text)
+{
+    const auto schema = parseStrictJson(asStd(text));
+    if (!schema)
+        return {};
+    return schema->type == ConfigValue::Type::Array ? schema->children : std::vector{*schema};
 }
 
 } // namespace
@@ -56,16 +76,10 @@ ParsedVersion::ParsedVersion(const ResourcePath &path, const QByteArray &text)
 
 VersionMasker::VersionMasker(const ResourcePath &path, std::initializer_list<const ParsedVersion *> versions,
                              const QByteArray &schemaText)
+    : m_schemas(parseMaskingSchemas(schemaText))
 {
-    if (const auto schema = parseStrictJson(asStd(schemaText)))
-        m_schemas = schema->type == ConfigValue::Type::Array ? schema->children : std::vector{*schema};
     for (const ParsedVersion *version : versions) {
-        if (path.kind() == ResourceKind::Schema)
-            m_secrets.findInSchema(version->document);
-        else if (path.subject().kind() == ResourceKind::Application && !path.isOfHooks())
-            m_secrets.findInApplication(version->document, m_schemas);
-        else
-            findSecretsOfRecord(m_secrets, path, version->document);
+        findSecretsOfDocument(m_secrets, path, version->document, m_schemas);
         if (version->otherValues) // VersionPair shows them there.
             m_secrets.findInConfig(version->document.at("config_file").at("config"), m_schemas);
     }
@@ -98,6 +112,35 @@ std::string VersionMasker::maskedFile(const ParsedVersion &version) const
     const ConfigValue *values = version.document.find("config");
     return values ? m_secrets.maskedFile(*version.file, *values, version.outline)
                   : m_secrets.maskedFile(version.file->text, nullptr, m_schemas);
+}
+
+EditorMasker::Outcome EditorMasker::mask(const QByteArray &text, ConfigFormat format) const
+{
+    const std::vector<ConfigValue> schemas = parseMaskingSchemas(schemaText);
+    const ConfigFile file{format, Encoding::Utf8, text.toStdString()};
+    const auto source = parseSource(format, file.text);
+    Secrets secrets;
+    if (!source)
+        return {toByteArray(secrets.maskedFile(file.text, nullptr, schemas))};
+    if (isConfiguration)
+        secrets.findInConfig(source->values, schemas, asStd(path.name()));
+    else
+        findSecretsOfDocument(secrets, path, source->values, schemas);
+    QByteArray masked = toByteArray(secrets.maskedFile(file, source->values, source->outline));
+    if (isConfiguration || !source->values.at("config_file").find("text"))
+        return {masked, true};
+
+    // A document has its file in one string. The line of this string is masked as a whole if the file has secrets.
+    const auto place = locateInJson(text, "/config_file/text");
+    const ParsedVersion version(path, text);
+    if (place
+        && (!version.file || VersionMasker(path, {&version}, schemaText).maskedFile(version) != version.file->text)) {
+        QByteArrayList lines = masked.split('\n');
+        QByteArray &line = lines[text.first(place->begin + place->size).count('\n')];
+        line = line.left(line.indexOf('"')).append(R"("text": "***")");
+        masked = lines.join('\n');
+    }
+    return {masked, true};
 }
 
 QString maskedText(const QString &text)

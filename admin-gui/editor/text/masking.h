@@ -40,6 +40,20 @@ struct ShownText {
 [[nodiscard]] ShownText maskedShownText(const ResourcePath &path, const QByteArray &document,
                                         const QByteArray &schemaText = {});
 
+/// Masks a text as it stands in an editor. It keeps its lines and its layout.
+struct EditorMasker {
+    struct Outcome {
+        QByteArray text;
+        bool isValid = false; ///< Otherwise the secrets were only found by their names and forms.
+    };
+
+    ResourcePath path = ResourcePath::applications();
+    QByteArray schemaText{};
+    bool isConfiguration = false; ///< The text is the configuration of an application, and not a whole document.
+
+    [[nodiscard]] Outcome mask(const QByteArray &text, ConfigFormat format) const;
+};
+
 /// A version of a resource. Invalid JSON is a single string.
 struct ParsedVersion {
     ParsedVersion(const ResourcePath &path, const QByteArray &text);

@@ -3,6 +3,7 @@
 
 #include "pages/hooks/hookform.h"
 
+#include "editing/form/maskedfield.h"
 #include "resource/canonicaljson.h"
 #include "resource/chataddress.h"
 #include "shell/language/keeptranslated.h"
@@ -38,11 +39,10 @@ QString newSecret()
 
 SecretField::SecretField(QWidget *parent)
     : QWidget(parent)
-    , m_text(named("secretText", new QLineEdit(this)))
+    , m_text(named("secretText", new MaskedField(MaskedField::Content::Secret, this)))
     , m_create(named("createSecret", new QPushButton(this)))
     , m_remove(named("removeSecret", new QPushButton(this)))
 {
-    m_text->setLayoutDirection(Qt::LeftToRight); // Secrets are ASCII.
     m_create->setAutoDefault(false);
     m_remove->setAutoDefault(false);
     boxRow(6, {{m_text, 1}, m_create, m_remove}, this);
@@ -54,6 +54,7 @@ SecretField::SecretField(QWidget *parent)
     connect(m_create, &QPushButton::clicked, this, [this] {
         m_text->setText(newSecret());
         m_text->setFocus();
+        m_text->setEchoMode(QLineEdit::Normal);
         m_text->selectAll(); // Ready to be copied.
     });
     connect(m_remove, &QPushButton::clicked, this, [this] {
@@ -97,7 +98,7 @@ void SecretField::showState()
 
 HookForm::HookForm(JsonEditor &json)
     : ResourceForm(json)
-    , m_endpoint(named("endpoint", new QLineEdit))
+    , m_endpoint(named("endpoint", new MaskedField(MaskedField::Content::Address)))
     , m_format(named("hookFormat", new QComboBox))
     , m_secret(new SecretField)
     , m_refreshes(named("refreshes", new QCheckBox))
@@ -107,7 +108,6 @@ HookForm::HookForm(JsonEditor &json)
     , m_refreshesField(addField("refreshes", m_refreshes))
 {
     m_endpoint->setPlaceholderText(u"https://10.0.0.7:4322/nesoi"_s);
-    m_endpoint->setLayoutDirection(Qt::LeftToRight); // Addresses are ASCII.
     m_format->addItem({}, QString());
     for (const QString &service : {u"Slack"_s, u"Mattermost"_s, u"Discord"_s})
         m_format->addItem(service, QString(service.toLower() + u'+'));

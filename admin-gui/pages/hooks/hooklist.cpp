@@ -14,7 +14,6 @@
 #include "shell/look/controls.h"
 #include "shell/look/symbol.h"
 
-#include <QCheckBox>
 #include <QHeaderView>
 #include <QLocale>
 #include <QToolButton>
@@ -56,7 +55,6 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     , m_all(choice("hookAll", this))
     , m_failing(choice("hookFailing", this))
     , m_subjectButton(named("hookSubject", new QToolButton(this)))
-    , m_secrets(named("hookSecrets", new QCheckBox(this)))
 {
     view().setItemDelegate(new HookDelegate(drafts, view()));
     QHeaderView &header = *view().header();
@@ -67,6 +65,12 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     header.setMinimumSectionSize(48);
     header.resizeSection(HookModel::Subject, 104);
     header.resizeSection(HookModel::Name, 88);
+    onEvents(view(), {QEvent::Resize}, [this, &header] {
+        const bool isNarrow = view().width() < 540; // The details beside the list have these values, too.
+        for (const int column : {HookModel::Endpoint, HookModel::LastDelivery})
+            view().setColumnHidden(column, isNarrow);
+        header.setSectionResizeMode(HookModel::Name, isNarrow ? QHeaderView::Stretch : QHeaderView::Interactive);
+    });
     createFilterButtons();
 
     m_all->setChecked(true);
@@ -74,9 +78,6 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
         connect(button, &QToolButton::toggled, this, &HookList::setCondition);
     connect(m_subjectButton, &QToolButton::clicked, this, &HookList::removeSubject);
     connect(&catalog, &Catalog::countsChanged, this, &HookList::showCounts);
-    connect(m_secrets, &QCheckBox::toggled, model, &HookModel::setShowsSecrets);
-    connect(m_secrets, &QCheckBox::toggled, this, &HookList::secretsToggled);
-    connect(&client, &ClusterClient::clusterLeft, this, [this] { m_secrets->setChecked(false); });
     keepTranslated(*this, [this] { retranslateFilterButtons(); });
     retranslate();
 }
@@ -89,7 +90,7 @@ void HookList::createFilterButtons()
     m_subjectButton->hide();
 
     auto *above = new QWidget(this);
-    boxRow(4, {m_all, m_failing, m_subjectButton, freeSpace, m_secrets}, above);
+    boxRow(4, {m_all, m_failing, m_subjectButton, freeSpace}, above);
     addBelowFilter(above);
 }
 
@@ -189,7 +190,6 @@ void HookList::retranslateFilterButtons()
 {
     //: Filter: all web-hooks.
     m_all->setText(tr("All"));
-    m_secrets->setText(tr("Show secrets"));
     showCounts();
     if (!m_subject)
         return;

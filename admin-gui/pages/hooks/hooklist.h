@@ -5,7 +5,6 @@
 
 #include "editing/resource/resourcelist.h"
 
-class QCheckBox;
 class QToolButton;
 
 namespace nesoi
@@ -30,7 +29,6 @@ public:
 
 Q_SIGNALS:
     void subjectRemoved(); ///< Emitted when the user removes the filter for one resource.
-    void secretsToggled(bool areShown);
 
 protected:
     [[nodiscard]] Texts texts() const override;
@@ -52,7 +50,6 @@ private:
     QToolButton *m_all;
     QToolButton *m_failing; ///< Shows only web-hooks that are failing.
     QToolButton *m_subjectButton; ///< Shows the subject. A click removes this filter.
-    QCheckBox *m_secrets;
 };
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #include "pages/hooks/hookspage.h"
 
 #include "client/catalog/catalog.h"
+#include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/resourcebrowser.h"
@@ -50,8 +51,8 @@ HooksPage::HooksPage(PageContext context, QWidget *parent)
     , m_deliveries(new DeliveriesPane(m_context))
 {
     m_browser->setForm([](JsonEditor &json) { return new HookForm(json); });
-    m_browser->addBelow(m_deliveries);
-    m_browser->splitter().setSizes({580, 400});
+    m_browser->addDetail(m_deliveries);
+    m_browser->splitter().setObjectName(u"hooksSplitter"_s); // Compat(0.2.0): ignores its saved, wide list.
     m_list->view().addAction(m_deliveries->testAction());
     boxColumn(0, {m_browser}, this)->setContentsMargins(16, 14, 16, 12);
     forwardFocus(*this, *m_browser);
@@ -59,7 +60,7 @@ HooksPage::HooksPage(PageContext context, QWidget *parent)
     ResourceEditor &editor = m_browser->editor();
     connect(&editor, &ResourceEditor::pathChanged, m_deliveries,
             [this, &editor] { m_deliveries->follow(editor.path()); });
-    connect(m_list, &HookList::secretsToggled, m_deliveries, &DeliveriesPane::setShowsSecrets);
+    connect(&editor.views(), &DocumentEditor::showsSecretsChanged, m_deliveries, &DeliveriesPane::setShowsSecrets);
     connect(m_list, &HookList::subjectRemoved, this, [this] { m_context.visit(placeOf(ResourcePath::allHooks())); });
 }
 

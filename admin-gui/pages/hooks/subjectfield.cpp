@@ -25,12 +25,20 @@ SubjectField::SubjectField(const Catalog &catalog, QWidget *parent)
     layout()->addWidget(m_hint);
     suggest(catalog.subjectPaths());
     edit().setPlaceholderText(u"/app/…"_s);
+    connect(&edit(), &QLineEdit::editingFinished, this, [this] {
+        if (const auto path = subject())
+            setText(QString::fromLatin1(path->text()));
+    });
     keepTranslated(*this, [this] { retranslate(); });
 }
 
 std::optional<ResourcePath> SubjectField::subject() const
 {
-    const auto path = ResourcePath::parse(text().trimmed().toUtf8());
+    QByteArray typed = text().trimmed().toUtf8();
+    const bool isApplication = m_catalog.applications().find(typed) >= 0;
+    if (isApplication != (m_catalog.services().find(typed) >= 0)) // A name is enough if only one resource has it.
+        typed.prepend(isApplication ? "/app/" : "/srv/");
+    const auto path = ResourcePath::parse(typed);
     const bool isSubject
         = path && (path->kind() == ResourcePath::Kind::Application || path->kind() == ResourcePath::Kind::Service);
     return isSubject ? std::optional(*path) : std::nullopt;

@@ -25,6 +25,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLocale>
+#include <QPushButton>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QToolButton>
@@ -134,14 +135,21 @@ void ServicesPage::createLayout()
     }
     m_services->addBelowFilter(m_expired, Qt::AlignLeft);
     m_header->addButton(m_deleteExpired);
+    auto *putBack = named("putBack", new QPushButton(this));
+    connect(putBack, &QPushButton::clicked, action(Action::PutBack), &QAction::trigger);
+    connect(action(Action::PutBack), &QAction::changed, putBack, [putBack, source = action(Action::PutBack)] {
+        putBack->setText(source->text());
+        putBack->setVisible(source->isEnabled());
+    });
+    m_browser->editor().addButton(putBack);
+    m_browser->editor().addMoreActions({action(Action::TakeOut)});
     m_right->addWidget(m_nothing);
     m_right->addWidget(hosts);
     m_right->setContentsMargins(8, 0, 8, 0); // Equal margins also fit languages that are written from right to left.
     m_splitter->addWidget(m_services);
     m_splitter->addWidget(m_right);
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->setStretchFactor(0, 2);
-    m_splitter->setStretchFactor(1, 3);
+    m_splitter->setStretchFactor(1, 1);
     m_splitter->setSizes({320, 720});
     m_browser->setEditorBelow();
     m_browser->setParentList(m_services);
