@@ -13,7 +13,7 @@ namespace nesoi
 
 /// A message for people.
 struct ChatMessage {
-    /// After a message, a web-hook gets no other one for this time. Discord takes 30 in a minute, Slack 60.
+    /// After a message, a web-hook gets no other one for this time. Its address has a pause of its own.
     static constexpr qint64 pauseMs = 2000;
 
     QByteArray cluster;

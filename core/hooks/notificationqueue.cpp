@@ -15,6 +15,7 @@ namespace nesoi
 namespace
 {
 
+struct Chat;
 struct Receiver;
 
 /// The phase of a hook. In all phases except Idle it has undelivered changes.
@@ -23,6 +24,7 @@ enum class Phase : quint8 { Idle, Ready, InFlight, Waiting, Failing };
 struct Hook {
     const ResourcePath *path = nullptr; ///< Its key in `hooks`.
     Receiver *receiver = nullptr; ///< Null if only tests were sent to it.
+    Chat *chat = nullptr; ///< Null unless it sends to a chat.
     std::unique_ptr<ChangeSummary> summary{}; ///< Undelivered changes, without those in flight.
     std::unique_ptr<ChangeSummary> sent{}; ///< Changes in flight.
     MonotonicMs since = 0; ///< Time of the oldest undelivered change; unused while it is idle.
@@ -80,9 +82,21 @@ struct Receiver {
 /// Receivers with a hook that may be notified, as far as the receiver's limits allow.
 using Round = std::set<Receiver *, EarlierTurn>;
 
+/// The queue of one address of a chat. It lets one hook at a time into the lanes of the receiver.
+struct Chat {
+    ChatPace pace;
+    qsizetype users = 0; ///< Number of hooks, deliveries in flight and pauses that refer to it.
+    std::set<Hook *, EarlierTurn> ready{};
+    Hook *admitted = nullptr; ///< The first ready hook, unless the chat is busy or paused.
+    bool isBusy = false; ///< A delivery is in flight.
+    std::optional<MonotonicMs> pausedUntil{};
+    std::optional<DeliveryOutcome> gone{}; ///< The outcome that forbids further deliveries.
+};
+
 struct Attempt {
     Hook *hook = nullptr; ///< Null if the hook was removed.
     Receiver *receiver = nullptr; ///< The hook may have a different one by now.
+    Chat *chat = nullptr;
     bool isRetry = false;
 };
 
@@ -114,19 +128,22 @@ void ChangeSummary::merge(const ChangeSummary &other)
     chat.add(other.chat);
 }
 
-/// Hooks, receivers and attempts are elements of std::map, so their addresses are stable.
+/// Hooks, receivers, chats and attempts are elements of std::map, so their addresses are stable.
 ///
 /// Invariants:
-///  1. A hook is in the index of its phase: `ready` of a lane of its receiver, `waiting` or `attempts`. Unless it is
-///     idle, it is also in `pending`. enter() and leave() ensure this. The sort keys of an index change only between
-///     these calls.
+///  1. A hook is in the index of its phase: `ready` of its chat or of a lane of its receiver, `waiting` or `attempts`.
+///     Unless it is idle, it is also in `pending`. enter() and leave() ensure this. The sort keys of an index change
+///     only between these calls.
 ///  2. A receiver is in a round if and only if its lane says so. updateRounds() ensures this. Call it after each change
 ///     of what is ready or in flight.
+///  3. Of the ready hooks of a chat, only the admitted one is in a lane. Call admitNext() after each change of a chat.
 struct NotificationQueue::Private {
     Settings settings;
     RandomBits random;
     std::map<ResourcePath, Hook> hooks{};
     std::map<QByteArray, Receiver> receivers{};
+    std::map<QByteArray, Chat> chats{};
+    std::set<std::pair<MonotonicMs, QByteArray>> pauses{}; ///< Their ends, and the addresses of their chats.
     std::map<quint64, Attempt> attempts{};
     int retriesInFlight = 0;
     Round fresh{};
@@ -139,13 +156,20 @@ struct NotificationQueue::Private {
     quint64 lastAttempt = 0;
 
     Hook &hookAt(const ResourcePath &path);
-    Hook &addChange(const ResourcePath &path, const QByteArray &receiver, const ChangeSummary &summary,
-                    MonotonicMs now);
-    void moveTo(Hook &hook, const QByteArray &name, MonotonicMs now);
+    Hook &addChange(const ResourcePath &path, const QByteArray &receiver, const ChatPace &pace,
+                    const ChangeSummary &summary, MonotonicMs now);
+    void moveTo(Hook &hook, const QByteArray &name, const ChatPace &pace, MonotonicMs now);
     void release(Receiver &receiver);
+
+    void release(Chat *chat);
+    void admitNext(Chat &chat);
+    void pauseAfter(Chat &chat, const DeliveryOutcome &outcome, MonotonicMs now);
+    void close(Chat &chat, const DeliveryOutcome &outcome);
+    void reopen(Chat &chat, MonotonicMs now);
 
     void enter(Hook &hook, Phase phase);
     void leave(Hook &hook);
+    void setInLane(Hook &hook, bool isInLane);
     void makeReady(Hook &hook, MonotonicMs now);
     [[nodiscard]] DueDelivery begin(Hook &hook, MonotonicMs now);
 
@@ -172,11 +196,11 @@ Hook &NotificationQueue::Private::hookAt(const ResourcePath &path)
 }
 
 /// Adds a change to a hook. The caller must then update the hook's phase.
-Hook &NotificationQueue::Private::addChange(const ResourcePath &path, const QByteArray &receiver,
+Hook &NotificationQueue::Private::addChange(const ResourcePath &path, const QByteArray &receiver, const ChatPace &pace,
                                             const ChangeSummary &summary, MonotonicMs now)
 {
     Hook &hook = hookAt(path);
-    moveTo(hook, receiver, now);
+    moveTo(hook, receiver, pace, now);
     if (!hook.summary) {
         hook.summary = std::make_unique<ChangeSummary>();
         hook.summarySince = now;
@@ -187,16 +211,20 @@ Hook &NotificationQueue::Private::addChange(const ResourcePath &path, const QByt
     return hook;
 }
 
-void NotificationQueue::Private::moveTo(Hook &hook, const QByteArray &name, MonotonicMs now)
+void NotificationQueue::Private::moveTo(Hook &hook, const QByteArray &name, const ChatPace &pace, MonotonicMs now)
 {
     Receiver *former = hook.receiver;
-    if (former && former->name == name)
+    Chat *chat = pace.address.isEmpty() ? nullptr : &chats.try_emplace(pace.address, Chat{pace}).first->second;
+    if (former && former->name == name && hook.chat == chat)
         return;
     Receiver &receiver = receivers.try_emplace(name, Receiver{name}).first->second;
     const Phase phase = hook.phase;
     leave(hook);
     hook.receiver = &receiver;
     ++receiver.users;
+    if (chat)
+        ++chat->users;
+    release(std::exchange(hook.chat, chat));
     hook.failures = 0;
     hook.nextTry = std::min(hook.nextTry, now);
     enter(hook, phase == Phase::Waiting ? Phase::Ready : phase);
@@ -210,10 +238,72 @@ void NotificationQueue::Private::release(Receiver &receiver)
         receivers.erase(receivers.find(receiver.name));
 }
 
+// ---- Chats
+
+void NotificationQueue::Private::release(Chat *chat)
+{
+    if (chat && --chat->users == 0)
+        chats.erase(chats.find(chat->pace.address));
+}
+
+void NotificationQueue::Private::admitNext(Chat &chat)
+{
+    Hook *next = chat.isBusy || chat.pausedUntil || chat.ready.empty() ? nullptr : *chat.ready.begin();
+    if (next == chat.admitted)
+        return;
+    if (Hook *former = std::exchange(chat.admitted, next))
+        setInLane(*former, false);
+    if (next)
+        setInLane(*next, true);
+}
+
+/// Begins the pause that follows an attempt. Only a success shortens a pause that has begun.
+void NotificationQueue::Private::pauseAfter(Chat &chat, const DeliveryOutcome &outcome, MonotonicMs now)
+{
+    MonotonicMs end = now + std::max(chat.pace.pauseMs, std::min(outcome.retryAfterMs, settings.maxRetryDelay));
+    if (chat.pausedUntil)
+        pauses.erase({*chat.pausedUntil, chat.pace.address});
+    else
+        ++chat.users;
+    if (!outcome.received)
+        end = std::max(end, chat.pausedUntil.value_or(end));
+    chat.pausedUntil = end;
+    pauses.emplace(end, chat.pace.address);
+    admitNext(chat);
+}
+
+void NotificationQueue::Private::close(Chat &chat, const DeliveryOutcome &outcome)
+{
+    chat.gone = outcome;
+    while (!chat.ready.empty()) {
+        Hook &hook = **chat.ready.begin();
+        leave(hook);
+        enter(hook, Phase::Failing);
+    }
+}
+
+void NotificationQueue::Private::reopen(Chat &chat, MonotonicMs now)
+{
+    chat.gone.reset();
+    for (auto &[path, hook] : hooks) {
+        if (hook.chat == &chat && hook.phase == Phase::Failing) {
+            leave(hook);
+            hook.since = now;
+            makeReady(hook, now);
+        }
+    }
+}
+
 // ---- A hook's phases
 
 void NotificationQueue::Private::enter(Hook &hook, Phase phase)
 {
+    if (hook.chat && hook.chat->gone && phase != Phase::Idle && phase != Phase::InFlight) {
+        phase = Phase::Failing;
+        hook.failures = std::max(hook.failures, 1);
+        hook.lastDeliveryMs = hook.chat->gone->endedAtMs;
+        hook.lastStatus = hook.chat->gone->status;
+    }
     hook.phase = phase;
     if (phase != Phase::Idle)
         pending.insert(&hook);
@@ -222,8 +312,12 @@ void NotificationQueue::Private::enter(Hook &hook, Phase phase)
         break;
     case Phase::Ready:
         hook.turn = ++lastTurn;
-        (hook.failures > 0 ? hook.receiver->retries : hook.receiver->fresh).ready.insert(&hook);
-        updateRounds(*hook.receiver);
+        if (hook.chat) {
+            hook.chat->ready.insert(&hook);
+            admitNext(*hook.chat);
+        } else {
+            setInLane(hook, true);
+        }
         break;
     case Phase::InFlight:
         ++hooksInFlight;
@@ -245,8 +339,12 @@ void NotificationQueue::Private::leave(Hook &hook)
     case Phase::Idle:
         break;
     case Phase::Ready:
-        (hook.failures > 0 ? hook.receiver->retries : hook.receiver->fresh).ready.erase(&hook);
-        updateRounds(*hook.receiver);
+        if (hook.chat) {
+            hook.chat->ready.erase(&hook);
+            admitNext(*hook.chat);
+        } else {
+            setInLane(hook, false);
+        }
         break;
     case Phase::InFlight:
         --hooksInFlight;
@@ -258,6 +356,16 @@ void NotificationQueue::Private::leave(Hook &hook)
         --hooksFailing;
         break;
     }
+}
+
+void NotificationQueue::Private::setInLane(Hook &hook, bool isInLane)
+{
+    Lane &lane = hook.failures > 0 ? hook.receiver->retries : hook.receiver->fresh;
+    if (isInLane)
+        lane.ready.insert(&hook);
+    else
+        lane.ready.erase(&hook);
+    updateRounds(*hook.receiver);
 }
 
 void NotificationQueue::Private::makeReady(Hook &hook, MonotonicMs now)
@@ -272,11 +380,15 @@ DueDelivery NotificationQueue::Private::begin(Hook &hook, MonotonicMs now)
     Receiver &receiver = *hook.receiver;
     const bool isRetry = hook.failures > 0;
     moveToEnd(receiver);
+    if (hook.chat) {
+        hook.chat->isBusy = true;
+        ++hook.chat->users;
+    }
     leave(hook);
     hook.sent = std::move(hook.summary);
     hook.attempt = ++lastAttempt;
     enter(hook, Phase::InFlight);
-    attempts.emplace(hook.attempt, Attempt{&hook, &receiver, isRetry});
+    attempts.emplace(hook.attempt, Attempt{&hook, &receiver, hook.chat, isRetry});
     ++receiver.users;
     ++receiver.inFlight;
     if (isRetry) {
@@ -349,6 +461,13 @@ Hook *NotificationQueue::Private::nextHook() const
 /// return a time in the past.
 void NotificationQueue::Private::endWaits(MonotonicMs now)
 {
+    while (!pauses.empty() && pauses.begin()->first <= now) {
+        Chat &chat = chats.at(pauses.begin()->second);
+        pauses.erase(pauses.begin());
+        chat.pausedUntil.reset();
+        admitNext(chat);
+        release(&chat);
+    }
     while (!waiting.empty() && (*waiting.begin())->nextTry <= now) {
         Hook &hook = **waiting.begin();
         leave(hook);
@@ -401,7 +520,8 @@ void NotificationQueue::Private::failed(Hook &hook, bool isOfFormerReceiver, Mon
     }
     if (isGivenUp)
         hook.since = hook.summarySince;
-    hook.nextTry = std::max(hook.nextTry, now + backOff(hook.failures));
+    if (!hook.chat || retryAfter == 0) // Otherwise the chat has said when it takes messages again.
+        hook.nextTry = std::max(hook.nextTry, now + backOff(hook.failures));
     enter(hook, Phase::Waiting);
 }
 
@@ -425,9 +545,9 @@ NotificationQueue::NotificationQueue(Settings settings, RandomBits random)
 NotificationQueue::~NotificationQueue() = default;
 
 void NotificationQueue::changed(const ResourcePath &hook, const QByteArray &receiver, const ChangeSummary &summary,
-                                MonotonicMs now)
+                                MonotonicMs now, const ChatPace &pace)
 {
-    Hook &changed = d->addChange(hook, receiver, summary, now);
+    Hook &changed = d->addChange(hook, receiver, pace, summary, now);
     if (changed.phase != Phase::Idle && changed.phase != Phase::Failing)
         return;
     d->leave(changed);
@@ -436,9 +556,9 @@ void NotificationQueue::changed(const ResourcePath &hook, const QByteArray &rece
 }
 
 void NotificationQueue::resume(const ResourcePath &hook, const QByteArray &receiver, const ChangeSummary &summary,
-                               MonotonicMs pendingMs, bool isGivenUp, MonotonicMs now)
+                               MonotonicMs pendingMs, bool isGivenUp, MonotonicMs now, const ChatPace &pace)
 {
-    Hook &resumed = d->addChange(hook, receiver, summary, now);
+    Hook &resumed = d->addChange(hook, receiver, pace, summary, now);
     d->leave(resumed);
     resumed.since = now - std::clamp<MonotonicMs>(pendingMs, 0, d->settings.giveUpAfter);
     if (isGivenUp)
@@ -458,6 +578,7 @@ void NotificationQueue::remove(const ResourcePath &hook)
     d->leave(removed);
     if (removed.receiver)
         d->release(*removed.receiver);
+    d->release(removed.chat);
     d->hooks.erase(found);
 }
 
@@ -481,7 +602,7 @@ void NotificationQueue::ended(quint64 attempt, const DeliveryOutcome &outcome, M
     const auto found = d->attempts.find(attempt);
     if (found == d->attempts.end())
         return;
-    const auto [hook, receiver, isRetry] = found->second;
+    const auto [hook, receiver, chat, isRetry] = found->second;
     d->attempts.erase(found);
     --receiver->inFlight;
     if (isRetry) {
@@ -489,19 +610,32 @@ void NotificationQueue::ended(quint64 attempt, const DeliveryOutcome &outcome, M
         --d->retriesInFlight;
     }
     d->updateRounds(*receiver);
+    if (chat) {
+        chat->isBusy = false;
+        d->pauseAfter(*chat, outcome, now);
+        if (outcome.isGone && hook && hook->chat == chat) // Otherwise the message may have gone to a new address.
+            d->close(*chat, outcome);
+    }
     if (hook) {
         hook->lastDeliveryMs = outcome.endedAtMs;
         hook->lastStatus = outcome.status;
         if (outcome.received)
             d->succeeded(*hook, outcome.pauseMs, now);
         else
-            d->failed(*hook, hook->receiver != receiver, outcome.retryAfterMs, now);
+            d->failed(*hook, hook->receiver != receiver || hook->chat != chat, outcome.retryAfterMs, now);
     }
     d->release(*receiver);
+    d->release(chat);
 }
 
-void NotificationQueue::recordTest(const ResourcePath &hook, const DeliveryOutcome &outcome, MonotonicMs now)
+void NotificationQueue::recordTest(const ResourcePath &hook, const DeliveryOutcome &outcome, MonotonicMs now,
+                                   const QByteArray &chatAddress)
 {
+    if (const auto chat = d->chats.find(chatAddress); chat != d->chats.end()) {
+        d->pauseAfter(chat->second, outcome, now);
+        if (outcome.received && chat->second.gone)
+            d->reopen(chat->second, now);
+    }
     Hook &tested = d->hookAt(hook);
     tested.lastDeliveryMs = outcome.endedAtMs;
     tested.lastStatus = outcome.status;
@@ -526,7 +660,12 @@ std::vector<ResourcePath> NotificationQueue::ready() const
 
 std::optional<MonotonicMs> NotificationQueue::nextTime() const
 {
-    return d->waiting.empty() ? std::nullopt : std::optional((*d->waiting.begin())->nextTry);
+    std::optional<MonotonicMs> time;
+    if (!d->waiting.empty())
+        time = (*d->waiting.begin())->nextTry;
+    if (!d->pauses.empty() && (!time || d->pauses.begin()->first < *time))
+        time = d->pauses.begin()->first;
+    return time;
 }
 
 std::optional<HookState> NotificationQueue::state(const ResourcePath &hook) const
@@ -537,7 +676,7 @@ std::optional<HookState> NotificationQueue::state(const ResourcePath &hook) cons
     const Hook &known = found->second;
     HookState state{.lastDeliveryMs = known.lastDeliveryMs, .lastStatus = known.lastStatus, .failures = known.failures};
     if (known.phase == Phase::Ready || known.phase == Phase::Waiting)
-        state.nextTry = known.nextTry;
+        state.nextTry = std::max(std::optional(known.nextTry), known.chat ? known.chat->pausedUntil : std::nullopt);
     state.isInFlight = known.phase == Phase::InFlight;
     state.isFailing = known.phase == Phase::Failing;
     return state;

@@ -55,11 +55,18 @@ struct DueDelivery {
 
 /// The result of a delivery.
 struct DeliveryOutcome {
-    bool received = false;
+    bool received = false; ///< Also if a message to a chat has only probably arrived.
     QByteArray status{}; ///< "200", or the reason for the failure in one word, such as "timeout".
     qint64 endedAtMs = 0; ///< Wall clock, since 1970.
     MonotonicMs retryAfterMs = 0; ///< The receiver asks for this wait before the next attempt.
     MonotonicMs pauseMs = 0; ///< After a success, the next notification waits for this time.
+    bool isGone = false; ///< The chat forbids further use of its address.
+};
+
+/// Names the queue that all hooks with the same address of a chat share.
+struct ChatPace {
+    QByteArray address{}; ///< Empty: the hook does not send to a chat.
+    MonotonicMs pauseMs = 0; ///< From the end of an attempt to the next one.
 };
 
 /// The delivery state of a hook.
@@ -84,6 +91,10 @@ struct HookState {
 /// share of the deliveries in flight. Retries may use at most half of each share and half of the total, but at least
 /// one delivery.
 ///
+/// Hooks with the same address of a chat also take turns among themselves: one delivery is in flight, and a pause
+/// follows it. A wait that the chat asks for holds all of them. If the address is gone, they fail without an attempt
+/// until a test succeeds.
+///
 /// Threads: one. No I/O; time and randomness are arguments.
 ///
 /// Invariants:
@@ -107,12 +118,13 @@ public:
 
     /// Adds a change of a hook's subject. receiver: "http://host:port", which several hooks may share. If it has
     /// changed, failures of the previous receiver do not count.
-    void changed(const ResourcePath &hook, const QByteArray &receiver, const ChangeSummary &summary, MonotonicMs now);
+    void changed(const ResourcePath &hook, const QByteArray &receiver, const ChangeSummary &summary, MonotonicMs now,
+                 const ChatPace &pace = {});
     /// Takes over a hook from another leader that could not deliver its notification. It is tried at once unless that
     /// leader had given up. pendingMs: how long the changes have been pending. The hook must not have other undelivered
     /// changes.
     void resume(const ResourcePath &hook, const QByteArray &receiver, const ChangeSummary &summary,
-                MonotonicMs pendingMs, bool isGivenUp, MonotonicMs now);
+                MonotonicMs pendingMs, bool isGivenUp, MonotonicMs now, const ChatPace &pace = {});
     /// Removes a hook. A delivery in flight continues, but its outcome is ignored.
     void remove(const ResourcePath &hook);
     /// Removes all hooks, because another node leads. Deliveries in flight continue, but their outcomes are ignored.
@@ -125,11 +137,13 @@ public:
     void ended(quint64 attempt, const DeliveryOutcome &outcome, MonotonicMs now);
     /// Records the outcome of a test delivery as the hook's last one. If it has succeeded, the hook is notified of
     /// undelivered changes at once, even if deliveries had stopped.
-    void recordTest(const ResourcePath &hook, const DeliveryOutcome &outcome, MonotonicMs now);
+    void recordTest(const ResourcePath &hook, const DeliveryOutcome &outcome, MonotonicMs now,
+                    const QByteArray &chatAddress = {});
 
-    /// Returns the hooks that are due but wait for others, without those whose last attempt failed.
+    /// Returns the hooks that are due but wait for others, without those whose last attempt failed or whose chat is
+    /// busy.
     [[nodiscard]] std::vector<ResourcePath> ready() const;
-    /// Returns when the next hook is due for a retry, or nothing if none is waiting.
+    /// Returns when the next hook is due for a retry or the next pause ends, or nothing if there is neither.
     [[nodiscard]] std::optional<MonotonicMs> nextTime() const;
 
     /// Returns the state of a hook, or nothing if it was never notified.

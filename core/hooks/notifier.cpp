@@ -48,6 +48,13 @@ bool isSentElsewhere(const HookRegistration &before, const HookRegistration &aft
     return before.endpoint != after.endpoint || before.secret != after.secret;
 }
 
+ChatPace paceOf(const ParsedHook &hook)
+{
+    const std::optional<ChatAddress> &chat = hook.registration.chat;
+    // Discord takes 30 messages in a minute, and Slack 60.
+    return chat ? ChatPace{chat->url, chat->service == ChatService::Discord ? 2000 : 1000} : ChatPace();
+}
+
 /// Returns whether a web-hook must be notified. state: the current state of its subject.
 bool isDue(const ParsedHook &hook, const Checkpoint *last, quint64 state)
 {
@@ -122,7 +129,7 @@ void Notifier::becomeLeader(MonotonicMs now)
             continue;
         const MonotonicMs pendingMs = last && !last->isAccepted && !(isGivenUp && mustNotify) ? last->pendingMs : 0;
         m_queue.resume(path, receiverOf(hook.registration.endpoint), unknownChangeFor(hook), pendingMs, !mustNotify,
-                       now);
+                       now, paceOf(hook));
     }
 }
 
@@ -272,7 +279,7 @@ ChangeSummary Notifier::unknownChangeFor(const ParsedHook &hook) const
 
 void Notifier::notify(const ParsedHook &hook, const ChangeSummary &summary, MonotonicMs now)
 {
-    m_queue.changed(hook.record.path(), receiverOf(hook.registration.endpoint), summary, now);
+    m_queue.changed(hook.record.path(), receiverOf(hook.registration.endpoint), summary, now, paceOf(hook));
 }
 
 // ---- Deliveries

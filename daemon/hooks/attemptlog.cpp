@@ -52,14 +52,18 @@ void HookLogger::note(const Record &hook, const std::optional<HookState> &before
     const int failures = before ? before->failures : 0;
     const bool isFailed = response.kind != HookResponse::Kind::Received;
     const bool isGivenUp = after && after->isFailing && !(before && before->isFailing);
-    if (isFailed ? failures > 0 && !isGivenUp : failures == 0)
+    const bool isFinal = response.hasProbablyArrived || response.isGone;
+    if (isFailed ? failures > 0 && !isGivenUp && !isFinal : failures == 0)
         return; // Nothing has changed.
     if (!mayWrite(now))
         return;
     const QByteArray text = hook.path().text();
     const char *path = text.constData();
     const QByteArray receiver = receiverOf(parseHook(hook.body()).endpoint);
-    if (isGivenUp)
+    if (isFinal)
+        qCWarning(lcHooks, "%s was not confirmed by %s: %ls", path, receiver.constData(),
+                  qUtf16Printable(response.reason));
+    else if (isGivenUp)
         qCWarning(lcHooks,
                   "%s has failed for a day (%s: %ls). It is tried again when its application or service changes.", path,
                   receiver.constData(), qUtf16Printable(response.reason));

@@ -5,6 +5,7 @@
 
 #include "clocks.h"
 #include "gossip/gossipservice.h"
+#include "resource/hookregistration.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -177,7 +178,8 @@ void HookQueries::attempts(const ResourcePath &hook, const HookService::Attempts
 void HookQueries::test(const ResourcePath &hook, const HookService::Tested &tested)
 {
     const auto leader = otherLeader();
-    if (!leader || !m_setup.store.find(hook)) {
+    const RecordPointer record = m_setup.store.find(hook);
+    if (!leader || !record) {
         m_testHere(hook, tested);
         return;
     }
@@ -189,7 +191,8 @@ void HookQueries::test(const ResourcePath &hook, const HookService::Tested &test
         else
             m_testHere(hook, tested); // The leader is down or does not know the hook yet.
     };
-    const int timeoutMs = m_setup.sender.connectTimeoutMs + m_setup.sender.timeoutMs + forwardTimeoutMs;
+    const int deliveryMs = parseHook(record->body()).chat ? m_setup.sender.chatTimeoutMs() : m_setup.sender.timeoutMs;
+    const int timeoutMs = m_setup.sender.connectTimeoutMs + deliveryMs + forwardTimeoutMs;
     m_peers.send(*leader, hookRequest(u"test"_s, hook), timeoutMs, received);
 }
 

@@ -16,6 +16,7 @@
 #include <QNetworkReply>
 #include <QRegularExpression>
 #include <QSslConfiguration>
+#include <QUrlQuery>
 
 #include <algorithm>
 #include <array>
@@ -53,6 +54,18 @@ void prepareNotification(QNetworkRequest &network, const HookRequest &request, c
     network.setSslConfiguration(configuration);
 }
 
+/// Follows Discord's rules for clients. Without `wait`, it also confirms a message that it could not save.
+void prepareForDiscord(QNetworkRequest &network)
+{
+    network.setRawHeader("User-Agent", "DiscordBot (nesoi, " NESOI_VERSION ")");
+    QUrl url = network.url();
+    QUrlQuery query(url);
+    query.removeAllQueryItems(u"wait"_s);
+    query.addQueryItem(u"wait"_s, u"true"_s);
+    url.setQuery(query);
+    network.setUrl(url);
+}
+
 /// Gives each request the password that is the fragment of its URL. Qt does not send fragments.
 struct TunnelChooser : QNetworkProxyFactory {
     QList<QNetworkProxy> queryProxy(const QNetworkProxyQuery &query) override
@@ -84,10 +97,12 @@ struct HookExchange : QObject {
     using QObject::QObject;
     void readBody() { excerpt += reply->readAll().left(HookResponse::maxExcerpt - excerpt.size()); }
     [[nodiscard]] HookResponse response() const;
+    [[nodiscard]] HookResponse responseOfChat() const;
 
     QNetworkRequest request;
     QByteArray body;
     QByteArray receiver;
+    std::optional<ChatService> chat;
     HookSender::Answered answered;
     qint64 startedAtMs = wallMicroseconds() / 1000;
     QElapsedTimer elapsed;
@@ -122,6 +137,19 @@ HookResponse HookExchange::response() const
     return tunnel->progress().failure;
 }
 
+HookResponse HookExchange::responseOfChat() const
+{
+    HookResponse result = response();
+    const bool isSent = reply && tunnel->progress().isSent && !isInHandshake;
+    result.hasProbablyArrived = isSent && (result.status == 0 || result.status == 504); // 504: a proxy's timeout.
+    result.isGone = chat == ChatService::Discord && result.status == 404;
+    if (result.hasProbablyArrived)
+        result.reason += u" The message has probably arrived, so it is not sent again."_s;
+    if (result.isGone)
+        result.reason += u" Discord forbids further use of this address: register a new one."_s;
+    return result;
+}
+
 } // namespace
 
 QByteArrayView toText(HookResponse::Kind kind)
@@ -132,7 +160,7 @@ QByteArrayView toText(HookResponse::Kind kind)
 }
 
 struct HookSender::Private {
-    void start(HookExchange *exchange, HookTunnel *kept);
+    void start(HookExchange *exchange, bool mayReuse);
     void end(HookExchange *exchange);
     static void answer(HookExchange *exchange, HookResponse response);
 
@@ -169,20 +197,24 @@ void HookSender::send(const HookRequest &request, Answered answered)
     }
     exchange->request = *target;
     prepareNotification(exchange->request, request, key);
+    if (request.chat == ChatService::Discord)
+        prepareForDiscord(exchange->request);
+    exchange->chat = request.chat;
     exchange->body = request.body;
     exchange->receiver = receiverOf(request.endpoint);
     exchange->timer.setTimerType(Qt::PreciseTimer);
     exchange->timer.callOnTimeout(exchange, [this, exchange] { d->end(exchange); });
-    exchange->timer.start(d->settings.timeoutMs);
+    exchange->timer.start(request.chat ? d->settings.chatTimeoutMs() : d->settings.timeoutMs);
     QList<HookExchange *> &queue = d->exchanges[exchange->receiver];
     queue.append(exchange);
     if (queue.size() <= connectionsPerReceiver())
-        d->start(exchange, d->guard.takeKept(exchange->receiver));
+        d->start(exchange, true);
 }
 
-/// Sends the request on a kept connection, or on a new one if kept is null.
-void HookSender::Private::start(HookExchange *exchange, HookTunnel *kept)
+/// Sends the request on a kept connection if it may and there is one, or else on a new one.
+void HookSender::Private::start(HookExchange *exchange, bool mayReuse)
 {
+    HookTunnel *kept = mayReuse && !exchange->chat ? guard.takeKept(exchange->receiver) : nullptr;
     // A manager remembers each connection for 30 s, also a closed one. A new manager limits the memory for that.
     if (!kept && tunnelsOpened++ % 1024 == 0) {
         auto *chooser = new TunnelChooser;
@@ -219,7 +251,7 @@ void HookSender::Private::end(HookExchange *exchange)
     QNetworkReply *reply = exchange->reply;
     if (reply)
         exchange->readBody();
-    const HookResponse response = exchange->response();
+    const HookResponse response = exchange->chat ? exchange->responseOfChat() : exchange->response();
     if (reply) {
         const bool isRepeated
             = response.kind == HookResponse::Kind::Unreachable && exchange->tunnel->progress().mayRepeat;
@@ -227,9 +259,9 @@ void HookSender::Private::end(HookExchange *exchange)
             && (reply->error() == QNetworkReply::NoError || reply->error() > QNetworkReply::UnknownProxyError);
         reply->disconnect(exchange);
         reply->deleteLater();
-        guard.release(exchange->tunnel, exchange->receiver, isComplete);
+        guard.release(exchange->tunnel, exchange->receiver, isComplete && !exchange->chat);
         if (isRepeated) { // The receiver may have closed the kept connection before the request arrived.
-            start(exchange, nullptr);
+            start(exchange, false);
             return;
         }
     }
@@ -237,7 +269,7 @@ void HookSender::Private::end(HookExchange *exchange)
     QList<HookExchange *> &queue = exchanges[exchange->receiver];
     queue.removeOne(exchange);
     if (reply && queue.size() >= connectionsPerReceiver())
-        start(queue.at(connectionsPerReceiver() - 1), guard.takeKept(exchange->receiver));
+        start(queue.at(connectionsPerReceiver() - 1), true);
     if (queue.isEmpty())
         exchanges.remove(exchange->receiver);
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "hooks/endpointpolicy.h"
+#include "resource/chataddress.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
@@ -11,6 +12,7 @@
 #include <QObject>
 #include <QString>
 
+#include <algorithm>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -24,6 +26,7 @@ struct HookRequest {
     QByteArray id; ///< webhook-id.
     QByteArray body;
     QByteArray secret{}; ///< The hook's, as it was registered; empty: not signed.
+    std::optional<ChatService> chat{};
 };
 
 /// The result of one attempt to send a notification.
@@ -44,6 +47,8 @@ struct HookResponse {
     qint64 startedAtMs = 0; ///< Wall clock, since 1970.
     qint64 durationUs = 0; ///< Including the time to look up the host's name.
     qint64 retryAfterMs = 0; ///< The wait that the receiver asks for with Retry-After; 0: none.
+    bool hasProbablyArrived = false; ///< A message was sent to a chat, which has neither confirmed nor refused it.
+    bool isGone = false; ///< The chat forbids further use of its address.
 
     static constexpr qsizetype maxExcerpt = 512;
 };
@@ -55,7 +60,7 @@ struct HookResponse {
 /// Sends notifications by HTTP POST with a QNetworkAccessManager. All its connections go through a SocksGuard, because
 /// Qt reads responses without a limit and does not tell which address it connects to. Redirects, cookies, compression
 /// and the proxies of the system are not used. If a receiver closes a persistent connection before it responds, the
-/// request is repeated once with the same id.
+/// request is repeated once with the same id. Chats ignore ids, so each message to a chat gets a new connection.
 ///
 /// Requests are signed as Standard Webhooks (https://www.standardwebhooks.com) defines it: webhook-id,
 /// webhook-timestamp, and with a secret webhook-signature (HMAC-SHA256).
@@ -72,6 +77,7 @@ public:
         EndpointPolicy policy{};
         int maxConnections = 768; ///< To all receivers. The caller keeps maxInFlight().
 
+        [[nodiscard]] int chatTimeoutMs() const { return std::min(5 * timeoutMs, 60'000); }
         [[nodiscard]] int maxKept() const { return maxConnections / 3; } ///< Idle connections.
         [[nodiscard]] int maxInFlight() const { return maxConnections - maxKept(); }
     };

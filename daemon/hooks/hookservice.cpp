@@ -42,7 +42,8 @@ DeliveryOutcome outcomeOf(const HookResponse &response)
     return {.received = response.kind == HookResponse::Kind::Received,
             .status = response.status != 0 ? QByteArray::number(response.status) : toText(response.kind).toByteArray(),
             .endedAtMs = response.startedAtMs + response.durationUs / 1000,
-            .retryAfterMs = response.retryAfterMs};
+            .retryAfterMs = response.retryAfterMs,
+            .isGone = response.isGone};
 }
 
 /// Returns what may be shown of the response of a chat service: an error code such as "no_service". Other bodies may
@@ -258,6 +259,7 @@ void HookService::Private::deliver(const HookDelivery &delivery)
         takeCommits();
         const auto before = notifier.queue().state(delivery.hook);
         DeliveryOutcome outcome = outcomeOf(result.response);
+        outcome.received = outcome.received || result.response.hasProbablyArrived;
         outcome.pauseMs = parseHook(delivery.record->body()).chat ? ChatMessage::pauseMs : 0;
         coordinator.ended(delivery, outcome);
         logger.note(*delivery.record, before, notifier.queue().state(delivery.hook), result.response, now());
@@ -276,9 +278,10 @@ void HookService::Private::testHere(const ResourcePath &hook, const Tested &test
     } else {
         tests.insert(hook);
         const Notification notification = adapted(testNotification(hook, setup.publicUrl, randomBits()), *record, {});
-        attempt(record, notification, true, [this, hook, tested](const HookAttempt &result) {
+        const auto chat = parseHook(record->body()).chat;
+        attempt(record, notification, true, [this, hook, chat, tested](const HookAttempt &result) {
             tests.remove(hook);
-            notifier.queue().recordTest(hook, outcomeOf(result.response), now());
+            notifier.queue().recordTest(hook, outcomeOf(result.response), now(), chat ? chat->url : QByteArray());
             tested(result);
             coordinator.deliverWhatIsDue();
         });
@@ -313,7 +316,8 @@ void HookService::Private::attempt(const RecordPointer &hook, const Notification
     sender->send({.endpoint = to.chat ? to.chat->url : to.endpoint,
                   .id = notification.id,
                   .body = notification.body,
-                  .secret = to.chat ? QByteArray() : to.secret},
+                  .secret = to.chat ? QByteArray() : to.secret,
+                  .chat = to.chat ? std::optional(to.chat->service) : std::nullopt},
                  answered);
 }
 

@@ -6,7 +6,10 @@
 import http.server
 import json
 import re
+import ssl
 import threading
+import time
+from collections.abc import Callable
 
 from common import LOOPBACK
 
@@ -44,16 +47,22 @@ SERVICES = {"slack": parse_slack, "mattermost": parse_mattermost, "discord": par
 class ChatServer(http.server.ThreadingHTTPServer):
     """Takes messages at /SERVICE/Zq7hidden."""
 
-    def __init__(self):
+    def __init__(self, tls: ssl.SSLContext | None = None):
         super().__init__((LOOPBACK, 0), _Handler)
+        self.scheme = "https" if tls else "http"
+        if tls:
+            self.socket = tls.wrap_socket(self.socket, server_side=True)
+        self.requests: list[tuple[float, str]] = []  # Their times and targets
         self.messages: dict[str, list[str]] = {service: [] for service in SERVICES}
         self.interpreted: list[str] = []
         self.invalid: list[str] = []
         self.refusal: int | None = None  # The status for all messages
+        self.retry_after: int | None = None
+        self.confirm: Callable[[], int | None] = lambda: 200  # The status of a stored message; None: no response
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def endpoint(self, service: str) -> str:
-        return f"{service}+http://{LOOPBACK}:{self.server_port}/{service}/{HIDDEN}"
+        return f"{service}+{self.scheme}://{LOOPBACK}:{self.server_port}/{service}/{HIDDEN}"
 
     def __exit__(self, *_exception) -> None:
         self.shutdown()
@@ -61,12 +70,17 @@ class ChatServer(http.server.ThreadingHTTPServer):
 
 
 class _Handler(http.server.BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        if self.server.refusal:
-            return self._respond(self.server.refusal, f'{{"message": "Failed to handle {self.path}."}}')
+        refusal = self.server.refusal
+        self.server.requests.append((time.monotonic(), self.path))
+        if refusal:
+            return self._respond(refusal, f'{{"message": "Failed to handle {self.path}."}}')
         try:
-            _, service, secret = self.path.split("/")
+            _, service, secret = self.path.partition("?")[0].split("/")
+            assert service != "discord" or re.fullmatch(r"DiscordBot \(\S+, [\d.]+\)", self.headers["User-Agent"])
             assert secret == HIDDEN and self.headers["Content-Type"] == "application/json"
             text, interpreted = SERVICES[service](json.loads(body))
         except (AssertionError, KeyError, ValueError) as error:
@@ -74,11 +88,16 @@ class _Handler(http.server.BaseHTTPRequestHandler):
             return self._respond(400, "invalid_payload")
         self.server.interpreted.append(interpreted)
         self.server.messages[service].append(text)
-        self._respond(*((204, "") if service == "discord" else (200, "ok")))
+        if status := self.server.confirm():
+            self._respond(status, "ok")
+        else:
+            self.close_connection = True
 
     def _respond(self, status: int, body: str) -> None:
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))
+        if self.server.retry_after:
+            self.send_header("Retry-After", str(self.server.retry_after))
         self.end_headers()
         self.wfile.write(body.encode())
 

@@ -102,6 +102,11 @@ struct Bench {
         return depth.waiting + depth.inFlight + depth.failing;
     }
 
+    void post(int hook, MonotonicMs now = 0, const QByteArray &chat = "team")
+    {
+        queue.changed(hookOf(hook), otherReceiver, summaryOf(1), now, {chat, 1000});
+    }
+
     /// Takes over a hook from another leader.
     void resume(int hook, MonotonicMs pendingMs, bool isGivenUp, MonotonicMs now = 0)
     {
@@ -480,6 +485,11 @@ private Q_SLOTS:
     void retryAfterCountsForOneAttemptOfOneHook();
     void retryAfterOfASuccessIsIgnored();
     void changesWaitForTheEndOfAPause();
+    void hooksOfAChatTakeTurnsWithPauses();
+    void retryAfterHoldsTheWholeChat();
+    void chatsShareTheLimitOfTheirReceiver();
+    void thePauseOfAChatOutlivesItsHooks();
+    void aChatThatIsGoneGetsNothingUntilATestSucceeds();
     void retryAfterDoesNotDelayAnotherReceiver_data();
     void retryAfterDoesNotDelayAnotherReceiver();
     void retryAfterOfTheLastAttemptDelaysTheNextChange();
@@ -910,6 +920,79 @@ void TestNotificationQueue::changesWaitForTheEndOfAPause()
     bench.queue.changed(hookOf(1), otherReceiver, summaryOf(3), minute); // While it is in flight
     bench.end(second, pausing, minute);
     QCOMPARE(*bench.queue.nextTime(), 2 * minute);
+}
+
+void TestNotificationQueue::hooksOfAChatTakeTurnsWithPauses()
+{
+    Bench bench;
+    for (int hook = 0; hook < 30; ++hook)
+        bench.post(hook);
+    for (int hook = 0; hook < 30; ++hook) {
+        const MonotonicMs now = hook * 1500;
+        const std::vector<DueDelivery> due = bench.take(now);
+        QCOMPARE(due.size(), 1U);
+        QCOMPARE(due[0].hook, hookOf(hook));
+        bench.post(0, now);
+        bench.end(due, hook == 5 ? refused() : received(), now + 500);
+        QVERIFY(bench.take(now + 1499).empty());
+        QCOMPARE(*bench.queue.nextTime(), now + 1500);
+    }
+}
+
+void TestNotificationQueue::retryAfterHoldsTheWholeChat()
+{
+    Bench bench;
+    bench.post(1);
+    for (MonotonicMs now = 0; now < 10'000; now += 1000) {
+        bench.end(bench.take(now), deferred(1000), now);
+        QCOMPARE(*bench.queue.state(hookOf(1))->nextTry, now + 1000);
+    }
+    bench.end(bench.take(minute), deferred(minute), minute);
+    bench.post(2, minute);
+    bench.post(3, minute, "other");
+    bench.queue.recordTest(hookOf(2), refused(), minute, "team");
+    QCOMPARE(*bench.queue.state(hookOf(2))->nextTry, 2 * minute);
+    QCOMPARE(bench.turns(2 * minute - 1), QByteArrayList{"3"});
+    QCOMPARE(bench.turns(2 * minute), QByteArrayList{"2"});
+}
+
+void TestNotificationQueue::chatsShareTheLimitOfTheirReceiver()
+{
+    Bench bench;
+    for (int hook = 0; hook < 100; ++hook)
+        bench.post(hook, 0, QByteArray::number(hook));
+    QCOMPARE(bench.take(0).size(), 12U);
+}
+
+void TestNotificationQueue::thePauseOfAChatOutlivesItsHooks()
+{
+    Bench bench;
+    bench.post(1);
+    const std::vector<DueDelivery> due = bench.take(0);
+    bench.queue.clear();
+    bench.end(due, deferred(minute), 0);
+    bench.post(2);
+    bench.post(3);
+    QVERIFY(bench.take(0).empty());
+    bench.post(3, 0, "other");
+    QCOMPARE(bench.turns(0), QByteArrayList{"3"});
+    QCOMPARE(bench.turns(minute), QByteArrayList{"2"});
+}
+
+void TestNotificationQueue::aChatThatIsGoneGetsNothingUntilATestSucceeds()
+{
+    Bench bench;
+    bench.post(1);
+    bench.post(2);
+    bench.end(bench.take(0), {.status = "404", .isGone = true}, 0);
+    bench.post(1, minute);
+    bench.post(3, minute);
+    QVERIFY(bench.take(day).empty());
+    QCOMPARE(bench.queue.depth(day).failing, 3);
+    QCOMPARE(bench.queue.state(hookOf(3))->lastStatus, "404");
+    bench.queue.recordTest(hookOf(4), received(), day, "team");
+    for (int hook = 1; hook <= 3; ++hook)
+        QCOMPARE(bench.turns(day + hook * 1000), QByteArrayList{QByteArray::number(hook)});
 }
 
 void TestNotificationQueue::retryAfterDoesNotDelayAnotherReceiver_data()
