@@ -52,14 +52,15 @@ bool syncWithFolder(const QFile &file)
 
 } // namespace
 
-KeyFile::KeyFile(Kind kind, QString file, const ClusterKeys &keys)
+KeyFile::KeyFile(Kind kind, QString file, ClusterKeys keys, const KeyFile *clusterFile)
     : m_kind(kind)
     , m_file(std::move(file))
-    , m_tokens(keys.adminTokens())
+    , m_keys(std::move(keys))
+    , m_clusterFile(clusterFile)
 {
 }
 
-Result<ClusterKeys, QString> KeyFile::read(Kind kind, const QString &file)
+Result<ClusterKeys, QString> KeyFile::read(Kind kind, const QString &file, const ClusterKeys &clusterKeys)
 {
     const auto text = readTextFile(file);
     if (!text)
@@ -71,6 +72,9 @@ Result<ClusterKeys, QString> KeyFile::read(Kind kind, const QString &file)
     auto keys = ClusterKeys::parse(withoutKeyComments(*text));
     if (!keys)
         return u"The %1 key file %2 is not valid: %3"_s.arg(keyKindName(kind), file, keys.error());
+    if (clusterKeys.find(keys->all().front().name))
+        return u"The first key in %1 is a cluster key, so changing that would make secrets and backups unreadable: "
+               "make another one with --new-secrets-key."_s.arg(file);
     return keys;
 }
 
@@ -103,17 +107,17 @@ void KeyFile::readAgain()
 {
     if (isReadableOnlyOnce(m_file))
         return;
-    const auto keys = read(m_kind, m_file);
+    const auto keys = read(m_kind, m_file, m_clusterFile ? m_clusterFile->m_keys : ClusterKeys());
     if (!keys) {
         if (std::exchange(m_loggedError, keys.error()) != keys.error())
             qCWarning(lcNode, "%ls The previous keys stay in use.", qUtf16Printable(keys.error()));
         return;
     }
     m_loggedError.clear();
-    if (std::exchange(m_tokens, keys->adminTokens()) == keys->adminTokens())
+    if (std::exchange(m_keys, *keys).adminTokens() == keys->adminTokens())
         return;
     qCInfo(lcNode, "The %ls key file has changed. Number of keys: %lld.", qUtf16Printable(keyKindName(m_kind)),
-           qlonglong(m_tokens.size()));
+           qlonglong(m_keys.all().size()));
     Q_EMIT changed(*keys);
 }
 

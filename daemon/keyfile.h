@@ -24,11 +24,13 @@ class KeyFile : public QObject
 public:
     enum class Kind : quint8 { Cluster, Secrets };
 
-    /// keys: what read() has returned.
-    KeyFile(Kind kind, QString file, const ClusterKeys &keys);
+    /// keys: what read() has returned. clusterFile: for the secrets keys; it outlives this.
+    KeyFile(Kind kind, QString file, ClusterKeys keys, const KeyFile *clusterFile = nullptr);
 
-    /// Returns the keys in a file. Refuses one that all users can read or write. The error is a sentence.
-    [[nodiscard]] static Result<ClusterKeys, QString> read(Kind kind, const QString &file);
+    /// Returns the keys in a file. Refuses one that all users can read or write, or whose first key is one of
+    /// clusterKeys. The error is a sentence.
+    [[nodiscard]] static Result<ClusterKeys, QString> read(Kind kind, const QString &file,
+                                                           const ClusterKeys &clusterKeys = {});
     /// Creates a file with a new key, which only its owner can read. Returns why that was not possible.
     [[nodiscard]] static std::optional<QString> create(Kind kind, const QString &file);
     /// Returns a sentence with advice if all users can read or write a file with a key of any kind.
@@ -43,7 +45,8 @@ Q_SIGNALS:
 private:
     const Kind m_kind;
     const QString m_file;
-    QByteArrayList m_tokens; ///< Identify the keys in use.
+    ClusterKeys m_keys; ///< Those in use.
+    const KeyFile *const m_clusterFile;
     QString m_loggedError;
 };
 

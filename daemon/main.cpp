@@ -21,7 +21,6 @@
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
-#include <list>
 #include <new>
 #include <optional>
 
@@ -78,13 +77,9 @@ Result<ClusterKeys, QString> readKeys(const Options &options)
 /// Returns no keys if there is no such file.
 Result<ClusterKeys, QString> readSecretsKeys(const Options &options, const ClusterKeys &clusterKeys)
 {
-    if (options.secretsKeyFile.isEmpty())
-        return ClusterKeys();
-    auto keys = KeyFile::read(KeyFile::Kind::Secrets, options.secretsKeyFile);
-    if (keys && clusterKeys.find(keys->all().front().name))
-        return u"The first key in %1 is a cluster key, so changing that would make secrets and backups unreadable: "
-               "make another one with --new-secrets-key."_s.arg(options.secretsKeyFile);
-    return keys;
+    return options.secretsKeyFile.isEmpty()
+        ? ClusterKeys()
+        : KeyFile::read(KeyFile::Kind::Secrets, options.secretsKeyFile, clusterKeys);
 }
 
 int fail(const QString &sentence)
@@ -190,18 +185,18 @@ int run(const Options &options)
     QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reopenAuditLog);
     QObject::connect(&node, &Node::stopped, QCoreApplication::instance(), &QCoreApplication::quit);
     notifySystemd(node);
-    std::list<KeyFile> keyFiles;
+    KeyFile clusterKeyFile(KeyFile::Kind::Cluster, options.clusterKeyFile, *keys);
+    KeyFile secretsKeyFile(KeyFile::Kind::Secrets, options.secretsKeyFile, *secretsKeys, &clusterKeyFile);
     QTimer keyFilesTimer;
-    const auto follow = [&](KeyFile::Kind kind, const QString &file, const ClusterKeys &present, auto setKeys) {
-        const KeyFile *keyFile = &keyFiles.emplace_back(kind, file, present);
+    const auto follow = [&](const KeyFile *keyFile, auto setKeys) {
         QObject::connect(&signals, &StopSignals::reloadRequested, keyFile, &KeyFile::readAgain);
         QObject::connect(&keyFilesTimer, &QTimer::timeout, keyFile, &KeyFile::readAgain);
         QObject::connect(keyFile, &KeyFile::changed, &node, setKeys);
     };
-    if (!secretsKeys->isEmpty())
-        follow(KeyFile::Kind::Secrets, options.secretsKeyFile, *secretsKeys, &Node::setSecretKeys);
     if (!keys->isEmpty()) {
-        follow(KeyFile::Kind::Cluster, options.clusterKeyFile, *keys, &Node::setKeys);
+        follow(&clusterKeyFile, &Node::setKeys);
+        if (!secretsKeys->isEmpty())
+            follow(&secretsKeyFile, &Node::setSecretKeys);
         QObject::connect(&keyFilesTimer, &QTimer::timeout, &node, &Node::reloadChangedCertificate);
         keyFilesTimer.start(keyFilesInterval);
     }

@@ -48,6 +48,17 @@ class KeyFiles(SecretTest):
         self.assertEqual(self.read(f"/secrets/db/{second}").body, b"two")
         self.assertNotIn(new[:20].decode(), self.node.log())
 
+    def test_a_reload_refuses_a_cluster_key(self):
+        before = self.read("/secret-keys").json()["keys"]
+        self.reload(self.key.read_bytes(), "is a cluster key")
+        self.assertEqual(self.read("/secret-keys").json()["keys"], before)
+        self.reload(b"?", "is not valid")
+        added = self.new_secrets_key("added.key").read_bytes()
+        with self.key.open("ab") as file:
+            file.write(added)
+        self.reload(added, "is a cluster key")
+        self.assertEqual(self.read("/secret-keys").json()["keys"], before)
+
     def test_a_node_does_not_start_with_an_unfit_file(self):
         def error_of(*options: object) -> str:
             result = subprocess.run([self.nesoid, "--address", "127.0.0.1", "--port", "0", "--data-file", "new.db",
