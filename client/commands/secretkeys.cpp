@@ -17,13 +17,16 @@ namespace nesoi
 namespace
 {
 
-/// Returns the addresses of the nodes that have said that they lack a key.
-std::string nodesLackingKey(const ConfigValue &survey, const std::string &key)
+/// Returns the addresses of the nodes that have said that they lack a key, if that key is in use.
+std::string nodesLackingKey(const ConfigValue &survey, const ConfigValue &key)
 {
+    if (const std::string state = memberOf(key, "state").text; state != "needed" && state != "encrypting")
+        return {};
+    const std::string id = memberOf(key, "id").text;
     std::string addresses;
     for (const ConfigValue &node : memberOf(survey, "members").children) {
         const ConfigValue &keys = memberOf(node, "keys");
-        if (keys.type == ConfigValue::Type::Array && std::ranges::count(keys.children, key, &ConfigValue::text) == 0)
+        if (keys.type == ConfigValue::Type::Array && std::ranges::count(keys.children, id, &ConfigValue::text) == 0)
             addresses += (addresses.empty() ? "" : ", ") + memberOf(node, "address").text;
     }
     return addresses;
@@ -47,7 +50,7 @@ std::vector<std::string> adviseOnSecretKeys(const ConfigValue &survey)
     for (const ConfigValue &key : keys) {
         const std::string id = memberOf(key, "id").text;
         const std::string state = memberOf(key, "state").text;
-        const std::string lacking = state == "needed" || encrypts(key) ? nodesLackingKey(survey, id) : "";
+        const std::string lacking = nodesLackingKey(survey, key);
         if (!lacking.empty())
             lines.push_back(
                 ("Key " + id + " is missing on ").append(lacking).append(". Add it to the key file there."));
@@ -101,7 +104,9 @@ int showSecretKeys(CommonOptions &common)
         printBody(*text);
     else
         printSecretKeys(survey);
-    return memberOf(survey, "complete").text == "true" ? Success : Failure;
+    const auto isMissing = [&survey](const ConfigValue &key) { return !nodesLackingKey(survey, key).empty(); };
+    const bool isComplete = memberOf(survey, "complete").text == "true";
+    return isComplete && std::ranges::none_of(memberOf(survey, "keys").children, isMissing) ? Success : Failure;
 }
 
 int reencryptSecrets(CommonOptions &common)

@@ -23,7 +23,9 @@ class Rotation(SecretsTest):
         nodes = [self.node, self.join(self.old)]
         texts = [ciphertext(nodes[1], path) for path in self.values]
         versions = self.node.get("/secrets/db")["versions"]
-        self.set_keys(self.old + self.new, *nodes)
+        for node in nodes:
+            self.set_keys(self.old + self.new, node)
+            self.nesoi_says(0, "secret", "keys")  # No node needs the new key yet.
         self.set_keys(self.new + self.old, self.node)
         self.assertIn("encrypt with different keys", self.nesoi_says(0, "secret", "keys"))
         for node in nodes:
@@ -70,7 +72,8 @@ class Rotation(SecretsTest):
             self.await_response(other, path, 503)
         self.assertEqual(other.log().count(f"lacks the secrets key {self.old_id}"), 1)
         self.assertEqual((metric(other, WITHOUT_KEY), metric(self.node, WITHOUT_KEY)), (3, 0))
-        self.assertIn(f"Key {self.old_id} is missing on 127.0.0.1:{other.port}", self.nesoi_says(0, "secret", "keys"))
+        self.assertIn(f"Key {self.old_id} is missing on 127.0.0.1:{other.port}", self.nesoi_says(1, "secret", "keys"))
+        self.nesoi_says(1, "secret", "keys", "--json")
         self.set_keys(self.new + self.old, other)
         self.assertEqual((self.send(200, other, "GET", later).body, metric(other, WITHOUT_KEY)), (b"value", 0))
 
