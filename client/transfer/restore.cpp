@@ -292,11 +292,7 @@ int rollOutBackup(Nodes &nodes, const UploadFile &file, Upload upload, const Res
                            : "The node is too old to roll out a backup. Upgrade nesoid, or leave out --rollout.");
         return Failure;
     }
-    const auto withoutPins = [](ConfigValue document) {
-        std::erase_if(document.children, isPinsMember);
-        return document;
-    };
-    if (!canBeRolledOut(withoutPins(before), withoutPins(after)))
+    if (!canBeRolledOut(before, after))
         return Failure;
     RolloutOptions rollout = options.rollout;
     rollout.printsJson = upload.printsJson;

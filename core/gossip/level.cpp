@@ -4,6 +4,7 @@
 #include "gossip/level.h"
 
 #include "gossip/message.h"
+#include "resource/somenames.h"
 
 #include <QByteArrayList>
 
@@ -59,19 +60,16 @@ QByteArray VersionAndLevel::toText() const
 
 std::optional<Problem> checkLevel(std::span<const Member> members, int level, QByteArrayView feature, LeftMembers left)
 {
-    QByteArrayList names;
-    qsizetype count = 0;
+    SomeNames<maxNamedMembers> names;
     for (const Member &member : members) {
         const bool counts = member.isLevelKnown && (member.state != MemberState::Left || left == LeftMembers::Count);
-        if (counts && member.level < level && ++count <= maxNamedMembers)
-            names.append(describeMember(member));
+        if (counts && member.level < level)
+            names.add(describeMember(member));
     }
-    if (count == 0)
+    if (names.isEmpty())
         return std::nullopt;
-    const QByteArray more = count > names.size() ? " and " + QByteArray::number(count - names.size()) + " more" : "";
     return Problem{409, "old-member",
-                   feature.toByteArray() + " needs a newer nesoid on all nodes: upgrade " + names.join(", ") + more
-                       + '.'};
+                   feature.toByteArray() + " needs a newer nesoid on all nodes: upgrade " + names.toText() + '.'};
 }
 
 std::optional<Problem> checkKeepAliveLevel(std::span<const Member> members)

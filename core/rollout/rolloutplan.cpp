@@ -6,6 +6,7 @@
 #include "config/format.h"
 #include "config/names.h"
 #include "config/secretreferences.h"
+#include "resource/somenames.h"
 
 #include <algorithm>
 #include <map>
@@ -136,22 +137,20 @@ QByteArray causeToSkip(const HostReport &report, bool isAlive)
 
 Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped, bool isProtected)
 {
-    constexpr size_t maxNamed = 10;
-    QByteArray names;
-    for (const RolloutHost &host : skipped.first(std::min(skipped.size(), maxNamed))) {
+    SomeNames<10> names;
+    for (const RolloutHost &host : skipped) {
         // Compat(0.1.0): Only a client of that release is an "old-client".
         const char *why = host.cause == "dead" ? " has expired"
             : host.cause == "maintenance"      ? " is out of service"
             : host.cause == "no-permission"    ? " was registered with a token that may not read the application"
             : host.cause == "old-client"       ? " has an older nesoi"
                                                : " does not reload its configuration";
-        names += (names.isEmpty() ? " (" : ", ") + host.path + why;
+        names.add(host.path + why);
     }
-    if (skipped.size() > maxNamed)
-        names += ", and " + QByteArray::number(qint64(skipped.size() - maxNamed)) + " more";
     return {409, "no-instances",
-            "Nothing was changed, because no instance " + what + " could try the change" + names
-                + (names.isEmpty() ? "" : ")") + ": start one with `nesoi run --app NAME --srv SERVICE`, or "
+            "Nothing was changed, because no instance " + what + " could try the change"
+                + (names.isEmpty() ? "" : " (" + names.toText() + ')')
+                + ": start one with `nesoi run --app NAME --srv SERVICE`, or "
                 + (isProtected ? "allow an untested change." : "write the change without a rollout.")};
 }
 

@@ -5,6 +5,7 @@
 
 #include "config/format.h"
 #include "config/names.h"
+#include "resource/somenames.h"
 #include "secrets/pins.h"
 
 #include <algorithm>
@@ -28,7 +29,6 @@ std::shared_ptr<const OldInstances::Hosts> OldInstances::oldHosts(const Store &s
 
 std::optional<Problem> OldInstances::check(const Store &store, const IsHostAlive &isAlive, const Document &application)
 {
-    constexpr qsizetype maxNamed = 10;
     const std::shared_ptr<const Hosts> hosts = oldHosts(store);
     const auto document = parseStrictJson(hosts->empty() ? "" : asStd(application.text));
     if (!document)
@@ -39,22 +39,20 @@ std::optional<Problem> OldInstances::check(const Store &store, const IsHostAlive
     };
     const bool isForAll = hasSecret(document->at("config"));
     const auto patchHasSecret = [&](const std::string &name) { return hasSecret(document->at("for").at(name)); };
-    QByteArrayList found;
+    SomeNames<10> found;
     for (const ResourcePath &path : *hosts) {
         const RecordPointer host = store.find(path);
         const auto report = host ? HostReport::parse(*host, application.path) : std::nullopt;
         if (report && isAlive(path) && WriterCheck().passes(store, *host, path, application.path)
             && (isForAll || std::ranges::any_of(patchNames(report->labels, asStd(path.name())), patchHasSecret)))
-            found.append(path.text());
+            found.add(path.text());
     }
     if (found.isEmpty())
         return std::nullopt;
-    const QByteArray more
-        = found.size() > maxNamed ? " and " + QByteArray::number(found.size() - maxNamed) + " more" : "";
     return Problem{409, "old-instances",
                    "Instances of " + application.path.text()
-                       + " would get a reference in place of its secret: upgrade nesoi on "
-                       + found.mid(0, maxNamed).join(", ") + more + ", or stop them."};
+                       + " would get a reference in place of its secret: upgrade nesoi on " + found.toText()
+                       + ", or stop them."};
 }
 
 } // namespace nesoi

@@ -60,10 +60,12 @@ public:
     {
         if (const auto given = m_choice.given.find(name); given != m_choice.given.end())
             return given->second;
-        std::string latest = latestSecretVersion(m_store, name);
+        const auto kept = m_kept.find(name);
+        const bool isKept = kept != m_kept.end();
+        std::string latest = isKept && !m_choice.takesLatest ? std::string() : latestSecretVersion(m_store, name);
         if (m_choice.takesLatest && !latest.empty())
             return latest;
-        if (const auto kept = m_kept.find(name); kept != m_kept.end())
+        if (isKept)
             return kept->second;
         if (!m_inBase)
             m_inBase = secretsReferredBy(parseOrNull(asStd(m_base)));

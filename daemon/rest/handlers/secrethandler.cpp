@@ -10,6 +10,8 @@
 
 #include <QRandomGenerator>
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -107,15 +109,19 @@ std::optional<Response> getSecretValue(const ApiCall &call)
 
 std::optional<Response> getSecretValues(const ApiCall &call)
 {
-    const auto pins = parsePins(call.target);
-    if (pins && (pins->empty() || pins->size() > maxValuesPerRequest))
+    const auto choice = parsePinChoice(call);
+    if (!choice)
+        return Response::refusal(choice.error());
+    const SecretPins &pins = choice->given;
+    if (pins.empty() || pins.size() > maxValuesPerRequest || choice->takesLatest
+        || !std::ranges::all_of(pins, isSecretVersionId, &SecretPins::value_type::second))
         return Response::of({400, "bad-pin", "Name 1 to 50 versions of secrets, each with ?pin=NAME:VERSION."});
-    const auto values = pins ? readSecrets(call, *pins) : pins.error();
+    const auto values = readSecrets(call, pins);
     if (!values)
         return Response::refusal(values.error());
     CanonicalObject object;
     auto value = values->begin();
-    for (const auto &[name, id] : *pins)
+    for (const auto &[name, id] : pins)
         object.members.push_back({toByteArray(name), JsonMember::Type::String, jsonString(*value++)});
     return Response{.body = object.print(), .isSecret = true};
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "http/spool.h"
+#include "resource/somenames.h"
 #include "rest/nodecontext.h"
 #include "rest/writes/bulkwriter.h"
 #include "store/recordfields.h"
@@ -27,26 +28,7 @@ struct TransferReport {
 };
 
 /// The first few paths for a warning.
-class SomePaths
-{
-public:
-    void add(const QByteArray &path)
-    {
-        constexpr qint64 maxNamed = 5;
-        if (++m_count <= maxNamed)
-            m_named.append(path);
-    }
-    [[nodiscard]] bool isEmpty() const { return m_count == 0; }
-    [[nodiscard]] QByteArray toText() const
-    {
-        const qint64 more = m_count - m_named.size();
-        return m_named.join(", ") + (more > 0 ? " and " + QByteArray::number(more) + " more" : QByteArray());
-    }
-
-private:
-    QByteArrayList m_named;
-    qint64 m_count = 0;
-};
+using SomePaths = SomeNames<5>;
 
 /// Returns whether two stored texts of a resource differ only in what nodes have added.
 [[nodiscard]] bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayView right);

@@ -11,21 +11,6 @@
 namespace nesoi
 {
 
-namespace
-{
-
-Result<PinChoice, Problem> parsePinChoice(const ApiCall &call)
-{
-    PinChoice choice{.ignoresOldInstances = call.request.field("Nesoi-Emergency") == "true"};
-    auto given = parsePins(call.target, &choice.takesLatest);
-    if (!given)
-        return given.error();
-    choice.given = *std::move(given);
-    return choice;
-}
-
-} // namespace
-
 std::optional<Problem> checkSecretsLevel(const NodeContext &node, QByteArrayView feature)
 {
     return checkLevel(node.gossip.view()->members, traitsOf(ResourceKind::SecretVersion).level, feature);
@@ -36,25 +21,25 @@ bool hasSecrets(const NodeContext &node)
     return !node.secretKeys.get()->isEmpty() || node.store.size().of(ResourceKind::SecretVersion) > 0;
 }
 
-Result<SecretPins, Problem> parsePins(const Target &target, bool *takesLatest)
+Result<PinChoice, Problem> parsePinChoice(const ApiCall &call)
 {
-    SecretPins pins;
-    for (const auto &[parameter, value] : target.query) {
+    PinChoice choice{.ignoresOldInstances = call.request.field("Nesoi-Emergency") == "true"};
+    for (const auto &[parameter, value] : call.target.query) {
         if (parameter != "pin")
             continue;
-        if (value == "latest" && takesLatest) {
-            *takesLatest = true;
+        if (value == "latest") {
+            choice.takesLatest = true;
             continue;
         }
         const QByteArrayList parts = value.split(':');
-        const bool isText = parts.last() == "none" && takesLatest;
+        const bool isText = parts.last() == "none";
         if (parts.size() != 2 || !ResourcePath::isName(parts[0]) || !(isText || isSecretVersionId(asStd(parts[1])))
-            || !pins.emplace(asStd(parts[0]), isText ? "" : asStd(parts[1])).second)
+            || !choice.given.emplace(asStd(parts[0]), isText ? "" : asStd(parts[1])).second)
             return Problem{400, "bad-pin",
                            "?pin must be the name of a secret and one of its versions, such as db:5f0c2a9e41d7b386, "
                            "with each name only once. A write also takes NAME:none and latest."};
     }
-    return pins;
+    return choice;
 }
 
 Result<Document, Problem> pinApplication(const NodeContext &node, Document application, const RecordPointer &base,

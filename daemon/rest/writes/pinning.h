@@ -18,8 +18,8 @@ namespace nesoi
 /// Returns false if each reference is ordinary text, because this node has neither a secrets key nor a secret.
 [[nodiscard]] bool hasSecrets(const NodeContext &node);
 
-/// Reads the parameters ?pin. "latest" and "NAME:none" are only allowed if the flag is not null.
-[[nodiscard]] Result<SecretPins, Problem> parsePins(const Target &target, bool *takesLatest = nullptr);
+/// Reads the parameters ?pin, and whether the request is an emergency.
+[[nodiscard]] Result<PinChoice, Problem> parsePinChoice(const ApiCall &call);
 
 /// Does pinSecrets(), and checks that all members and instances understand the pins. It sets PinChoice::hasSecrets.
 [[nodiscard]] Result<Document, Problem> pinApplication(const NodeContext &node, Document application,
