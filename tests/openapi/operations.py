@@ -644,7 +644,7 @@ class NodeWithKey(ApiTest):
     def test_token_without_rights_reads_only_about_the_node(self) -> None:
         self.node.token = self.send(201, "PUT", "/tokens/ci", {"name": "ci", "allow": {}}).json()["token"]
         for method, template, _ in self.description.operations():
-            is_allowed = template in ("/", "/openapi.json", "/cluster", "/livez", "/readyz")
+            is_allowed = template in ("/", "/openapi.json", "/cluster", "/status", "/livez", "/readyz")
             is_never_served = template in (CATCH_UP, "/secret-values") or (template == "/v1/{path}" and method != "GET")
             self.send(200 if is_allowed else 400 if is_never_served else 403, method, example_of(template))
 

@@ -28,7 +28,7 @@ def as_script(command: str, shown: str) -> str:
         return f"{AWAIT_FALLBACK}\n{command}"
     if re.search("nesoi (rollout|secret rotate)", command):  # A terminal overwrites the progress on stderr.
         return f"code=0; {command} 2>/dev/null || code=$?; ((code == {int('Rolled back' in shown)}))"
-    if "is protected" in shown:  # The node refuses the command.
+    if "is protected" in shown or command.startswith("nesoi status"):  # These commands fail.
         return f"if {command}; then exit 1; fi"
     return command
 

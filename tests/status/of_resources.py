@@ -76,8 +76,8 @@ class Services(ResourceTest):
 class Applications(ResourceTest):
     def test_a_real_instance_refuses_a_version_until_the_next_one(self):
         self.start_client(self.node, "run", "--srv", "shop/real", "--endpoint", "a=b://c", "--app",
-                          f"shop={self.folder}/shop.yml", "--verify", f"! test -e {self.folder}/refuse", "--on-change",
-                          "restart", *self.program(), environment={"NESOI_TOKEN": self.node.token})
+                          f"shop={self.folder}/shop.yml", "--verify", f"sh -c '! test -e {self.folder}/refuse'",
+                          "--on-change", "restart", *self.program(), environment={"NESOI_TOKEN": self.node.token})
         eventually("it has registered", lambda: self.instances() == {"current": 5})
         (self.folder / "refuse").touch()
         version = self.change()
@@ -130,7 +130,7 @@ class Applications(ResourceTest):
 class Reading(ResourceTest):
     def test_a_token_is_listed_in_the_last_quarter_of_its_life(self):
         for name, seconds in ("hour", 3600), ("brief", 4):
-            self.add_token(name, {"/": "read"}, expires=time.strftime("%FT%TZ", time.gmtime(time.time() + seconds)))
+            self.add_token(name, {"/": "read"}, expires=time.strftime("%F %T", time.gmtime(time.time() + seconds)))
         self.assertEqual(self.await_status("token-expiring")["token-expiring"]["path"], "/tokens/brief")
         self.assertEqual(self.ask("hour", 200, "GET", "/status?path=/tokens").json()["entries"], [])
         self.ask("admin", 204, "DELETE", "/tokens/brief")
