@@ -1706,6 +1706,71 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DeliveryFields</name>
+    <message>
+        <source>Roll out step by step</source>
+        <translation>Schrittweise ausrollen</translation>
+    </message>
+    <message>
+        <source>Allow an untested change</source>
+        <translation>Ungetestete Änderung erlauben</translation>
+    </message>
+    <message>
+        <source>Emergency: bypass the policy</source>
+        <translation>Notfall: Richtlinie umgehen</translation>
+    </message>
+    <message>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Zuerst erhalten die Canary-Instanzen die Änderung. Schlägt sie bei einer Instanz fehl, rollt der Cluster sie zurück.</translation>
+    </message>
+    <message>
+        <source>Stores the change if no instance can try it. Approvals are still required.</source>
+        <translation>Speichert die Änderung, wenn keine Instanz sie testen kann. Genehmigungen sind weiterhin nötig.</translation>
+    </message>
+    <message>
+        <source>Only for administrators, and for those that the policy names.</source>
+        <translation>Nur für Administratoren und für die in der Richtlinie Genannten.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>beliebig</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>Wie viele Instanzen die Änderung nach jedem Schritt haben: aufsteigende Zahlen oder Prozentwerte.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Canary-Label</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>Die Instanzen mit diesem Label erhalten die Änderung zuerst.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Beobachtungszeit in Sekunden</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Wie lange die Instanzen eines Schritts fehlerfrei laufen müssen.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Timeout in Sekunden</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Wie lange eine Instanz brauchen darf, bis sie mit der Änderung betriebsbereit ist.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::DeliveryModel</name>
     <message>
         <source>test</source>
@@ -4170,6 +4235,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Send and Delete</source>
         <translation>&amp;Senden und löschen</translation>
     </message>
+    <message>
+        <source>%1 will be changed by a rollout on %2.</source>
+        <translation>%1 wird auf %2 durch einen Rollout geändert.</translation>
+    </message>
+    <message>
+        <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
+        <translation>Die Änderung wirkt sofort, ohne Rollout und Genehmigungen. Der Verlauf kennzeichnet sie als Notfall.</translation>
+    </message>
+    <message>
+        <source>Rollouts among them: %L1.</source>
+        <translation>Davon als Rollout: %L1.</translation>
+    </message>
+    <message>
+        <source>Reason (required)</source>
+        <translation>Grund (erforderlich)</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Rollout starten</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4286,6 +4371,52 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>take out</source>
         <translation>außer Betrieb</translation>
+    </message>
+    <message>
+        <source>roll out</source>
+        <extracomment>What a plan does to an application.</extracomment>
+        <translation>ausrollen</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRollout</name>
+    <message>
+        <source>The policy “%1” allows this only in an emergency.</source>
+        <translation>Die Richtlinie „%1“ erlaubt dies nur im Notfall.</translation>
+    </message>
+    <message>
+        <source>A rollout changes only the configuration. Leave out the changes to %1, or send them without a rollout.</source>
+        <extracomment>%1: names of fields of a JSON document.</extracomment>
+        <translation>Ein Rollout ändert nur die Konfiguration. Lassen Sie die Änderungen an %1 weg, oder senden Sie sie ohne Rollout.</translation>
+    </message>
+    <message>
+        <source>No running instance can try the change. Start one, or allow an untested change.</source>
+        <translation>Keine laufende Instanz kann die Änderung testen. Starten Sie eine, oder erlauben Sie eine ungetestete Änderung.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” requires a rollout.</source>
+        <translation>Die Richtlinie „%1“ verlangt einen Rollout.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The policy “%1” requires a rollout, which starts after %Ln approval(s).</source>
+        <translation>
+            <numerusform>Die Richtlinie „%1“ verlangt einen Rollout, der nach %Ln Genehmigung startet.</numerusform>
+            <numerusform>Die Richtlinie „%1“ verlangt einen Rollout, der nach %Ln Genehmigungen startet.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
+        <translation>Ein Rollout verteilt eine Datei, deshalb wird die Konfiguration als JSON-Datei gespeichert.</translation>
+    </message>
+    <message>
+        <source>Rollout started: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Rollout gestartet: %1</translation>
+    </message>
+    <message>
+        <source>Rollout proposed, but not started yet: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Rollout vorgeschlagen, aber noch nicht gestartet: %1</translation>
     </message>
 </context>
 <context>
@@ -4920,74 +5051,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutMetrics</name>
+    <message>
+        <source>at least %L1</source>
+        <extracomment>The limit of a metric. %1: a number.</extracomment>
+        <translation>mindestens %L1</translation>
+    </message>
+    <message>
+        <source>at most %L1</source>
+        <translation>höchstens %L1</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutPlans</name>
-    <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>beliebig</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Schritte</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>Wie viele Instanzen die Änderung nach jedem Schritt haben: aufsteigende Zahlen oder Prozentwerte.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Canary-Label</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>Die Instanzen mit diesem Label erhalten die Änderung zuerst.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Beobachtungszeit in Sekunden</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>Wie lange die Instanzen eines Schritts fehlerfrei laufen müssen.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Timeout in Sekunden</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>Wie lange eine Instanz brauchen darf, bis sie mit der Änderung betriebsbereit ist.</translation>
-    </message>
-    <message>
-        <source>Roll out the change of %1</source>
-        <translation>Änderung von %1 ausrollen</translation>
-    </message>
-    <message>
-        <source>Start Rollout</source>
-        <translation>Rollout starten</translation>
-    </message>
-    <message>
-        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
-        <translation>Zuerst erhalten die Canary-Instanzen die Änderung. Schlägt sie bei einer Instanz fehl, rollt der Cluster sie zurück.</translation>
-    </message>
-    <message>
-        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
-        <translation>Ein Rollout verteilt eine Datei, deshalb wird die Konfiguration als JSON-Datei gespeichert.</translation>
-    </message>
-    <message>
-        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
-        <translation>Die Anwendung wurde anderswo geändert. Führen Sie die Änderungen zuerst im Editor zusammen.</translation>
-    </message>
-    <message>
-        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
-        <extracomment>%1: names of members of a JSON document.</extracomment>
-        <translation>Ein Rollout verteilt nur die Konfiguration. Machen Sie Ihre Änderungen an %1 rückgängig, oder speichern Sie ohne Rollout.</translation>
-    </message>
-    <message>
-        <source>No running instance can try the change. Start one, or save without a rollout.</source>
-        <translation>Es läuft keine Instanz, die die Änderung testen könnte. Starten Sie eine, oder speichern Sie ohne Rollout.</translation>
-    </message>
     <message>
         <source>Promote the rollout of %1</source>
         <translation>Rollout von %1 für alle freigeben</translation>
@@ -5016,6 +5092,58 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
         <translation>Fehlerfreie Instanzen werden gruppenweise zurückgerollt, damit der Dienst verfügbar bleibt.</translation>
+    </message>
+    <message>
+        <source>Approve the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Änderung von %1 genehmigen</translation>
+    </message>
+    <message>
+        <source>Reject the change of %1</source>
+        <translation>Änderung von %1 ablehnen</translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>Genehmigen</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>Ablehnen</translation>
+    </message>
+    <message>
+        <source>The rollout starts as soon as the change has all its approvals.</source>
+        <translation>Der Rollout startet, sobald die Änderung alle Genehmigungen hat.</translation>
+    </message>
+    <message>
+        <source>The proposal ends, and its author sees your reason.</source>
+        <translation>Der Vorschlag endet, und sein Autor sieht Ihren Grund.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutStepBars</name>
+    <message numerus="yes">
+        <source>Step %L1: %Ln instance(s)</source>
+        <translation>
+            <numerusform>Schritt %L1: %Ln Instanz</numerusform>
+            <numerusform>Schritt %L1: %Ln Instanzen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The progress of this step is not known, because not all of its hosts were read.</source>
+        <translation>Der Fortschritt dieses Schritts ist unbekannt, da nicht alle seine Hosts gelesen wurden.</translation>
+    </message>
+    <message>
+        <source>Instances that are healthy with the change: %L1 of %L2.</source>
+        <translation>Instanzen, die mit der Änderung fehlerfrei laufen: %L1 von %L2.</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to confirm the step.</source>
+        <translation>Wartet darauf, dass der Leader den Schritt bestätigt.</translation>
+    </message>
+    <message>
+        <source>Bake time left: about %1.</source>
+        <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Verbleibende Beobachtungszeit: etwa %1.</translation>
     </message>
 </context>
 <context>
@@ -5229,14 +5357,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Eine Metrik hatte keinen Wert: %1</translation>
     </message>
     <message>
-        <source>The rollout of %1 has not started yet</source>
-        <extracomment>%1: name of an application.</extracomment>
-        <translation>Der Rollout von %1 hat noch nicht begonnen</translation>
+        <source>Another change has superseded the proposal</source>
+        <translation>Eine andere Änderung hat den Vorschlag überholt</translation>
     </message>
     <message>
-        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>Die Richtlinie verlangt zuerst Genehmigungen oder eine Metrik. Mit diesem Befehl lässt sich die Änderung verfolgen: %1</translation>
+        <source>The rollout could not start</source>
+        <translation>Der Rollout konnte nicht starten</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>Abgelehnt von %1</translation>
+    </message>
+    <message>
+        <source>Stored untested, because no instance could try the change</source>
+        <translation>Ungetestet gespeichert, da keine Instanz die Änderung testen konnte</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to start the rollout</source>
+        <translation>Wartet darauf, dass der Leader den Rollout startet</translation>
+    </message>
+    <message>
+        <source>Waiting for approval (%L1 of %L2)</source>
+        <extracomment>%1: how many approvals a change has; %2: how many it needs.</extracomment>
+        <translation>Wartet auf Genehmigung (%L1 von %L2)</translation>
+    </message>
+    <message>
+        <source>Approved by %1.</source>
+        <translation>Genehmigt von %1.</translation>
+    </message>
+    <message>
+        <source>Proposed by %1, %2.</source>
+        <extracomment>%1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Vorgeschlagen von %1, %2.</translation>
+    </message>
+    <message>
+        <source>Options: %1</source>
+        <translation>Optionen: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) refused the stored configuration.</source>
+        <translation>
+            <numerusform>%Ln Instanz hat die gespeicherte Konfiguration abgelehnt.</numerusform>
+            <numerusform>%Ln Instanzen haben die gespeicherte Konfiguration abgelehnt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Approve…</source>
+        <translation>Genehmigen…</translation>
+    </message>
+    <message>
+        <source>Reject…</source>
+        <translation>Ablehnen…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Unterschied</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>All Rollouts</source>
+        <translation>Alle Rollouts</translation>
+    </message>
+    <message>
+        <source>The configuration was refused</source>
+        <translation>Die Konfiguration wurde abgelehnt</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>Eine andere Person muss Ihre Änderung genehmigen.</translation>
     </message>
 </context>
 <context>

@@ -1706,6 +1706,71 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DeliveryFields</name>
+    <message>
+        <source>Roll out step by step</source>
+        <translation>Roll out step by step</translation>
+    </message>
+    <message>
+        <source>Allow an untested change</source>
+        <translation>Allow an untested change</translation>
+    </message>
+    <message>
+        <source>Emergency: bypass the policy</source>
+        <translation>Emergency: bypass the policy</translation>
+    </message>
+    <message>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</translation>
+    </message>
+    <message>
+        <source>Stores the change if no instance can try it. Approvals are still required.</source>
+        <translation>Stores the change if no instance can try it. Approvals are still required.</translation>
+    </message>
+    <message>
+        <source>Only for administrators, and for those that the policy names.</source>
+        <translation>Only for administrators, and for those that the policy names.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>any</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Steps</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>How many instances have the change after each step, as increasing counts or percentages.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Canary label</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>The instances with this label get the change first.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Bake time in seconds</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>How long the instances of a step must stay healthy.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Timeout in seconds</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>How long an instance may take to become healthy with the change.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::DeliveryModel</name>
     <message>
         <source>test</source>
@@ -4170,6 +4235,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Send and Delete</source>
         <translation>&amp;Send and Delete</translation>
     </message>
+    <message>
+        <source>%1 will be changed by a rollout on %2.</source>
+        <translation>%1 will be changed by a rollout on %2.</translation>
+    </message>
+    <message>
+        <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
+        <translation>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</translation>
+    </message>
+    <message>
+        <source>Rollouts among them: %L1.</source>
+        <translation>Rollouts among them: %L1.</translation>
+    </message>
+    <message>
+        <source>Reason (required)</source>
+        <translation>Reason (required)</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Start Rollout</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4286,6 +4371,52 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>take out</source>
         <translation>take out</translation>
+    </message>
+    <message>
+        <source>roll out</source>
+        <extracomment>What a plan does to an application.</extracomment>
+        <translation>roll out</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRollout</name>
+    <message>
+        <source>The policy “%1” allows this only in an emergency.</source>
+        <translation>The policy “%1” allows this only in an emergency.</translation>
+    </message>
+    <message>
+        <source>A rollout changes only the configuration. Leave out the changes to %1, or send them without a rollout.</source>
+        <extracomment>%1: names of fields of a JSON document.</extracomment>
+        <translation>A rollout changes only the configuration. Leave out the changes to %1, or send them without a rollout.</translation>
+    </message>
+    <message>
+        <source>No running instance can try the change. Start one, or allow an untested change.</source>
+        <translation>No running instance can try the change. Start one, or allow an untested change.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” requires a rollout.</source>
+        <translation>The policy “%1” requires a rollout.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The policy “%1” requires a rollout, which starts after %Ln approval(s).</source>
+        <translation>
+            <numerusform>The policy “%1” requires a rollout, which starts after %Ln approval.</numerusform>
+            <numerusform>The policy “%1” requires a rollout, which starts after %Ln approvals.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
+        <translation>A rollout distributes a file, so the configuration will be stored as a JSON file.</translation>
+    </message>
+    <message>
+        <source>Rollout started: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Rollout started: %1</translation>
+    </message>
+    <message>
+        <source>Rollout proposed, but not started yet: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Rollout proposed, but not started yet: %1</translation>
     </message>
 </context>
 <context>
@@ -4920,74 +5051,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutMetrics</name>
+    <message>
+        <source>at least %L1</source>
+        <extracomment>The limit of a metric. %1: a number.</extracomment>
+        <translation>at least %L1</translation>
+    </message>
+    <message>
+        <source>at most %L1</source>
+        <translation>at most %L1</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutPlans</name>
-    <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>any</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Steps</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>How many instances have the change after each step, as increasing counts or percentages.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Canary label</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>The instances with this label get the change first.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Bake time in seconds</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>How long the instances of a step must stay healthy.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Timeout in seconds</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>How long an instance may take to become healthy with the change.</translation>
-    </message>
-    <message>
-        <source>Roll out the change of %1</source>
-        <translation>Roll out the change of %1</translation>
-    </message>
-    <message>
-        <source>Start Rollout</source>
-        <translation>Start Rollout</translation>
-    </message>
-    <message>
-        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
-        <translation>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</translation>
-    </message>
-    <message>
-        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
-        <translation>A rollout distributes a file, so the configuration will be stored as a JSON file.</translation>
-    </message>
-    <message>
-        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
-        <translation>The application was changed elsewhere. Merge that change in the editor first.</translation>
-    </message>
-    <message>
-        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
-        <extracomment>%1: names of members of a JSON document.</extracomment>
-        <translation>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</translation>
-    </message>
-    <message>
-        <source>No running instance can try the change. Start one, or save without a rollout.</source>
-        <translation>No running instance can try the change. Start one, or save without a rollout.</translation>
-    </message>
     <message>
         <source>Promote the rollout of %1</source>
         <translation>Promote the rollout of %1</translation>
@@ -5016,6 +5092,58 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
         <translation>Healthy instances are rolled back in batches, so that the service stays available.</translation>
+    </message>
+    <message>
+        <source>Approve the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Approve the change of %1</translation>
+    </message>
+    <message>
+        <source>Reject the change of %1</source>
+        <translation>Reject the change of %1</translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>Approve</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>Reject</translation>
+    </message>
+    <message>
+        <source>The rollout starts as soon as the change has all its approvals.</source>
+        <translation>The rollout starts as soon as the change has all its approvals.</translation>
+    </message>
+    <message>
+        <source>The proposal ends, and its author sees your reason.</source>
+        <translation>The proposal ends, and its author sees your reason.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutStepBars</name>
+    <message numerus="yes">
+        <source>Step %L1: %Ln instance(s)</source>
+        <translation>
+            <numerusform>Step %L1: %Ln instance</numerusform>
+            <numerusform>Step %L1: %Ln instances</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The progress of this step is not known, because not all of its hosts were read.</source>
+        <translation>The progress of this step is not known, because not all of its hosts were read.</translation>
+    </message>
+    <message>
+        <source>Instances that are healthy with the change: %L1 of %L2.</source>
+        <translation>Instances that are healthy with the change: %L1 of %L2.</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to confirm the step.</source>
+        <translation>Waiting for the leader to confirm the step.</translation>
+    </message>
+    <message>
+        <source>Bake time left: about %1.</source>
+        <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Bake time left: about %1.</translation>
     </message>
 </context>
 <context>
@@ -5229,14 +5357,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>A metric had no value: %1</translation>
     </message>
     <message>
-        <source>The rollout of %1 has not started yet</source>
-        <extracomment>%1: name of an application.</extracomment>
-        <translation>The rollout of %1 has not started yet</translation>
+        <source>Another change has superseded the proposal</source>
+        <translation>Another change has superseded the proposal</translation>
     </message>
     <message>
-        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>Its policy requires approvals or a metric first. To follow the change, run: %1</translation>
+        <source>The rollout could not start</source>
+        <translation>The rollout could not start</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>Rejected by %1</translation>
+    </message>
+    <message>
+        <source>Stored untested, because no instance could try the change</source>
+        <translation>Stored untested, because no instance could try the change</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to start the rollout</source>
+        <translation>Waiting for the leader to start the rollout</translation>
+    </message>
+    <message>
+        <source>Waiting for approval (%L1 of %L2)</source>
+        <extracomment>%1: how many approvals a change has; %2: how many it needs.</extracomment>
+        <translation>Waiting for approval (%L1 of %L2)</translation>
+    </message>
+    <message>
+        <source>Approved by %1.</source>
+        <translation>Approved by %1.</translation>
+    </message>
+    <message>
+        <source>Proposed by %1, %2.</source>
+        <extracomment>%1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Proposed by %1, %2.</translation>
+    </message>
+    <message>
+        <source>Options: %1</source>
+        <translation>Options: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) refused the stored configuration.</source>
+        <translation>
+            <numerusform>%Ln instance refused the stored configuration.</numerusform>
+            <numerusform>%Ln instances refused the stored configuration.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Approve…</source>
+        <translation>Approve…</translation>
+    </message>
+    <message>
+        <source>Reject…</source>
+        <translation>Reject…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Difference</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instances</translation>
+    </message>
+    <message>
+        <source>All Rollouts</source>
+        <translation>All Rollouts</translation>
+    </message>
+    <message>
+        <source>The configuration was refused</source>
+        <translation>The configuration was refused</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>Another person must approve your change.</translation>
     </message>
 </context>
 <context>

@@ -1706,6 +1706,71 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DeliveryFields</name>
+    <message>
+        <source>Roll out step by step</source>
+        <translation>Desplegar paso a paso</translation>
+    </message>
+    <message>
+        <source>Allow an untested change</source>
+        <translation>Permitir un cambio sin probar</translation>
+    </message>
+    <message>
+        <source>Emergency: bypass the policy</source>
+        <translation>Emergencia: omitir la política</translation>
+    </message>
+    <message>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Las instancias canary reciben el cambio primero. Si una instancia falla, el clúster revierte el cambio.</translation>
+    </message>
+    <message>
+        <source>Stores the change if no instance can try it. Approvals are still required.</source>
+        <translation>Guarda el cambio si ninguna instancia puede probarlo. Las aprobaciones siguen siendo necesarias.</translation>
+    </message>
+    <message>
+        <source>Only for administrators, and for those that the policy names.</source>
+        <translation>Solo para administradores y para quienes nombre la política.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>cualquiera</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Pasos</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>Cuántas instancias tienen el cambio tras cada paso: cantidades o porcentajes crecientes.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Etiqueta canary</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>Las instancias con esta etiqueta reciben el cambio primero.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Observación en segundos</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Cuánto tiempo deben seguir sanas las instancias de un paso.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Tiempo límite en segundos</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Cuánto puede tardar una instancia en estar sana con el cambio.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::DeliveryModel</name>
     <message>
         <source>test</source>
@@ -4170,6 +4235,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Send and Delete</source>
         <translation>&amp;Enviar y eliminar</translation>
     </message>
+    <message>
+        <source>%1 will be changed by a rollout on %2.</source>
+        <translation>%1 se cambiará en %2 mediante un despliegue.</translation>
+    </message>
+    <message>
+        <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
+        <translation>El cambio surte efecto de inmediato, sin despliegue ni aprobaciones. El historial lo marca como emergencia.</translation>
+    </message>
+    <message>
+        <source>Rollouts among them: %L1.</source>
+        <translation>De ellos, mediante despliegue: %L1.</translation>
+    </message>
+    <message>
+        <source>Reason (required)</source>
+        <translation>Motivo (obligatorio)</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Iniciar despliegue</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4286,6 +4371,52 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>take out</source>
         <translation>fuera de servicio</translation>
+    </message>
+    <message>
+        <source>roll out</source>
+        <extracomment>What a plan does to an application.</extracomment>
+        <translation>desplegar</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRollout</name>
+    <message>
+        <source>The policy “%1” allows this only in an emergency.</source>
+        <translation>La política «%1» solo lo permite en una emergencia.</translation>
+    </message>
+    <message>
+        <source>A rollout changes only the configuration. Leave out the changes to %1, or send them without a rollout.</source>
+        <extracomment>%1: names of fields of a JSON document.</extracomment>
+        <translation>Un despliegue solo cambia la configuración. Omita los cambios de %1 o envíelos sin despliegue.</translation>
+    </message>
+    <message>
+        <source>No running instance can try the change. Start one, or allow an untested change.</source>
+        <translation>Ninguna instancia en ejecución puede probar el cambio. Inicie una o permita un cambio sin probar.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” requires a rollout.</source>
+        <translation>La política «%1» exige un despliegue.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The policy “%1” requires a rollout, which starts after %Ln approval(s).</source>
+        <translation>
+            <numerusform>La política «%1» exige un despliegue, que se inicia tras %Ln aprobación.</numerusform>
+            <numerusform>La política «%1» exige un despliegue, que se inicia tras %Ln aprobaciones.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
+        <translation>Un despliegue lleva un archivo, así que la configuración se guardará como archivo JSON.</translation>
+    </message>
+    <message>
+        <source>Rollout started: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Despliegue iniciado: %1</translation>
+    </message>
+    <message>
+        <source>Rollout proposed, but not started yet: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Despliegue propuesto, pero aún no iniciado: %1</translation>
     </message>
 </context>
 <context>
@@ -4920,74 +5051,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutMetrics</name>
+    <message>
+        <source>at least %L1</source>
+        <extracomment>The limit of a metric. %1: a number.</extracomment>
+        <translation>mínimo %L1</translation>
+    </message>
+    <message>
+        <source>at most %L1</source>
+        <translation>máximo %L1</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutPlans</name>
-    <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>cualquiera</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Pasos</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>Cuántas instancias tienen el cambio tras cada paso: cantidades o porcentajes crecientes.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Etiqueta canary</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>Las instancias con esta etiqueta reciben el cambio primero.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Observación en segundos</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>Cuánto tiempo deben seguir sanas las instancias de un paso.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Tiempo límite en segundos</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>Cuánto puede tardar una instancia en estar sana con el cambio.</translation>
-    </message>
-    <message>
-        <source>Roll out the change of %1</source>
-        <translation>Desplegar el cambio de %1</translation>
-    </message>
-    <message>
-        <source>Start Rollout</source>
-        <translation>Iniciar despliegue</translation>
-    </message>
-    <message>
-        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
-        <translation>Las instancias canary reciben el cambio primero. Si una instancia falla, el clúster revierte el cambio.</translation>
-    </message>
-    <message>
-        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
-        <translation>Un despliegue lleva un archivo, así que la configuración se guardará como archivo JSON.</translation>
-    </message>
-    <message>
-        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
-        <translation>La aplicación se cambió en otro lugar. Combine primero ese cambio en el editor.</translation>
-    </message>
-    <message>
-        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
-        <extracomment>%1: names of members of a JSON document.</extracomment>
-        <translation>Un despliegue solo lleva la configuración. Deshaga sus cambios de %1 o guarde sin despliegue.</translation>
-    </message>
-    <message>
-        <source>No running instance can try the change. Start one, or save without a rollout.</source>
-        <translation>Ninguna instancia en ejecución podría probar el cambio. Inicie una o guarde sin despliegue.</translation>
-    </message>
     <message>
         <source>Promote the rollout of %1</source>
         <translation>Promover el despliegue de %1</translation>
@@ -5016,6 +5092,58 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
         <translation>Las instancias en buen estado se revierten por lotes, para que el servicio siga disponible.</translation>
+    </message>
+    <message>
+        <source>Approve the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Aprobar el cambio de %1</translation>
+    </message>
+    <message>
+        <source>Reject the change of %1</source>
+        <translation>Rechazar el cambio de %1</translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>Aprobar</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>Rechazar</translation>
+    </message>
+    <message>
+        <source>The rollout starts as soon as the change has all its approvals.</source>
+        <translation>El despliegue se inicia en cuanto el cambio tenga todas sus aprobaciones.</translation>
+    </message>
+    <message>
+        <source>The proposal ends, and its author sees your reason.</source>
+        <translation>La propuesta termina y su autor verá el motivo.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutStepBars</name>
+    <message numerus="yes">
+        <source>Step %L1: %Ln instance(s)</source>
+        <translation>
+            <numerusform>Paso %L1: %Ln instancia</numerusform>
+            <numerusform>Paso %L1: %Ln instancias</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The progress of this step is not known, because not all of its hosts were read.</source>
+        <translation>Se desconoce el progreso de este paso, porque no se han leído todos sus hosts.</translation>
+    </message>
+    <message>
+        <source>Instances that are healthy with the change: %L1 of %L2.</source>
+        <translation>Instancias sanas con el cambio: %L1 de %L2.</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to confirm the step.</source>
+        <translation>Esperando a que el líder confirme el paso.</translation>
+    </message>
+    <message>
+        <source>Bake time left: about %1.</source>
+        <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Tiempo de observación restante: aprox. %1.</translation>
     </message>
 </context>
 <context>
@@ -5229,14 +5357,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Una métrica no tenía ningún valor: %1</translation>
     </message>
     <message>
-        <source>The rollout of %1 has not started yet</source>
-        <extracomment>%1: name of an application.</extracomment>
-        <translation>El despliegue de %1 aún no ha empezado</translation>
+        <source>Another change has superseded the proposal</source>
+        <translation>Otro cambio ha reemplazado la propuesta</translation>
     </message>
     <message>
-        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>Su política exige antes aprobaciones o una métrica. Comando para seguir el cambio: %1</translation>
+        <source>The rollout could not start</source>
+        <translation>El despliegue no pudo iniciarse</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>Rechazado por %1</translation>
+    </message>
+    <message>
+        <source>Stored untested, because no instance could try the change</source>
+        <translation>Guardado sin probar, porque ninguna instancia podía probar el cambio</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to start the rollout</source>
+        <translation>Esperando a que el líder inicie el despliegue</translation>
+    </message>
+    <message>
+        <source>Waiting for approval (%L1 of %L2)</source>
+        <extracomment>%1: how many approvals a change has; %2: how many it needs.</extracomment>
+        <translation>Esperando aprobación (%L1 de %L2)</translation>
+    </message>
+    <message>
+        <source>Approved by %1.</source>
+        <translation>Aprobado por %1.</translation>
+    </message>
+    <message>
+        <source>Proposed by %1, %2.</source>
+        <extracomment>%1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Propuesto por %1, %2.</translation>
+    </message>
+    <message>
+        <source>Options: %1</source>
+        <translation>Opciones: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) refused the stored configuration.</source>
+        <translation>
+            <numerusform>%Ln instancia rechazó la configuración guardada.</numerusform>
+            <numerusform>%Ln instancias rechazaron la configuración guardada.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Approve…</source>
+        <translation>Aprobar…</translation>
+    </message>
+    <message>
+        <source>Reject…</source>
+        <translation>Rechazar…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Diferencia</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instancias</translation>
+    </message>
+    <message>
+        <source>All Rollouts</source>
+        <translation>Todos los despliegues</translation>
+    </message>
+    <message>
+        <source>The configuration was refused</source>
+        <translation>La configuración fue rechazada</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>Otra persona debe aprobar su cambio.</translation>
     </message>
 </context>
 <context>

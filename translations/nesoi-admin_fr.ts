@@ -1706,6 +1706,71 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DeliveryFields</name>
+    <message>
+        <source>Roll out step by step</source>
+        <translation>Déployer étape par étape</translation>
+    </message>
+    <message>
+        <source>Allow an untested change</source>
+        <translation>Autoriser une modification sans essai</translation>
+    </message>
+    <message>
+        <source>Emergency: bypass the policy</source>
+        <translation>Urgence&#xa0;: contourner la politique</translation>
+    </message>
+    <message>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Les instances canari reçoivent la modification en premier. Si une instance échoue, le cluster effectue un retour arrière.</translation>
+    </message>
+    <message>
+        <source>Stores the change if no instance can try it. Approvals are still required.</source>
+        <translation>Enregistre la modification si aucune instance ne peut l’essayer. Les approbations restent nécessaires.</translation>
+    </message>
+    <message>
+        <source>Only for administrators, and for those that the policy names.</source>
+        <translation>Réservé aux administrateurs et aux personnes désignées par la politique.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>indifférente</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Étapes</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>Combien d’instances ont la modification après chaque étape&#xa0;: nombres ou pourcentages croissants.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Étiquette canari</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>Les instances portant cette étiquette reçoivent la modification en premier.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Observation en secondes</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Durée pendant laquelle les instances d’une étape doivent rester en bonne santé.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Délai en secondes</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Temps dont dispose une instance pour être en bonne santé avec la modification.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::DeliveryModel</name>
     <message>
         <source>test</source>
@@ -4170,6 +4235,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Send and Delete</source>
         <translation>&amp;Envoyer et supprimer</translation>
     </message>
+    <message>
+        <source>%1 will be changed by a rollout on %2.</source>
+        <translation>%1 sera modifié sur %2 par un déploiement.</translation>
+    </message>
+    <message>
+        <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
+        <translation>La modification prend effet immédiatement, sans déploiement ni approbations. L’historique la signale comme une urgence.</translation>
+    </message>
+    <message>
+        <source>Rollouts among them: %L1.</source>
+        <translation>Dont par déploiement&#xa0;: %L1.</translation>
+    </message>
+    <message>
+        <source>Reason (required)</source>
+        <translation>Motif (obligatoire)</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Lancer le déploiement</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4286,6 +4371,52 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>take out</source>
         <translation>hors service</translation>
+    </message>
+    <message>
+        <source>roll out</source>
+        <extracomment>What a plan does to an application.</extracomment>
+        <translation>déployer</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRollout</name>
+    <message>
+        <source>The policy “%1” allows this only in an emergency.</source>
+        <translation>La politique «&#xa0;%1&#xa0;» ne l’autorise qu’en cas d’urgence.</translation>
+    </message>
+    <message>
+        <source>A rollout changes only the configuration. Leave out the changes to %1, or send them without a rollout.</source>
+        <extracomment>%1: names of fields of a JSON document.</extracomment>
+        <translation>Un déploiement ne modifie que la configuration. Omettez les modifications de %1 ou envoyez-les sans déploiement.</translation>
+    </message>
+    <message>
+        <source>No running instance can try the change. Start one, or allow an untested change.</source>
+        <translation>Aucune instance active ne peut essayer la modification. Démarrez-en une ou autorisez une modification sans essai.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” requires a rollout.</source>
+        <translation>La politique «&#xa0;%1&#xa0;» exige un déploiement.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The policy “%1” requires a rollout, which starts after %Ln approval(s).</source>
+        <translation>
+            <numerusform>La politique «&#xa0;%1&#xa0;» exige un déploiement, qui démarre après %Ln approbation.</numerusform>
+            <numerusform>La politique «&#xa0;%1&#xa0;» exige un déploiement, qui démarre après %Ln approbations.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
+        <translation>Un déploiement transporte un fichier, la configuration sera donc enregistrée comme fichier JSON.</translation>
+    </message>
+    <message>
+        <source>Rollout started: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Déploiement lancé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Rollout proposed, but not started yet: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Déploiement proposé, mais pas encore lancé&#xa0;: %1</translation>
     </message>
 </context>
 <context>
@@ -4920,74 +5051,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutMetrics</name>
+    <message>
+        <source>at least %L1</source>
+        <extracomment>The limit of a metric. %1: a number.</extracomment>
+        <translation>au moins %L1</translation>
+    </message>
+    <message>
+        <source>at most %L1</source>
+        <translation>au plus %L1</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutPlans</name>
-    <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>indifférente</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Étapes</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>Combien d’instances ont la modification après chaque étape&#xa0;: nombres ou pourcentages croissants.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Étiquette canari</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>Les instances portant cette étiquette reçoivent la modification en premier.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Observation en secondes</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>Durée pendant laquelle les instances d’une étape doivent rester en bonne santé.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Délai en secondes</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>Temps dont dispose une instance pour être en bonne santé avec la modification.</translation>
-    </message>
-    <message>
-        <source>Roll out the change of %1</source>
-        <translation>Déployer la modification de %1</translation>
-    </message>
-    <message>
-        <source>Start Rollout</source>
-        <translation>Lancer le déploiement</translation>
-    </message>
-    <message>
-        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
-        <translation>Les instances canari reçoivent la modification en premier. Si une instance échoue, le cluster effectue un retour arrière.</translation>
-    </message>
-    <message>
-        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
-        <translation>Un déploiement transporte un fichier, la configuration sera donc enregistrée comme fichier JSON.</translation>
-    </message>
-    <message>
-        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
-        <translation>L’application a été modifiée ailleurs. Fusionnez d’abord cette modification dans l’éditeur.</translation>
-    </message>
-    <message>
-        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
-        <extracomment>%1: names of members of a JSON document.</extracomment>
-        <translation>Un déploiement ne transporte que la configuration. Annulez vos modifications de %1 ou enregistrez sans déploiement.</translation>
-    </message>
-    <message>
-        <source>No running instance can try the change. Start one, or save without a rollout.</source>
-        <translation>Aucune instance active ne pourrait essayer la modification. Démarrez-en une ou enregistrez sans déploiement.</translation>
-    </message>
     <message>
         <source>Promote the rollout of %1</source>
         <translation>Promouvoir le déploiement de %1</translation>
@@ -5016,6 +5092,58 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
         <translation>Les instances saines font leur retour arrière par lots, afin que le service reste disponible.</translation>
+    </message>
+    <message>
+        <source>Approve the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Approuver la modification de %1</translation>
+    </message>
+    <message>
+        <source>Reject the change of %1</source>
+        <translation>Rejeter la modification de %1</translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>Approuver</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>Rejeter</translation>
+    </message>
+    <message>
+        <source>The rollout starts as soon as the change has all its approvals.</source>
+        <translation>Le déploiement démarre dès que la modification a toutes ses approbations.</translation>
+    </message>
+    <message>
+        <source>The proposal ends, and its author sees your reason.</source>
+        <translation>La proposition prend fin, et son auteur voit votre motif.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutStepBars</name>
+    <message numerus="yes">
+        <source>Step %L1: %Ln instance(s)</source>
+        <translation>
+            <numerusform>Étape %L1&#xa0;: %Ln instance</numerusform>
+            <numerusform>Étape %L1&#xa0;: %Ln instances</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The progress of this step is not known, because not all of its hosts were read.</source>
+        <translation>La progression de cette étape est inconnue, car ses hôtes n’ont pas tous été lus.</translation>
+    </message>
+    <message>
+        <source>Instances that are healthy with the change: %L1 of %L2.</source>
+        <translation>Instances en bonne santé avec la modification&#xa0;: %L1 sur %L2.</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to confirm the step.</source>
+        <translation>En attente de la confirmation de l’étape par le leader.</translation>
+    </message>
+    <message>
+        <source>Bake time left: about %1.</source>
+        <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Durée d’observation restante&#xa0;: environ %1.</translation>
     </message>
 </context>
 <context>
@@ -5229,14 +5357,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Une métrique n’avait pas de valeur&#xa0;: %1</translation>
     </message>
     <message>
-        <source>The rollout of %1 has not started yet</source>
-        <extracomment>%1: name of an application.</extracomment>
-        <translation>Le déploiement de %1 n’a pas encore commencé</translation>
+        <source>Another change has superseded the proposal</source>
+        <translation>Une autre modification a remplacé la proposition</translation>
     </message>
     <message>
-        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>Sa politique exige d’abord des approbations ou une métrique. Pour suivre la modification, exécutez&#xa0;: %1</translation>
+        <source>The rollout could not start</source>
+        <translation>Le déploiement n’a pas pu démarrer</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>Rejeté par %1</translation>
+    </message>
+    <message>
+        <source>Stored untested, because no instance could try the change</source>
+        <translation>Enregistré sans essai, car aucune instance ne pouvait essayer la modification</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to start the rollout</source>
+        <translation>En attente du lancement du déploiement par le leader</translation>
+    </message>
+    <message>
+        <source>Waiting for approval (%L1 of %L2)</source>
+        <extracomment>%1: how many approvals a change has; %2: how many it needs.</extracomment>
+        <translation>En attente d’approbation (%L1 sur %L2)</translation>
+    </message>
+    <message>
+        <source>Approved by %1.</source>
+        <translation>Approuvé par %1.</translation>
+    </message>
+    <message>
+        <source>Proposed by %1, %2.</source>
+        <extracomment>%1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Proposé par %1, %2.</translation>
+    </message>
+    <message>
+        <source>Options: %1</source>
+        <translation>Options&#xa0;: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) refused the stored configuration.</source>
+        <translation>
+            <numerusform>%Ln instance a refusé la configuration enregistrée.</numerusform>
+            <numerusform>%Ln instances ont refusé la configuration enregistrée.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Approve…</source>
+        <translation>Approuver…</translation>
+    </message>
+    <message>
+        <source>Reject…</source>
+        <translation>Rejeter…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Différence</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instances</translation>
+    </message>
+    <message>
+        <source>All Rollouts</source>
+        <translation>Tous les déploiements</translation>
+    </message>
+    <message>
+        <source>The configuration was refused</source>
+        <translation>La configuration a été refusée</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>Une autre personne doit approuver votre modification.</translation>
     </message>
 </context>
 <context>

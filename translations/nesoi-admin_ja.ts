@@ -1692,6 +1692,71 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DeliveryFields</name>
+    <message>
+        <source>Roll out step by step</source>
+        <translation>段階的にロールアウト</translation>
+    </message>
+    <message>
+        <source>Allow an untested change</source>
+        <translation>未検証の変更を許可</translation>
+    </message>
+    <message>
+        <source>Emergency: bypass the policy</source>
+        <translation>緊急: ポリシーを迂回</translation>
+    </message>
+    <message>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>まずカナリアインスタンスに変更を適用します。1 つでも失敗すると、クラスターが変更をロールバックします。</translation>
+    </message>
+    <message>
+        <source>Stores the change if no instance can try it. Approvals are still required.</source>
+        <translation>試せるインスタンスがない場合は変更をそのまま保存します。承認は引き続き必要です。</translation>
+    </message>
+    <message>
+        <source>Only for administrators, and for those that the policy names.</source>
+        <translation>管理者と、ポリシーで指定された人だけが使用できます。</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>指定なし</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>ステップ</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>各ステップの後に変更が適用されているインスタンスの数です: 個数または割合を昇順で指定します。</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>カナリアのラベル</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>このラベルのインスタンスに最初に変更が適用されます。</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>観察時間 (秒)</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>各ステップのインスタンスが正常であり続ける必要のある時間です。</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>タイムアウト (秒)</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>変更後、インスタンスが正常になるまで待つ時間です。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::DeliveryModel</name>
     <message>
         <source>test</source>
@@ -4103,6 +4168,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Send and Delete</source>
         <translation>送信して削除(&amp;S)</translation>
     </message>
+    <message>
+        <source>%1 will be changed by a rollout on %2.</source>
+        <translation>%2 の %1 がロールアウトで変更されます。</translation>
+    </message>
+    <message>
+        <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
+        <translation>変更はロールアウトや承認なしで直ちに反映され、履歴に緊急として記録されます。</translation>
+    </message>
+    <message>
+        <source>Rollouts among them: %L1.</source>
+        <translation>うちロールアウト: %L1 件。</translation>
+    </message>
+    <message>
+        <source>Reason (required)</source>
+        <translation>理由 (必須)</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>ロールアウトを開始</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4216,6 +4301,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>take out</source>
         <translation>停止</translation>
+    </message>
+    <message>
+        <source>roll out</source>
+        <extracomment>What a plan does to an application.</extracomment>
+        <translation>ロールアウト</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRollout</name>
+    <message>
+        <source>The policy “%1” allows this only in an emergency.</source>
+        <translation>ポリシー「%1」では、この操作は緊急時にのみ許可されます。</translation>
+    </message>
+    <message>
+        <source>A rollout changes only the configuration. Leave out the changes to %1, or send them without a rollout.</source>
+        <extracomment>%1: names of fields of a JSON document.</extracomment>
+        <translation>ロールアウトで変更できるのは設定だけです。%1 の変更を除外するか、ロールアウトせずに送信してください。</translation>
+    </message>
+    <message>
+        <source>No running instance can try the change. Start one, or allow an untested change.</source>
+        <translation>変更を試せる実行中のインスタンスがありません。インスタンスを起動するか、未検証の変更を許可してください。</translation>
+    </message>
+    <message>
+        <source>The policy “%1” requires a rollout.</source>
+        <translation>ポリシー「%1」によりロールアウトが必要です。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The policy “%1” requires a rollout, which starts after %Ln approval(s).</source>
+        <translation>
+            <numerusform>ポリシー「%1」によりロールアウトが必要です。%Ln 件の承認後に開始されます。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
+        <translation>ロールアウトはファイルを配布するため、設定は JSON ファイルとして保存されます。</translation>
+    </message>
+    <message>
+        <source>Rollout started: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>ロールアウトを開始しました: %1</translation>
+    </message>
+    <message>
+        <source>Rollout proposed, but not started yet: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>ロールアウトを提案しました (未開始): %1</translation>
     </message>
 </context>
 <context>
@@ -4838,74 +4968,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutMetrics</name>
+    <message>
+        <source>at least %L1</source>
+        <extracomment>The limit of a metric. %1: a number.</extracomment>
+        <translation>下限 %L1</translation>
+    </message>
+    <message>
+        <source>at most %L1</source>
+        <translation>上限 %L1</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutPlans</name>
-    <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>指定なし</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>ステップ</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>各ステップの後に変更が適用されているインスタンスの数です: 個数または割合を昇順で指定します。</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>カナリアのラベル</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>このラベルのインスタンスに最初に変更が適用されます。</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>観察時間 (秒)</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>各ステップのインスタンスが正常であり続ける必要のある時間です。</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>タイムアウト (秒)</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>変更後、インスタンスが正常になるまで待つ時間です。</translation>
-    </message>
-    <message>
-        <source>Roll out the change of %1</source>
-        <translation>%1 の変更のロールアウト</translation>
-    </message>
-    <message>
-        <source>Start Rollout</source>
-        <translation>ロールアウトを開始</translation>
-    </message>
-    <message>
-        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
-        <translation>まずカナリアインスタンスに変更を適用します。1 つでも失敗すると、クラスターが変更をロールバックします。</translation>
-    </message>
-    <message>
-        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
-        <translation>ロールアウトはファイルを配布するため、設定は JSON ファイルとして保存されます。</translation>
-    </message>
-    <message>
-        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
-        <translation>アプリケーションがほかで変更されました。先にエディターでその変更をマージしてください。</translation>
-    </message>
-    <message>
-        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
-        <extracomment>%1: names of members of a JSON document.</extracomment>
-        <translation>ロールアウトが配布するのは設定だけです。%1 の変更を元に戻すか、ロールアウトせずに保存してください。</translation>
-    </message>
-    <message>
-        <source>No running instance can try the change. Start one, or save without a rollout.</source>
-        <translation>変更を試せる実行中のインスタンスがありません。インスタンスを起動するか、ロールアウトせずに保存してください。</translation>
-    </message>
     <message>
         <source>Promote the rollout of %1</source>
         <translation>%1 のロールアウトの昇格</translation>
@@ -4934,6 +5009,57 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
         <translation>サービスを止めないよう、正常なインスタンスはバッチごとにロールバックされます。</translation>
+    </message>
+    <message>
+        <source>Approve the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>%1 の変更を承認</translation>
+    </message>
+    <message>
+        <source>Reject the change of %1</source>
+        <translation>%1 の変更を却下</translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>承認</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>却下</translation>
+    </message>
+    <message>
+        <source>The rollout starts as soon as the change has all its approvals.</source>
+        <translation>必要な承認がそろい次第、ロールアウトが開始されます。</translation>
+    </message>
+    <message>
+        <source>The proposal ends, and its author sees your reason.</source>
+        <translation>提案は終了し、提案者に理由が表示されます。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutStepBars</name>
+    <message numerus="yes">
+        <source>Step %L1: %Ln instance(s)</source>
+        <translation>
+            <numerusform>ステップ %L1: %Ln インスタンス</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The progress of this step is not known, because not all of its hosts were read.</source>
+        <translation>読み込まれていないホストがあるため、このステップの進捗は不明です。</translation>
+    </message>
+    <message>
+        <source>Instances that are healthy with the change: %L1 of %L2.</source>
+        <translation>変更後も正常なインスタンス: %L1 / %L2。</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to confirm the step.</source>
+        <translation>リーダーによるステップの確認を待っています。</translation>
+    </message>
+    <message>
+        <source>Bake time left: about %1.</source>
+        <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>残りの観察時間: 約 %1。</translation>
     </message>
 </context>
 <context>
@@ -5147,14 +5273,76 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>メトリクスの値がありませんでした: %1</translation>
     </message>
     <message>
-        <source>The rollout of %1 has not started yet</source>
-        <extracomment>%1: name of an application.</extracomment>
-        <translation>%1 のロールアウトはまだ開始されていません</translation>
+        <source>Another change has superseded the proposal</source>
+        <translation>別の変更により提案は無効になりました</translation>
     </message>
     <message>
-        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>ポリシーにより、先に承認またはメトリクスが必要です。変更の状況を確認するには、次を実行してください: %1</translation>
+        <source>The rollout could not start</source>
+        <translation>ロールアウトを開始できませんでした</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>%1 が却下しました</translation>
+    </message>
+    <message>
+        <source>Stored untested, because no instance could try the change</source>
+        <translation>変更を試せるインスタンスがないため、未検証のまま保存されました</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to start the rollout</source>
+        <translation>リーダーによるロールアウトの開始を待っています</translation>
+    </message>
+    <message>
+        <source>Waiting for approval (%L1 of %L2)</source>
+        <extracomment>%1: how many approvals a change has; %2: how many it needs.</extracomment>
+        <translation>承認待ち (%L1 / %L2)</translation>
+    </message>
+    <message>
+        <source>Approved by %1.</source>
+        <translation>%1 が承認しました。</translation>
+    </message>
+    <message>
+        <source>Proposed by %1, %2.</source>
+        <extracomment>%1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>%1 が %2 に提案しました。</translation>
+    </message>
+    <message>
+        <source>Options: %1</source>
+        <translation>オプション: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) refused the stored configuration.</source>
+        <translation>
+            <numerusform>%Ln 個のインスタンスが保存済みの設定を拒否しました。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Approve…</source>
+        <translation>承認…</translation>
+    </message>
+    <message>
+        <source>Reject…</source>
+        <translation>却下…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差分</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>インスタンス</translation>
+    </message>
+    <message>
+        <source>All Rollouts</source>
+        <translation>すべてのロールアウト</translation>
+    </message>
+    <message>
+        <source>The configuration was refused</source>
+        <translation>設定が拒否されました</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>自分の変更は別の人が承認する必要があります。</translation>
     </message>
 </context>
 <context>

@@ -1706,6 +1706,71 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DeliveryFields</name>
+    <message>
+        <source>Roll out step by step</source>
+        <translation>Rulla ut stegvis</translation>
+    </message>
+    <message>
+        <source>Allow an untested change</source>
+        <translation>Tillåt en otestad ändring</translation>
+    </message>
+    <message>
+        <source>Emergency: bypass the policy</source>
+        <translation>Nödfall: kringgå policyn</translation>
+    </message>
+    <message>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>Canary-instanserna får ändringen först. Om en instans misslyckas rullar klustret tillbaka ändringen.</translation>
+    </message>
+    <message>
+        <source>Stores the change if no instance can try it. Approvals are still required.</source>
+        <translation>Sparar ändringen om ingen instans kan testa den. Godkännanden krävs fortfarande.</translation>
+    </message>
+    <message>
+        <source>Only for administrators, and for those that the policy names.</source>
+        <translation>Bara för administratörer och dem som policyn anger.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>valfri</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Steg</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>Hur många instanser som har ändringen efter varje steg: stigande antal eller procentsatser.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Canary-etikett</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>Instanserna med den här etiketten får ändringen först.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Observationstid i sekunder</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Hur länge instanserna i ett steg måste förbli friska.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Tidsgräns i sekunder</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Hur lång tid en instans får ta på sig att bli frisk med ändringen.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::DeliveryModel</name>
     <message>
         <source>test</source>
@@ -4170,6 +4235,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Send and Delete</source>
         <translation>&amp;Skicka och ta bort</translation>
     </message>
+    <message>
+        <source>%1 will be changed by a rollout on %2.</source>
+        <translation>%1 ändras på %2 genom en utrullning.</translation>
+    </message>
+    <message>
+        <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
+        <translation>Ändringen gäller direkt, utan utrullning eller godkännanden. Historiken markerar den som ett nödfall.</translation>
+    </message>
+    <message>
+        <source>Rollouts among them: %L1.</source>
+        <translation>Varav genom utrullning: %L1.</translation>
+    </message>
+    <message>
+        <source>Reason (required)</source>
+        <translation>Anledning (obligatorisk)</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>Starta utrullning</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4286,6 +4371,52 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>take out</source>
         <translation>ur drift</translation>
+    </message>
+    <message>
+        <source>roll out</source>
+        <extracomment>What a plan does to an application.</extracomment>
+        <translation>rulla ut</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRollout</name>
+    <message>
+        <source>The policy “%1” allows this only in an emergency.</source>
+        <translation>Policyn ”%1” tillåter detta bara i nödfall.</translation>
+    </message>
+    <message>
+        <source>A rollout changes only the configuration. Leave out the changes to %1, or send them without a rollout.</source>
+        <extracomment>%1: names of fields of a JSON document.</extracomment>
+        <translation>En utrullning ändrar bara konfigurationen. Utelämna ändringarna av %1 eller skicka dem utan utrullning.</translation>
+    </message>
+    <message>
+        <source>No running instance can try the change. Start one, or allow an untested change.</source>
+        <translation>Ingen instans i drift kan testa ändringen. Starta en eller tillåt en otestad ändring.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” requires a rollout.</source>
+        <translation>Policyn ”%1” kräver en utrullning.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The policy “%1” requires a rollout, which starts after %Ln approval(s).</source>
+        <translation>
+            <numerusform>Policyn ”%1” kräver en utrullning, som startar efter %Ln godkännande.</numerusform>
+            <numerusform>Policyn ”%1” kräver en utrullning, som startar efter %Ln godkännanden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
+        <translation>En utrullning distribuerar en fil, så konfigurationen sparas som en JSON-fil.</translation>
+    </message>
+    <message>
+        <source>Rollout started: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Utrullning startad: %1</translation>
+    </message>
+    <message>
+        <source>Rollout proposed, but not started yet: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>Utrullning föreslagen men ännu inte startad: %1</translation>
     </message>
 </context>
 <context>
@@ -4920,74 +5051,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutMetrics</name>
+    <message>
+        <source>at least %L1</source>
+        <extracomment>The limit of a metric. %1: a number.</extracomment>
+        <translation>minst %L1</translation>
+    </message>
+    <message>
+        <source>at most %L1</source>
+        <translation>högst %L1</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutPlans</name>
-    <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>valfri</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>Steg</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>Hur många instanser som har ändringen efter varje steg: stigande antal eller procentsatser.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Canary-etikett</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>Instanserna med den här etiketten får ändringen först.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Observationstid i sekunder</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>Hur länge instanserna i ett steg måste förbli friska.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Tidsgräns i sekunder</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>Hur lång tid en instans får ta på sig att bli frisk med ändringen.</translation>
-    </message>
-    <message>
-        <source>Roll out the change of %1</source>
-        <translation>Rulla ut ändringen av %1</translation>
-    </message>
-    <message>
-        <source>Start Rollout</source>
-        <translation>Starta utrullning</translation>
-    </message>
-    <message>
-        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
-        <translation>Canary-instanserna får ändringen först. Om en instans misslyckas rullar klustret tillbaka ändringen.</translation>
-    </message>
-    <message>
-        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
-        <translation>En utrullning distribuerar en fil, så konfigurationen sparas som en JSON-fil.</translation>
-    </message>
-    <message>
-        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
-        <translation>Applikationen har ändrats på annat håll. Sammanfoga först den ändringen i redigeraren.</translation>
-    </message>
-    <message>
-        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
-        <extracomment>%1: names of members of a JSON document.</extracomment>
-        <translation>En utrullning distribuerar bara konfigurationen. Ångra dina ändringar av %1 eller spara utan utrullning.</translation>
-    </message>
-    <message>
-        <source>No running instance can try the change. Start one, or save without a rollout.</source>
-        <translation>Ingen instans i drift kan testa ändringen. Starta en eller spara utan utrullning.</translation>
-    </message>
     <message>
         <source>Promote the rollout of %1</source>
         <translation>Släpp utrullningen av %1 till alla</translation>
@@ -5016,6 +5092,58 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
         <translation>Friska instanser rullas tillbaka i omgångar, så att tjänsten förblir tillgänglig.</translation>
+    </message>
+    <message>
+        <source>Approve the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Godkänn ändringen av %1</translation>
+    </message>
+    <message>
+        <source>Reject the change of %1</source>
+        <translation>Avslå ändringen av %1</translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>Godkänn</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>Avslå</translation>
+    </message>
+    <message>
+        <source>The rollout starts as soon as the change has all its approvals.</source>
+        <translation>Utrullningen startar så snart ändringen har alla godkännanden.</translation>
+    </message>
+    <message>
+        <source>The proposal ends, and its author sees your reason.</source>
+        <translation>Förslaget avslutas och förslagsställaren ser din anledning.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutStepBars</name>
+    <message numerus="yes">
+        <source>Step %L1: %Ln instance(s)</source>
+        <translation>
+            <numerusform>Steg %L1: %Ln instans</numerusform>
+            <numerusform>Steg %L1: %Ln instanser</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The progress of this step is not known, because not all of its hosts were read.</source>
+        <translation>Stegets förlopp är okänt, eftersom inte alla dess värdar har lästs.</translation>
+    </message>
+    <message>
+        <source>Instances that are healthy with the change: %L1 of %L2.</source>
+        <translation>Instanser som är friska med ändringen: %L1 av %L2.</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to confirm the step.</source>
+        <translation>Väntar på att ledaren bekräftar steget.</translation>
+    </message>
+    <message>
+        <source>Bake time left: about %1.</source>
+        <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Återstående observationstid: cirka %1.</translation>
     </message>
 </context>
 <context>
@@ -5229,14 +5357,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ett mätvärde saknades: %1</translation>
     </message>
     <message>
-        <source>The rollout of %1 has not started yet</source>
-        <extracomment>%1: name of an application.</extracomment>
-        <translation>Utrullningen av %1 har inte börjat ännu</translation>
+        <source>Another change has superseded the proposal</source>
+        <translation>En annan ändring har ersatt förslaget</translation>
     </message>
     <message>
-        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>Policyn kräver först godkännanden eller ett mätvärde. Följ ändringen genom att köra: %1</translation>
+        <source>The rollout could not start</source>
+        <translation>Utrullningen kunde inte starta</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>Avslaget av %1</translation>
+    </message>
+    <message>
+        <source>Stored untested, because no instance could try the change</source>
+        <translation>Sparad otestad, eftersom ingen instans kunde testa ändringen</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to start the rollout</source>
+        <translation>Väntar på att ledaren startar utrullningen</translation>
+    </message>
+    <message>
+        <source>Waiting for approval (%L1 of %L2)</source>
+        <extracomment>%1: how many approvals a change has; %2: how many it needs.</extracomment>
+        <translation>Väntar på godkännande (%L1 av %L2)</translation>
+    </message>
+    <message>
+        <source>Approved by %1.</source>
+        <translation>Godkänd av %1.</translation>
+    </message>
+    <message>
+        <source>Proposed by %1, %2.</source>
+        <extracomment>%1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>Föreslagen av %1, %2.</translation>
+    </message>
+    <message>
+        <source>Options: %1</source>
+        <translation>Alternativ: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) refused the stored configuration.</source>
+        <translation>
+            <numerusform>%Ln instans avvisade den sparade konfigurationen.</numerusform>
+            <numerusform>%Ln instanser avvisade den sparade konfigurationen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Approve…</source>
+        <translation>Godkänn…</translation>
+    </message>
+    <message>
+        <source>Reject…</source>
+        <translation>Avslå…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>Skillnad</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanser</translation>
+    </message>
+    <message>
+        <source>All Rollouts</source>
+        <translation>Alla utrullningar</translation>
+    </message>
+    <message>
+        <source>The configuration was refused</source>
+        <translation>Konfigurationen avvisades</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>En annan person måste godkänna din ändring.</translation>
     </message>
 </context>
 <context>

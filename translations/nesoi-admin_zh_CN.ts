@@ -1692,6 +1692,71 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DeliveryFields</name>
+    <message>
+        <source>Roll out step by step</source>
+        <translation>分批灰度发布</translation>
+    </message>
+    <message>
+        <source>Allow an untested change</source>
+        <translation>允许未经测试的更改</translation>
+    </message>
+    <message>
+        <source>Emergency: bypass the policy</source>
+        <translation>紧急：绕过策略</translation>
+    </message>
+    <message>
+        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
+        <translation>金丝雀实例先获得更改。如果有实例失败，集群会回滚更改。</translation>
+    </message>
+    <message>
+        <source>Stores the change if no instance can try it. Approvals are still required.</source>
+        <translation>如果没有实例可试用，则直接保存更改。仍需批准。</translation>
+    </message>
+    <message>
+        <source>Only for administrators, and for those that the policy names.</source>
+        <translation>仅限管理员和策略指定的人员。</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>任意</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>批次</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>每批之后已应用更改的实例数：递增的数量或百分比。</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>金丝雀标签</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>带有此标签的实例最先获得更改。</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>观察时间（秒）</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>每批实例必须保持正常的时长。</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>超时（秒）</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>实例应用更改后进入正常状态的最长时间。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::DeliveryModel</name>
     <message>
         <source>test</source>
@@ -4103,6 +4168,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Send and Delete</source>
         <translation>发送并删除(&amp;S)</translation>
     </message>
+    <message>
+        <source>%1 will be changed by a rollout on %2.</source>
+        <translation>将在 %2 上通过灰度发布更改 %1。</translation>
+    </message>
+    <message>
+        <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
+        <translation>更改将立即生效，不经灰度发布或批准。历史记录会将其标记为紧急更改。</translation>
+    </message>
+    <message>
+        <source>Rollouts among them: %L1.</source>
+        <translation>其中灰度发布：%L1 个。</translation>
+    </message>
+    <message>
+        <source>Reason (required)</source>
+        <translation>原因（必填）</translation>
+    </message>
+    <message>
+        <source>Start Rollout</source>
+        <translation>开始灰度发布</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4216,6 +4301,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>take out</source>
         <translation>停用</translation>
+    </message>
+    <message>
+        <source>roll out</source>
+        <extracomment>What a plan does to an application.</extracomment>
+        <translation>灰度发布</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PlanRollout</name>
+    <message>
+        <source>The policy “%1” allows this only in an emergency.</source>
+        <translation>策略“%1”仅在紧急情况下允许此操作。</translation>
+    </message>
+    <message>
+        <source>A rollout changes only the configuration. Leave out the changes to %1, or send them without a rollout.</source>
+        <extracomment>%1: names of fields of a JSON document.</extracomment>
+        <translation>灰度发布只更改配置。请排除对 %1 的更改，或不经灰度发布直接发送。</translation>
+    </message>
+    <message>
+        <source>No running instance can try the change. Start one, or allow an untested change.</source>
+        <translation>没有可试用此更改的运行中实例。请启动一个实例，或允许未经测试的更改。</translation>
+    </message>
+    <message>
+        <source>The policy “%1” requires a rollout.</source>
+        <translation>策略“%1”要求灰度发布。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The policy “%1” requires a rollout, which starts after %Ln approval(s).</source>
+        <translation>
+            <numerusform>策略“%1”要求灰度发布，获得 %Ln 次批准后开始。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
+        <translation>灰度发布分发的是文件，因此配置将存储为 JSON 文件。</translation>
+    </message>
+    <message>
+        <source>Rollout started: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>灰度发布已开始：%1</translation>
+    </message>
+    <message>
+        <source>Rollout proposed, but not started yet: %1</source>
+        <extracomment>%1: paths of applications.</extracomment>
+        <translation>已提议灰度发布，但尚未开始：%1</translation>
     </message>
 </context>
 <context>
@@ -4838,74 +4968,19 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutMetrics</name>
+    <message>
+        <source>at least %L1</source>
+        <extracomment>The limit of a metric. %1: a number.</extracomment>
+        <translation>下限 %L1</translation>
+    </message>
+    <message>
+        <source>at most %L1</source>
+        <translation>上限 %L1</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutPlans</name>
-    <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>任意</translation>
-    </message>
-    <message>
-        <source>Steps</source>
-        <translation>批次</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>每批之后已应用更改的实例数：递增的数量或百分比。</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>金丝雀标签</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>带有此标签的实例最先获得更改。</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>观察时间（秒）</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>每批实例必须保持正常的时长。</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>超时（秒）</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>实例应用更改后进入正常状态的最长时间。</translation>
-    </message>
-    <message>
-        <source>Roll out the change of %1</source>
-        <translation>灰度发布 %1 的更改</translation>
-    </message>
-    <message>
-        <source>Start Rollout</source>
-        <translation>开始灰度发布</translation>
-    </message>
-    <message>
-        <source>Canary instances get the change first. If an instance fails, the cluster rolls the change back.</source>
-        <translation>金丝雀实例先获得更改。如果有实例失败，集群会回滚更改。</translation>
-    </message>
-    <message>
-        <source>A rollout distributes a file, so the configuration will be stored as a JSON file.</source>
-        <translation>灰度发布分发的是文件，因此配置将存储为 JSON 文件。</translation>
-    </message>
-    <message>
-        <source>The application was changed elsewhere. Merge that change in the editor first.</source>
-        <translation>应用已在别处更改。请先在编辑器中合并该更改。</translation>
-    </message>
-    <message>
-        <source>A rollout changes only the configuration. Undo your changes to %1, or save without a rollout.</source>
-        <extracomment>%1: names of members of a JSON document.</extracomment>
-        <translation>灰度发布只分发配置。请撤销对 %1 的更改，或不经灰度发布直接保存。</translation>
-    </message>
-    <message>
-        <source>No running instance can try the change. Start one, or save without a rollout.</source>
-        <translation>没有可试用此更改的运行中实例。请启动一个实例，或不经灰度发布直接保存。</translation>
-    </message>
     <message>
         <source>Promote the rollout of %1</source>
         <translation>全量发布 %1 的更改</translation>
@@ -4934,6 +5009,57 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Healthy instances are rolled back in batches, so that the service stays available.</source>
         <translation>健康的实例会分批回滚，以保持服务可用。</translation>
+    </message>
+    <message>
+        <source>Approve the change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>批准对 %1 的更改</translation>
+    </message>
+    <message>
+        <source>Reject the change of %1</source>
+        <translation>驳回对 %1 的更改</translation>
+    </message>
+    <message>
+        <source>Approve</source>
+        <translation>批准</translation>
+    </message>
+    <message>
+        <source>Reject</source>
+        <translation>驳回</translation>
+    </message>
+    <message>
+        <source>The rollout starts as soon as the change has all its approvals.</source>
+        <translation>更改获得全部批准后，灰度发布即开始。</translation>
+    </message>
+    <message>
+        <source>The proposal ends, and its author sees your reason.</source>
+        <translation>提议将结束，提议者会看到您的原因。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RolloutStepBars</name>
+    <message numerus="yes">
+        <source>Step %L1: %Ln instance(s)</source>
+        <translation>
+            <numerusform>第 %L1 批：%Ln 个实例</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The progress of this step is not known, because not all of its hosts were read.</source>
+        <translation>未读取本批的全部主机，因此进度未知。</translation>
+    </message>
+    <message>
+        <source>Instances that are healthy with the change: %L1 of %L2.</source>
+        <translation>应用更改后正常的实例：%L1 / %L2。</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to confirm the step.</source>
+        <translation>正在等待领导者确认本批。</translation>
+    </message>
+    <message>
+        <source>Bake time left: about %1.</source>
+        <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>剩余观察时间：约 %1。</translation>
     </message>
 </context>
 <context>
@@ -5147,14 +5273,76 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>指标没有值：%1</translation>
     </message>
     <message>
-        <source>The rollout of %1 has not started yet</source>
-        <extracomment>%1: name of an application.</extracomment>
-        <translation>%1 的灰度发布尚未开始</translation>
+        <source>Another change has superseded the proposal</source>
+        <translation>另一项更改已取代该提议</translation>
     </message>
     <message>
-        <source>Its policy requires approvals or a metric first. To follow the change, run: %1</source>
-        <extracomment>%1: a command.</extracomment>
-        <translation>其策略要求先获得批准或指标。要跟踪此更改，请运行：%1</translation>
+        <source>The rollout could not start</source>
+        <translation>灰度发布未能开始</translation>
+    </message>
+    <message>
+        <source>Rejected by %1</source>
+        <translation>已被 %1 驳回</translation>
+    </message>
+    <message>
+        <source>Stored untested, because no instance could try the change</source>
+        <translation>没有实例可试用此更改，已未经测试直接保存</translation>
+    </message>
+    <message>
+        <source>Waiting for the leader to start the rollout</source>
+        <translation>正在等待领导者开始灰度发布</translation>
+    </message>
+    <message>
+        <source>Waiting for approval (%L1 of %L2)</source>
+        <extracomment>%1: how many approvals a change has; %2: how many it needs.</extracomment>
+        <translation>等待批准（%L1 / %L2）</translation>
+    </message>
+    <message>
+        <source>Approved by %1.</source>
+        <translation>已由 %1 批准。</translation>
+    </message>
+    <message>
+        <source>Proposed by %1, %2.</source>
+        <extracomment>%1: name of a token, or an address; %2: date and time.</extracomment>
+        <translation>由 %1 于 %2 提议。</translation>
+    </message>
+    <message>
+        <source>Options: %1</source>
+        <translation>选项：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln instance(s) refused the stored configuration.</source>
+        <translation>
+            <numerusform>%Ln 个实例拒绝了已保存的配置。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Approve…</source>
+        <translation>批准…</translation>
+    </message>
+    <message>
+        <source>Reject…</source>
+        <translation>驳回…</translation>
+    </message>
+    <message>
+        <source>Difference</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>All Rollouts</source>
+        <translation>全部灰度发布</translation>
+    </message>
+    <message>
+        <source>The configuration was refused</source>
+        <translation>配置被拒绝</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>您的更改必须由他人批准。</translation>
     </message>
 </context>
 <context>

@@ -5,6 +5,7 @@
 #include "editing/form/documenteditor.h"
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
+#include "editing/versionlist.h"
 #include "editor/diffview.h"
 #include "editor/jsoneditor.h"
 #include "keyfile.h"
@@ -17,12 +18,14 @@
 #include "runninginstance.h"
 #include "signin.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLabel>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QTabWidget>
 #include <QTreeView>
 
 namespace tst_rollouts
@@ -60,7 +63,16 @@ struct Fixture : PageWindow {
         return waitFor([this] { return editor().base().has_value(); });
     }
     [[nodiscard]] ResourceEditor &editor() const { return page->browser().editor(); }
-    void showRollout() const { editor().showTab(page->findChild<RolloutView *>()); }
+    void showRollout() const { page->select(u"/app/shop/rollout"_s); }
+    [[nodiscard]] bool hasMark() const
+    {
+        return !editor().views().tabIcon(editor().views().indexOf(page->findChild<RolloutView *>())).isNull();
+    }
+    [[nodiscard]] bool protect()
+    {
+        return rest().put("/policies/prod", R"({"name": "prod", "covers": "/app/shop", "min_bake": 120})").status
+            == 201;
+    }
     void edit(const QByteArray &what, const QByteArray &by) const
     {
         editor().edit(editor().document().replace(what, by));
@@ -110,7 +122,13 @@ private Q_SLOTS:
     void namesTheInstancesThatNeedAttention();
     void doesNotEndALaterRollout();
     void refusesWhatARolloutCannotDo();
-    void saysWhatAPolicyRequires();
+    void countsDownFromTheChangeOfAHostNotFromItsHeartbeat();
+    void listsEarlierRollouts();
+    void showsARefusalWithoutARollout();
+    void rollsOutAnUndoAndClearsItsBanner();
+    void promotesAndDeletesUnderAPolicyOnlyInAnEmergency();
+    void rollsOutOnlyTheProtectedPartOfAPlan();
+    void proposesASaveAndWithdrawsIt();
     void saysWhatTheTokenMayNotRead();
     void saysThatANodeIsTooOld();
     void proposesSavesAndDeletesASchema();
@@ -301,23 +319,158 @@ void RolloutsTest::refusesWhatARolloutCannotDo()
     QVERIFY(f.rest().get("/app/shop/rollout").body.simplified().contains(R"("config": { "z": 2.50, "a": 1 })"));
 }
 
-void RolloutsTest::saysWhatAPolicyRequires()
+void RolloutsTest::countsDownFromTheChangeOfAHostNotFromItsHeartbeat()
 {
     Fixture f;
-    QVERIFY(f.beginWithRollout("max: 30\n"));
-    const QByteArray policy = R"({"name": "prod", "covers": "/app/shop", "metric": {"query": "up", "limit": 1}})";
-    QCOMPARE(f.rest().put("/policies/prod", policy).status, 201);
-    QVERIFY(f.clickSoon(u"promote"_s));
-    const PlanReview promotion(f.window);
-    QVERIFY(promotion.sendAndFail());
-    QVERIFY2(promotion.text().contains(u"policy"_s), qPrintable(promotion.text()));
-    promotion.cancel();
-    QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
+    QVERIFY(f.begin("max: 20\n"));
+    f.putInstance("web1");
+    const QJsonObject rollout = jsonOf(f.rest().post("/app/shop/rollout?timeout=3600&bake=110", "max: 30\n"));
+    f.showRollout();
+    QVERIFY(f.waitForText(u"healthy with the change: 0 of 1"_s));
+    QJsonObject host = jsonOf(f.rest().get("/srv/shop/web1"));
+    host.insert(u"using"_s, QJsonObject{{u"/app/shop"_s, rollout.value("version"_L1)}});
+    host.insert(u"ttl"_s, 600);
+    host.remove(u"updated_at"_s);
+    const auto secondsLeft = [&f] {
+        return f.waitForText(u"Bake time left"_s)
+            ? f.page->findChild<QLabel *>(u"countdown"_s)->text().section(u' ', -2, -2).toInt()
+            : 110;
+    };
+    QCOMPARE(f.rest().put("/srv/shop/web1", QJsonDocument(host).toJson()).status, 200);
+    QVERIFY(waitFor([&] { return secondsLeft() <= 106; }));
 
+    QCOMPARE(f.rest().put("/srv/shop/web1", QJsonDocument(host).toJson()).status, 200);
+    delete f.page;
+    QVERIFY(f.connect() && f.open());
+    f.showRollout();
+    QVERIFY(secondsLeft() > 0 && secondsLeft() <= 106);
+}
+
+void RolloutsTest::listsEarlierRollouts()
+{
+    Fixture f;
+    QVERIFY(f.beginWithRollout("max: 30\n") && f.waitForText(u"step 1 of 1"_s));
+    f.page->findChild<QTabWidget *>(u"rolloutParts"_s)->setCurrentIndex(2);
+    const QAbstractItemModel &rows = *f.page->findChild<VersionList *>()->model();
+    QTRY_COMPARE(rows.rowCount(), 1);
+    QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
+    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 40\n").status, 201);
+    QTRY_COMPARE(rows.rowCount(), 2);
+    QTRY_VERIFY(rows.index(1, VersionModel::What).data().toString().contains(u"aborted"_s));
+    takePicture(f.window, u"rollout-earlier"_s);
+}
+
+void RolloutsTest::showsARefusalWithoutARollout()
+{
+    Fixture f;
+    QVERIFY(f.begin("max: 20\n"));
+    const RunningInstance instance(f.node.port(), u"web1"_s, {u"--verify"_s, u"grep -q 20"_s});
+    QVERIFY(f.waitForInstances(HostModel::Configuration, {u"current"_s}) && !f.hasMark());
+    f.rest().put("/app/shop/config", "max: 30\n");
+    QTRY_VERIFY(f.hasMark());
+    f.showRollout();
+    QVERIFY(f.waitForText(u"The configuration was refused"_s) && f.waitForText(u"shop/web1: Its --verify command"_s));
+    takePicture(f.window, u"rollout-refused"_s);
+    f.rest().put("/app/shop/config", "max: 120\n");
+    QTRY_VERIFY(!f.hasMark());
+}
+
+void RolloutsTest::rollsOutAnUndoAndClearsItsBanner()
+{
+    Fixture f;
+    QVERIFY(f.begin("max: 20\n"));
+    f.putInstance("web1");
+    QVERIFY(f.waitForInstances(HostModel::Name, {u"web1"_s}));
+    const auto save = [&f](const QByteArray &comment) {
+        f.edit("max: 20", "max: 20 # " + comment);
+        return f.clickSoon(u"save"_s) && PlanReview(f.window).send()
+            && waitFor([&] { return button(f.window, u"Undo…"_s) != nullptr; });
+    };
+    QVERIFY(save("one") && click(f.window, u"Undo…"_s));
+    const PlanReview undo(f.window);
+    undo.child<QCheckBox>("rollsOut").click();
+    QVERIFY(undo.send());
+    QVERIFY(f.waitForBanner(u"Rollout started: /app/shop"_s));
+    QCOMPARE(f.rest().get("/app/shop/config").body, "max: 20 # one\n");
+    QTRY_VERIFY(!button(f.window, u"Undo…"_s) && !button(f.window, u"Redo…"_s));
+
+    // The rollout of another user does the same.
+    QVERIFY(f.waitForText(u"step 1 of 1"_s) && save("two"));
+    QCOMPARE(f.rest().post("/app/shop/rollout", "max: 40\n").status, 201);
+    QTRY_VERIFY(!button(f.window, u"Undo…"_s));
+}
+
+void RolloutsTest::promotesAndDeletesUnderAPolicyOnlyInAnEmergency()
+{
+    Fixture f;
+    QVERIFY(f.beginWithRollout("max: 30\n") && f.protect());
+    const auto sendInEmergency = [&f] {
+        const PlanReview review(f.window);
+        QVERIFY(!review.canSend());
+        QTRY_VERIFY(review.text().contains(u"“prod” allows this only in an emergency"_s));
+        review.child<QCheckBox>("emergency").click();
+        QVERIFY(!review.canSend());
+        review.setReason(u"db3 is down"_s);
+        takePicture(review.dialog(), u"rollout-emergency"_s);
+        QVERIFY(review.send());
+        QTRY_VERIFY(f.rest().get("/app/shop/history?limit=1").body.contains("\"emergency\""));
+    };
+    QVERIFY(f.clickSoon(u"promote"_s));
+    sendInEmergency();
+    QCOMPARE(f.rest().get("/app/shop/config").body, "max: 30\n");
+    review(PlanTarget::of(f.context), deletePlan({*f.editor().path()}, f.catalog), f.window);
+    sendInEmergency();
+    QCOMPARE(f.rest().get("/app/shop").status, 404);
+}
+
+void RolloutsTest::rollsOutOnlyTheProtectedPartOfAPlan()
+{
+    Fixture f;
+    QVERIFY(f.begin("max: 20\n") && f.protect());
+    f.rest().put("/app/till", applicationBody("till"));
+    f.putInstance("web1");
+    QVERIFY(f.waitForInstances(HostModel::Name, {u"web1"_s}));
+    Plan plan{.paths = {*f.editor().path(), *ResourcePath::parse("/app/till")}};
+    plan.decide
+        = [](const PlanStep &step) { step.write(applicationBody(step.path().name().toByteArray(), "\"new\"")); };
+    review(PlanTarget::of(f.context), plan, f.window);
+    const PlanReview both(f.window);
+    QCOMPARE(both.rows(), (QStringList{u"/app/shop: roll out"_s, u"/app/till: change"_s}));
+    takePicture(both.dialog(), u"rollout-mixed"_s);
+    QVERIFY(both.send());
+    QCOMPARE(jsonOf(f.rest().get("/app/shop/rollout")).value("bake"_L1).toInt(), 120);
+    QCOMPARE(f.rest().get("/app/shop/config").body, "max: 20\n");
+    QVERIFY(f.rest().get("/app/till").body.contains("new"));
+    QVERIFY(waitFor([&] { return click(f.window, u"Undo…"_s); }));
+    QCOMPARE(PlanReview(f.window).rows(), QStringList{u"/app/till: change"_s});
+}
+
+void RolloutsTest::proposesASaveAndWithdrawsIt()
+{
+    KeyFile key;
+    Fixture f;
+    QVERIFY(f.startWithKey(key));
+    RestClient rest(f.node.port());
+    rest.put("/app/shop/config?format=yaml", "max: 20\n", adminField(key));
+    rest.put("/policies/prod", R"({"name": "prod", "covers": "/app/*", "approvals": 1})", adminField(key));
+    QVERIFY(f.open() && f.waitUntilRead());
     f.edit("max: 20", "max: 20 # enough");
-    QVERIFY(f.clickSoon(u"rollOut"_s));
-    QVERIFY(PlanReview(f.window).send());
-    QVERIFY(waitFor([&] { return showsText(f.window, u"The rollout of shop has not started yet"_s); }));
+    QVERIFY(f.clickSoon(u"save"_s));
+    const PlanReview save(f.window);
+    QVERIFY(!save.canSend() && save.text().contains(u"after 1 approval"_s));
+    save.child<QCheckBox>("untested").click();
+    QVERIFY(save.send());
+    QVERIFY(f.waitForText(u"Waiting for approval (0 of 1)"_s) && f.waitForText(u"allow_untested=true"_s));
+    QVERIFY(!f.editor().isEdited() && !button(*f.page, u"approve"_s)->isEnabled());
+
+    QVERIFY(f.clickSoon(u"reject"_s));
+    const PlanReview rejection(f.window);
+    QVERIFY(!rejection.canSend());
+    rejection.setReason(u"not today"_s);
+    QVERIFY(rejection.send());
+    QVERIFY(f.waitForText(u"Rejected by admin"_s) && f.waitForText(u"not today"_s) && f.hasMark());
+    QVERIFY(f.clickSoon(u"editCandidate"_s));
+    QVERIFY(f.editor().document().contains("# enough"));
 }
 
 void RolloutsTest::saysWhatTheTokenMayNotRead()

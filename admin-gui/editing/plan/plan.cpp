@@ -5,6 +5,7 @@
 
 #include "editing/plan/plandialog.h"
 #include "editing/plan/planeffects.h"
+#include "editing/plan/planrollout.h"
 #include "editing/resource/drafts.h"
 #include "editing/resource/secretdialog.h"
 #include "shell/banner/bannerstack.h"
@@ -42,6 +43,8 @@ void postForCluster(const PlanTarget &target, const Banner &banner)
 
 void postWithUndo(const PlanTarget &target, Banner banner, const Plan &undo)
 {
+    const QByteArray only = undo.paths.size() == 1 ? undo.paths.first().text() : QByteArray();
+    target.banners.setProperty(banner.key.toUtf8().constData(), only); // For withdrawUndo()
     // The banner stays if the user cancels the review.
     banner.actions = {{undo.isUndo ? PlanDialog::tr("Undo…") : PlanDialog::tr("Redo…"),
                        [target, undo] { review(target, undo, *target.banners.window()); }, false}};
@@ -53,7 +56,7 @@ Plan inverseOf(const Plan &plan, const PlanResult &items)
 {
     QList<UndoableChange> changes;
     for (const PlanItem &item : items) {
-        if (item.isDone() || (item.outcome && item.outcome->mayBeWritten))
+        if (!item.isRollout && (item.isDone() || (item.outcome && item.outcome->mayBeWritten)))
             changes << UndoableChange{.path = item.path,
                                       .existed = !item.before.text.isNull(),
                                       .text = item.isDone() ? item.outcome->now.text : item.text,
@@ -78,7 +81,7 @@ Plan inverseOf(const Plan &plan, const PlanResult &items)
 void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &items)
 {
     const auto count = [&items](auto matches) { return static_cast<int>(std::ranges::count_if(items, matches)); };
-    const int done = count(&PlanItem::isDone);
+    const int done = count(&PlanItem::isStored);
     const int kept
         = count([](const PlanItem &item) { return item.keepsRevived && item.state == PlanItem::State::Unchanged; });
     const int missed = count([](const PlanItem &item) {
@@ -89,24 +92,34 @@ void reportResult(const PlanTarget &target, const Plan &plan, const PlanResult &
         = kept == 0 ? QString() : PlanDialog::tr("%Ln host(s) came back and were kept", nullptr, kept);
     if (done == 0 && kept > 0)
         target.banners.post(resultBanner(target, keptText));
-    if (done == 0)
+    if (count(&PlanItem::isDone) == 0)
         return;
     QStringList warnings;
     QStringList paths;
     for (const PlanItem &item : items) {
-        if (item.isDone())
+        if (item.isStored())
             paths << item.shownPath();
+        else if (item.isDone())
+            withdrawUndo(target, item.path);
         for (const QString &warning : item.isDone() ? item.outcome->warnings : QStringList())
             warnings << QString::fromLatin1(item.path.text()) + u": "_s + warning;
     }
     reportWarnings(target, warnings);
+    const QString missedText
+        = missed == 0 ? QString() : PlanDialog::tr("%Ln other(s) could not be changed.", nullptr, missed);
+    // This banner does not stay, because the state of a rollout soon changes.
+    if (const QString rollouts = PlanRollout::resultText(items); !rollouts.isEmpty())
+        target.banners.post(
+            {.text = rollouts, .reason = missedText, .key = u"rollouts"_s, .lifetime = std::chrono::seconds(8)});
+    if (done == 0)
+        return;
     Banner banner = resultBanner(
         target, hasOwnText ? plan.doneText(done) : PlanDialog::tr("%Ln resource(s) changed", nullptr, done));
     const bool isNamed = done == 1 && banner.text.contains(paths.first());
     QStringList details{isNamed ? QString() : joinFirst(paths, u", "_s, 3), banner.reason, keptText};
     if (missed > 0) {
         banner.severity = Banner::Severity::Warning;
-        details << PlanDialog::tr("%Ln other(s) could not be changed.", nullptr, missed);
+        details << missedText;
     }
     details.removeAll(QString());
     banner.reason = details.join(u'\n');
@@ -132,7 +145,8 @@ void keepReason(PlanDialog &dialog, const PlanTarget &target)
         };
     } else {
         const QString key = QString::number(qHashMulti(0, target.shown.title, plan.title, plan.paths));
-        dialog.reasonField().setText(target.banners.property("unsentReason").toHash().value(key).toString());
+        dialog.reasonField().setText(
+            target.banners.property("unsentReason").toHash().value(key, plan.reason).toString());
         keep = [&banners = target.banners, key](const QString &text) {
             banners.setProperty("unsentReason", QVariantHash{{key, text}});
         };
@@ -187,6 +201,13 @@ void reportWarnings(const PlanTarget &target, const QStringList &warnings)
                     .text = PlanDialog::tr("The node has accepted the change with warnings"),
                     .reason = joinFirst(warnings, u"\n"_s, maxShown),
                     .key = key});
+}
+
+void withdrawUndo(const PlanTarget &target, const ResourcePath &application)
+{
+    const QString key = resultBanner(target, {}).key;
+    if (target.banners.property(key.toUtf8().constData()).toByteArray() == application.text())
+        target.banners.remove(key);
 }
 
 void offerUndo(const PlanTarget &target, const QString &text, const Plan &undo)

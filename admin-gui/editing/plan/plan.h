@@ -26,6 +26,17 @@ namespace nesoi
 class ChangeSet;
 struct HostRow;
 class PlanRun;
+struct Policy;
+
+/// How the changes of applications get to their instances. The user chooses it in the review.
+struct PlanDelivery {
+    bool rollsOut = false; ///< Otherwise, only the applications that have a policy get a rollout.
+    bool allowsUntested = false; ///< If no instance can try a change, the leader stores it.
+    bool isEmergency = false; ///< Everything is written directly, in spite of policies.
+    ApiRequest::Query options{}; ///< Of each rollout.
+
+    bool operator==(const PlanDelivery &) const = default;
+};
 
 /// One resource of a plan, and what becomes of it.
 struct PlanItem {
@@ -44,6 +55,8 @@ struct PlanItem {
     QStringList warnings{};
     QStringList fileWarnings{}; ///< About `text`. Those that the stored file does not have come first.
     std::optional<WriteOutcome> outcome{}; ///< Of the last attempt to send it.
+    std::shared_ptr<const Policy> policy{}; ///< That protects the application. Null: none.
+    bool isRollout = false; ///< Sending only starts or proposes a rollout, so the application stays as it is for now.
 
     /// Returns the path that the user knows: that of the host, if the item takes it out of service or puts it back.
     [[nodiscard]] QString shownPath() const
@@ -51,6 +64,7 @@ struct PlanItem {
         return QString::fromLatin1((path.kind() == ResourceKind::Maintenance ? path.collection() : path).text());
     }
     [[nodiscard]] bool isDone() const { return state == State::Done; }
+    [[nodiscard]] bool isStored() const { return isDone() && !isRollout; }
     [[nodiscard]] bool isToSend() const { return state == State::Ready && isChosen && problem.isEmpty(); }
 };
 using PlanResult = QList<PlanItem>; ///< In the order of Plan::paths.
@@ -103,6 +117,12 @@ struct Plan {
     bool hidesTexts = false; ///< The documents mean nothing to the user, so the review shows no difference.
     bool isUndo = false; ///< The banner offers "Redo".
     bool closesOnFailure = false; ///< If sending fails, the dialog closes, and `finished` deals with the outcome.
+    QString reason{}; ///< What the field for the reason has at first.
+    bool needsReason = false;
+    bool isPromotion = false; ///< Its `request` changes the application, so a policy applies.
+    /// What an approval or a rejection does. Such a plan changes no resource, and needs no write permission.
+    QString verdict{};
+    PlanDelivery delivery{}; ///< The choice with which the review begins. Plans with a `request` have no rollouts.
     QWidget *options = nullptr; ///< Shown above the reason. It becomes a child of the dialog.
     /// Returns a request to send instead of PUT or DELETE, or why there is none. It needs its own condition. It is sent
     /// even if the text stays the same, and cannot be undone.
@@ -143,6 +163,9 @@ struct UndoableChange {
 
 /// Posts a banner with this text that offers to review the undo plan, for changes that were made without review().
 void offerUndo(const PlanTarget &target, const QString &text, const Plan &undo);
+
+/// Removes the banner that offers to undo or redo a change of only this application, because a rollout has followed it.
+void withdrawUndo(const PlanTarget &target, const ResourcePath &application);
 
 /// Posts a banner with the warnings of the node about the last write. If there are none, removes the previous banner.
 void reportWarnings(const PlanTarget &target, const QStringList &warnings);

@@ -4,7 +4,9 @@
 #include "editing/plan/plandialog.h"
 
 #include "client/catalog/catalog.h"
+#include "editing/plan/deliveryfields.h"
 #include "editing/plan/planmodel.h"
+#include "editing/plan/planrollout.h"
 #include "editing/plan/serviceeffects.h"
 #include "editor/changeview.h"
 #include "editor/diffview.h"
@@ -46,6 +48,11 @@ bool isBlocked(const PlanItem &item)
     return item.isChosen && item.state != PlanItem::State::Failed && !item.problem.isEmpty();
 }
 
+bool isToRollOut(const PlanItem &item)
+{
+    return item.isToSend() && item.isRollout;
+}
+
 bool isToDelete(const PlanItem &item)
 {
     return item.isToSend() && item.text.isNull() && item.path.kind() != ResourceKind::Maintenance;
@@ -60,6 +67,8 @@ QString intentOf(const PlanItem &item)
     if (item.path.kind() == ResourceKind::Maintenance)
         return item.text.isNull() ? PlanDialog::tr("%1 will be put back in service on %2.")
                                   : PlanDialog::tr("%1 will be taken out of service on %2.");
+    if (item.isRollout)
+        return PlanDialog::tr("%1 will be changed by a rollout on %2.");
     if (item.text.isNull())
         return PlanDialog::tr("%1 will be deleted on %2.");
     return item.before.text.isNull() ? PlanDialog::tr("%1 will be created on %2.")
@@ -78,13 +87,14 @@ bool keepsReasons(const ClusterStatus &status)
 PlanDialog::PlanDialog(PlanTarget target, Plan plan, QWidget *parent)
     : Dialog(parent)
     , m_target(std::move(target))
-    , m_run(m_target.client, std::move(plan))
+    , m_run(m_target, std::move(plan))
     , m_model(new PlanModel(m_run, m_effects, this))
     , m_summary(named("summary", new Label(Label::Rank::Body, this)))
     , m_list(named("items", new QTreeView(this)))
     , m_notices(new BannerStack(this))
     , m_changes(new ChangeView(this))
     , m_notes(named("notes", new Label(Label::Rank::Body, this)))
+    , m_delivery(new DeliveryFields(m_run.delivery(), this))
     , m_reason(named("reasonField", new QLineEdit(this)))
     , m_progress(new QProgressBar(this))
     , m_send(addButton(u"send"_s))
@@ -114,7 +124,6 @@ void PlanDialog::createLayout()
     //: Titles of two texts: the stored one, and the one after a change is sent.
     m_changes->diff().setTitles(tr("Now"), tr("After sending"));
     m_reason->setAccessibleName(tr("Reason"));
-    m_reason->setPlaceholderText(tr("Reason, for the history (optional)"));
     m_reason->setMaxLength(maxReasonSize / 3); // One QChar takes up to three bytes.
     m_reason->setVisible(keepsReasons(m_target.client.status()));
     m_progress->setAccessibleName(tr("Progress"));
@@ -132,7 +141,7 @@ void PlanDialog::createLayout()
     splitter->insertWidget(0, m_list);
     splitter->setChildrenCollapsible(false);
     splitter->setSizes({320, 860});
-    QVBoxLayout *below = boxColumn(12, {m_notices, m_notes, m_reason});
+    QVBoxLayout *below = boxColumn(12, {m_notices, m_notes, m_delivery, m_reason});
     if (plan.options)
         below->insertWidget(2, plan.options);
     addContent({boxRow(12, {{m_summary, 1}, m_progress}), {splitter, 1}, freeSpace, below});
@@ -164,6 +173,12 @@ void PlanDialog::connectSignals()
         m_model->refresh();
         updateTexts();
     });
+    connect(m_delivery, &DeliveryFields::toggled, this, [this] {
+        m_run.setDelivery(m_delivery->delivery());
+        m_model->refresh();
+        updateTexts();
+    });
+    connect(m_reason, &QLineEdit::textChanged, this, &PlanDialog::updateButtons);
     connect(m_send, &QPushButton::clicked, this, &PlanDialog::proceed);
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
         connect(new QShortcut(Qt::CTRL | key, this), &QShortcut::activated, m_send, &QPushButton::click);
@@ -172,6 +187,7 @@ void PlanDialog::connectSignals()
         if (m_phase != Phase::Reviewing || !isVisible())
             return;
         m_effects = PlanEffects(m_target, m_run.plan(), m_run.items());
+        m_delivery->addLabels(m_effects.labels());
         updateTexts();
     };
     connect(&m_target.catalog, &Catalog::countsChanged, this, updateEffects);
@@ -201,7 +217,8 @@ void PlanDialog::redirectTyping()
     };
     const QWidget *options = m_run.plan().options;
     for (QWidget *widget : findChildren<QWidget *>()) {
-        if (!qobject_cast<QLineEdit *>(widget) && !(options && options->isAncestorOf(widget)))
+        if (!qobject_cast<QLineEdit *>(widget) && !m_delivery->takesText(widget)
+            && !(options && options->isAncestorOf(widget)))
             filterEvents(*widget, {QEvent::KeyPress}, redirect);
     }
 }
@@ -223,15 +240,19 @@ void PlanDialog::proceed()
     if (m_run.plan().sending)
         m_run.plan().sending();
     static const QRegularExpression controls(u"\\p{Cc}"_s);
+    m_run.setDelivery(m_delivery->delivery());
     m_run.send(m_reason->text().replace(controls, u" "_s).trimmed().toUtf8());
 }
 
 void PlanDialog::stepFinished()
 {
     const bool isComplete = count(hasFailed) + count(&PlanItem::isToSend) == 0;
+    const auto isRefusedRollout = [](const PlanItem &item) { // Other options may help.
+        return item.isRollout && item.outcome && item.outcome->kind == WriteOutcome::Kind::Refused;
+    };
     if (isComplete && (m_phase == Phase::Sending || (count(&PlanItem::isDone) > 0 && count(isBlocked) == 0)))
         accept();
-    else if (m_phase == Phase::Sending && m_run.plan().closesOnFailure)
+    else if (m_phase == Phase::Sending && m_run.plan().closesOnFailure && count(isRefusedRollout) == 0)
         QDialog::reject();
     else
         setPhase(m_phase == Phase::Reading && count(hasFailed) == 0 ? Phase::Reviewing : Phase::Failed);
@@ -256,8 +277,10 @@ void PlanDialog::setPhase(Phase phase)
     m_progress->setRange(0, 0);
     m_list->setEnabled(!isBusy);
     m_changes->setEnabled(!isBusy);
+    m_delivery->setEnabled(!isBusy);
     if (!isBusy) {
         m_effects = PlanEffects(m_target, m_run.plan(), m_run.items());
+        m_delivery->addLabels(m_effects.labels());
         m_model->reload(phase == Phase::Reviewing && !m_run.plan().isIndivisible);
         m_list->setCurrentIndex(m_model->index(0, PlanModel::Resource));
     }
@@ -300,6 +323,10 @@ void PlanDialog::showNotices()
             m_notices->post({.severity = severity, .text = text, .dismissible = false});
     };
     if (m_phase == Phase::Reviewing) {
+        if (m_run.delivery().isEmergency)
+            post(Banner::Severity::Warning,
+                 tr("The change takes effect at once, without a rollout or approvals. The history marks it as an "
+                    "emergency."));
         const ServiceEffects services(m_target, m_run.items());
         post(Banner::Severity::Warning, joinFirst(services.warnings, u"\n"_s, maxNoticeLines));
         notes << joinFirst(services.notes, u"\n"_s, maxNoticeLines) << m_effects.instancesText(m_run.items());
@@ -312,7 +339,7 @@ void PlanDialog::showNotices()
         m_notices->setToolTip(warnings.size() > maxNoticeLines ? all : QString());
         if (!item.changes || item.changes->result()) // Otherwise, the list of changes says what is wrong.
             post(Banner::Severity::Error, item.problem);
-        notes << joinFirst(m_effects.patchTexts(item), u"\n"_s, maxNoticeLines);
+        notes << joinFirst(m_effects.patchTexts(item), u"\n"_s, maxNoticeLines) << PlanRollout::notesOf(item);
     }
     notes.removeAll(QString());
     m_notes->setText(notes.join(u'\n'));
@@ -333,6 +360,8 @@ QString PlanDialog::summary() const
         return done > 0 ? tr("%Ln resource(s) changed. The others are in the list.", nullptr, done)
                         : tr("The operation failed.");
     }
+    if (!m_run.plan().verdict.isEmpty())
+        return m_run.plan().verdict;
     //: %1: name of a cluster.
     QStringList texts{
         tr("%Ln resource(s) will be changed on %1.", nullptr, count(&PlanItem::isToSend)).arg(m_target.shown.title)};
@@ -340,6 +369,8 @@ QString PlanDialog::summary() const
         texts = {intentOf(m_run.items().first()).arg(m_run.items().first().shownPath(), m_target.shown.title)};
     else if (const int deleted = count(isToDelete))
         texts << tr("%Ln of them will be deleted.", nullptr, deleted);
+    if (const int rollouts = count(isToRollOut); rollouts > 0 && m_run.items().size() > 1)
+        texts << tr("Rollouts among them: %L1.").arg(rollouts);
     if (const int blocked = count(isBlocked); blocked > 0 && m_run.items().size() > 1)
         texts << tr("%Ln cannot be changed: the list says why.", nullptr, blocked);
     const auto isUnchanged = [this](const PlanItem &item) {
@@ -358,6 +389,8 @@ QString PlanDialog::summary() const
 void PlanDialog::updateTexts()
 {
     m_summary->setText(summary());
+    if (m_phase == Phase::Reviewing && keepsReasons(m_target.client.status())) // Compat(0.1.0): no rollouts either.
+        m_delivery->setItems(m_run.plan(), m_run.items());
     showNotices();
     updateButtons();
 }
@@ -365,10 +398,15 @@ void PlanDialog::updateTexts()
 void PlanDialog::updateButtons()
 {
     const Plan &plan = m_run.plan();
-    const bool canSend = count(&PlanItem::isToSend) > 0 && (!plan.isIndivisible || count(isBlocked) == 0);
+    const bool needsReason = plan.needsReason || m_run.delivery().isEmergency;
+    m_reason->setPlaceholderText(needsReason ? tr("Reason (required)") : tr("Reason, for the history (optional)"));
+    const bool canSend = (!needsReason || !m_reason->text().trimmed().isEmpty()) && count(&PlanItem::isToSend) > 0
+        && (!plan.isIndivisible || count(isBlocked) == 0);
     m_send->setEnabled(m_phase == Phase::Failed || (m_phase == Phase::Reviewing && canSend));
     //: Button: sends the displayed changes to the node.
     QString send = plan.button.isEmpty() ? tr("&Send") : plan.button;
+    if (count(isToRollOut) > 0 && count(isToRollOut) == count(&PlanItem::isToSend))
+        send = tr("Start Rollout");
     const bool deletes = plan.isDeletion || (!plan.isOrdered && count(isToDelete) > 0); // A rename loses nothing.
     if (deletes)
         send = count(isToDelete) == count(&PlanItem::isToSend) ? tr("&Delete") : tr("&Send and Delete");

@@ -17,6 +17,7 @@ namespace nesoi
 {
 
 class ChangeView;
+class DeliveryFields;
 class PlanModel;
 
 /// Shows what a Plan would do. The user can leave resources and single changes out, and then sends the rest, also with
@@ -70,6 +71,7 @@ private:
     BannerStack *m_notices; ///< About the resource that is shown.
     ChangeView *m_changes;
     Label *m_notes;
+    DeliveryFields *m_delivery;
     QLineEdit *m_reason;
     QProgressBar *m_progress;
     QPushButton *m_send;

@@ -15,6 +15,7 @@
 #include <QMap>
 
 #include <algorithm>
+#include <set>
 
 namespace nesoi
 {
@@ -112,6 +113,16 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
             "Your token does not have permission to read all hosts, so it is not known which instances are affected.");
     else if (!target.catalog.progress().isComplete)
         m_gap = tr("The hosts are still being read, so it is not known yet which instances are affected.");
+}
+
+QByteArrayList PlanEffects::labels() const
+{
+    std::set<QByteArray> labels;
+    for (const QList<HostRow> &instances : m_instances) {
+        for (const HostRow &host : instances)
+            labels.insert(host.labels.begin(), host.labels.end());
+    }
+    return {labels.begin(), labels.end()};
 }
 
 QStringList PlanEffects::affectedBy(const PlanItem &item) const

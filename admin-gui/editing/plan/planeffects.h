@@ -26,6 +26,7 @@ public:
     [[nodiscard]] QString instancesText(const QList<PlanItem> &items) const;
     [[nodiscard]] QStringList patchTexts(const PlanItem &item) const; ///< Says which host gets which patch of `for`.
     [[nodiscard]] QStringList warningsOf(const PlanItem &item) const;
+    [[nodiscard]] QByteArrayList labels() const; ///< Of all instances, sorted.
 
 private:
     [[nodiscard]] QStringList patchWarnings(const PlanItem &item) const;

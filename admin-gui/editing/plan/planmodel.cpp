@@ -51,6 +51,9 @@ QString PlanModel::resultText(const PlanItem &item)
     if (item.path.kind() == ResourceKind::Maintenance)
         //: What a plan does to a host: it is in service afterwards, or out of service.
         return item.text.isNull() ? tr("put back") : tr("take out");
+    if (item.isRollout)
+        //: What a plan does to an application.
+        return tr("roll out");
     if (item.text.isNull())
         //: What a plan does to a resource.
         return tr("delete");

@@ -3,11 +3,14 @@
 
 #include "editing/plan/planrun.h"
 
+#include "client/catalog/catalog.h"
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
+#include "editing/plan/planrollout.h"
 #include "editor/errortext.h"
 #include "editor/text/changeset.h"
 #include "resource/document.h"
+#include "resource/policy.h"
 #include "resource/schemaviolations.h"
 
 #include <QDeadlineTimer>
@@ -48,10 +51,12 @@ void copyChoice(const ChangeSet &from, ChangeSet &to)
 
 } // namespace
 
-PlanRun::PlanRun(ClusterClient &client, Plan plan)
-    : m_client(client)
+PlanRun::PlanRun(const PlanTarget &target, Plan plan)
+    : m_client(target.client)
+    , m_catalog(target.catalog)
     , m_plan(std::move(plan))
-    , m_queue(std::make_unique<RequestQueue>(client))
+    , m_delivery(m_plan.delivery)
+    , m_queue(std::make_unique<RequestQueue>(m_client))
 {
     for (const ResourcePath &path : m_plan.paths) {
         m_indexes.insert(path, m_items.size());
@@ -88,14 +93,13 @@ void PlanRun::endStep()
 
 void PlanRun::prepare()
 {
+    m_usedApplications.reset();
     m_selected.clear();
     for (qsizetype i = 0; i < m_items.size(); ++i) {
         if (m_items.at(i).isChosen && !m_items.at(i).isDone())
             m_selected << i;
     }
-    runSteps(&PlanRun::read, [this] {
-        runSteps(&PlanRun::decide, [this] { runSteps(&PlanRun::finishItem, [this] { Q_EMIT finished(); }); });
-    });
+    runSteps(&PlanRun::read, [this] { runSteps(&PlanRun::decide, [this] { readPolicies(); }); });
 }
 
 void PlanRun::read(qsizetype index)
@@ -104,8 +108,9 @@ void PlanRun::read(qsizetype index)
     item.state = State::Unread;
     item.problem.clear();
     item.warnings.clear();
+    item.policy.reset();
     const auto readVersion = [this, index, &item] {
-        if (m_plan.seen.contains(item.path) && !item.outcome) {
+        if (m_plan.seen.contains(item.path) && (!item.outcome || m_plan.closesOnFailure)) {
             item.before = m_plan.seen.value(item.path);
             return endStep();
         }
@@ -153,6 +158,40 @@ void PlanRun::decided(qsizetype index, State state, const QString &problem)
     endStep();
 }
 
+bool PlanRun::mayHavePolicy(const PlanItem &item) const
+{
+    return item.state == State::Ready && item.path.kind() == ResourceKind::Application && !item.before.text.isNull()
+        && (!m_plan.request || m_plan.isPromotion);
+}
+
+/// A batch cannot read policies, so a plan with many applications first asks whether there is any.
+void PlanRun::readPolicies()
+{
+    const auto finish = [this] { runSteps(&PlanRun::finishItem, [this] { Q_EMIT finished(); }); };
+    if (std::ranges::count_if(m_items, [this](const PlanItem &item) { return mayHavePolicy(item); }) <= 1)
+        return runSteps(&PlanRun::readPolicy, finish);
+    m_queue->add(ApiRequest::get(ResourcePath::policies()), [this, finish](const ApiResponse &response) {
+        if (response.status == 404 || (response.ok() && response.body.trimmed() == "{}")) // Compat(0.2.0): 404
+            finish();
+        else
+            runSteps(&PlanRun::readPolicy, finish);
+    });
+}
+
+void PlanRun::readPolicy(qsizetype index)
+{
+    PlanItem &item = m_items[index];
+    if (!mayHavePolicy(item))
+        return endStep();
+    m_queue->add({.path = item.path.text() + "/policy"}, [this, index, &item](const ApiResponse &response) {
+        if (response.error || response.status >= 500)
+            return decided(index, State::Failed, response.reason());
+        if (const auto policy = response.ok() ? Policy::parse(response.body) : std::nullopt)
+            item.policy = std::make_shared<Policy>(*policy);
+        endStep();
+    });
+}
+
 void PlanRun::finishItem(qsizetype index)
 {
     PlanItem &item = m_items[index];
@@ -187,7 +226,11 @@ QByteArray PlanRun::maskingSchemasOf(const PlanItem &item) const
 
 void PlanRun::checkText(PlanItem &item) const
 {
+    item.isRollout
+        = PlanRollout::isPossible(m_plan, item) && !m_delivery.isEmergency && (m_delivery.rollsOut || item.policy);
     item.problem = problemOf(item);
+    if (item.problem.isEmpty() && item.text != item.before.text)
+        item.problem = PlanRollout::problemOf(item, m_delivery, item.isRollout && mayHaveInstances(item.path));
     const QByteArray schemas = maskingSchemasOf(item);
     std::vector<FileWarning> warnings = warningsOfFile(item.path, item.text, schemas);
     if (warnings.size() > 1) {
@@ -204,10 +247,34 @@ void PlanRun::checkText(PlanItem &item) const
         item.fileWarnings << tr("Line %L1: %2").arg(warning.line).arg(warningText(warning));
 }
 
+void PlanRun::checkAgain(PlanItem &item) const
+{
+    if (item.state == State::Ready && (!item.changes || item.changes->result()))
+        checkText(item);
+}
+
+bool PlanRun::mayHaveInstances(const ResourcePath &application) const
+{
+    if (!m_catalog.progress().isComplete || m_client.readable("/srv") != Readable::All)
+        return true;
+    if (!m_usedApplications) {
+        m_usedApplications.emplace();
+        for (const HostRow &host : m_catalog.hosts().rows()) {
+            for (const ApplicationUse &use : host.uses) {
+                if (host.isAlive)
+                    m_usedApplications->insert(use.application);
+            }
+        }
+    }
+    return m_usedApplications->contains(application.name().toByteArray());
+}
+
 QString PlanRun::problemOf(const PlanItem &item) const
 {
     if (m_client.isReadOnly())
         return tr("This connection is read-only.");
+    if (!m_plan.verdict.isEmpty())
+        return {};
     if (!m_client.mayWrite(item.path))
         return tr("Your token has no write permission on this resource.");
     if (item.path.kind() != ResourceKind::Application || item.text.isNull() || item.text == item.before.text)
@@ -236,11 +303,18 @@ void PlanRun::setChosen(qsizetype index, bool isChosen)
     }
     item.isChosen = isChosen;
     const qsizetype application = m_indexes.value(item.path.subject(), -1);
-    if (item.path.kind() != ResourceKind::Schema || application < 0 || m_items.at(application).state != State::Ready)
+    if (item.path.kind() == ResourceKind::Schema && application >= 0)
+        checkAgain(m_items[application]);
+}
+
+void PlanRun::setDelivery(const PlanDelivery &delivery)
+{
+    m_delivery.options = delivery.options;
+    if (std::exchange(m_delivery, delivery) == delivery)
         return;
-    PlanItem &checked = m_items[application];
-    if (!checked.changes || checked.changes->result())
-        checkText(checked);
+    m_usedApplications.reset();
+    for (PlanItem &item : m_items)
+        checkAgain(item);
 }
 
 void PlanRun::applyChoice(qsizetype index)
@@ -292,7 +366,10 @@ void PlanRun::write(qsizetype index)
         if (!request)
             return takeOutcome(index, {.kind = WriteOutcome::Kind::Refused, .reason = request.error()});
         write.request = *request;
+    } else if (item.isRollout) {
+        write.request = PlanRollout::startRequest(item, m_delivery);
     }
+    write.isEmergency = m_delivery.isEmergency && item.policy;
     auto *writer = new ResourceWriter(*m_queue, std::move(write));
     connect(writer, &ResourceWriter::finished, this, [this, writer, index](const WriteOutcome &outcome) {
         writer->deleteLater();

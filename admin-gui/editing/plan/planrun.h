@@ -7,6 +7,7 @@
 #include "editing/plan/plan.h"
 
 #include <QObject>
+#include <QSet>
 
 namespace nesoi
 {
@@ -22,7 +23,7 @@ class PlanRun : public QObject
 public:
     using State = PlanItem::State;
 
-    PlanRun(ClusterClient &client, Plan plan); ///< client: must live until abandon() or the destructor.
+    PlanRun(const PlanTarget &target, Plan plan); ///< The target must live until abandon() or the destructor.
 
     void prepare(); ///< Reads all chosen resources that have not been changed yet, and lets the plan decide.
     void send(const QByteArray &reason);
@@ -35,6 +36,8 @@ public:
     /// Returns the changes of an item that is Ready. Call applyChoice() after choosing among them.
     [[nodiscard]] std::shared_ptr<ChangeSet> changesOf(qsizetype index);
     void applyChoice(qsizetype index);
+    [[nodiscard]] const PlanDelivery &delivery() const { return m_delivery; }
+    void setDelivery(const PlanDelivery &delivery);
 
 Q_SIGNALS:
     void progressed(int done, int total);
@@ -54,10 +57,15 @@ private:
     void takeVersion(qsizetype index, const ApiResponse &response);
     void decide(qsizetype index);
     void decided(qsizetype index, State state, const QString &problem = {});
+    void readPolicies();
+    void readPolicy(qsizetype index);
+    [[nodiscard]] bool mayHavePolicy(const PlanItem &item) const;
     void finishItem(qsizetype index);
     /// Returns all schemas that say what is secret in an application, as ChangeSet takes them.
     [[nodiscard]] QByteArray maskingSchemasOf(const PlanItem &item) const;
     void checkText(PlanItem &item) const;
+    void checkAgain(PlanItem &item) const;
+    [[nodiscard]] bool mayHaveInstances(const ResourcePath &application) const;
     [[nodiscard]] QString problemOf(const PlanItem &item) const;
     /// Returns the schema that an application has after sending. Null: it has none.
     [[nodiscard]] const QByteArray &schemaOf(const PlanItem &item) const;
@@ -65,7 +73,10 @@ private:
     void takeOutcome(qsizetype index, const WriteOutcome &outcome);
 
     ClusterClient &m_client;
+    const Catalog &m_catalog;
     const Plan m_plan;
+    PlanDelivery m_delivery;
+    mutable std::optional<QSet<QByteArray>> m_usedApplications; ///< By live hosts. Made when it is first needed.
     QList<PlanItem> m_items; ///< Never resized or shared while there is work, so callbacks may refer to its items.
     QHash<ResourcePath, qsizetype> m_indexes;
     std::unique_ptr<RequestQueue> m_queue; ///< Also the context of all other work.

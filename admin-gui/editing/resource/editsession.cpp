@@ -289,17 +289,28 @@ bool EditSession::canSave() const
 
 void EditSession::save()
 {
+    send(false);
+}
+
+void EditSession::rollOut()
+{
+    send(true);
+}
+
+void EditSession::send(bool rollsOut)
+{
     const QByteArray text = m_document.text();
     if (!canSave())
         return;
     if (!m_document.isValid()) {
         m_document.goToError();
     } else if (m_state.theirs) {
-        merge();
+        mergeAndSend(rollsOut);
     } else if (!m_state.isGone && canonicalJson(text, m_state.path->text()) == m_state.base->text) {
         discard(); // Only the white space differs, so there is nothing to send.
     } else {
         Plan plan = writePlan(*m_state.path, text, m_state.isGone ? ResourceSnapshot() : *m_state.base);
+        plan.delivery.rollsOut = rollsOut;
         plan.closesOnFailure = true;
         plan.sending = [this] {
             m_state.failure.reset();
@@ -332,6 +343,12 @@ void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
     m_document.restoreFocus();
     switch (outcome.kind) {
     case Kind::Written:
+        if (item.isRollout) {
+            if (isAllSent && m_document.text() == reviewed) // The rollout has all edits now.
+                discard();
+            Q_EMIT rolloutStarted();
+            break;
+        }
         m_state.isGone = false;
         setBase(outcome.now, isAllSent && m_document.text() == reviewed ? outcome.now.text : m_document.text());
         m_watch->readNow(); // A newer version may have arrived meanwhile.
@@ -339,7 +356,7 @@ void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
         break;
     case Kind::Conflict:
         processVersion(outcome.now);
-        merge(); // Does nothing if the text is the same as the one of the other user.
+        mergeAndSend(item.isRollout); // Does nothing if the text is the same as the one of the other user.
         break;
     case Kind::Gone:
         m_state.isGone = true;
@@ -373,6 +390,11 @@ void EditSession::finishedElsewhere(const PlanItem &item, bool isAllSent)
 
 void EditSession::merge()
 {
+    mergeAndSend(false);
+}
+
+void EditSession::mergeAndSend(bool rollsOut)
+{
     const QByteArray mine = m_document.text();
     if (!m_state.theirs || !m_state.isEdited)
         return;
@@ -380,10 +402,10 @@ void EditSession::merge()
     auto *dialog = new MergeDialog(
         {m_state.base->text, mine, theirs.text, schema()}, QString::fromLatin1(m_state.path->text()),
         [this, theirs](const QByteArray &text) { return check(text, theirs); }, &m_document);
-    connect(dialog, &QDialog::accepted, this, [this, dialog, theirs] {
+    connect(dialog, &QDialog::accepted, this, [this, dialog, theirs, rollsOut] {
         setBase(theirs, dialog->mergedText());
         update();
-        save();
+        send(rollsOut);
     });
     openDialog(dialog);
 }

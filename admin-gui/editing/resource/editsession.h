@@ -61,12 +61,14 @@ public:
     [[nodiscard]] QByteArray schema() const { return m_propose ? QByteArray() : m_partner; }
     [[nodiscard]] bool canSave() const;
 
+    void rollOut(); ///< Like save(), but the review begins with a rollout chosen.
     void save(); ///< Checks the text, and opens the review.
     void discard(); ///< Restores the newest version that was read. The user can undo this.
     void merge();
     void showChanged(); ///< Shows what was changed elsewhere.
 
 Q_SIGNALS:
+    void rolloutStarted(); ///< Also emitted for a proposal.
     void changed(); ///< state() or the user's rights may have changed.
     void partnerChanged();
     void closing(); ///< Emitted before another resource is opened, or none.
@@ -74,6 +76,8 @@ Q_SIGNALS:
     void read(const nesoi::ResourceSnapshot &snapshot);
 
 private:
+    void send(bool rollsOut);
+    void mergeAndSend(bool rollsOut);
     void processVersion(const ResourceSnapshot &theirs);
     void resourceGone();
     void afterSchema(const std::function<void()> &show);

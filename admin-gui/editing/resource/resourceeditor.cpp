@@ -66,6 +66,7 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     createLayout();
     connect(m_session, &EditSession::changed, this, &ResourceEditor::showState);
     connect(m_session, &EditSession::partnerChanged, this, &ResourceEditor::schemaChanged);
+    connect(m_session, &EditSession::rolloutStarted, this, &ResourceEditor::rolloutStarted);
     connect(m_session, &EditSession::read, this, &ResourceEditor::read);
     connect(m_retry, &QPushButton::clicked, m_session, &EditSession::readAgain);
     m_loadingTimer.setSingleShot(true);

@@ -51,6 +51,7 @@ public:
     void setHint(const QString &title, const QString &hint);
 
     void save() { shown().save(); }
+    void rollOut() { m_session->rollOut(); }
     void discard() { m_session->discard(); }
     /// Replaces the document in a way that the user can undo, and shows its first view.
     void edit(const QByteArray &document);
@@ -82,6 +83,7 @@ Q_SIGNALS:
     void pathChanged(); ///< Emitted when another resource is shown, or none.
     void editedChanged(bool isEdited);
     void schemaChanged();
+    void rolloutStarted();
     /// Emitted for each version that is read, even while the text is edited.
     void read(const nesoi::ResourceSnapshot &snapshot);
 

@@ -33,6 +33,7 @@ void ResourceWriter::start()
         = m_write.request.value_or(text().isNull() ? ApiRequest::remove(path(), m_write.base.etag)
                                                    : makeWriteRequest(path(), text(), m_write.base.etag));
     request.reason = m_write.reason;
+    request.isEmergency = m_write.isEmergency;
     m_queue->add(request, [this](const ApiResponse &response) { written(response); });
 }
 

@@ -47,6 +47,7 @@ struct ResourceWrite {
     bool isExact = false; ///< A heartbeat is a conflict, too.
     std::optional<ApiRequest> request{}; ///< Sent once, instead of PUT or DELETE.
     QByteArray schema{}; ///< With which the console has looked for warnings.
+    bool isEmergency = false; ///< See ApiRequest::isEmergency.
 };
 
 /// Writes or deletes a resource, but only if it still is the version that the user has seen.

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "editing/plan/plan.h"
+#include "rollout/proposal.h"
 #include "rollout/rollout.h"
 
 #include <QCoreApplication>
@@ -11,15 +12,15 @@
 namespace nesoi
 {
 
-/// The plans that start and end rollouts. The review shows what they do to the application.
+/// The plans that judge proposals and end rollouts. The review shows what they do to the application.
 class RolloutPlans
 {
     Q_DECLARE_TR_FUNCTIONS(nesoi::RolloutPlans)
 
 public:
-    /// Gives the file of this document to the instances, step by step. seen: the version that the user has edited.
-    [[nodiscard]] static Plan start(const PageContext &context, const ResourcePath &application,
-                                    const QByteArray &document, const ResourceSnapshot &seen);
+    /// Approves or rejects only this proposal, not one that replaces it.
+    [[nodiscard]] static Plan judge(const RolloutProposal &proposal, bool approves, const QByteArray &candidate,
+                                    const ResourceSnapshot &now);
     /// Both act only on this rollout, not on a later one. candidate: as in ResourceSnapshot::text. now: the
     /// application.
     [[nodiscard]] static Plan promote(const Rollout &rollout, const QByteArray &candidate, const ResourceSnapshot &now);

@@ -10,6 +10,7 @@
 #include <QWidget>
 
 class QPushButton;
+class QTabWidget;
 
 namespace nesoi
 {
@@ -19,9 +20,12 @@ class DiffView;
 class HostList;
 class Label;
 class ResourceEditor;
+class RolloutMetrics;
+class RolloutStepBars;
+class VersionList;
 
-/// The tab "Rollout" of the application in an editor: its instances, and the state and the change of its last rollout.
-/// The user can start, promote, abort and undo a rollout. The view adds itself and a button to the editor.
+/// The tab "Rollout" of the application in an editor: its last rollout or proposal, its instances and earlier rollouts.
+/// The user can approve, reject, promote, abort and undo a change. The view adds itself and a button to the editor.
 class RolloutView : public QWidget
 {
     Q_OBJECT
@@ -40,11 +44,12 @@ private:
     void retranslate();
     void showApplication();
     void showState();
+    void showProgress();
     void showChange();
     void showHint(const QString &state);
     void enableActions();
 
-    void start();
+    void judge(bool approves);
     void end(decltype(RolloutPlans::abort) makePlan);
     void undo();
     void editCandidate();
@@ -55,19 +60,26 @@ private:
     ResourceSnapshot m_now; ///< The newest version of the application. The editor may have an older one.
     QByteArrayList m_shownChange; ///< The texts in m_change. Setting them again would lose the user's place.
     QString m_hintedState; ///< What the banner in the tab "Configuration" says. Empty: there is none.
+    QByteArray m_clearedEtag; ///< The version for which a rollout has removed the banner with "Undo".
     QAction *m_start;
     QPushButton *m_startButton;
     Label *m_state;
+    QPushButton *m_approve;
+    QPushButton *m_reject;
     QPushButton *m_promote;
     QPushButton *m_abort;
     QPushButton *m_undo;
     QPushButton *m_edit;
     QPushButton *m_signIn;
     Label *m_failure;
+    RolloutStepBars *m_steps;
     Label *m_details;
+    RolloutMetrics *m_metrics;
+    QTabWidget *m_parts;
     BannerStack *m_hints;
     HostList *m_instances;
     DiffView *m_change;
+    VersionList *m_earlier;
 };
 
 } // namespace nesoi

@@ -6,8 +6,23 @@
 #include "client/jobs/resourcetexts.h"
 #include "store/entitytag.h"
 
+#include <utility>
+
 namespace nesoi
 {
+
+namespace
+{
+
+template <typename Parsed>
+std::optional<Parsed> parseRolloutRecord(const ResourcePath &path, const ApiResponse &response)
+{
+    if (!response.ok())
+        return std::nullopt;
+    return Parsed::parse(*RecordPointer(Record::create(path, {}, {}, Record::Kind::Value, response.body)));
+}
+
+} // namespace
 
 RolloutWatch::RolloutWatch(ClusterClient &client, QObject *parent)
     : QObject(parent)
@@ -15,16 +30,22 @@ RolloutWatch::RolloutWatch(ClusterClient &client, QObject *parent)
 {
     connect(&client, &ClusterClient::clusterLeft, this, [this] { follow(m_path); });
     connect(&client, &ClusterClient::reloadNeeded, this, [this] {
-        if (!m_reading.rollout) // Another node may know rollouts, and the token may have got the right.
+        if (m_reading.status != Status::Read) // Another node may know rollouts, and the token may have got the right.
             follow(m_path);
     });
 }
 
 void RolloutWatch::follow(const std::optional<ResourcePath> &application)
 {
-    m_path = application ? std::optional(application->part(ResourceKind::Rollout)) : std::nullopt;
+    m_path = application;
     m_reading = {};
-    m_request.cancel();
+    m_rollout.reset();
+    m_proposal.reset();
+    m_changeTime = 0;
+    for (Poll *one : {&m_rolloutPoll, &m_proposalPoll, &m_readingsPoll}) {
+        one->request.cancel();
+        one->etag.clear();
+    }
     m_baseRequest.cancel();
     poll();
     Q_EMIT changed();
@@ -34,51 +55,75 @@ void RolloutWatch::poll()
 {
     // Compat(0.1.0): a node without rollouts is not asked again.
     const bool isUseless = m_reading.status == Status::Unsupported || m_reading.status == Status::Forbidden;
-    if (!m_path || isUseless || m_request.isActive() || !m_client.isOnline())
+    if (!m_path || isUseless || !m_client.isOnline())
         return;
-    ApiRequest request = ApiRequest::get(*m_path);
-    request.ifNoneMatch = m_reading.etag;
-    m_request = m_client.send(request, this, [this](const ApiResponse &response) { processResponse(response); });
+    read(ResourceKind::Rollout, m_rolloutPoll, &RolloutWatch::processRollout);
+    read(ResourceKind::Proposal, m_proposalPoll, &RolloutWatch::processProposal);
+    if (m_rollout && !m_rollout->metrics.empty())
+        read(ResourceKind::Readings, m_readingsPoll, &RolloutWatch::processReadings);
 }
 
-void RolloutWatch::processResponse(const ApiResponse &response)
+void RolloutWatch::read(ResourceKind kind, Poll &poll, void (RolloutWatch::*process)(const ApiResponse &))
 {
-    if (response.status == 304)
+    if (poll.request.isActive())
         return;
-    std::optional<Rollout> rollout;
-    if (response.ok()) {
-        const RecordPointer record(Record::create(*m_path, {}, {}, Record::Kind::Value, response.body));
-        rollout = Rollout::parse(*record);
-    }
-    if (rollout)
-        setRollout(*std::move(rollout), response.etag);
-    else if (response.problem && response.problem->subtype == "no-rollout")
-        m_reading = {Status::Read};
+    ApiRequest request = ApiRequest::get(m_path->part(kind));
+    request.ifNoneMatch = poll.etag;
+    poll.request = m_client.send(request, this, [this, &poll, process](const ApiResponse &response) {
+        if (response.status == 304)
+            return;
+        poll.etag = response.etag;
+        (this->*process)(response);
+        Q_EMIT changed();
+    });
+}
+
+void RolloutWatch::processRollout(const ApiResponse &response)
+{
+    m_rollout = parseRolloutRecord<Rollout>(m_path->part(ResourceKind::Rollout), response);
+    m_reading.etag = response.etag;
+    m_reading.failure
+        = response.ok() ? tr("Showing this rollout requires a newer release of the console.") : response.reason();
+    if (m_rollout || (response.problem && response.problem->subtype == "no-rollout"))
+        m_reading.status = Status::Read;
     else if (response.status == 404) // Compat(0.1.0): such nodes do not know the path.
-        m_reading = {Status::Unsupported};
-    else if (response.status == 401 || response.status == 403)
-        m_reading = {Status::Forbidden};
+        m_reading.status = Status::Unsupported;
     else
-        m_reading
-            = {Status::Failed,
-               response.ok() ? tr("Showing this rollout requires a newer release of the console.") : response.reason()};
-    Q_EMIT changed();
+        m_reading.status = response.status == 401 || response.status == 403 ? Status::Forbidden : Status::Failed;
+    chooseLatest();
+    if (m_rollout && !m_rollout->metrics.empty())
+        read(ResourceKind::Readings, m_readingsPoll, &RolloutWatch::processReadings);
 }
 
-void RolloutWatch::setRollout(Rollout rollout, const QByteArray &etag)
+void RolloutWatch::processProposal(const ApiResponse &response)
 {
-    if (!m_reading.rollout || m_reading.rollout->startedAt != rollout.startedAt) {
-        m_reading = {.status = Status::Read,
-                     .candidate = storedText(ResourceKind::Application, rollout.candidate.text).value_or(QByteArray())};
-        const auto setBase = [this](const ApiResponse &response) {
-            if (response.ok())
-                m_reading.base = storedText(ResourceKind::Application, response.body).value_or(QByteArray());
-            Q_EMIT changed();
-        };
-        m_baseRequest = m_client.send(ApiRequest::earlier(m_path->subject(), entityTag(rollout.base)), this, setBase);
-    }
-    m_reading.etag = etag;
-    m_reading.rollout = std::move(rollout);
+    if (!response.ok() && (response.status != 404 || !m_proposal))
+        return;
+    m_proposal = parseRolloutRecord<RolloutProposal>(m_path->part(ResourceKind::Proposal), response);
+    chooseLatest();
+}
+
+void RolloutWatch::chooseLatest()
+{
+    const bool isProposal = m_reading.status == Status::Read && m_proposal
+        && (!m_rollout || (m_rollout->proposal != m_proposal->id && m_rollout->startedAt < m_proposal->createdAt));
+    m_reading.rollout = isProposal ? std::nullopt : m_rollout;
+    m_reading.proposal = isProposal ? m_proposal : std::nullopt;
+    if (!isProposal && !m_rollout)
+        return;
+    const qint64 time = isProposal ? m_proposal->createdAt : m_rollout->startedAt;
+    if (std::exchange(m_changeTime, time) == time)
+        return;
+    const Document &candidate = isProposal ? m_proposal->candidate : m_rollout->candidate;
+    m_reading.candidate = storedText(ResourceKind::Application, candidate.text).value_or(QByteArray());
+    m_reading.base = {};
+    const auto setBase = [this](const ApiResponse &response) {
+        if (response.ok())
+            m_reading.base = storedText(ResourceKind::Application, response.body).value_or(QByteArray());
+        Q_EMIT changed();
+    };
+    const QByteArray base = entityTag(isProposal ? m_proposal->base : m_rollout->base);
+    m_baseRequest = m_client.send(ApiRequest::earlier(*m_path, base), this, setBase);
 }
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "client/transport/clusterclient.h"
+#include "rollout/proposal.h"
 #include "rollout/rollout.h"
 
 #include <QObject>
@@ -13,7 +14,8 @@
 namespace nesoi
 {
 
-/// Reads the last rollout of an application. The event stream leaves rollouts out, so the caller polls it.
+/// Reads the last rollout of an application, the readings of its metrics, and the last proposal. The event stream
+/// leaves these out, so the caller polls them.
 ///
 /// Threads: one, with Qt's event loop.
 class RolloutWatch : public QObject
@@ -29,11 +31,15 @@ public:
         Status status = Status::Unread;
         QString failure{}; ///< Why the status is Failed.
         QByteArray etag{};
-        std::optional<Rollout> rollout{}; ///< Nothing: there is none, or it is not known.
+        // At most one of these two is set: the later one.
+        std::optional<Rollout> rollout{};
+        std::optional<RolloutProposal> proposal{};
         QByteArray candidate{}; ///< The application with the change, as in ResourceSnapshot::text.
         QByteArray base{}; ///< The application before the change. Null if the history has not delivered it.
+        QByteArray metrics{}; ///< The record of the readings. It may belong to an earlier rollout.
 
         [[nodiscard]] bool isRunning() const { return rollout && !rollout->hasEnded(); }
+        [[nodiscard]] bool isWaiting() const { return proposal && proposal->state == ProposalState::Waiting; }
     };
 
     explicit RolloutWatch(ClusterClient &client, QObject *parent = nullptr); ///< client: must outlive this object.
@@ -46,13 +52,27 @@ Q_SIGNALS:
     void changed();
 
 private:
-    void processResponse(const ApiResponse &response);
-    void setRollout(Rollout rollout, const QByteArray &etag);
+    /// A record that is read only if it has changed.
+    struct Poll {
+        RequestHandle request{};
+        QByteArray etag{};
+    };
+
+    void read(ResourceKind kind, Poll &poll, void (RolloutWatch::*process)(const ApiResponse &));
+    void processRollout(const ApiResponse &response);
+    void processProposal(const ApiResponse &response);
+    void processReadings(const ApiResponse &response) { m_reading.metrics = response.body; }
+    void chooseLatest();
 
     ClusterClient &m_client;
-    std::optional<ResourcePath> m_path; ///< Of the rollout.
+    std::optional<ResourcePath> m_path; ///< Of the application.
     Reading m_reading;
-    RequestHandle m_request;
+    std::optional<Rollout> m_rollout;
+    std::optional<RolloutProposal> m_proposal;
+    qint64 m_changeTime = 0; ///< The start of the rollout or the proposal whose texts m_reading has.
+    Poll m_rolloutPoll;
+    Poll m_proposalPoll;
+    Poll m_readingsPoll;
     RequestHandle m_baseRequest;
 };
 

@@ -3,6 +3,7 @@
 
 #include "pages/compare/comparedialog.h"
 
+#include "editing/plan/planrollout.h"
 #include "editing/resource/importplan.h"
 #include "editing/rightsnotice.h"
 #include "editor/diffview.h"
@@ -104,13 +105,14 @@ void CompareDialog::createLayout()
         sides->addLayout(column, 1);
         m_copy.at(i)->setVisible(side.target.has_value());
     }
-    auto *splitter = new QSplitter(Qt::Vertical, this);
+    auto *splitter = new QSplitter(this);
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_list);
     splitter->addWidget(m_diff);
-    splitter->setSizes({180, 380});
+    splitter->setSizes({340, 860});
+    splitter->setStretchFactor(1, 1);
     addContent({sides, boxRow(8, {m_kinds, {m_filter, 1}, m_hosts}), {splitter, 1}, m_summary, m_problem, m_copied});
-    resize(1040, 720);
+    resize(1240, 680);
     setSizeGripEnabled(true);
     m_list->setFocus();
 }
@@ -301,10 +303,12 @@ void CompareDialog::copyTo(size_t to)
     };
     plan.changed = [owner = side.owner] {}; // The banner with "Undo" keeps it.
     plan.finished = [this, doneText = plan.doneText](const PlanResult &result) {
-        const auto count = static_cast<int>(std::ranges::count_if(result, &PlanItem::isDone));
+        const auto count = static_cast<int>(std::ranges::count_if(result, &PlanItem::isStored));
         //: %1: what was done.
-        m_copied->setText(tr("%1. The “Undo” button is in the main window.").arg(doneText(count)));
-        m_copied->setVisible(count > 0);
+        const QString stored
+            = count > 0 ? tr("%1. The “Undo” button is in the main window.").arg(doneText(count)) : QString();
+        m_copied->setText(QString(stored + u'\n' + PlanRollout::resultText(result)).trimmed());
+        m_copied->setVisible(!m_copied->text().isEmpty());
         read();
     };
     review(*side.target, std::move(plan), *this);

@@ -1,0 +1,237 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "pages/applications/rollouttexts.h"
+
+#include "editing/plan/planeffects.h"
+#include "models/agetext.h"
+#include "models/hostmodel.h"
+#include "pages/applications/rolloutview.h"
+
+#include <QLocale>
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+constexpr qsizetype maxNamedHosts = 6;
+
+/// Converts "/srv/shop/web1" to "shop/web1".
+QString nameOfHostPath(const QByteArray &path)
+{
+    return QString::fromUtf8(path).section(u'/', 2);
+}
+
+QStringList skippedHostTexts(const Rollout &rollout)
+{
+    // Compat(0.1.0): only a client of that release is an "old-client".
+    //: %1: names of hosts.
+    const QHash<QByteArray, QString> texts{
+        {"dead", RolloutView::tr("Skipped because not alive: %1")},
+        {"stopped", RolloutView::tr("Skipped because stopped: %1")},
+        {"maintenance", RolloutView::tr("Skipped because out of service: %1")},
+        {"no-permission", RolloutView::tr("Skipped because its token may not read the application: %1")},
+        {"old-client", RolloutView::tr("Skipped because nesoi is too old: %1")},
+        {"no-reload", RolloutView::tr("Skipped because it does not reload: %1")}};
+    std::map<QByteArray, QStringList> namesByCause;
+    for (const RolloutHost &host : rollout.skipped)
+        namesByCause[host.cause] << nameOfHostPath(host.path);
+    QStringList lines;
+    for (const auto &[cause, names] : namesByCause)
+        lines << texts.value(cause, RolloutView::tr("Skipped: %1")).arg(joinFirst(names, u", "_s, maxNamedHosts));
+    return lines;
+}
+
+/// Returns what else the user should know about the instances of a rollout.
+QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+{
+    QStringList lines;
+    const auto add = [&lines](const QString &text, const std::vector<QByteArray> &paths) {
+        QStringList names;
+        for (const QByteArray &path : paths)
+            names << nameOfHostPath(path);
+        if (!names.isEmpty())
+            lines << text.arg(joinFirst(names, u", "_s, maxNamedHosts));
+    };
+    std::vector<QByteArray> waiting;
+    for (size_t step = 0; rollout.isRolledBack() && step < rollout.steps.size(); ++step) {
+        for (const ResourcePath &path : rollout.steps[step]) {
+            const qsizetype row = hosts.find({path.collection().name().toByteArray(), path.name().toByteArray()});
+            const ApplicationUse *use = row < 0 ? nullptr : hosts.at(row).useOf(rollout.candidate.path.name());
+            if (use && use->version == rollout.startedAt && hosts.at(row).isAlive)
+                waiting.push_back(path.text());
+        }
+    }
+    std::vector<QByteArray> tolerated(rollout.tolerated.size());
+    std::ranges::transform(rollout.tolerated, tolerated.begin(), &RolloutHost::path);
+    //: %1: names of hosts.
+    add(RolloutView::tr("Not rolled back yet: %1"), waiting);
+    //: %1: names of hosts. The rollout has continued in spite of their failure.
+    add(RolloutView::tr("Failed, but tolerated: %1"), tolerated);
+    //: %1: names of hosts.
+    add(RolloutView::tr("Cannot show that the file was loaded: %1"), rollout.unproven);
+    // Compat(0.2.0): its instances take no turns, and its nodes give none.
+    //: %1: names of hosts.
+    add(RolloutView::tr("Not in batches because nesoi is too old: %1"), rollout.oldClients);
+    if (!rollout.maxUnavailable && !rollout.hasEnded())
+        lines << RolloutView::tr("A node is too old for batches, so all instances of a step change at once.");
+    return lines;
+}
+
+QString takeBackText(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+{
+    RolloutHost failure = rollout.failure.value_or(RolloutHost());
+    if (failure.cause == "metric") // A metric is about all hosts with the change.
+        //: %1: English text with the name of a metric, its value and its limit.
+        return RolloutView::tr("A metric exceeded its limit: %1").arg(QString::fromUtf8(failure.detail));
+    if (failure.cause == "no-data")
+        //: %1: English text that says why.
+        return RolloutView::tr("A metric had no value: %1").arg(QString::fromUtf8(failure.detail));
+    // The leader may have seen only that the host was gone. The host knows why.
+    const QByteArrayList parts = failure.path.split('/');
+    const qsizetype row = hosts.find({parts.value(2), parts.value(3)});
+    const ApplicationUse *use = row < 0 ? nullptr : hosts.at(row).useOf(rollout.candidate.path.name());
+    if (use && use->refusedVersion == rollout.startedAt)
+        failure = {failure.path, use->cause, use->detail};
+    //: %1: name of a host; %2: a sentence about it, such as "Its check fails since the change."
+    return RolloutView::tr("%1 has failed. %2")
+        .arg(nameOfHostPath(failure.path), instanceFailureText(failure.cause, failure.detail));
+}
+
+RolloutTexts rolloutStateTexts(const Rollout &rollout, const SortedTable<HostRow> &hosts)
+{
+    const QString step = QLocale().toString(rollout.step);
+    const QString steps = QLocale().toString(qsizetype(rollout.steps.size()));
+    const QString unchanged = RolloutView::tr("The rollout has not changed the application.");
+    QStringList names;
+    for (const ResourcePath &host : rollout.steps.at(size_t(rollout.step - 1)))
+        names << nameOfHostPath(host.text());
+    switch (rollout.state) {
+    case RolloutState::Running:
+        return {.state = RolloutView::tr("Rollout in step %1 of %2").arg(step, steps),
+                //: %1: names of hosts; %2: a duration, such as "30 s".
+                .details
+                = {RolloutView::tr("In this step: %1. Bake time: %2.")
+                       .arg(joinFirst(names, u", "_s, maxNamedHosts), durationText(double(rollout.bake) / 1e6))}};
+    case RolloutState::Promoting:
+        //: State of a rollout: its change is about to be stored for all instances.
+        return {RolloutView::tr("Being promoted")};
+    case RolloutState::Promoted:
+        //: State of a rollout: its change was stored for all instances.
+        return {.state = RolloutView::tr("Promoted"), .details = {RolloutView::tr("The change was stored.")}};
+    case RolloutState::TakenBack:
+        //: State of a rollout: an instance has failed, so the change was withdrawn.
+        return {RolloutView::tr("Rolled back in step %1 of %2").arg(step, steps),
+                takeBackText(rollout, hosts),
+                {unchanged}};
+    case RolloutState::Aborted:
+        return {.state = RolloutView::tr("Aborted in step %1 of %2").arg(step, steps), .details = {unchanged}};
+    case RolloutState::Superseded:
+        break;
+    }
+    return {.state = RolloutView::tr("Superseded in step %1 of %2").arg(step, steps),
+            .details = {RolloutView::tr("Another change to the application has ended the rollout.")}};
+}
+
+RolloutTexts proposalStateTexts(const RolloutProposal &proposal)
+{
+    const QString detail = QString::fromUtf8(proposal.detail);
+    switch (proposal.state) {
+    case ProposalState::Waiting:
+    case ProposalState::Started:
+        break;
+    case ProposalState::Superseded:
+        return {RolloutView::tr("Another change has superseded the proposal")};
+    case ProposalState::Failed:
+        return {RolloutView::tr("The rollout could not start"), detail};
+    case ProposalState::Rejected:
+        return {RolloutView::tr("Rejected by %1").arg(QString::fromUtf8(proposal.rejectedBy)), detail};
+    case ProposalState::Stored:
+        return {RolloutView::tr("Stored untested, because no instance could try the change")};
+    }
+    if (proposal.approvedBy.size() >= proposal.approvals)
+        return {RolloutView::tr("Waiting for the leader to start the rollout")};
+    //: %1: how many approvals a change has; %2: how many it needs.
+    return {
+        RolloutView::tr("Waiting for approval (%L1 of %L2)").arg(proposal.approvedBy.size()).arg(proposal.approvals)};
+}
+
+/// Says who is behind a rollout or a proposal, and why. begun: a sentence with places for the author and the time.
+template <typename Change>
+QStringList rolloutOriginTexts(const Change &change, const QString &begun, qint64 time)
+{
+    QStringList lines{begun.arg(QString::fromUtf8(change.client), timeText(time))};
+    if (!change.approvedBy.isEmpty())
+        lines.first() += u' ' + RolloutView::tr("Approved by %1.").arg(QString::fromUtf8(change.approvedBy.join(", ")));
+    if (!change.reason.isEmpty())
+        lines << RolloutView::tr("Reason: %1").arg(QString::fromUtf8(change.reason));
+    return lines;
+}
+
+RolloutTexts proposalTexts(const RolloutProposal &proposal)
+{
+    RolloutTexts texts = proposalStateTexts(proposal);
+    //: %1: name of a token, or an address; %2: date and time.
+    texts.details = rolloutOriginTexts(proposal, RolloutView::tr("Proposed by %1, %2."), proposal.createdAt);
+    QByteArrayList options;
+    for (const auto &[name, member] : RolloutOptions::names) {
+        if (const std::optional<QByteArray> &value = proposal.options.*member)
+            options << QByteArray(name) + '=' + *value;
+    }
+    if (!options.isEmpty())
+        texts.details << RolloutView::tr("Options: %1").arg(QString::fromUtf8(options.join(", ")));
+    return texts;
+}
+
+} // namespace
+
+RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTable<HostRow> &hosts)
+{
+    using enum RolloutWatch::Status;
+    if (reading.status == Unread)
+        return {RolloutView::tr("Reading the rollout…")};
+    if (reading.status == Unsupported) // Compat(0.1.0): such nodes have neither.
+        return {.state = RolloutView::tr("This node is too old for rollouts and schemas"),
+                .details = {RolloutView::tr("Upgrade all nodes to use them.")}};
+    if (reading.status != Read)
+        return {RolloutView::tr("The rollout cannot be read"),
+                reading.status == Failed ? reading.failure
+                                         : RolloutView::tr("Your token does not have permission to read it.")};
+    if (reading.proposal)
+        return proposalTexts(*reading.proposal);
+    if (!reading.rollout)
+        return {.state = RolloutView::tr("No rollout yet"),
+                .details
+                = {RolloutView::tr("To try a change on a few instances first, edit the configuration and choose "
+                                   "“Roll Out…” instead of “Save…”.")}};
+    const Rollout &rollout = *reading.rollout;
+    RolloutTexts texts = rolloutStateTexts(rollout, hosts);
+    //: About a rollout. %1: name of a token, or an address; %2: date and time.
+    texts.details << rolloutOriginTexts(rollout, RolloutView::tr("Started by %1, %2."), rollout.startedAt);
+    texts.details << skippedHostTexts(rollout) << rolloutInstanceTexts(rollout, hosts);
+    return texts;
+}
+
+QString storedRefusalsText(const ApplicationRow &application, const SortedTable<HostRow> &hosts)
+{
+    int count = 0;
+    QString example;
+    for (const HostRow &host : hosts.rows()) {
+        const ApplicationUse *use = host.isExpired() ? nullptr : host.useOf(application.name);
+        if (use && use->refusedVersion == application.updatedAt && use->version < application.updatedAt && ++count == 1)
+            example = nameOfHostPath(host.path().text()) + u": "_s + instanceFailureText(use->cause, use->detail);
+    }
+    if (count == 0)
+        return {};
+    return RolloutView::tr("%Ln instance(s) refused the stored configuration.", nullptr, count) + u'\n' + example;
+}
+
+} // namespace nesoi
