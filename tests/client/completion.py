@@ -57,13 +57,13 @@ class Offers(CompletionTest):
             (["re"], ["words", "reject", "render", "restore"]),
             (["_"], ["words"]),
             (["--node", "get", "he"], ["words", "help"]),
-            (["help", "ro"], ["words", "rollout"]),
+            (["help", "ro"], ["words", "rollout", "rollouts"]),
             (["token", "r"], ["words", "rotate", "revoke"]),
             (["help", "token", "c"], ["words", "create"]),
             (["token", "create", "a", "--preset", "i"], ["words", "instance"]),
             (["--v"], ["words", "--version"]),
             (["history", "--"], ["words", "--help", "--node", "--token-file", "--ca", "--context", "--json", "--diff",
-                                 "--limit", "--show-secrets"]),
+                                 "--limit", "--show-secrets", "--key", "--by", "--since", "--until", "--no-hosts"]),
             (["put", "--format", "t"], ["words", "toml", "text"]),
             (["put", "--format=y"], ["words", "--format=yaml"]),
             (["put", "--reason", ""], ["words"]),
@@ -184,7 +184,7 @@ class ShellCompletion(CompletionTest):
     def test_the_tab_key_completes_each_kind_of_word(self):
         unused = f"http://127.0.0.1:{free_port()}"
         for keys, expected in [
-            ("nesoi rollo\t", "nesoi rollout "),
+            ("nesoi histo\t", "nesoi history "),
             ("nesoi run --on-c\tres\t", "nesoi run --on-change restart "),
             ("nesoi put --format=y\t", "nesoi put --format=yaml "),
             ("nesoi disable \t\t\t", "nesoi disable /srv/shop/web1 "),
