@@ -165,6 +165,13 @@ void VersionList::reportSelection()
         Q_EMIT selectionRead();
 }
 
+/// Keeps a long path or author from pushing the keys and the reason out of the list.
+int VersionList::sizeHintForColumn(int column) const
+{
+    constexpr int maxCharacters = 32;
+    return std::min(QTreeView::sizeHintForColumn(column), maxCharacters * fontMetrics().averageCharWidth());
+}
+
 // ---- What is missing
 
 bool VersionList::needsOlder() const

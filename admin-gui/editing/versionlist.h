@@ -66,6 +66,7 @@ Q_SIGNALS:
 
 protected:
     void showEvent(QShowEvent *event) override;
+    [[nodiscard]] int sizeHintForColumn(int column) const override;
 
 private:
     [[nodiscard]] bool isInScope(const ShownVersion &version) const;

@@ -93,6 +93,11 @@ HistoryPage PageDescriber::finish()
             page.details.push_back(*std::move(details));
         } else if (version.followsGap) {
             page.hasHiddenGap = true;
+            const auto later
+                = std::ranges::find(page.versions.rbegin(), page.versions.rend(), version.record->pathText(),
+                                    [](const Version &other) { return other.record->pathText(); });
+            if (later != page.versions.rend())
+                later->followsGap = true;
         }
     }
     return page;

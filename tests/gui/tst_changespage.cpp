@@ -1,14 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "app/console.h"
 #include "applicationfiles.h"
+#include "consolefixture.h"
+#include "editing/places.h"
 #include "editor/diffview.h"
 #include "editor/pane/codepane.h"
 #include "pages/changes/changespage.h"
 #include "pages/compare/comparedialog.h"
 #include "pagewindow.h"
 #include "planreview.h"
-#include "shell/language/languageswitch.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
@@ -17,8 +19,6 @@
 #include <QJsonDocument>
 #include <QLabel>
 #include <QLineEdit>
-#include <QScopeGuard>
-#include <QSettings>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTreeWidget>
@@ -119,10 +119,10 @@ private Q_SLOTS:
     void anUnreadHistoryIsNotCalledEmpty();
     void aKeyIsFoundByAuthorAndTime();
     void aRolloutIsOneRowWithItsOutcome();
-    void datesFollowTheLanguage();
     void anEarlierTimeIsComparedWithNow();
     void aTimeWithGapsIsNotCompared();
     void aFileThatDisagreesWithItsValuesIsRestored();
+    void datesFollowTheLanguage();
 };
 
 void ChangesPageTest::withoutChangesNothingCanBeRestored()
@@ -502,17 +502,23 @@ void ChangesPageTest::aRolloutIsOneRowWithItsOutcome()
 
 void ChangesPageTest::datesFollowTheLanguage()
 {
-    Fixture fixture;
-    QVERIFY(fixture.begin());
-    const QTemporaryDir folder;
-    QSettings settings(folder.filePath(u"settings"_s), QSettings::IniFormat);
-    const auto restoreLocale = qScopeGuard([locale = QLocale()] { QLocale::setDefault(locale); });
-    LanguageSwitch languages(settings);
-    auto *time = fixture.page->findChild<QDateTimeEdit *>(u"time"_s);
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.connect());
+    for (const char *file : {"billing: {vat: 19}\nttl: 1\n", "billing: {vat: 7}\nttl: 1\n"})
+        QVERIFY(fixture.put("/app/shop/config?format=yaml", file));
+    auto &window = fixture.console().window();
+    window.resize(1366, 768);
+    window.open({pageId::changes, {}});
+    const auto *page = window.findChild<ChangesPage *>();
+    QTRY_COMPARE(page->diff().changeCount(), 1);
+    auto *time = page->findChild<QDateTimeEdit *>(u"time"_s);
     time->setDateTime({{2026, 11, 24}, {21, 13}});
-    languages.choose(u"de"_s);
+    fixture.picture(u"changes-light"_s);
+    fixture.language().choose(u"de"_s);
     QTRY_COMPARE(time->text(), u"24.11.2026 21:13"_s);
-    takePicture(fixture.window, u"changes-german"_s);
+    fixture.appearance().choose(Appearance::Choice::Dark);
+    page->findChild<QComboBox *>(u"period"_s)->setCurrentText(u"Zeitraum"_s);
+    fixture.picture(u"changes-dark-german"_s);
 }
 
 void ChangesPageTest::anEarlierTimeIsComparedWithNow()

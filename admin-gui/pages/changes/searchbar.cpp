@@ -43,7 +43,7 @@ ChangeSearchBar::ChangeSearchBar(QWidget *parent)
     m_period->addItems(QStringList(Between + 1, QString()));
     m_period->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     boxRow(6, {m_since, new QLabel(u"–"_s, m_range), m_until}, m_range);
-    boxRow(8, {{m_key, 1}, {m_author, 1}, m_period, m_range}, this);
+    boxRow(8, {{boxRow(8, {m_key, m_author}), 1}, {boxRow(8, {m_period, m_range, freeSpace}), 1}}, this);
     choosePeriod();
     for (QLineEdit *field : {m_key, m_author}) {
         field->setClearButtonEnabled(true);
