@@ -3,6 +3,7 @@
 
 #include "config/format.h"
 #include "rest/handlers/handlers.h"
+#include "rest/handlers/readhandler.h"
 #include "rest/jsontext.h"
 #include "rest/read.h"
 #include "secrets/pins.h"
