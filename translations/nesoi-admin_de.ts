@@ -1535,6 +1535,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Accept Certificate</source>
         <translation>Zertifikat akzeptieren</translation>
     </message>
+    <message>
+        <source>The provider has sent no refresh token, so you must sign in again when the ID token expires.</source>
+        <translation>Der Anbieter hat kein Refresh-Token gesendet. Wenn das ID-Token abläuft, müssen Sie sich daher erneut anmelden.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Console</name>
@@ -3922,6 +3926,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::OpenIdLogin</name>
+    <message>
+        <source>The provider must use HTTPS, but “%1” does not.</source>
+        <translation>Der Anbieter muss HTTPS verwenden, aber „%1“ tut das nicht.</translation>
+    </message>
+    <message>
+        <source>Cannot read a PEM certificate from %1.</source>
+        <translation>Aus %1 kann kein PEM-Zertifikat gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The provider has refused the request: %1</source>
+        <translation>Der Anbieter hat die Anfrage abgelehnt: %1</translation>
+    </message>
+    <message>
+        <source>The response (HTTP status %1) is not that of an OpenID provider. Check the issuer.</source>
+        <translation>Die Antwort (HTTP-Status %1) ist nicht die eines OpenID-Anbieters. Prüfen Sie den Aussteller.</translation>
+    </message>
+    <message>
+        <source>The provider calls itself “%1”. If you trust it, enter that as the issuer.</source>
+        <translation>Der Anbieter nennt sich „%1“. Wenn Sie ihm vertrauen, geben Sie das als Aussteller ein.</translation>
+    </message>
+    <message>
+        <source>The provider does not offer the device flow. Ask its administrator to enable it.</source>
+        <translation>Der Anbieter unterstützt den Device Flow nicht. Bitten Sie seinen Administrator, ihn einzuschalten.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no code, or no page with HTTPS on which to enter it.</source>
+        <translation>Der Anbieter hat keinen Code oder keine HTTPS-Seite für dessen Eingabe gesendet.</translation>
+    </message>
+    <message>
+        <source>The code has expired. Sign in again.</source>
+        <translation>Der Code ist abgelaufen. Melden Sie sich erneut an.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no ID token. The scopes must include “openid”.</source>
+        <translation>Der Anbieter hat kein ID-Token gesendet. Die Scopes müssen „openid“ enthalten.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::OverviewPage</name>
     <message>
         <source>%1 per second</source>
@@ -4675,6 +4718,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln Host wieder in Betrieb genommen</numerusform>
             <numerusform>%Ln Hosts wieder in Betrieb genommen</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProviderPane</name>
+    <message>
+        <source>Issuer</source>
+        <extracomment>The URL of an OpenID provider.</extracomment>
+        <translation>Aussteller</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>Client-ID</translation>
+    </message>
+    <message>
+        <source>Scopes</source>
+        <translation>Scopes</translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>CA-Datei</translation>
+    </message>
+    <message>
+        <source>only for a private CA</source>
+        <translation>nur bei einer privaten CA</translation>
+    </message>
+    <message>
+        <source>Open this page in your browser, and confirm the code.</source>
+        <translation>Öffnen Sie diese Seite im Browser und bestätigen Sie den Code.</translation>
+    </message>
+    <message>
+        <source>Open Page</source>
+        <translation>Seite öffnen</translation>
     </message>
 </context>
 <context>
@@ -6020,6 +6095,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign In</source>
         <translation>Anmelden</translation>
+    </message>
+    <message>
+        <source>OpenID Provider</source>
+        <translation>OpenID-Anbieter</translation>
+    </message>
+    <message>
+        <source>Your sign-in has ended.</source>
+        <translation>Ihre Anmeldung ist nicht mehr gültig.</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
+        <translation>Der Cluster akzeptiert Ihr Konto nicht. Bitten Sie einen Administrator um ein Token, das dem Aussteller %1 mit der Audience %2 vertraut.</translation>
     </message>
 </context>
 <context>

@@ -1535,6 +1535,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Accept Certificate</source>
         <translation>Accept Certificate</translation>
     </message>
+    <message>
+        <source>The provider has sent no refresh token, so you must sign in again when the ID token expires.</source>
+        <translation>The provider has sent no refresh token, so you must sign in again when the ID token expires.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Console</name>
@@ -3922,6 +3926,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::OpenIdLogin</name>
+    <message>
+        <source>The provider must use HTTPS, but “%1” does not.</source>
+        <translation>The provider must use HTTPS, but “%1” does not.</translation>
+    </message>
+    <message>
+        <source>Cannot read a PEM certificate from %1.</source>
+        <translation>Cannot read a PEM certificate from %1.</translation>
+    </message>
+    <message>
+        <source>The provider has refused the request: %1</source>
+        <translation>The provider has refused the request: %1</translation>
+    </message>
+    <message>
+        <source>The response (HTTP status %1) is not that of an OpenID provider. Check the issuer.</source>
+        <translation>The response (HTTP status %1) is not that of an OpenID provider. Check the issuer.</translation>
+    </message>
+    <message>
+        <source>The provider calls itself “%1”. If you trust it, enter that as the issuer.</source>
+        <translation>The provider calls itself “%1”. If you trust it, enter that as the issuer.</translation>
+    </message>
+    <message>
+        <source>The provider does not offer the device flow. Ask its administrator to enable it.</source>
+        <translation>The provider does not offer the device flow. Ask its administrator to enable it.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no code, or no page with HTTPS on which to enter it.</source>
+        <translation>The provider has sent no code, or no page with HTTPS on which to enter it.</translation>
+    </message>
+    <message>
+        <source>The code has expired. Sign in again.</source>
+        <translation>The code has expired. Sign in again.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no ID token. The scopes must include “openid”.</source>
+        <translation>The provider has sent no ID token. The scopes must include “openid”.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::OverviewPage</name>
     <message>
         <source>%1 per second</source>
@@ -4675,6 +4718,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln host put back in service</numerusform>
             <numerusform>%Ln hosts put back in service</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProviderPane</name>
+    <message>
+        <source>Issuer</source>
+        <extracomment>The URL of an OpenID provider.</extracomment>
+        <translation>Issuer</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>Client ID</translation>
+    </message>
+    <message>
+        <source>Scopes</source>
+        <translation>Scopes</translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>CA file</translation>
+    </message>
+    <message>
+        <source>only for a private CA</source>
+        <translation>only for a private CA</translation>
+    </message>
+    <message>
+        <source>Open this page in your browser, and confirm the code.</source>
+        <translation>Open this page in your browser, and confirm the code.</translation>
+    </message>
+    <message>
+        <source>Open Page</source>
+        <translation>Open Page</translation>
     </message>
 </context>
 <context>
@@ -6020,6 +6095,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign In</source>
         <translation>Sign In</translation>
+    </message>
+    <message>
+        <source>OpenID Provider</source>
+        <translation>OpenID Provider</translation>
+    </message>
+    <message>
+        <source>Your sign-in has ended.</source>
+        <translation>Your sign-in has ended.</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
+        <translation>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</translation>
     </message>
 </context>
 <context>

@@ -1535,6 +1535,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Accept Certificate</source>
         <translation>Aceptar certificado</translation>
     </message>
+    <message>
+        <source>The provider has sent no refresh token, so you must sign in again when the ID token expires.</source>
+        <translation>El proveedor no ha enviado un token de actualización, así que deberá iniciar sesión de nuevo cuando caduque el token de ID.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Console</name>
@@ -3922,6 +3926,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::OpenIdLogin</name>
+    <message>
+        <source>The provider must use HTTPS, but “%1” does not.</source>
+        <translation>El proveedor debe usar HTTPS, pero «%1» no lo usa.</translation>
+    </message>
+    <message>
+        <source>Cannot read a PEM certificate from %1.</source>
+        <translation>No se puede leer un certificado PEM de %1.</translation>
+    </message>
+    <message>
+        <source>The provider has refused the request: %1</source>
+        <translation>El proveedor ha rechazado la solicitud: %1</translation>
+    </message>
+    <message>
+        <source>The response (HTTP status %1) is not that of an OpenID provider. Check the issuer.</source>
+        <translation>La respuesta (estado HTTP %1) no es la de un proveedor OpenID. Compruebe el emisor.</translation>
+    </message>
+    <message>
+        <source>The provider calls itself “%1”. If you trust it, enter that as the issuer.</source>
+        <translation>El proveedor se identifica como «%1». Si confía en él, introdúzcalo como emisor.</translation>
+    </message>
+    <message>
+        <source>The provider does not offer the device flow. Ask its administrator to enable it.</source>
+        <translation>El proveedor no ofrece el flujo de dispositivo. Pida a su administrador que lo active.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no code, or no page with HTTPS on which to enter it.</source>
+        <translation>El proveedor no ha enviado un código o una página HTTPS donde introducirlo.</translation>
+    </message>
+    <message>
+        <source>The code has expired. Sign in again.</source>
+        <translation>El código ha caducado. Inicie sesión de nuevo.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no ID token. The scopes must include “openid”.</source>
+        <translation>El proveedor no ha enviado un token de ID. Los ámbitos deben incluir «openid».</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::OverviewPage</name>
     <message>
         <source>%1 per second</source>
@@ -4675,6 +4718,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln host puesto de nuevo en servicio</numerusform>
             <numerusform>%Ln hosts puestos de nuevo en servicio</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProviderPane</name>
+    <message>
+        <source>Issuer</source>
+        <extracomment>The URL of an OpenID provider.</extracomment>
+        <translation>Emisor</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>ID de cliente</translation>
+    </message>
+    <message>
+        <source>Scopes</source>
+        <translation>Ámbitos</translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>Archivo de la CA</translation>
+    </message>
+    <message>
+        <source>only for a private CA</source>
+        <translation>solo para una CA privada</translation>
+    </message>
+    <message>
+        <source>Open this page in your browser, and confirm the code.</source>
+        <translation>Abra esta página en el navegador y confirme el código.</translation>
+    </message>
+    <message>
+        <source>Open Page</source>
+        <translation>Abrir página</translation>
     </message>
 </context>
 <context>
@@ -6020,6 +6095,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign In</source>
         <translation>Iniciar sesión</translation>
+    </message>
+    <message>
+        <source>OpenID Provider</source>
+        <translation>Proveedor OpenID</translation>
+    </message>
+    <message>
+        <source>Your sign-in has ended.</source>
+        <translation>Su sesión ha finalizado.</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
+        <translation>El clúster no acepta su cuenta. Pida a un administrador un token que confíe en el emisor %1 con la audiencia %2.</translation>
     </message>
 </context>
 <context>

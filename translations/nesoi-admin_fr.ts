@@ -1535,6 +1535,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Accept Certificate</source>
         <translation>Accepter le certificat</translation>
     </message>
+    <message>
+        <source>The provider has sent no refresh token, so you must sign in again when the ID token expires.</source>
+        <translation>Le fournisseur n’a pas envoyé de jeton d’actualisation : vous devrez rouvrir une session à l’expiration du jeton d’identité.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Console</name>
@@ -3922,6 +3926,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::OpenIdLogin</name>
+    <message>
+        <source>The provider must use HTTPS, but “%1” does not.</source>
+        <translation>Le fournisseur doit utiliser HTTPS, ce qui n’est pas le cas de « %1 ».</translation>
+    </message>
+    <message>
+        <source>Cannot read a PEM certificate from %1.</source>
+        <translation>Impossible de lire un certificat PEM dans %1.</translation>
+    </message>
+    <message>
+        <source>The provider has refused the request: %1</source>
+        <translation>Le fournisseur a refusé la requête : %1</translation>
+    </message>
+    <message>
+        <source>The response (HTTP status %1) is not that of an OpenID provider. Check the issuer.</source>
+        <translation>La réponse (statut HTTP %1) n’est pas celle d’un fournisseur OpenID. Vérifiez l’émetteur.</translation>
+    </message>
+    <message>
+        <source>The provider calls itself “%1”. If you trust it, enter that as the issuer.</source>
+        <translation>Le fournisseur se présente comme « %1 ». Si vous lui faites confiance, saisissez ce nom comme émetteur.</translation>
+    </message>
+    <message>
+        <source>The provider does not offer the device flow. Ask its administrator to enable it.</source>
+        <translation>Le fournisseur ne propose pas le flux d’appareil. Demandez à son administrateur de l’activer.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no code, or no page with HTTPS on which to enter it.</source>
+        <translation>Le fournisseur n’a pas envoyé de code, ou pas de page HTTPS où le saisir.</translation>
+    </message>
+    <message>
+        <source>The code has expired. Sign in again.</source>
+        <translation>Le code a expiré. Rouvrez une session.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no ID token. The scopes must include “openid”.</source>
+        <translation>Le fournisseur n’a pas envoyé de jeton d’identité. Les portées doivent inclure « openid ».</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::OverviewPage</name>
     <message>
         <source>%1 per second</source>
@@ -4675,6 +4718,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln hôte remis en service</numerusform>
             <numerusform>%Ln hôtes remis en service</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProviderPane</name>
+    <message>
+        <source>Issuer</source>
+        <extracomment>The URL of an OpenID provider.</extracomment>
+        <translation>Émetteur</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>ID client</translation>
+    </message>
+    <message>
+        <source>Scopes</source>
+        <translation>Portées</translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>Fichier de l’AC</translation>
+    </message>
+    <message>
+        <source>only for a private CA</source>
+        <translation>seulement pour une AC privée</translation>
+    </message>
+    <message>
+        <source>Open this page in your browser, and confirm the code.</source>
+        <translation>Ouvrez cette page dans votre navigateur et confirmez le code.</translation>
+    </message>
+    <message>
+        <source>Open Page</source>
+        <translation>Ouvrir la page</translation>
     </message>
 </context>
 <context>
@@ -6020,6 +6095,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign In</source>
         <translation>Ouvrir une session</translation>
+    </message>
+    <message>
+        <source>OpenID Provider</source>
+        <translation>Fournisseur OpenID</translation>
+    </message>
+    <message>
+        <source>Your sign-in has ended.</source>
+        <translation>Votre session a pris fin.</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
+        <translation>Le cluster n’accepte pas votre compte. Demandez à un administrateur un jeton qui fait confiance à l’émetteur %1 avec l’audience %2.</translation>
     </message>
 </context>
 <context>

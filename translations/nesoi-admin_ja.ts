@@ -1523,6 +1523,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Accept Certificate</source>
         <translation>証明書を承認</translation>
     </message>
+    <message>
+        <source>The provider has sent no refresh token, so you must sign in again when the ID token expires.</source>
+        <translation>プロバイダーがリフレッシュトークンを送信しなかったため、ID トークンの期限が切れたら再度サインインする必要があります。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Console</name>
@@ -3870,6 +3874,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::OpenIdLogin</name>
+    <message>
+        <source>The provider must use HTTPS, but “%1” does not.</source>
+        <translation>プロバイダーには HTTPS が必要ですが、「%1」は HTTPS ではありません。</translation>
+    </message>
+    <message>
+        <source>Cannot read a PEM certificate from %1.</source>
+        <translation>%1 から PEM 証明書を読み取れません。</translation>
+    </message>
+    <message>
+        <source>The provider has refused the request: %1</source>
+        <translation>プロバイダーがリクエストを拒否しました: %1</translation>
+    </message>
+    <message>
+        <source>The response (HTTP status %1) is not that of an OpenID provider. Check the issuer.</source>
+        <translation>応答 (HTTP ステータス %1) は OpenID プロバイダーのものではありません。発行者を確認してください。</translation>
+    </message>
+    <message>
+        <source>The provider calls itself “%1”. If you trust it, enter that as the issuer.</source>
+        <translation>プロバイダーは「%1」と名乗っています。信頼できる場合は、これを発行者として入力してください。</translation>
+    </message>
+    <message>
+        <source>The provider does not offer the device flow. Ask its administrator to enable it.</source>
+        <translation>プロバイダーはデバイスフローを提供していません。管理者に有効化を依頼してください。</translation>
+    </message>
+    <message>
+        <source>The provider has sent no code, or no page with HTTPS on which to enter it.</source>
+        <translation>プロバイダーから、コードまたはそれを入力する HTTPS ページが送信されませんでした。</translation>
+    </message>
+    <message>
+        <source>The code has expired. Sign in again.</source>
+        <translation>コードの期限が切れました。再度サインインしてください。</translation>
+    </message>
+    <message>
+        <source>The provider has sent no ID token. The scopes must include “openid”.</source>
+        <translation>プロバイダーが ID トークンを送信しませんでした。スコープに「openid」を含めてください。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::OverviewPage</name>
     <message>
         <source>%1 per second</source>
@@ -4592,6 +4635,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%Ln 台のホストの運用を再開しました</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProviderPane</name>
+    <message>
+        <source>Issuer</source>
+        <extracomment>The URL of an OpenID provider.</extracomment>
+        <translation>発行者</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>クライアント ID</translation>
+    </message>
+    <message>
+        <source>Scopes</source>
+        <translation>スコープ</translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>CA ファイル</translation>
+    </message>
+    <message>
+        <source>only for a private CA</source>
+        <translation>プライベート CA の場合のみ</translation>
+    </message>
+    <message>
+        <source>Open this page in your browser, and confirm the code.</source>
+        <translation>このページをブラウザーで開き、コードを確認してください。</translation>
+    </message>
+    <message>
+        <source>Open Page</source>
+        <translation>ページを開く</translation>
     </message>
 </context>
 <context>
@@ -5924,6 +5999,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign In</source>
         <translation>サインイン</translation>
+    </message>
+    <message>
+        <source>OpenID Provider</source>
+        <translation>OpenID プロバイダー</translation>
+    </message>
+    <message>
+        <source>Your sign-in has ended.</source>
+        <translation>サインインが無効になりました。</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
+        <translation>クラスターはこのアカウントを受け付けません。発行者 %1 とオーディエンス %2 を信頼するトークンを管理者に依頼してください。</translation>
     </message>
 </context>
 <context>

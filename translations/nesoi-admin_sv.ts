@@ -1535,6 +1535,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Accept Certificate</source>
         <translation>Godkänn certifikatet</translation>
     </message>
+    <message>
+        <source>The provider has sent no refresh token, so you must sign in again when the ID token expires.</source>
+        <translation>Leverantören skickade ingen förnyelsetoken, så du måste logga in igen när ID-token går ut.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Console</name>
@@ -3922,6 +3926,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::OpenIdLogin</name>
+    <message>
+        <source>The provider must use HTTPS, but “%1” does not.</source>
+        <translation>Leverantören måste använda HTTPS, men ”%1” gör inte det.</translation>
+    </message>
+    <message>
+        <source>Cannot read a PEM certificate from %1.</source>
+        <translation>Det går inte att läsa ett PEM-certifikat från %1.</translation>
+    </message>
+    <message>
+        <source>The provider has refused the request: %1</source>
+        <translation>Leverantören avvisade begäran: %1</translation>
+    </message>
+    <message>
+        <source>The response (HTTP status %1) is not that of an OpenID provider. Check the issuer.</source>
+        <translation>Svaret (HTTP-status %1) kommer inte från en OpenID-leverantör. Kontrollera utfärdaren.</translation>
+    </message>
+    <message>
+        <source>The provider calls itself “%1”. If you trust it, enter that as the issuer.</source>
+        <translation>Leverantören kallar sig ”%1”. Ange det som utfärdare om du litar på den.</translation>
+    </message>
+    <message>
+        <source>The provider does not offer the device flow. Ask its administrator to enable it.</source>
+        <translation>Leverantören erbjuder inte enhetsflödet. Be dess administratör att aktivera det.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no code, or no page with HTTPS on which to enter it.</source>
+        <translation>Leverantören skickade ingen kod, eller ingen HTTPS-sida att ange den på.</translation>
+    </message>
+    <message>
+        <source>The code has expired. Sign in again.</source>
+        <translation>Koden har gått ut. Logga in igen.</translation>
+    </message>
+    <message>
+        <source>The provider has sent no ID token. The scopes must include “openid”.</source>
+        <translation>Leverantören skickade ingen ID-token. Omfången måste innehålla ”openid”.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::OverviewPage</name>
     <message>
         <source>%1 per second</source>
@@ -4675,6 +4718,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln värd togs i drift igen</numerusform>
             <numerusform>%Ln värdar togs i drift igen</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProviderPane</name>
+    <message>
+        <source>Issuer</source>
+        <extracomment>The URL of an OpenID provider.</extracomment>
+        <translation>Utfärdare</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>Klient-ID</translation>
+    </message>
+    <message>
+        <source>Scopes</source>
+        <translation>Omfång</translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>CA-fil</translation>
+    </message>
+    <message>
+        <source>only for a private CA</source>
+        <translation>bara för en privat CA</translation>
+    </message>
+    <message>
+        <source>Open this page in your browser, and confirm the code.</source>
+        <translation>Öppna sidan i webbläsaren och bekräfta koden.</translation>
+    </message>
+    <message>
+        <source>Open Page</source>
+        <translation>Öppna sidan</translation>
     </message>
 </context>
 <context>
@@ -6020,6 +6095,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign In</source>
         <translation>Logga in</translation>
+    </message>
+    <message>
+        <source>OpenID Provider</source>
+        <translation>OpenID-leverantör</translation>
+    </message>
+    <message>
+        <source>Your sign-in has ended.</source>
+        <translation>Din inloggning har upphört.</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
+        <translation>Klustret godtar inte ditt konto. Be en administratör om en token som litar på utfärdaren %1 med målgruppen %2.</translation>
     </message>
 </context>
 <context>

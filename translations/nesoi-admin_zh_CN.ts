@@ -1523,6 +1523,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Accept Certificate</source>
         <translation>接受证书</translation>
     </message>
+    <message>
+        <source>The provider has sent no refresh token, so you must sign in again when the ID token expires.</source>
+        <translation>提供方未发送刷新令牌，因此 ID 令牌过期后需要重新登录。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Console</name>
@@ -3870,6 +3874,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::OpenIdLogin</name>
+    <message>
+        <source>The provider must use HTTPS, but “%1” does not.</source>
+        <translation>提供方必须使用 HTTPS，但“%1”未使用。</translation>
+    </message>
+    <message>
+        <source>Cannot read a PEM certificate from %1.</source>
+        <translation>无法从 %1 读取 PEM 证书。</translation>
+    </message>
+    <message>
+        <source>The provider has refused the request: %1</source>
+        <translation>提供方拒绝了请求：%1</translation>
+    </message>
+    <message>
+        <source>The response (HTTP status %1) is not that of an OpenID provider. Check the issuer.</source>
+        <translation>该响应（HTTP 状态 %1）不是 OpenID 提供方的响应。请检查颁发者。</translation>
+    </message>
+    <message>
+        <source>The provider calls itself “%1”. If you trust it, enter that as the issuer.</source>
+        <translation>提供方自称“%1”。如果您信任它，请将其填为颁发者。</translation>
+    </message>
+    <message>
+        <source>The provider does not offer the device flow. Ask its administrator to enable it.</source>
+        <translation>提供方不支持设备授权流程。请让其管理员启用。</translation>
+    </message>
+    <message>
+        <source>The provider has sent no code, or no page with HTTPS on which to enter it.</source>
+        <translation>提供方未发送代码，或未提供用于输入代码的 HTTPS 页面。</translation>
+    </message>
+    <message>
+        <source>The code has expired. Sign in again.</source>
+        <translation>代码已过期。请重新登录。</translation>
+    </message>
+    <message>
+        <source>The provider has sent no ID token. The scopes must include “openid”.</source>
+        <translation>提供方未发送 ID 令牌。作用域必须包含“openid”。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::OverviewPage</name>
     <message>
         <source>%1 per second</source>
@@ -4592,6 +4635,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%Ln 台主机已恢复启用</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProviderPane</name>
+    <message>
+        <source>Issuer</source>
+        <extracomment>The URL of an OpenID provider.</extracomment>
+        <translation>颁发者</translation>
+    </message>
+    <message>
+        <source>Client ID</source>
+        <translation>客户端 ID</translation>
+    </message>
+    <message>
+        <source>Scopes</source>
+        <translation>作用域</translation>
+    </message>
+    <message>
+        <source>CA file</source>
+        <translation>CA 文件</translation>
+    </message>
+    <message>
+        <source>only for a private CA</source>
+        <translation>仅用于私有 CA</translation>
+    </message>
+    <message>
+        <source>Open this page in your browser, and confirm the code.</source>
+        <translation>请在浏览器中打开此页面并确认代码。</translation>
+    </message>
+    <message>
+        <source>Open Page</source>
+        <translation>打开页面</translation>
     </message>
 </context>
 <context>
@@ -5924,6 +5999,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign In</source>
         <translation>登录</translation>
+    </message>
+    <message>
+        <source>OpenID Provider</source>
+        <translation>OpenID 提供方</translation>
+    </message>
+    <message>
+        <source>Your sign-in has ended.</source>
+        <translation>您的登录已失效。</translation>
+    </message>
+    <message>
+        <source>The cluster doesn’t accept your account. Ask an administrator for a token that trusts the issuer %1 with the audience %2.</source>
+        <translation>集群不接受您的账户。请让管理员创建信任颁发者 %1 且受众为 %2 的令牌。</translation>
     </message>
 </context>
 <context>

@@ -136,7 +136,7 @@ void ConnectionControl::updateWindow()
     if (state.phase == ConnectionState::Phase::Idle && !connection.addresses.isEmpty())
         state = {.phase = ConnectionState::Phase::Connecting}; // The connector waits for the keyring.
     ShownConnection now = shown(state, connection, m_client.status().cluster, m_client.lastContact());
-    now.token = m_client.ownToken() && !state.needsToken ? QString::fromUtf8(m_client.ownToken()->name) : QString();
+    now.token = m_client.ownToken() && !state.needsToken ? QString::fromUtf8(m_client.ownToken()->client()) : QString();
     now.isSignedIn = !m_client.credentials().token.isEmpty();
     now.isOpen = m_client.status().isOpen && !state.needsToken;
     if (state.needsToken) // The text of the node is meant for programs.

@@ -33,10 +33,14 @@ Connector::Connector(ClusterClient &client, QSettings &settings, QWidget &window
     : QObject(parent)
     , m_client(client)
     , m_settings(settings)
-    , m_credentials(settings)
+    , m_credentials(CredentialStore::of(settings))
     , m_window(window)
 {
-    connect(&client, &ClusterClient::tokenRefused, this, &Connector::askForToken);
+    connect(&client, &ClusterClient::tokenRefused, this, [this] {
+        const OpenIdLogin *login = m_client.credentials().login.get();
+        if (!login || !login->isRenewalDue() || !login->problem().isEmpty())
+            askForToken();
+    });
     connect(&client, &ClusterClient::signInRequested, this, &Connector::signIn);
     connect(&client, &ClusterClient::stateChanged, this, &Connector::continueSignIn, Qt::QueuedConnection);
     connect(&client, &ClusterClient::certificateRefused, this, &Connector::askAboutCertificate);
@@ -50,18 +54,18 @@ Connector::Connector(ClusterClient &client, QSettings &settings, QWidget &window
 
 void Connector::connectTo(const Connection &connection)
 {
-    const QByteArray tokenInUse = isCurrent(connection) ? m_client.credentials().token : QByteArray();
+    const Credentials inUse = isCurrent(connection) ? m_client.credentials() : Credentials();
     m_connection = connection;
     m_recognised.reset();
     m_checkedMembers = {};
     m_mayAsk = true;
     m_isSignInPending = false;
     m_client.disconnectFromCluster(); // The keyring may take a while.
-    m_credentials.read(connection, [this, connection, tokenInUse](Credentials credentials) {
-        if (!isCurrent(connection))
-            return; // The user has chosen another one meanwhile.
-        if (!tokenInUse.isEmpty())
-            credentials.token = tokenInUse;
+    m_credentials.read(connection, [this, guard = QPointer(this), connection, inUse](Credentials credentials) {
+        if (!guard || !isCurrent(connection))
+            return; // The user has closed the window or chosen another connection meanwhile.
+        if (!inUse.token.isEmpty())
+            credentials = {inUse.token, credentials.certificates, inUse.login};
         m_client.setReadOnly(m_connection.isReadOnly);
         m_client.connectTo(nodeAddresses(connection.addresses), credentials,
                            {nodeAddresses(connection.members), connection.memberIds});
@@ -161,10 +165,10 @@ void Connector::signOut(const Connection &connection)
 }
 
 /// Connects again, so that all pages drop what they have read with the previous token.
-void Connector::useToken(const QByteArray &token)
+void Connector::useToken(const Credentials &credentials)
 {
     Q_EMIT tokenChanged();
-    m_client.connectLike(m_client, token);
+    m_client.connectLike(m_client, credentials);
 }
 
 void Connector::retry()
@@ -185,15 +189,18 @@ void Connector::askForToken()
     if (!mayAsk())
         return;
     const Connection shown = connection();
-    auto *dialog = new SignInDialog(m_client, shown.title(), m_credentials.fileName(), &m_window);
+    auto *dialog = new SignInDialog(m_client, shown.title(), m_credentials.fileName(),
+                                    m_credentials.lastProvider(m_connection), &m_window);
     ConnectionBand::addTo(*dialog, {.title = shown.title(), .colour = shown.colour, .isReadOnly = shown.isReadOnly});
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
-        useToken(dialog->token());
+        const Credentials &credentials = dialog->credentials();
+        useToken(credentials);
         if (dialog->isRemembered()) // A token needs a saved connection, and this one may have been removed.
-            m_credentials.saveToken(recordUse(m_settings, m_connection, QDateTime::currentDateTimeUtc()),
-                                    dialog->token());
-        else
-            m_credentials.removeToken(m_connection);
+            recordUse(m_settings, m_connection, QDateTime::currentDateTimeUtc());
+        m_credentials.setToken(m_connection, credentials, dialog->isRemembered());
+        if (credentials.login && !credentials.login->canRenew())
+            Q_EMIT warned(
+                tr("The provider has sent no refresh token, so you must sign in again when the ID token expires."));
     });
     open(dialog);
 }

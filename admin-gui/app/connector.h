@@ -51,7 +51,7 @@ Q_SIGNALS:
 private:
     void recogniseCluster();
     void continueSignIn();
-    void useToken(const QByteArray &token);
+    void useToken(const Credentials &credentials);
     [[nodiscard]] bool mayAsk() const;
     void askForToken();
     void askAboutCertificate(const QSslCertificate &certificate, const QString &reason);
@@ -59,7 +59,7 @@ private:
 
     ClusterClient &m_client;
     QSettings &m_settings;
-    CredentialStore m_credentials;
+    CredentialStore &m_credentials;
     QWidget &m_window;
     Connection m_connection{};
     std::optional<Connection> m_recognised{}; ///< Another saved connection to the same cluster

@@ -20,6 +20,7 @@ namespace
 {
 
 constexpr QLatin1StringView certificatesKey{"certificates"};
+constexpr QLatin1StringView providersKey{"providers/"};
 constexpr QLatin1StringView withTokenKey{"withToken"}; ///< Connections for which a token is saved.
 
 QString keyOf(const Connection &connection)
@@ -53,6 +54,12 @@ CredentialStore::CredentialStore(QSettings &settings, QObject *parent)
 {
 }
 
+CredentialStore &CredentialStore::of(QSettings &settings)
+{
+    auto *store = settings.findChild<CredentialStore *>();
+    return store ? *store : *new CredentialStore(settings, &settings);
+}
+
 QString CredentialStore::fileName() const
 {
     return QFileInfo(m_settings.fileName()).path() + u"/tokens.ini"_s;
@@ -65,15 +72,16 @@ QStringList CredentialStore::keys() const
 
 bool CredentialStore::hasToken(const Connection &connection) const
 {
-    return keys().contains(keyOf(connection));
+    return m_inMemory.contains(keyOf(connection)) || keys().contains(keyOf(connection));
 }
 
 void CredentialStore::read(const Connection &connection, const std::function<void(const Credentials &)> &callback)
 {
-    Credentials credentials;
+    const QString key = keyOf(connection);
+    Credentials credentials = m_inMemory.value(key);
     for (const QString &fingerprint : m_settings.value(certificatesKey).toStringList())
         credentials.certificates.insert(QByteArray::fromHex(fingerprint.toLatin1()));
-    if (!hasToken(connection)) {
+    if (m_inMemory.contains(key) || !keys().contains(key)) {
         callback(credentials);
         return;
     }
@@ -81,17 +89,53 @@ void CredentialStore::read(const Connection &connection, const std::function<voi
     connect(job, &QKeychain::Job::finished, this, [=, this]() mutable {
         credentials.token = job->error() == QKeychain::NoError
             ? job->textData().toUtf8()
-            : QSettings(fileName(), QSettings::IniFormat).value(keyOf(connection)).toByteArray();
+            : QSettings(fileName(), QSettings::IniFormat).value(key).toByteArray();
+        if (m_inMemory.contains(key) || !keys().contains(key)) // Another window was faster.
+            return read(connection, callback);
+        if (const auto login = OpenIdLogin::restore(credentials.token)) {
+            saveRenewals(key, login);
+            return read(connection, callback);
+        }
         callback(credentials);
     });
-    start(*job, keyOf(connection));
+    start(*job, key);
 }
 
-void CredentialStore::saveToken(const Connection &connection, const QByteArray &token)
+void CredentialStore::setToken(const Connection &connection, const Credentials &credentials, bool isRemembered)
 {
     const QString key = keyOf(connection);
-    remove(key); // The previous token may be in the other place.
+    remove(key); // The previous token may be in another place.
+    if (credentials.login)
+        m_settings.setValue(providersKey + key, credentials.login->provider().toList());
+    if (!isRemembered) {
+        m_inMemory.insert(key, credentials);
+        return;
+    }
     m_settings.setValue(withTokenKey, keys() << key);
+    save(key, credentials.login ? credentials.login->save() : credentials.token);
+    if (credentials.login)
+        saveRenewals(key, credentials.login);
+}
+
+OpenIdProvider CredentialStore::lastProvider(const Connection &connection) const
+{
+    return OpenIdProvider::fromList(m_settings.value(providersKey + keyOf(connection)).toStringList());
+}
+
+void CredentialStore::saveRenewals(const QString &key, const std::shared_ptr<OpenIdLogin> &login)
+{
+    m_inMemory.insert(key, {.login = login});
+    connect(login.get(), &OpenIdLogin::tokenReceived, this, [this, key, renewed = login.get()] {
+        if (m_inMemory.value(key).login.get() == renewed && keys().contains(key))
+            save(key, renewed->save());
+    });
+}
+
+void CredentialStore::save(const QString &key, const QByteArray &token)
+{
+    // The user knows already that there is no keyring.
+    if (QSettings(fileName(), QSettings::IniFormat).contains(key) && saveInPrivateFile(fileName(), key, token))
+        return;
     auto *job = new QKeychain::WritePasswordJob(u"nesoi"_s);
     job->setTextData(QString::fromUtf8(token));
     connect(job, &QKeychain::Job::finished, this, [=, this] {
@@ -113,7 +157,7 @@ void CredentialStore::removeToken(const Connection &connection)
 
 void CredentialStore::removeTokensExcept(const QList<Connection> &kept)
 {
-    for (const QString &key : keys()) {
+    for (const QString &key : keys() + m_inMemory.keys()) {
         if (std::ranges::find(kept, key, keyOf) == kept.end())
             remove(key);
     }
@@ -121,6 +165,7 @@ void CredentialStore::removeTokensExcept(const QList<Connection> &kept)
 
 void CredentialStore::remove(const QString &key)
 {
+    m_inMemory.remove(key);
     QStringList others = keys();
     if (others.removeAll(key) == 0)
         return;

@@ -3,39 +3,20 @@
 
 """nesoi login, with the OpenID provider of the npm package oidc-provider."""
 
-import fcntl
 import http.server
 import json
-import os
 import re
 import ssl
 import subprocess
 import threading
 import time
-import urllib.parse
-import urllib.request
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 from contexts import ContextTest
 from patience import eventually
 from processes import LIMIT, Client, clean_environment, free_port
+from provider import confirm_code, provider_command
 from tokens import SHOP, JsonHandler
-
-PACKAGE = "oidc-provider@8.4.7"  # Version 9 does not run on the Node.js 18 of Debian 12.
-
-
-def install_provider() -> Path:
-    """Returns the folder with the modules."""
-    folder = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "nesoi" / PACKAGE.replace("@", "-")
-    folder.mkdir(parents=True, exist_ok=True)
-    with (folder / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if not (folder / "installed").exists():
-            subprocess.run(["npm", "install", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund",
-                            "--no-update-notifier", PACKAGE], check=True)
-            (folder / "installed").touch()
-    return folder / "node_modules"
 
 
 class LoggingIn(ContextTest):
@@ -52,8 +33,8 @@ class LoggingIn(ContextTest):
         self.user(0, "context", "use", "prod")
 
     def start_provider(self, lifetime: int = 3600) -> Client:
-        provider = Client(["node", Path(__file__).with_name("provider.mjs"), install_provider(), str(self.port),
-                           self.certificate, self.key, str(lifetime)], self.folder / "issuer.log", clean_environment())
+        provider = Client(provider_command(self.port, self.certificate, self.key, lifetime),
+                          self.folder / "issuer.log", clean_environment())
         self.addCleanup(provider.kill)
         provider.await_output("listening")
         return provider
@@ -62,19 +43,10 @@ class LoggingIn(ContextTest):
         self.create("ops", "--allow", "/=write", *self.options, "--claim", "groups=ops", "--subject-claim", "email")
 
     def log_in(self, code: int, name: str | None, *options: object) -> str:
-        """Submits the provider's forms as a browser does, or aborts without a name. Returns the output of nesoi."""
+        """Signs in as this person, or aborts without a name. Returns the output of nesoi."""
         client = self.start_client(None, "login", *options, environment=self.environment)
         client.await_output("confirm the code")
-        browser = urllib.request.build_opener(
-            urllib.request.ProxyHandler({}), urllib.request.HTTPCookieProcessor(),
-            urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=self.certificate)))
-        page = browser.open(re.search(r"open (\S+)", client.output())[1], timeout=LIMIT).read().decode()
-        while form := re.search(r'<form[^>]* action="([^"]+)"', page):
-            fields = dict(re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page))
-            fields |= {"login": name, "password": "any"} if name else {"abort": "yes"}
-            page = browser.open(form[1], urllib.parse.urlencode(fields).encode(), LIMIT).read().decode()
-            if not name:
-                break
+        confirm_code(re.search(r"open (\S+)", client.output())[1], self.certificate, name)
         self.assertEqual(client.exit_code(), code, client.output())
         return client.output()
 

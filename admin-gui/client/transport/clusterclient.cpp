@@ -4,7 +4,11 @@
 #include "client/transport/clusterclient.h"
 
 #include "client/transport/clusterparser.h"
+#include "client/transport/openidlogin.h"
 #include "resource/canonicaljson.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
 
 #include <algorithm>
 #include <utility>
@@ -76,7 +80,7 @@ void ClusterClient::connectTo(const QList<NodeAddress> &addresses, const Credent
     m_givenNodes = addresses;
     m_members = members;
     m_chosenNode.reset();
-    m_credentials = credentials;
+    followCredentials(credentials);
     m_status = {};
     m_lastContact = {};
     m_backoff = firstBackoff;
@@ -86,14 +90,31 @@ void ClusterClient::connectTo(const QList<NodeAddress> &addresses, const Credent
     search();
 }
 
-void ClusterClient::connectLike(const ClusterClient &other, const QByteArray &token)
+void ClusterClient::connectLike(const ClusterClient &other, Credentials credentials)
 {
-    connectTo(other.m_givenNodes, {token, other.m_credentials.certificates}, other.m_members);
+    credentials.certificates = other.m_credentials.certificates;
+    connectTo(other.m_givenNodes, credentials, other.m_members);
+}
+
+/// Uses the credentials, and each renewed token of their login. A renewal does not interrupt requests in flight.
+void ClusterClient::followCredentials(const Credentials &credentials)
+{
+    if (m_credentials.login)
+        m_credentials.login->disconnect(this);
+    m_credentials = credentials;
+    if (!m_credentials.login)
+        return;
+    m_credentials.token = m_credentials.login->token();
+    connect(m_credentials.login.get(), &OpenIdLogin::tokenReceived, this, [this] {
+        m_credentials.token = m_credentials.login->token();
+        if (!isOnline())
+            search();
+    });
 }
 
 void ClusterClient::setCredentials(const Credentials &credentials)
 {
-    m_credentials = credentials;
+    followCredentials(credentials);
     if (isOnline())
         searchFrom(m_state.node); // Opens the event stream with them.
     else
@@ -111,7 +132,7 @@ void ClusterClient::disconnectFromCluster()
     leaveEntryNode();
     m_givenNodes.clear();
     m_members = {};
-    m_credentials = {};
+    followCredentials({});
     m_lastContact = {};
     m_status = {};
     Q_EMIT clusterLeft();
@@ -417,7 +438,10 @@ void ClusterClient::followEvents()
               }
               const auto object = parseCanonicalObject(response.body, maxIndexDepth);
               const JsonMember *token = object ? object->find("token") : nullptr;
-              setOwnToken(token ? parseToken(token->text) : std::nullopt);
+              std::optional<Token> own = token ? parseToken(token->text) : std::nullopt;
+              if (own)
+                  own->subject = QJsonDocument::fromJson(token->text).object().value(u"subject").toString().toLatin1();
+              setOwnToken(std::move(own));
               m_isResuming = !m_lastEventId.isEmpty();
               m_feed.open(m_state.node, m_lastEventId);
           });
@@ -425,7 +449,7 @@ void ClusterClient::followEvents()
 
 void ClusterClient::setOwnToken(std::optional<Token> token)
 {
-    if (token != m_ownToken)
+    if (token.value_or(Token()).rules != m_ownToken.value_or(Token()).rules)
         m_lastEventId.clear(); // Other resources are visible now, so everything must be read again.
     m_ownToken = std::move(token);
     Q_EMIT rightsChanged();
@@ -433,7 +457,14 @@ void ClusterClient::setOwnToken(std::optional<Token> token)
 
 bool ClusterClient::mayWrite(const ResourcePath &path) const
 {
-    return !m_isReadOnly && (!m_ownToken || m_ownToken->rules.allows(Right::Write, path.text()));
+    if (m_isReadOnly || !m_ownToken)
+        return !m_isReadOnly;
+    const AccessRules &rules = m_ownToken->rules;
+    if (path.collection() == ResourcePath::policies())
+        return rules.areOfAdministrator();
+    if (path == ResourcePath::secrets())
+        return rules.allowsSomeBelow(path.text(), Right::Store);
+    return rules.allows(path.kind() == ResourceKind::Secret ? Right::Store : Right::Write, path.text());
 }
 
 Readable ClusterClient::readable(QByteArrayView path) const

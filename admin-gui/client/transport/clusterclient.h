@@ -90,8 +90,8 @@ public:
     /// Leaves the current cluster, and looks for one at these addresses. If they fail, tries the members.
     void connectTo(const QList<NodeAddress> &addresses, const Credentials &credentials = {},
                    const KnownMembers &members = {});
-    /// Calls connectTo() for the cluster of a client, which may be this one, with another token.
-    void connectLike(const ClusterClient &other, const QByteArray &token);
+    /// Calls connectTo() for the cluster of a client, which may be this one, with another token or login.
+    void connectLike(const ClusterClient &other, Credentials credentials);
     /// Uses these credentials for the same cluster from now on, and tries again.
     void setCredentials(const Credentials &credentials);
     [[nodiscard]] const Credentials &credentials() const { return m_credentials; }
@@ -158,6 +158,7 @@ private:
         RequestHandle request;
     };
 
+    void followCredentials(const Credentials &credentials);
     void setState(ConnectionState state);
     void search();
     void searchFrom(const NodeAddress &node);

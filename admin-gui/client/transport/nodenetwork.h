@@ -9,14 +9,19 @@
 #include <QSet>
 #include <QSslCertificate>
 
+#include <memory>
+
 namespace nesoi
 {
+
+class OpenIdLogin;
 
 /// How the console identifies itself to a cluster, and which of its certificates it accepts.
 struct Credentials {
     QByteArray token{}; ///< Empty: none.
     /// SHA-256 fingerprints of certificates that the user accepts although they are not valid for this system.
     QSet<QByteArray> certificates{};
+    std::shared_ptr<OpenIdLogin> login{}; ///< If there is one, ClusterClient takes the token from it.
 
     bool operator==(const Credentials &) const = default;
 };
