@@ -8,7 +8,9 @@
 #include "charts/plots/timeplot.h"
 #include "charts/plots/timeplots.h"
 #include "client/catalog/catalog.h"
+#include "client/catalog/statuswatch.h"
 #include "client/transport/clusterclient.h"
+#include "consolefixture.h"
 #include "editor/pane/codepane.h"
 #include "loopwatch.h"
 #include "manyresources.h"
@@ -130,6 +132,25 @@ void measureBurst()
     waitUntil([&] { return catalog.applications().size() == count; });
     writer.get();
     report("20,000 changes hold up the event loop for at most, ms of CPU", 25, loop.longestMs());
+}
+
+void measureStatus()
+{
+    constexpr int count = AttentionReport::maxEntries;
+    ConsoleFixture fixture;
+    const QByteArray host = hostBody("h", R"(, "ttl": 0.2)");
+    const auto service = [&host](int number) {
+        return TestResource{"/srv/s" + QByteArray::number(number) + "/h", host};
+    };
+    require(fixture.startNodes(1) && putMany(fixture.node(0).port(), count - 1, service) && fixture.connect(),
+            "The node could not be filled.");
+    const AttentionReport &status = StatusWatch::of(fixture.console().client()).report();
+    waitUntil([&] { return status.entries.size() == count - 1; });
+    const LoopWatch loop;
+    require(fixture.put("/srv/last/h", host), "The node has refused a write.");
+    waitUntil([&] { return status.entries.size() == count; });
+    QTest::qWait(100); // The overview lays out its list and paints it.
+    report("a change among 10,000 problems holds up the event loop for at most, ms of CPU", 50, loop.longestMs());
 }
 
 void measureConnecting()
@@ -268,6 +289,7 @@ int main(int argc, char **argv)
         measurePlots();
         measureHighDpiPlots();
         measureLongLine();
+        measureStatus(); // Comes last, because it changes the style and the timeouts of all clients.
     } catch (const std::runtime_error &error) {
         std::fprintf(stderr, "bench-console-parts: %s\n", error.what());
         return 2;

@@ -636,57 +636,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::ChangeModel</name>
-    <message>
-        <source>When</source>
-        <extracomment>Title of a column: when something changed.</extracomment>
-        <translation>Wann</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <extracomment>Title of a column: what happened to a resource (&quot;created&quot;).</extracomment>
-        <translation>Was</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of the resource that changed (&quot;/app/shop&quot;).</extracomment>
-        <translation>Ressource</translation>
-    </message>
-    <message>
-        <source>created</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>angelegt</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <extracomment>What happened to a resource: its content was changed.</extracomment>
-        <translation>geändert</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>gelöscht</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
-        <translation>abgelaufen</translation>
-    </message>
-    <message>
-        <source>came back</source>
-        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
-        <translation>wieder da</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, and %Ln more change(s) of hosts</source>
-        <extracomment>%1: path of a host.</extracomment>
-        <translation>
-            <numerusform>%1 und %Ln weitere Änderung an Hosts</numerusform>
-            <numerusform>%1 und %Ln weitere Änderungen an Hosts</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
         <source>Key, such as pool.max</source>
@@ -2361,168 +2310,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::HealthSummary</name>
-    <message>
-        <source>All is well.</source>
-        <translation>Alles in Ordnung.</translation>
-    </message>
-    <message>
-        <source>Cannot reach any node. The console keeps trying.</source>
-        <translation>Kein Knoten ist erreichbar. Die Konsole versucht es weiter.</translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
-        <translation>Es ist kein Leader gewählt. Bis es einen gibt, werden keine Web-Hooks aufgerufen.</translation>
-    </message>
-    <message>
-        <source>%1 is dead.</source>
-        <comment>a member</comment>
-        <translation>%1 ist ausgefallen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are dead: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln Knoten ist ausgefallen: %1</numerusform>
-            <numerusform>%Ln Knoten sind ausgefallen: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is suspect: it has been silent for longer than usual.</source>
-        <comment>a member</comment>
-        <translation>%1 ist verdächtig: es hat sich ungewöhnlich lange nicht gemeldet.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln Knoten ist verdächtig, er hat sich ungewöhnlich lange nicht gemeldet: %1</numerusform>
-            <numerusform>%Ln Knoten sind verdächtig, sie haben sich ungewöhnlich lange nicht gemeldet: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s fast.</source>
-        <translation>Die Uhr von %1 geht %2 s vor.</translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s slow.</source>
-        <translation>Die Uhr von %1 geht %2 s nach.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>Die Uhr von %Ln Knoten geht mehr als eine Sekunde falsch: %1</numerusform>
-            <numerusform>Die Uhren von %Ln Knoten gehen mehr als eine Sekunde falsch: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 cannot write to its disk. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 kann nicht auf seinen Datenträger schreiben. Siehe das Log dort.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) cannot write to their disks: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%n Knoten kann nicht auf seinen Datenträger schreiben: %1</numerusform>
-            <numerusform>%n Knoten können nicht auf ihre Datenträger schreiben: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
-        <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 liegt zurück: Der letzte Abgleich mit einem anderen Knoten begann vor %2 s.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
-        <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>Es ist nicht bekannt, ob %1 aktuell ist: Seit dem Start ist kein Abgleich mit einem anderen Knoten fertig geworden.</translation>
-    </message>
-    <message numerus="yes">
-        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>Es ist nicht bekannt, ob %Ln Knoten aktuell ist: %1</numerusform>
-            <numerusform>Es ist nicht bekannt, ob %Ln Knoten aktuell sind: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln Knoten liegt zurück, letzter Abgleich vor mehr als einer Minute: %1</numerusform>
-            <numerusform>%Ln Knoten liegen zurück, letzter Abgleich vor mehr als einer Minute: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
-        <translation>Der Cluster ist offen: Wer einen Knoten erreicht, darf alles lesen und ändern.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
-        <translation>
-            <numerusform>%Ln Web-Hook schlägt fehl: sein Empfänger nimmt keine Benachrichtigungen an.</numerusform>
-            <numerusform>%Ln Web-Hooks schlagen fehl: ihre Empfänger nehmen keine Benachrichtigungen an.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln host(s) expired: they missed their heartbeats.</source>
-        <translation>
-            <numerusform>%Ln Host ist abgelaufen: seine Heartbeats sind ausgeblieben.</numerusform>
-            <numerusform>%Ln Hosts sind abgelaufen: ihre Heartbeats sind ausgeblieben.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
-        <comment>a member</comment>
-        <translation>%1 ist von der Mehrheit der Knoten abgeschnitten. Seine Daten sind möglicherweise veraltet.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are cut off from the majority: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln Knoten ist von der Mehrheit abgeschnitten: %1</numerusform>
-            <numerusform>%Ln Knoten sind von der Mehrheit abgeschnitten: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 has not finished any backup. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 hat noch kein Backup abgeschlossen. Siehe das Log dort.</translation>
-    </message>
-    <message>
-        <source>The last backup of %1 is old (%2). See its log.</source>
-        <translation>Das letzte Backup von %1 ist alt (%2). Siehe das Log dort.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) have no recent backup: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln Knoten hat kein aktuelles Backup: %1</numerusform>
-            <numerusform>%Ln Knoten haben kein aktuelles Backup: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes run different releases: %1. Finish the upgrade.</source>
-        <extracomment>%1 is a list of software versions</extracomment>
-        <translation>Die Knoten laufen mit verschiedenen Versionen: %1. Schließen Sie das Upgrade ab.</translation>
-    </message>
-    <message>
-        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
-        <translation>Ihr Token darf nicht alles lesen, deshalb werden hier möglicherweise nicht alle Probleme angezeigt. Verwenden Sie ein anderes Token.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % von --max-storage sind belegt. Schreibzugriffe über die Grenze hinaus werden abgelehnt.</translation>
-    </message>
-    <message>
-        <source>The cluster needs a valid token. Sign in.</source>
-        <translation>Der Cluster verlangt ein gültiges Token. Melden Sie sich an.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -3135,14 +2922,30 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::IssueButton</name>
+    <name>nesoi::InstancesLine</name>
     <message>
-        <source>Critical</source>
-        <translation>Kritisch</translation>
+        <source>No instance reports that it uses this application.</source>
+        <translation>Keine Instanz meldet, dass sie diese Anwendung verwendet.</translation>
     </message>
     <message>
-        <source>Warning</source>
-        <translation>Warnung</translation>
+        <source>Saved version: %1 of %2 instances use it</source>
+        <translation>Gespeicherte Version: auf %1 von %2 Instanzen in Gebrauch</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln refused</source>
+        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, von %Ln abgelehnt</numerusform>
+            <numerusform>%1, von %Ln abgelehnt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln in a rollout</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln in einem Rollout</numerusform>
+            <numerusform>%1, %Ln in einem Rollout</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3328,34 +3131,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::MapLegend</name>
-    <message>
-        <source>Phi</source>
-        <extracomment>Above a colour scale. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
-        <source>0, normal</source>
-        <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, normal</translation>
-    </message>
-    <message>
-        <source>8, alarm</source>
-        <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
-        <translation>8, Alarm</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::MemberCard</name>
     <message>
         <source>Id</source>
         <extracomment>Of a member: 16 hexadecimal digits</extracomment>
         <translation>Id</translation>
-    </message>
-    <message>
-        <source>Phi</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Phi</translation>
     </message>
     <message>
         <source>Clock offset</source>
@@ -3384,14 +3164,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
         <translation>Abgleich</translation>
     </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Of a member: how likely it is that it has failed</extracomment>
+        <translation>Verdacht</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MemberDetail</name>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Suspicion level of a cluster member. %1 is a number.</extracomment>
-        <translation>Phi %1</translation>
-    </message>
     <message>
         <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
@@ -3471,11 +3251,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Zustand</translation>
     </message>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a column: how likely it is that a member has failed; the Greek letter φ.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>Clock</source>
         <extracomment>Title of a column: how far a member&apos;s clock is ahead.</extracomment>
         <translation>Uhr</translation>
@@ -3528,6 +3303,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compared</source>
         <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
         <translation>Abgleich</translation>
+    </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
+        <translation>Verdacht</translation>
     </message>
 </context>
 <context>
@@ -3621,11 +3401,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln Tag</numerusform>
             <numerusform>%Ln Tagen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Of a member of the cluster; %1 is a number</extracomment>
-        <translation>Phi %1</translation>
     </message>
     <message>
         <source>lags by %1 s</source>
@@ -3825,35 +3600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::NodeHints</name>
-    <message>
-        <source>The node cannot write to its disk. See its log.</source>
-        <translation>Der Knoten kann nicht auf seinen Datenträger schreiben: siehe sein Log.</translation>
-    </message>
-    <message>
-        <source>The disk is nearly full: only %1 is free.</source>
-        <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
-        <translation>Der Datenträger ist fast voll: %1 sind frei.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % von --max-storage sind belegt.</translation>
-    </message>
-    <message>
-        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
-        <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
-        <translation>Der Speicherbedarf wächst stetig: von %1 auf %2 in den letzten Minuten.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
-        <translation>
-            <numerusform>%Ln Anfrage ist in der letzten Minute fehlgeschlagen (5xx): siehe das Log des Knotens.</numerusform>
-            <numerusform>%Ln Anfragen sind in der letzten Minute fehlgeschlagen (5xx): siehe das Log des Knotens.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::NodePlots</name>
     <message>
         <source>Memory in MB</source>
@@ -3967,11 +3713,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>%1 per second</source>
-        <extracomment>Rate of changes in the whole cluster. %1 is a number.</extracomment>
-        <translation>%1 pro Sekunde</translation>
-    </message>
-    <message>
         <source>Copied. Paste it into a terminal.</source>
         <translation>Kopiert. Fügen Sie es in ein Terminal ein.</translation>
     </message>
@@ -3982,110 +3723,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Cluster “%1”, through %2</source>
+        <extracomment>%1 is the name of a cluster, %2 the address of the node to which the console is connected.</extracomment>
         <translation>Cluster „%1“, über %2</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <extracomment>Heading of the list of problems in the cluster.</extracomment>
-        <translation>Zustand</translation>
     </message>
     <message>
         <source>Recent changes</source>
         <translation>Letzte Änderungen</translation>
     </message>
-    <message>
-        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
-        <translation>Seit Sie verbunden sind, hat sich nichts geändert. Was sich ändert, auf welchem Knoten auch immer, erscheint hier.</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Heading of a small map of the cluster.</extracomment>
-        <translation>Karte</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::OverviewTiles</name>
-    <message>
-        <source>so far</source>
-        <comment>a number that still grows</comment>
-        <translation>bisher</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Anwendungen</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>Dienste</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Knoten</translation>
-    </message>
     <message numerus="yes">
-        <source>%Ln dead</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that are dead.</extracomment>
+        <source>%Ln application(s)</source>
         <translation>
-            <numerusform>%Ln ausgefallen</numerusform>
-            <numerusform>%Ln ausgefallen</numerusform>
+            <numerusform>%Ln Anwendung</numerusform>
+            <numerusform>%Ln Anwendungen</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln suspect</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that have been silent for longer than usual.</extracomment>
+        <source>%Ln service(s)</source>
         <translation>
-            <numerusform>%Ln verdächtig</numerusform>
-            <numerusform>%Ln verdächtig</numerusform>
+            <numerusform>%Ln Dienst</numerusform>
+            <numerusform>%Ln Dienste</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>all alive</source>
-        <extracomment>State of the cluster&apos;s members, or of the hosts of services.</extracomment>
-        <translation>alle aktiv</translation>
-    </message>
-    <message>
-        <source>Hosts</source>
-        <extracomment>The hosts on which services run.</extracomment>
-        <translation>Hosts</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln expired</source>
-        <comment>hosts</comment>
-        <extracomment>Number of hosts of services that were not refreshed in time.</extracomment>
+        <source>%Ln host(s)</source>
         <translation>
-            <numerusform>%Ln abgelaufen</numerusform>
-            <numerusform>%Ln abgelaufen</numerusform>
+            <numerusform>%Ln Host</numerusform>
+            <numerusform>%Ln Hosts</numerusform>
         </translation>
     </message>
     <message>
-        <source>Web-hooks</source>
-        <translation>Web-Hooks</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln failing</source>
-        <comment>web-hooks</comment>
-        <extracomment>Number of web-hooks whose last deliveries have failed.</extracomment>
-        <translation>
-            <numerusform>%Ln schlägt fehl</numerusform>
-            <numerusform>%Ln schlagen fehl</numerusform>
-        </translation>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>Der Cluster verlangt ein gültiges Token. Melden Sie sich an.</translation>
     </message>
     <message>
-        <source>none failing</source>
-        <extracomment>State of the web-hooks.</extracomment>
-        <translation>keiner schlägt fehl</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>Kein Knoten ist erreichbar. Die Konsole versucht es weiter.</translation>
     </message>
     <message>
-        <source>no permission</source>
-        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
-        <translation>keine Berechtigung</translation>
-    </message>
-    <message>
-        <source>partial count</source>
-        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
-        <translation>nur ein Teil</translation>
+        <source>Problems and rollouts</source>
+        <translation>Probleme und Rollouts</translation>
     </message>
 </context>
 <context>
@@ -5852,22 +5528,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Title of a column: when a host of the service was last changed.</extracomment>
         <translation>Aktualisiert</translation>
     </message>
-    <message>
-        <source>All hosts are alive</source>
-        <translation>Alle Hosts sind aktiv</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %Ln host(s) expired</source>
-        <extracomment>%1: number of hosts whose last heartbeat is longer ago than their lifetime (TTL). %n: number of all hosts of the service.</extracomment>
-        <translation>
-            <numerusform>%1 von %Ln Host abgelaufen</numerusform>
-            <numerusform>%1 von %Ln Hosts abgelaufen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All hosts have expired</source>
-        <translation>Alle Hosts sind abgelaufen</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln out of service</source>
         <comment>hosts</comment>
@@ -6110,6 +5770,310 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StatusList</name>
+    <message>
+        <source>Critical</source>
+        <translation>Kritisch</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warnung</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>Information</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusTexts</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>No host is usable (expired: %1, out of service: %2).</source>
+        <translation>Kein Host ist nutzbar (abgelaufen: %1, außer Betrieb: %2).</translation>
+    </message>
+    <message>
+        <source>Start an instance, or put a host back into service.</source>
+        <translation>Starten Sie eine Instanz, oder nehmen Sie einen Host wieder in Betrieb.</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <extracomment>State of a service that has no usable host.</extracomment>
+        <translation>ausgefallen</translation>
+    </message>
+    <message>
+        <source>The last instance of the service is gone.</source>
+        <translation>Die letzte Instanz des Dienstes ist verschwunden.</translation>
+    </message>
+    <message>
+        <source>Start an instance if the service is still needed.</source>
+        <translation>Starten Sie eine Instanz, wenn der Dienst noch gebraucht wird.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) expired.</source>
+        <translation>
+            <numerusform>%1 von %Ln Host abgelaufen.</numerusform>
+            <numerusform>%1 von %Ln Hosts abgelaufen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restart their programs, or delete the hosts that are gone for good.</source>
+        <translation>Starten Sie deren Programme neu, oder löschen Sie die Hosts, die es nicht mehr gibt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln delivery attempt(s) failed.</source>
+        <translation>
+            <numerusform>%Ln Zustellversuch ist fehlgeschlagen.</numerusform>
+            <numerusform>%Ln Zustellversuche sind fehlgeschlagen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See its deliveries for the cause, and check the receiver.</source>
+        <translation>Die Zustellungen nennen die Ursache. Prüfen Sie den Empfänger.</translation>
+    </message>
+    <message>
+        <source>The token expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Das Token ist am %1 abgelaufen.</translation>
+    </message>
+    <message>
+        <source>The token expires on %1.</source>
+        <translation>Das Token läuft am %1 ab.</translation>
+    </message>
+    <message>
+        <source>Extend or replace the token, or delete it if it is no longer used.</source>
+        <translation>Verlängern oder ersetzen Sie das Token, oder löschen Sie es, wenn es nicht mehr verwendet wird.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln instance(s) refused the current version.</source>
+        <translation>
+            <numerusform>%1 von %Ln Instanz hat die aktuelle Version abgelehnt.</numerusform>
+            <numerusform>Die aktuelle Version wurde von %1 der %Ln Instanzen abgelehnt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct the configuration, or undo the change.</source>
+        <translation>Korrigieren Sie die Konfiguration, oder machen Sie die Änderung rückgängig.</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>abgelehnt</translation>
+    </message>
+    <message numerus="yes">
+        <source>An outdated version runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>Auf %1 von %Ln Instanz läuft eine veraltete Version.</numerusform>
+            <numerusform>Auf %1 von %Ln Instanzen läuft eine veraltete Version.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See the logs of these instances.</source>
+        <translation>Sehen Sie in den Logs dieser Instanzen nach.</translation>
+    </message>
+    <message>
+        <source>old version</source>
+        <translation>alte Version</translation>
+    </message>
+    <message>
+        <source>A rollout is in step %1 of %2.</source>
+        <translation>Ein Rollout ist in Schritt %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Follow its progress, or abort it.</source>
+        <translation>Verfolgen Sie den Rollout, oder brechen Sie ihn ab.</translation>
+    </message>
+    <message>
+        <source>rolling out</source>
+        <translation>Rollout läuft</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting for approval (%1 of %2).</source>
+        <translation>Ein Rollout wartet auf Freigabe (%1 von %2).</translation>
+    </message>
+    <message>
+        <source>Review the difference, then approve or reject it.</source>
+        <translation>Prüfen Sie den Unterschied, und geben Sie ihn frei oder lehnen Sie ihn ab.</translation>
+    </message>
+    <message>
+        <source>needs approval</source>
+        <translation>Freigabe nötig</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting to start.</source>
+        <translation>Ein Rollout wartet auf seinen Start.</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>wartet</translation>
+    </message>
+    <message>
+        <source>The rollout was rolled back.</source>
+        <translation>Der Rollout wurde zurückgerollt.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, and roll the change out again.</source>
+        <translation>Beheben Sie die Ursache, und rollen Sie die Änderung erneut aus.</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>zurückgerollt</translation>
+    </message>
+    <message>
+        <source>An emergency write bypassed the policy.</source>
+        <translation>Eine Notfalländerung hat die Richtlinie umgangen.</translation>
+    </message>
+    <message>
+        <source>Review the change in the history.</source>
+        <translation>Prüfen Sie die Änderung im Verlauf.</translation>
+    </message>
+    <message>
+        <source>emergency</source>
+        <translation>Notfall</translation>
+    </message>
+    <message>
+        <source>Check that the nodes are running and can reach each other.</source>
+        <translation>Prüfen Sie, ob die Knoten laufen und einander erreichen.</translation>
+    </message>
+    <message>
+        <source>Check the free disk space and the node&apos;s log.</source>
+        <translation>Prüfen Sie den freien Speicherplatz und das Log des Knotens.</translation>
+    </message>
+    <message>
+        <source>The node is dead.</source>
+        <translation>Der Knoten ist ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Start it again, or remove it from the cluster.</source>
+        <translation>Starten Sie ihn neu, oder entfernen Sie ihn aus dem Cluster.</translation>
+    </message>
+    <message>
+        <source>The node has been silent for longer than usual.</source>
+        <translation>Der Knoten hat sich länger als üblich nicht gemeldet.</translation>
+    </message>
+    <message>
+        <source>The node is cut off from the majority.</source>
+        <translation>Der Knoten ist von der Mehrheit abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>The node may lack recent changes.</source>
+        <translation>Dem Knoten fehlen möglicherweise neuere Änderungen.</translation>
+    </message>
+    <message>
+        <source>There is no leader, so web-hooks and rollouts are paused.</source>
+        <translation>Es gibt keinen Leader, daher pausieren Web-Hooks und Rollouts.</translation>
+    </message>
+    <message>
+        <source>The node cannot write to its disk.</source>
+        <translation>Der Knoten kann nicht auf seinen Datenträger schreiben.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s disk is nearly full.</source>
+        <translation>Der Datenträger des Knotens ist fast voll.</translation>
+    </message>
+    <message>
+        <source>The last backup has failed or is too old.</source>
+        <translation>Das letzte Backup ist fehlgeschlagen oder zu alt.</translation>
+    </message>
+    <message>
+        <source>The data uses more than 80 % of --max-storage.</source>
+        <translation>Die Daten belegen mehr als 80 % von --max-storage.</translation>
+    </message>
+    <message>
+        <source>Delete data, or raise the limit.</source>
+        <translation>Löschen Sie Daten, oder erhöhen Sie die Grenze.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is wrong.</source>
+        <translation>Die Uhr des Knotens geht falsch.</translation>
+    </message>
+    <message>
+        <source>Synchronize the clocks with NTP.</source>
+        <translation>Synchronisieren Sie die Uhren mit NTP.</translation>
+    </message>
+    <message>
+        <source>The node lacks a key that secrets are encrypted with.</source>
+        <translation>Dem Knoten fehlt ein Schlüssel, mit dem Geheimnisse verschlüsselt sind.</translation>
+    </message>
+    <message>
+        <source>Give all nodes the same keys.</source>
+        <translation>Geben Sie allen Knoten dieselben Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The certificate expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Das Zertifikat ist am %1 abgelaufen.</translation>
+    </message>
+    <message>
+        <source>The certificate expires on %1.</source>
+        <translation>Das Zertifikat läuft am %1 ab.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate.</source>
+        <translation>Erneuern Sie das Zertifikat.</translation>
+    </message>
+    <message>
+        <source>The nodes run different releases: %1.</source>
+        <translation>Die Knoten laufen mit verschiedenen Versionen: %1.</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade.</source>
+        <translation>Schließen Sie das Upgrade ab.</translation>
+    </message>
+    <message>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
+        <translation>Der Cluster ist offen: Wer einen Knoten erreicht, darf alles lesen und ändern.</translation>
+    </message>
+    <message>
+        <source>Give the nodes a cluster key.</source>
+        <translation>Geben Sie den Knoten einen Cluster-Schlüssel.</translation>
+    </message>
+    <message>
+        <source>All is well.</source>
+        <translation>Alles in Ordnung.</translation>
+    </message>
+    <message>
+        <source>Waiting for the current status…</source>
+        <translation>Warten auf den aktuellen Status…</translation>
+    </message>
+    <message>
+        <source>The status could not be read. %1</source>
+        <translation>Der Status konnte nicht gelesen werden. %1</translation>
+    </message>
+    <message>
+        <source>This node is too old to report problems. Upgrade it to release 0.3.0 or later.</source>
+        <translation>Dieser Knoten ist zu alt, um Probleme zu melden. Aktualisieren Sie ihn auf Version 0.3.0 oder neuer.</translation>
+    </message>
+    <message>
+        <source>The status is incomplete. %1</source>
+        <translation>Der Status ist unvollständig. %1</translation>
+    </message>
+    <message>
+        <source>Your token does not have permission to read everything.</source>
+        <translation>Ihr Token ist nicht berechtigt, alles zu lesen.</translation>
+    </message>
+    <message>
+        <source>Only the most severe entries are shown.</source>
+        <translation>Nur die schwerwiegendsten Einträge werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>Without a leader, the state of web-hooks is unknown.</source>
+        <translation>Ohne Leader ist der Zustand der Web-Hooks unbekannt.</translation>
+    </message>
+    <message>
+        <source>A node has not reported its state.</source>
+        <translation>Ein Knoten hat seinen Zustand nicht gemeldet.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusWatch</name>
+    <message>
+        <source>The response of the node is invalid.</source>
+        <translation>Die Antwort des Knotens ist ungültig.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6175,11 +6139,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::TimePlots</name>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1: wohl ausgefallen</translation>
@@ -6198,6 +6157,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Seconds since the last comparison</source>
         <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
         <translation>Sekunden seit dem letzten Abgleich</translation>
+    </message>
+    <message>
+        <source>Suspicion of failure (phi)</source>
+        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
+        <translation>Ausfallverdacht (Phi)</translation>
     </message>
 </context>
 <context>
@@ -6549,6 +6513,31 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a rollout has failed.</extracomment>
         <translation>Ursache</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>angelegt</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <extracomment>What happened to a resource: its content was changed.</extracomment>
+        <translation>geändert</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>gelöscht</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
+        <translation>abgelaufen</translation>
+    </message>
+    <message>
+        <source>came back</source>
+        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
+        <translation>wieder da</translation>
     </message>
 </context>
 <context>

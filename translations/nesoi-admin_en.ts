@@ -636,57 +636,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::ChangeModel</name>
-    <message>
-        <source>When</source>
-        <extracomment>Title of a column: when something changed.</extracomment>
-        <translation>When</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <extracomment>Title of a column: what happened to a resource (&quot;created&quot;).</extracomment>
-        <translation>What</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of the resource that changed (&quot;/app/shop&quot;).</extracomment>
-        <translation>Resource</translation>
-    </message>
-    <message>
-        <source>created</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>created</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <extracomment>What happened to a resource: its content was changed.</extracomment>
-        <translation>changed</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>deleted</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
-        <translation>expired</translation>
-    </message>
-    <message>
-        <source>came back</source>
-        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
-        <translation>came back</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, and %Ln more change(s) of hosts</source>
-        <extracomment>%1: path of a host.</extracomment>
-        <translation>
-            <numerusform>%1, and %Ln more change of a host</numerusform>
-            <numerusform>%1, and %Ln more changes of hosts</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
         <source>Key, such as pool.max</source>
@@ -2361,168 +2310,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::HealthSummary</name>
-    <message>
-        <source>All is well.</source>
-        <translation>All is well.</translation>
-    </message>
-    <message>
-        <source>Cannot reach any node. The console keeps trying.</source>
-        <translation>Cannot reach any node. The console keeps trying.</translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
-        <translation>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</translation>
-    </message>
-    <message>
-        <source>%1 is dead.</source>
-        <comment>a member</comment>
-        <translation>%1 is dead.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are dead: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln node is dead: %1</numerusform>
-            <numerusform>%Ln nodes are dead: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is suspect: it has been silent for longer than usual.</source>
-        <comment>a member</comment>
-        <translation>%1 is suspect: it has been silent for longer than usual.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln node is suspect, because it has been silent for longer than usual: %1</numerusform>
-            <numerusform>%Ln nodes are suspect, because they have been silent for longer than usual: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s fast.</source>
-        <translation>The clock of %1 is %2 s fast.</translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s slow.</source>
-        <translation>The clock of %1 is %2 s slow.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>The clock of %Ln node is off by more than a second: %1</numerusform>
-            <numerusform>The clocks of %Ln nodes are off by more than a second: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 cannot write to its disk. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 cannot write to its disk. See its log.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) cannot write to their disks: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%n node cannot write to its disk: %1</numerusform>
-            <numerusform>%n nodes cannot write to their disks: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
-        <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 is lagging: its last comparison with another node began %2 s ago.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
-        <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</translation>
-    </message>
-    <message numerus="yes">
-        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>It is unknown whether %Ln node is up to date: %1</numerusform>
-            <numerusform>It is unknown whether %Ln nodes are up to date: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln node is lagging, and last compared its data more than a minute ago: %1</numerusform>
-            <numerusform>%Ln nodes are lagging, and last compared their data more than a minute ago: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
-        <translation>The cluster is open: anyone who can reach a node can read and change everything.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
-        <translation>
-            <numerusform>%Ln web-hook is failing: its receiver does not accept notifications.</numerusform>
-            <numerusform>%Ln web-hooks are failing: their receivers do not accept notifications.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln host(s) expired: they missed their heartbeats.</source>
-        <translation>
-            <numerusform>%Ln host expired: it missed its heartbeats.</numerusform>
-            <numerusform>%Ln hosts expired: they missed their heartbeats.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
-        <comment>a member</comment>
-        <translation>%1 is cut off from the majority of the nodes. Its data may be out of date.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are cut off from the majority: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln node is cut off from the majority: %1</numerusform>
-            <numerusform>%Ln nodes are cut off from the majority: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 has not finished any backup. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 has not finished any backup. See its log.</translation>
-    </message>
-    <message>
-        <source>The last backup of %1 is old (%2). See its log.</source>
-        <translation>The last backup of %1 is old (%2). See its log.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) have no recent backup: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln node has no recent backup: %1</numerusform>
-            <numerusform>%Ln nodes have no recent backup: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes run different releases: %1. Finish the upgrade.</source>
-        <extracomment>%1 is a list of software versions</extracomment>
-        <translation>The nodes run different releases: %1. Finish the upgrade.</translation>
-    </message>
-    <message>
-        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
-        <translation>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % of --max-storage is used. Writes that exceed the limit are refused.</translation>
-    </message>
-    <message>
-        <source>The cluster needs a valid token. Sign in.</source>
-        <translation>The cluster needs a valid token. Sign in.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -3135,14 +2922,30 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::IssueButton</name>
+    <name>nesoi::InstancesLine</name>
     <message>
-        <source>Critical</source>
-        <translation>Critical</translation>
+        <source>No instance reports that it uses this application.</source>
+        <translation>No instance reports that it uses this application.</translation>
     </message>
     <message>
-        <source>Warning</source>
-        <translation>Warning</translation>
+        <source>Saved version: %1 of %2 instances use it</source>
+        <translation>Saved version: %1 of %2 instances use it</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln refused</source>
+        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln refused</numerusform>
+            <numerusform>%1, %Ln refused</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln in a rollout</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln in a rollout</numerusform>
+            <numerusform>%1, %Ln in a rollout</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3328,34 +3131,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::MapLegend</name>
-    <message>
-        <source>Phi</source>
-        <extracomment>Above a colour scale. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
-        <source>0, normal</source>
-        <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, normal</translation>
-    </message>
-    <message>
-        <source>8, alarm</source>
-        <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
-        <translation>8, alarm</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::MemberCard</name>
     <message>
         <source>Id</source>
         <extracomment>Of a member: 16 hexadecimal digits</extracomment>
         <translation>Id</translation>
-    </message>
-    <message>
-        <source>Phi</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Phi</translation>
     </message>
     <message>
         <source>Clock offset</source>
@@ -3384,14 +3164,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
         <translation>Compared</translation>
     </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Of a member: how likely it is that it has failed</extracomment>
+        <translation>Suspicion</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MemberDetail</name>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Suspicion level of a cluster member. %1 is a number.</extracomment>
-        <translation>phi %1</translation>
-    </message>
     <message>
         <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
@@ -3471,11 +3251,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>State</translation>
     </message>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a column: how likely it is that a member has failed; the Greek letter φ.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>Clock</source>
         <extracomment>Title of a column: how far a member&apos;s clock is ahead.</extracomment>
         <translation>Clock</translation>
@@ -3528,6 +3303,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compared</source>
         <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
         <translation>Compared</translation>
+    </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
+        <translation>Suspicion</translation>
     </message>
 </context>
 <context>
@@ -3621,11 +3401,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln day</numerusform>
             <numerusform>%Ln days</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Of a member of the cluster; %1 is a number</extracomment>
-        <translation>phi %1</translation>
     </message>
     <message>
         <source>lags by %1 s</source>
@@ -3825,35 +3600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::NodeHints</name>
-    <message>
-        <source>The node cannot write to its disk. See its log.</source>
-        <translation>The node cannot write to its disk. See its log.</translation>
-    </message>
-    <message>
-        <source>The disk is nearly full: only %1 is free.</source>
-        <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
-        <translation>The disk is nearly full: only %1 is free.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % of --max-storage is used.</translation>
-    </message>
-    <message>
-        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
-        <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
-        <translation>Memory use is growing steadily: from %1 to %2 in the last few minutes.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
-        <translation>
-            <numerusform>%Ln request failed in the last minute (5xx). See the node&apos;s log.</numerusform>
-            <numerusform>%Ln requests failed in the last minute (5xx). See the node&apos;s log.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::NodePlots</name>
     <message>
         <source>Memory in MB</source>
@@ -3967,11 +3713,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>%1 per second</source>
-        <extracomment>Rate of changes in the whole cluster. %1 is a number.</extracomment>
-        <translation>%1 per second</translation>
-    </message>
-    <message>
         <source>Copied. Paste it into a terminal.</source>
         <translation>Copied. Paste it into a terminal.</translation>
     </message>
@@ -3982,110 +3723,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Cluster “%1”, through %2</source>
+        <extracomment>%1 is the name of a cluster, %2 the address of the node to which the console is connected.</extracomment>
         <translation>Cluster “%1”, through %2</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <extracomment>Heading of the list of problems in the cluster.</extracomment>
-        <translation>Health</translation>
     </message>
     <message>
         <source>Recent changes</source>
         <translation>Recent changes</translation>
     </message>
-    <message>
-        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
-        <translation>Nothing has changed since you connected. Changes made on any node appear here.</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Heading of a small map of the cluster.</extracomment>
-        <translation>Map</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::OverviewTiles</name>
-    <message>
-        <source>so far</source>
-        <comment>a number that still grows</comment>
-        <translation>so far</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Applications</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>Services</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodes</translation>
-    </message>
     <message numerus="yes">
-        <source>%Ln dead</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that are dead.</extracomment>
+        <source>%Ln application(s)</source>
         <translation>
-            <numerusform>%Ln dead</numerusform>
-            <numerusform>%Ln dead</numerusform>
+            <numerusform>%Ln application</numerusform>
+            <numerusform>%Ln applications</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln suspect</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that have been silent for longer than usual.</extracomment>
+        <source>%Ln service(s)</source>
         <translation>
-            <numerusform>%Ln suspect</numerusform>
-            <numerusform>%Ln suspect</numerusform>
+            <numerusform>%Ln service</numerusform>
+            <numerusform>%Ln services</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>all alive</source>
-        <extracomment>State of the cluster&apos;s members, or of the hosts of services.</extracomment>
-        <translation>all alive</translation>
-    </message>
-    <message>
-        <source>Hosts</source>
-        <extracomment>The hosts on which services run.</extracomment>
-        <translation>Hosts</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln expired</source>
-        <comment>hosts</comment>
-        <extracomment>Number of hosts of services that were not refreshed in time.</extracomment>
+        <source>%Ln host(s)</source>
         <translation>
-            <numerusform>%Ln expired</numerusform>
-            <numerusform>%Ln expired</numerusform>
+            <numerusform>%Ln host</numerusform>
+            <numerusform>%Ln hosts</numerusform>
         </translation>
     </message>
     <message>
-        <source>Web-hooks</source>
-        <translation>Web-hooks</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln failing</source>
-        <comment>web-hooks</comment>
-        <extracomment>Number of web-hooks whose last deliveries have failed.</extracomment>
-        <translation>
-            <numerusform>%Ln failing</numerusform>
-            <numerusform>%Ln failing</numerusform>
-        </translation>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>The cluster needs a valid token. Sign in.</translation>
     </message>
     <message>
-        <source>none failing</source>
-        <extracomment>State of the web-hooks.</extracomment>
-        <translation>none failing</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>Cannot reach any node. The console keeps trying.</translation>
     </message>
     <message>
-        <source>no permission</source>
-        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
-        <translation>no permission</translation>
-    </message>
-    <message>
-        <source>partial count</source>
-        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
-        <translation>partial count</translation>
+        <source>Problems and rollouts</source>
+        <translation>Problems and rollouts</translation>
     </message>
 </context>
 <context>
@@ -5852,22 +5528,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Title of a column: when a host of the service was last changed.</extracomment>
         <translation>Updated</translation>
     </message>
-    <message>
-        <source>All hosts are alive</source>
-        <translation>All hosts are alive</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %Ln host(s) expired</source>
-        <extracomment>%1: number of hosts whose last heartbeat is longer ago than their lifetime (TTL). %n: number of all hosts of the service.</extracomment>
-        <translation>
-            <numerusform>%1 of %Ln host expired</numerusform>
-            <numerusform>%1 of %Ln hosts expired</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All hosts have expired</source>
-        <translation>All hosts have expired</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln out of service</source>
         <comment>hosts</comment>
@@ -6110,6 +5770,310 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StatusList</name>
+    <message>
+        <source>Critical</source>
+        <translation>Critical</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warning</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>Information</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusTexts</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>No host is usable (expired: %1, out of service: %2).</source>
+        <translation>No host is usable (expired: %1, out of service: %2).</translation>
+    </message>
+    <message>
+        <source>Start an instance, or put a host back into service.</source>
+        <translation>Start an instance, or put a host back into service.</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <extracomment>State of a service that has no usable host.</extracomment>
+        <translation>down</translation>
+    </message>
+    <message>
+        <source>The last instance of the service is gone.</source>
+        <translation>The last instance of the service is gone.</translation>
+    </message>
+    <message>
+        <source>Start an instance if the service is still needed.</source>
+        <translation>Start an instance if the service is still needed.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) expired.</source>
+        <translation>
+            <numerusform>%1 of %Ln host expired.</numerusform>
+            <numerusform>%1 of %Ln hosts expired.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restart their programs, or delete the hosts that are gone for good.</source>
+        <translation>Restart their programs, or delete the hosts that are gone for good.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln delivery attempt(s) failed.</source>
+        <translation>
+            <numerusform>%Ln delivery attempt failed.</numerusform>
+            <numerusform>%Ln delivery attempts failed.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See its deliveries for the cause, and check the receiver.</source>
+        <translation>See its deliveries for the cause, and check the receiver.</translation>
+    </message>
+    <message>
+        <source>The token expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>The token expired on %1.</translation>
+    </message>
+    <message>
+        <source>The token expires on %1.</source>
+        <translation>The token expires on %1.</translation>
+    </message>
+    <message>
+        <source>Extend or replace the token, or delete it if it is no longer used.</source>
+        <translation>Extend or replace the token, or delete it if it is no longer used.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln instance(s) refused the current version.</source>
+        <translation>
+            <numerusform>%1 of %Ln instance refused the current version.</numerusform>
+            <numerusform>%1 of %Ln instances refused the current version.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct the configuration, or undo the change.</source>
+        <translation>Correct the configuration, or undo the change.</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>refused</translation>
+    </message>
+    <message numerus="yes">
+        <source>An outdated version runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>An outdated version runs on %1 of %Ln instance.</numerusform>
+            <numerusform>An outdated version runs on %1 of %Ln instances.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See the logs of these instances.</source>
+        <translation>See the logs of these instances.</translation>
+    </message>
+    <message>
+        <source>old version</source>
+        <translation>old version</translation>
+    </message>
+    <message>
+        <source>A rollout is in step %1 of %2.</source>
+        <translation>A rollout is in step %1 of %2.</translation>
+    </message>
+    <message>
+        <source>Follow its progress, or abort it.</source>
+        <translation>Follow its progress, or abort it.</translation>
+    </message>
+    <message>
+        <source>rolling out</source>
+        <translation>rolling out</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting for approval (%1 of %2).</source>
+        <translation>A rollout is waiting for approval (%1 of %2).</translation>
+    </message>
+    <message>
+        <source>Review the difference, then approve or reject it.</source>
+        <translation>Review the difference, then approve or reject it.</translation>
+    </message>
+    <message>
+        <source>needs approval</source>
+        <translation>needs approval</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting to start.</source>
+        <translation>A rollout is waiting to start.</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>waiting</translation>
+    </message>
+    <message>
+        <source>The rollout was rolled back.</source>
+        <translation>The rollout was rolled back.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, and roll the change out again.</source>
+        <translation>Fix the cause, and roll the change out again.</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>rolled back</translation>
+    </message>
+    <message>
+        <source>An emergency write bypassed the policy.</source>
+        <translation>An emergency write bypassed the policy.</translation>
+    </message>
+    <message>
+        <source>Review the change in the history.</source>
+        <translation>Review the change in the history.</translation>
+    </message>
+    <message>
+        <source>emergency</source>
+        <translation>emergency</translation>
+    </message>
+    <message>
+        <source>Check that the nodes are running and can reach each other.</source>
+        <translation>Check that the nodes are running and can reach each other.</translation>
+    </message>
+    <message>
+        <source>Check the free disk space and the node&apos;s log.</source>
+        <translation>Check the free disk space and the node&apos;s log.</translation>
+    </message>
+    <message>
+        <source>The node is dead.</source>
+        <translation>The node is dead.</translation>
+    </message>
+    <message>
+        <source>Start it again, or remove it from the cluster.</source>
+        <translation>Start it again, or remove it from the cluster.</translation>
+    </message>
+    <message>
+        <source>The node has been silent for longer than usual.</source>
+        <translation>The node has been silent for longer than usual.</translation>
+    </message>
+    <message>
+        <source>The node is cut off from the majority.</source>
+        <translation>The node is cut off from the majority.</translation>
+    </message>
+    <message>
+        <source>The node may lack recent changes.</source>
+        <translation>The node may lack recent changes.</translation>
+    </message>
+    <message>
+        <source>There is no leader, so web-hooks and rollouts are paused.</source>
+        <translation>There is no leader, so web-hooks and rollouts are paused.</translation>
+    </message>
+    <message>
+        <source>The node cannot write to its disk.</source>
+        <translation>The node cannot write to its disk.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s disk is nearly full.</source>
+        <translation>The node&apos;s disk is nearly full.</translation>
+    </message>
+    <message>
+        <source>The last backup has failed or is too old.</source>
+        <translation>The last backup has failed or is too old.</translation>
+    </message>
+    <message>
+        <source>The data uses more than 80 % of --max-storage.</source>
+        <translation>The data uses more than 80 % of --max-storage.</translation>
+    </message>
+    <message>
+        <source>Delete data, or raise the limit.</source>
+        <translation>Delete data, or raise the limit.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is wrong.</source>
+        <translation>The node&apos;s clock is wrong.</translation>
+    </message>
+    <message>
+        <source>Synchronize the clocks with NTP.</source>
+        <translation>Synchronize the clocks with NTP.</translation>
+    </message>
+    <message>
+        <source>The node lacks a key that secrets are encrypted with.</source>
+        <translation>The node lacks a key that secrets are encrypted with.</translation>
+    </message>
+    <message>
+        <source>Give all nodes the same keys.</source>
+        <translation>Give all nodes the same keys.</translation>
+    </message>
+    <message>
+        <source>The certificate expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>The certificate expired on %1.</translation>
+    </message>
+    <message>
+        <source>The certificate expires on %1.</source>
+        <translation>The certificate expires on %1.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate.</source>
+        <translation>Renew the certificate.</translation>
+    </message>
+    <message>
+        <source>The nodes run different releases: %1.</source>
+        <translation>The nodes run different releases: %1.</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade.</source>
+        <translation>Finish the upgrade.</translation>
+    </message>
+    <message>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
+        <translation>The cluster is open: anyone who can reach a node can read and change everything.</translation>
+    </message>
+    <message>
+        <source>Give the nodes a cluster key.</source>
+        <translation>Give the nodes a cluster key.</translation>
+    </message>
+    <message>
+        <source>All is well.</source>
+        <translation>All is well.</translation>
+    </message>
+    <message>
+        <source>Waiting for the current status…</source>
+        <translation>Waiting for the current status…</translation>
+    </message>
+    <message>
+        <source>The status could not be read. %1</source>
+        <translation>The status could not be read. %1</translation>
+    </message>
+    <message>
+        <source>This node is too old to report problems. Upgrade it to release 0.3.0 or later.</source>
+        <translation>This node is too old to report problems. Upgrade it to release 0.3.0 or later.</translation>
+    </message>
+    <message>
+        <source>The status is incomplete. %1</source>
+        <translation>The status is incomplete. %1</translation>
+    </message>
+    <message>
+        <source>Your token does not have permission to read everything.</source>
+        <translation>Your token does not have permission to read everything.</translation>
+    </message>
+    <message>
+        <source>Only the most severe entries are shown.</source>
+        <translation>Only the most severe entries are shown.</translation>
+    </message>
+    <message>
+        <source>Without a leader, the state of web-hooks is unknown.</source>
+        <translation>Without a leader, the state of web-hooks is unknown.</translation>
+    </message>
+    <message>
+        <source>A node has not reported its state.</source>
+        <translation>A node has not reported its state.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusWatch</name>
+    <message>
+        <source>The response of the node is invalid.</source>
+        <translation>The response of the node is invalid.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6175,11 +6139,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::TimePlots</name>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1: almost certainly dead</translation>
@@ -6198,6 +6157,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Seconds since the last comparison</source>
         <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
         <translation>Seconds since the last comparison</translation>
+    </message>
+    <message>
+        <source>Suspicion of failure (phi)</source>
+        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
+        <translation>Suspicion of failure (phi)</translation>
     </message>
 </context>
 <context>
@@ -6549,6 +6513,31 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a rollout has failed.</extracomment>
         <translation>Cause</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>created</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <extracomment>What happened to a resource: its content was changed.</extracomment>
+        <translation>changed</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>deleted</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
+        <translation>expired</translation>
+    </message>
+    <message>
+        <source>came back</source>
+        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
+        <translation>came back</translation>
     </message>
 </context>
 <context>

@@ -636,57 +636,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::ChangeModel</name>
-    <message>
-        <source>When</source>
-        <extracomment>Title of a column: when something changed.</extracomment>
-        <translation>Cuándo</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <extracomment>Title of a column: what happened to a resource (&quot;created&quot;).</extracomment>
-        <translation>Qué</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of the resource that changed (&quot;/app/shop&quot;).</extracomment>
-        <translation>Recurso</translation>
-    </message>
-    <message>
-        <source>created</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>creado</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <extracomment>What happened to a resource: its content was changed.</extracomment>
-        <translation>cambiado</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>eliminado</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
-        <translation>caducó</translation>
-    </message>
-    <message>
-        <source>came back</source>
-        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
-        <translation>volvió</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, and %Ln more change(s) of hosts</source>
-        <extracomment>%1: path of a host.</extracomment>
-        <translation>
-            <numerusform>%1 y %Ln cambio más de hosts</numerusform>
-            <numerusform>%1 y %Ln cambios más de hosts</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
         <source>Key, such as pool.max</source>
@@ -2361,168 +2310,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::HealthSummary</name>
-    <message>
-        <source>All is well.</source>
-        <translation>Todo va bien.</translation>
-    </message>
-    <message>
-        <source>Cannot reach any node. The console keeps trying.</source>
-        <translation>No se puede conectar con ningún nodo. La consola sigue intentándolo.</translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
-        <translation>No hay acuerdo sobre un líder. Hasta que lo haya no se llama a los web-hooks.</translation>
-    </message>
-    <message>
-        <source>%1 is dead.</source>
-        <comment>a member</comment>
-        <translation>%1 está muerto.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are dead: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nodo está muerto: %1</numerusform>
-            <numerusform>%Ln nodos están muertos: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is suspect: it has been silent for longer than usual.</source>
-        <comment>a member</comment>
-        <translation>%1 es sospechoso: lleva callado más de lo habitual.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nodo es sospechoso, callado más de lo habitual: %1</numerusform>
-            <numerusform>%Ln nodos son sospechosos, callados más de lo habitual: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s fast.</source>
-        <translation>El reloj de %1 adelanta %2 s.</translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s slow.</source>
-        <translation>El reloj de %1 atrasa %2 s.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>El reloj de %Ln nodo se desvía más de un segundo: %1</numerusform>
-            <numerusform>Los relojes de %Ln nodos se desvían más de un segundo: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 cannot write to its disk. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 no puede escribir en su disco. Consulte su registro.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) cannot write to their disks: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%n nodo no puede escribir en su disco: %1</numerusform>
-            <numerusform>%n nodos no pueden escribir en sus discos: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
-        <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 va con retraso: su última comparación con otro nodo empezó hace %2 s.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
-        <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>No se sabe si %1 está al día: desde su inicio no ha terminado ninguna comparación con otro nodo.</translation>
-    </message>
-    <message numerus="yes">
-        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>No se sabe si %Ln nodo está al día: %1</numerusform>
-            <numerusform>No se sabe si %Ln nodos están al día: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nodo va con retraso, comparado por última vez hace más de un minuto: %1</numerusform>
-            <numerusform>%Ln nodos van con retraso, comparados por última vez hace más de un minuto: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
-        <translation>El clúster está abierto: quien llegue a un nodo puede leerlo y modificarlo todo.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
-        <translation>
-            <numerusform>%Ln web-hook falla: su receptor no acepta notificaciones.</numerusform>
-            <numerusform>%Ln web-hooks fallan: sus receptores no aceptan notificaciones.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln host(s) expired: they missed their heartbeats.</source>
-        <translation>
-            <numerusform>%Ln host ha caducado: dejó de enviar latidos.</numerusform>
-            <numerusform>%Ln hosts han caducado: dejaron de enviar latidos.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
-        <comment>a member</comment>
-        <translation>%1 está aislado de la mayoría de los nodos. Sus datos pueden estar desactualizados.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are cut off from the majority: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nodo está aislado de la mayoría: %1</numerusform>
-            <numerusform>%Ln nodos están aislados de la mayoría: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 has not finished any backup. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 no ha terminado ninguna copia de seguridad. Consulte su registro.</translation>
-    </message>
-    <message>
-        <source>The last backup of %1 is old (%2). See its log.</source>
-        <translation>La última copia de seguridad de %1 es antigua (%2). Consulte su registro.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) have no recent backup: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nodo no tiene una copia de seguridad reciente: %1</numerusform>
-            <numerusform>%Ln nodos no tienen una copia de seguridad reciente: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes run different releases: %1. Finish the upgrade.</source>
-        <extracomment>%1 is a list of software versions</extracomment>
-        <translation>Los nodos ejecutan versiones distintas: %1. Termine la actualización.</translation>
-    </message>
-    <message>
-        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
-        <translation>Su token no permite leerlo todo, así que aquí pueden faltar problemas. Use otro token.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>Se usa el %1 % de --max-storage. Se rechazan las escrituras que lo superen.</translation>
-    </message>
-    <message>
-        <source>The cluster needs a valid token. Sign in.</source>
-        <translation>El clúster necesita un token válido. Inicie sesión.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -3135,14 +2922,30 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::IssueButton</name>
+    <name>nesoi::InstancesLine</name>
     <message>
-        <source>Critical</source>
-        <translation>Crítico</translation>
+        <source>No instance reports that it uses this application.</source>
+        <translation>Ninguna instancia informa de que usa esta aplicación.</translation>
     </message>
     <message>
-        <source>Warning</source>
-        <translation>Advertencia</translation>
+        <source>Saved version: %1 of %2 instances use it</source>
+        <translation>Versión guardada: en uso en %1 de %2 instancias</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln refused</source>
+        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, rechazada por %Ln</numerusform>
+            <numerusform>%1, rechazada por %Ln</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln in a rollout</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln en un despliegue</numerusform>
+            <numerusform>%1, %Ln en un despliegue</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3328,34 +3131,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::MapLegend</name>
-    <message>
-        <source>Phi</source>
-        <extracomment>Above a colour scale. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
-        <source>0, normal</source>
-        <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, normal</translation>
-    </message>
-    <message>
-        <source>8, alarm</source>
-        <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
-        <translation>8, alarma</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::MemberCard</name>
     <message>
         <source>Id</source>
         <extracomment>Of a member: 16 hexadecimal digits</extracomment>
         <translation>Id</translation>
-    </message>
-    <message>
-        <source>Phi</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Phi</translation>
     </message>
     <message>
         <source>Clock offset</source>
@@ -3384,14 +3164,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
         <translation>Comparado</translation>
     </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Of a member: how likely it is that it has failed</extracomment>
+        <translation>Sospecha</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MemberDetail</name>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Suspicion level of a cluster member. %1 is a number.</extracomment>
-        <translation>phi %1</translation>
-    </message>
     <message>
         <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
@@ -3471,11 +3251,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Estado</translation>
     </message>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a column: how likely it is that a member has failed; the Greek letter φ.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>Clock</source>
         <extracomment>Title of a column: how far a member&apos;s clock is ahead.</extracomment>
         <translation>Reloj</translation>
@@ -3528,6 +3303,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compared</source>
         <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
         <translation>Comparado</translation>
+    </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
+        <translation>Sospecha</translation>
     </message>
 </context>
 <context>
@@ -3621,11 +3401,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln día</numerusform>
             <numerusform>%Ln días</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Of a member of the cluster; %1 is a number</extracomment>
-        <translation>phi %1</translation>
     </message>
     <message>
         <source>lags by %1 s</source>
@@ -3825,35 +3600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::NodeHints</name>
-    <message>
-        <source>The node cannot write to its disk. See its log.</source>
-        <translation>El disco no admite escrituras: consulte el registro del nodo.</translation>
-    </message>
-    <message>
-        <source>The disk is nearly full: only %1 is free.</source>
-        <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
-        <translation>El disco está casi lleno: quedan %1 libres.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>Se usa el %1 % de --max-storage.</translation>
-    </message>
-    <message>
-        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
-        <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
-        <translation>La memoria crece sin parar: de %1 a %2 en los últimos minutos.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
-        <translation>
-            <numerusform>%Ln petición falló en el último minuto (5xx): consulte el registro del nodo.</numerusform>
-            <numerusform>%Ln peticiones fallaron en el último minuto (5xx): consulte el registro del nodo.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::NodePlots</name>
     <message>
         <source>Memory in MB</source>
@@ -3967,11 +3713,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>%1 per second</source>
-        <extracomment>Rate of changes in the whole cluster. %1 is a number.</extracomment>
-        <translation>%1 por segundo</translation>
-    </message>
-    <message>
         <source>Copied. Paste it into a terminal.</source>
         <translation>Copiado. Péguelo en una terminal.</translation>
     </message>
@@ -3982,110 +3723,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Cluster “%1”, through %2</source>
+        <extracomment>%1 is the name of a cluster, %2 the address of the node to which the console is connected.</extracomment>
         <translation>Clúster «%1», a través de %2</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <extracomment>Heading of the list of problems in the cluster.</extracomment>
-        <translation>Salud</translation>
     </message>
     <message>
         <source>Recent changes</source>
         <translation>Cambios recientes</translation>
     </message>
-    <message>
-        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
-        <translation>No ha cambiado nada desde que se conectó. Lo que cambie, en cualquier nodo, aparecerá aquí.</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Heading of a small map of the cluster.</extracomment>
-        <translation>Mapa</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::OverviewTiles</name>
-    <message>
-        <source>so far</source>
-        <comment>a number that still grows</comment>
-        <translation>hasta ahora</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Aplicaciones</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>Servicios</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nodos</translation>
-    </message>
     <message numerus="yes">
-        <source>%Ln dead</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that are dead.</extracomment>
+        <source>%Ln application(s)</source>
         <translation>
-            <numerusform>%Ln muerto</numerusform>
-            <numerusform>%Ln muertos</numerusform>
+            <numerusform>%Ln aplicación</numerusform>
+            <numerusform>%Ln aplicaciones</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln suspect</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that have been silent for longer than usual.</extracomment>
+        <source>%Ln service(s)</source>
         <translation>
-            <numerusform>%Ln sospechoso</numerusform>
-            <numerusform>%Ln sospechosos</numerusform>
+            <numerusform>%Ln servicio</numerusform>
+            <numerusform>%Ln servicios</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>all alive</source>
-        <extracomment>State of the cluster&apos;s members, or of the hosts of services.</extracomment>
-        <translation>todos vivos</translation>
-    </message>
-    <message>
-        <source>Hosts</source>
-        <extracomment>The hosts on which services run.</extracomment>
-        <translation>Hosts</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln expired</source>
-        <comment>hosts</comment>
-        <extracomment>Number of hosts of services that were not refreshed in time.</extracomment>
+        <source>%Ln host(s)</source>
         <translation>
-            <numerusform>%Ln caducado</numerusform>
-            <numerusform>%Ln caducados</numerusform>
+            <numerusform>%Ln host</numerusform>
+            <numerusform>%Ln hosts</numerusform>
         </translation>
     </message>
     <message>
-        <source>Web-hooks</source>
-        <translation>Web-hooks</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln failing</source>
-        <comment>web-hooks</comment>
-        <extracomment>Number of web-hooks whose last deliveries have failed.</extracomment>
-        <translation>
-            <numerusform>%Ln falla</numerusform>
-            <numerusform>%Ln fallan</numerusform>
-        </translation>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>El clúster necesita un token válido. Inicie sesión.</translation>
     </message>
     <message>
-        <source>none failing</source>
-        <extracomment>State of the web-hooks.</extracomment>
-        <translation>ninguno falla</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>No se puede conectar con ningún nodo. La consola sigue intentándolo.</translation>
     </message>
     <message>
-        <source>no permission</source>
-        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
-        <translation>sin permiso</translation>
-    </message>
-    <message>
-        <source>partial count</source>
-        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
-        <translation>solo una parte</translation>
+        <source>Problems and rollouts</source>
+        <translation>Problemas y despliegues</translation>
     </message>
 </context>
 <context>
@@ -5852,22 +5528,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Title of a column: when a host of the service was last changed.</extracomment>
         <translation>Actualización</translation>
     </message>
-    <message>
-        <source>All hosts are alive</source>
-        <translation>Todos los hosts están vivos</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %Ln host(s) expired</source>
-        <extracomment>%1: number of hosts whose last heartbeat is longer ago than their lifetime (TTL). %n: number of all hosts of the service.</extracomment>
-        <translation>
-            <numerusform>%1 de %Ln host caducado</numerusform>
-            <numerusform>%1 de %Ln hosts caducados</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All hosts have expired</source>
-        <translation>Todos los hosts han caducado</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln out of service</source>
         <comment>hosts</comment>
@@ -6110,6 +5770,310 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StatusList</name>
+    <message>
+        <source>Critical</source>
+        <translation>Crítico</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Advertencia</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>Información</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusTexts</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Clúster</translation>
+    </message>
+    <message>
+        <source>No host is usable (expired: %1, out of service: %2).</source>
+        <translation>No hay ningún host utilizable (caducados: %1, fuera de servicio: %2).</translation>
+    </message>
+    <message>
+        <source>Start an instance, or put a host back into service.</source>
+        <translation>Inicie una instancia o vuelva a poner un host en servicio.</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <extracomment>State of a service that has no usable host.</extracomment>
+        <translation>caído</translation>
+    </message>
+    <message>
+        <source>The last instance of the service is gone.</source>
+        <translation>La última instancia del servicio ha desaparecido.</translation>
+    </message>
+    <message>
+        <source>Start an instance if the service is still needed.</source>
+        <translation>Inicie una instancia si el servicio aún es necesario.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) expired.</source>
+        <translation>
+            <numerusform>Hosts caducados: %1 de %Ln.</numerusform>
+            <numerusform>Hosts caducados: %1 de %Ln.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restart their programs, or delete the hosts that are gone for good.</source>
+        <translation>Reinicie sus programas o elimine los hosts que ya no existen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln delivery attempt(s) failed.</source>
+        <translation>
+            <numerusform>Ha fallado %Ln intento de entrega.</numerusform>
+            <numerusform>Han fallado %Ln intentos de entrega.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See its deliveries for the cause, and check the receiver.</source>
+        <translation>Consulte la causa en sus entregas y compruebe el receptor.</translation>
+    </message>
+    <message>
+        <source>The token expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>El token caducó el %1.</translation>
+    </message>
+    <message>
+        <source>The token expires on %1.</source>
+        <translation>El token caduca el %1.</translation>
+    </message>
+    <message>
+        <source>Extend or replace the token, or delete it if it is no longer used.</source>
+        <translation>Prorrogue o sustituya el token, o elimínelo si ya no se usa.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln instance(s) refused the current version.</source>
+        <translation>
+            <numerusform>Versión actual rechazada por %1 de %Ln instancia.</numerusform>
+            <numerusform>Versión actual rechazada por %1 de %Ln instancias.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct the configuration, or undo the change.</source>
+        <translation>Corrija la configuración o deshaga el cambio.</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>rechazada</translation>
+    </message>
+    <message numerus="yes">
+        <source>An outdated version runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>Hay una versión desactualizada en %1 de %Ln instancia.</numerusform>
+            <numerusform>Hay una versión desactualizada en %1 de %Ln instancias.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See the logs of these instances.</source>
+        <translation>Consulte los registros de esas instancias.</translation>
+    </message>
+    <message>
+        <source>old version</source>
+        <translation>versión antigua</translation>
+    </message>
+    <message>
+        <source>A rollout is in step %1 of %2.</source>
+        <translation>Hay un despliegue en el paso %1 de %2.</translation>
+    </message>
+    <message>
+        <source>Follow its progress, or abort it.</source>
+        <translation>Siga su progreso o abórtelo.</translation>
+    </message>
+    <message>
+        <source>rolling out</source>
+        <translation>desplegando</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting for approval (%1 of %2).</source>
+        <translation>Un despliegue espera aprobación (%1 de %2).</translation>
+    </message>
+    <message>
+        <source>Review the difference, then approve or reject it.</source>
+        <translation>Revise la diferencia y apruébela o rechácela.</translation>
+    </message>
+    <message>
+        <source>needs approval</source>
+        <translation>por aprobar</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting to start.</source>
+        <translation>Un despliegue espera para comenzar.</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>en espera</translation>
+    </message>
+    <message>
+        <source>The rollout was rolled back.</source>
+        <translation>El despliegue se revirtió.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, and roll the change out again.</source>
+        <translation>Corrija la causa y vuelva a desplegar el cambio.</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>revertido</translation>
+    </message>
+    <message>
+        <source>An emergency write bypassed the policy.</source>
+        <translation>Una escritura de emergencia omitió la política.</translation>
+    </message>
+    <message>
+        <source>Review the change in the history.</source>
+        <translation>Revise el cambio en el historial.</translation>
+    </message>
+    <message>
+        <source>emergency</source>
+        <translation>emergencia</translation>
+    </message>
+    <message>
+        <source>Check that the nodes are running and can reach each other.</source>
+        <translation>Compruebe que los nodos están en ejecución y se comunican entre sí.</translation>
+    </message>
+    <message>
+        <source>Check the free disk space and the node&apos;s log.</source>
+        <translation>Compruebe el espacio libre en disco y el registro del nodo.</translation>
+    </message>
+    <message>
+        <source>The node is dead.</source>
+        <translation>El nodo está muerto.</translation>
+    </message>
+    <message>
+        <source>Start it again, or remove it from the cluster.</source>
+        <translation>Vuelva a iniciarlo o quítelo del clúster.</translation>
+    </message>
+    <message>
+        <source>The node has been silent for longer than usual.</source>
+        <translation>El nodo lleva en silencio más de lo habitual.</translation>
+    </message>
+    <message>
+        <source>The node is cut off from the majority.</source>
+        <translation>El nodo está aislado de la mayoría.</translation>
+    </message>
+    <message>
+        <source>The node may lack recent changes.</source>
+        <translation>Al nodo pueden faltarle cambios recientes.</translation>
+    </message>
+    <message>
+        <source>There is no leader, so web-hooks and rollouts are paused.</source>
+        <translation>No hay líder, así que los web-hooks y los despliegues están en pausa.</translation>
+    </message>
+    <message>
+        <source>The node cannot write to its disk.</source>
+        <translation>El nodo no puede escribir en su disco.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s disk is nearly full.</source>
+        <translation>El disco del nodo está casi lleno.</translation>
+    </message>
+    <message>
+        <source>The last backup has failed or is too old.</source>
+        <translation>La última copia de seguridad falló o es demasiado antigua.</translation>
+    </message>
+    <message>
+        <source>The data uses more than 80 % of --max-storage.</source>
+        <translation>Los datos ocupan más del 80 % de --max-storage.</translation>
+    </message>
+    <message>
+        <source>Delete data, or raise the limit.</source>
+        <translation>Elimine datos o aumente el límite.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is wrong.</source>
+        <translation>El reloj del nodo está desajustado.</translation>
+    </message>
+    <message>
+        <source>Synchronize the clocks with NTP.</source>
+        <translation>Sincronice los relojes con NTP.</translation>
+    </message>
+    <message>
+        <source>The node lacks a key that secrets are encrypted with.</source>
+        <translation>Al nodo le falta una clave con la que se cifraron secretos.</translation>
+    </message>
+    <message>
+        <source>Give all nodes the same keys.</source>
+        <translation>Dé las mismas claves a todos los nodos.</translation>
+    </message>
+    <message>
+        <source>The certificate expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>El certificado caducó el %1.</translation>
+    </message>
+    <message>
+        <source>The certificate expires on %1.</source>
+        <translation>El certificado caduca el %1.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate.</source>
+        <translation>Renueve el certificado.</translation>
+    </message>
+    <message>
+        <source>The nodes run different releases: %1.</source>
+        <translation>Los nodos ejecutan versiones distintas: %1.</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade.</source>
+        <translation>Termine la actualización.</translation>
+    </message>
+    <message>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
+        <translation>El clúster está abierto: quien llegue a un nodo puede leerlo y modificarlo todo.</translation>
+    </message>
+    <message>
+        <source>Give the nodes a cluster key.</source>
+        <translation>Dé a los nodos una clave de clúster.</translation>
+    </message>
+    <message>
+        <source>All is well.</source>
+        <translation>Todo va bien.</translation>
+    </message>
+    <message>
+        <source>Waiting for the current status…</source>
+        <translation>Esperando el estado actual…</translation>
+    </message>
+    <message>
+        <source>The status could not be read. %1</source>
+        <translation>No se pudo leer el estado. %1</translation>
+    </message>
+    <message>
+        <source>This node is too old to report problems. Upgrade it to release 0.3.0 or later.</source>
+        <translation>Este nodo es demasiado antiguo para informar de problemas. Actualícelo a la versión 0.3.0 o posterior.</translation>
+    </message>
+    <message>
+        <source>The status is incomplete. %1</source>
+        <translation>El estado está incompleto. %1</translation>
+    </message>
+    <message>
+        <source>Your token does not have permission to read everything.</source>
+        <translation>Su token no tiene permiso para leerlo todo.</translation>
+    </message>
+    <message>
+        <source>Only the most severe entries are shown.</source>
+        <translation>Solo se muestran las entradas más graves.</translation>
+    </message>
+    <message>
+        <source>Without a leader, the state of web-hooks is unknown.</source>
+        <translation>Sin líder, se desconoce el estado de los web-hooks.</translation>
+    </message>
+    <message>
+        <source>A node has not reported its state.</source>
+        <translation>Un nodo no ha informado de su estado.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusWatch</name>
+    <message>
+        <source>The response of the node is invalid.</source>
+        <translation>La respuesta del nodo no es válida.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6175,11 +6139,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::TimePlots</name>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1: casi con certeza muerto</translation>
@@ -6198,6 +6157,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Seconds since the last comparison</source>
         <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
         <translation>Segundos desde la última comparación</translation>
+    </message>
+    <message>
+        <source>Suspicion of failure (phi)</source>
+        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
+        <translation>Sospecha de fallo (phi)</translation>
     </message>
 </context>
 <context>
@@ -6549,6 +6513,31 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a rollout has failed.</extracomment>
         <translation>Causa</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>creado</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <extracomment>What happened to a resource: its content was changed.</extracomment>
+        <translation>cambiado</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>eliminado</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
+        <translation>caducado</translation>
+    </message>
+    <message>
+        <source>came back</source>
+        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
+        <translation>volvió</translation>
     </message>
 </context>
 <context>

@@ -636,57 +636,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::ChangeModel</name>
-    <message>
-        <source>When</source>
-        <extracomment>Title of a column: when something changed.</extracomment>
-        <translation>Quand</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <extracomment>Title of a column: what happened to a resource (&quot;created&quot;).</extracomment>
-        <translation>Quoi</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of the resource that changed (&quot;/app/shop&quot;).</extracomment>
-        <translation>Ressource</translation>
-    </message>
-    <message>
-        <source>created</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>créée</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <extracomment>What happened to a resource: its content was changed.</extracomment>
-        <translation>modifiée</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>supprimée</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
-        <translation>expiré</translation>
-    </message>
-    <message>
-        <source>came back</source>
-        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
-        <translation>de retour</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, and %Ln more change(s) of hosts</source>
-        <extracomment>%1: path of a host.</extracomment>
-        <translation>
-            <numerusform>%1 et %Ln autre modification d’hôtes</numerusform>
-            <numerusform>%1 et %Ln autres modifications d’hôtes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
         <source>Key, such as pool.max</source>
@@ -2361,168 +2310,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::HealthSummary</name>
-    <message>
-        <source>All is well.</source>
-        <translation>Tout va bien.</translation>
-    </message>
-    <message>
-        <source>Cannot reach any node. The console keeps trying.</source>
-        <translation>Aucun nœud n’est joignable. La console continue d’essayer.</translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
-        <translation>Il n’y a pas d’accord sur un leader. D’ici là, les web-hooks ne sont pas appelés.</translation>
-    </message>
-    <message>
-        <source>%1 is dead.</source>
-        <comment>a member</comment>
-        <translation>%1 est mort.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are dead: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nœud est mort&#xa0;: %1</numerusform>
-            <numerusform>%Ln nœuds sont morts&#xa0;: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is suspect: it has been silent for longer than usual.</source>
-        <comment>a member</comment>
-        <translation>%1 est suspect&#xa0;: il se tait depuis plus longtemps que d’habitude.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nœud est suspect, silencieux depuis plus longtemps que d’habitude&#xa0;: %1</numerusform>
-            <numerusform>%Ln nœuds sont suspects, silencieux depuis plus longtemps que d’habitude&#xa0;: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s fast.</source>
-        <translation>L’horloge de %1 avance de %2 s.</translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s slow.</source>
-        <translation>L’horloge de %1 retarde de %2 s.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>L’horloge de %Ln nœud est décalée de plus d’une seconde&#xa0;: %1</numerusform>
-            <numerusform>Les horloges de %Ln nœuds sont décalées de plus d’une seconde&#xa0;: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 cannot write to its disk. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 ne peut pas écrire sur son disque. Consultez son journal.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) cannot write to their disks: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%n nœud ne peut pas écrire sur son disque&#xa0;: %1</numerusform>
-            <numerusform>%n nœuds ne peuvent pas écrire sur leurs disques&#xa0;: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
-        <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 est en retard&#xa0;: sa dernière comparaison avec un autre nœud a commencé il y a %2 s.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
-        <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>On ne sait pas si %1 est à jour&#xa0;: depuis son démarrage, il n’a terminé aucune comparaison avec un autre nœud.</translation>
-    </message>
-    <message numerus="yes">
-        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>On ne sait pas si %Ln nœud est à jour&#xa0;: %1</numerusform>
-            <numerusform>On ne sait pas si %Ln nœuds sont à jour&#xa0;: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nœud est en retard, comparé pour la dernière fois il y a plus d’une minute&#xa0;: %1</numerusform>
-            <numerusform>%Ln nœuds sont en retard, comparés pour la dernière fois il y a plus d’une minute&#xa0;: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
-        <translation>Le cluster est ouvert&#xa0;: quiconque atteint un nœud peut tout lire et tout modifier.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
-        <translation>
-            <numerusform>%Ln web-hook est en échec&#xa0;: son destinataire n’accepte pas les notifications.</numerusform>
-            <numerusform>%Ln web-hooks sont en échec&#xa0;: leurs destinataires n’acceptent pas les notifications.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln host(s) expired: they missed their heartbeats.</source>
-        <translation>
-            <numerusform>%Ln hôte a expiré&#xa0;: il n’a plus envoyé de heartbeats.</numerusform>
-            <numerusform>%Ln hôtes ont expiré&#xa0;: ils n’ont plus envoyé de heartbeats.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
-        <comment>a member</comment>
-        <translation>%1 est isolé de la majorité des nœuds. Ses données sont peut-être périmées.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are cut off from the majority: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nœud est isolé de la majorité&#xa0;: %1</numerusform>
-            <numerusform>%Ln nœuds sont isolés de la majorité&#xa0;: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 has not finished any backup. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 n’a terminé aucune sauvegarde. Consultez son journal.</translation>
-    </message>
-    <message>
-        <source>The last backup of %1 is old (%2). See its log.</source>
-        <translation>La dernière sauvegarde de %1 est ancienne (%2). Consultez son journal.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) have no recent backup: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nœud n’a pas de sauvegarde récente&#xa0;: %1</numerusform>
-            <numerusform>%Ln nœuds n’ont pas de sauvegarde récente&#xa0;: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes run different releases: %1. Finish the upgrade.</source>
-        <extracomment>%1 is a list of software versions</extracomment>
-        <translation>Les nœuds exécutent des versions différentes&#xa0;: %1. Terminez la mise à niveau.</translation>
-    </message>
-    <message>
-        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
-        <translation>Votre jeton ne permet pas de tout lire, certains problèmes peuvent donc ne pas apparaître ici. Utilisez un autre jeton.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % de --max-storage sont utilisés. Les écritures qui le dépassent sont refusées.</translation>
-    </message>
-    <message>
-        <source>The cluster needs a valid token. Sign in.</source>
-        <translation>Le cluster exige un jeton valide. Ouvrez une session.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -3135,14 +2922,30 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::IssueButton</name>
+    <name>nesoi::InstancesLine</name>
     <message>
-        <source>Critical</source>
-        <translation>Critique</translation>
+        <source>No instance reports that it uses this application.</source>
+        <translation>Aucune instance ne signale utiliser cette application.</translation>
     </message>
     <message>
-        <source>Warning</source>
-        <translation>Avertissement</translation>
+        <source>Saved version: %1 of %2 instances use it</source>
+        <translation>Instances utilisant la version enregistrée : %1 sur %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln refused</source>
+        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln refus</numerusform>
+            <numerusform>%1, %Ln refus</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln in a rollout</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln en déploiement</numerusform>
+            <numerusform>%1, %Ln en déploiement</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3328,34 +3131,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::MapLegend</name>
-    <message>
-        <source>Phi</source>
-        <extracomment>Above a colour scale. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
-        <source>0, normal</source>
-        <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, normal</translation>
-    </message>
-    <message>
-        <source>8, alarm</source>
-        <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
-        <translation>8, alarme</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::MemberCard</name>
     <message>
         <source>Id</source>
         <extracomment>Of a member: 16 hexadecimal digits</extracomment>
         <translation>Id</translation>
-    </message>
-    <message>
-        <source>Phi</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Phi</translation>
     </message>
     <message>
         <source>Clock offset</source>
@@ -3384,14 +3164,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
         <translation>Comparé</translation>
     </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Of a member: how likely it is that it has failed</extracomment>
+        <translation>Suspicion</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MemberDetail</name>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Suspicion level of a cluster member. %1 is a number.</extracomment>
-        <translation>phi %1</translation>
-    </message>
     <message>
         <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
@@ -3471,11 +3251,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>État</translation>
     </message>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a column: how likely it is that a member has failed; the Greek letter φ.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>Clock</source>
         <extracomment>Title of a column: how far a member&apos;s clock is ahead.</extracomment>
         <translation>Horloge</translation>
@@ -3528,6 +3303,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compared</source>
         <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
         <translation>Comparé</translation>
+    </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
+        <translation>Suspicion</translation>
     </message>
 </context>
 <context>
@@ -3621,11 +3401,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln jour</numerusform>
             <numerusform>%Ln jours</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Of a member of the cluster; %1 is a number</extracomment>
-        <translation>phi %1</translation>
     </message>
     <message>
         <source>lags by %1 s</source>
@@ -3825,35 +3600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::NodeHints</name>
-    <message>
-        <source>The node cannot write to its disk. See its log.</source>
-        <translation>Le disque n’accepte pas les écritures : consultez le journal du nœud.</translation>
-    </message>
-    <message>
-        <source>The disk is nearly full: only %1 is free.</source>
-        <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
-        <translation>Le disque est presque plein : il reste %1.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % de --max-storage sont utilisés.</translation>
-    </message>
-    <message>
-        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
-        <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
-        <translation>La mémoire augmente sans cesse : de %1 à %2 ces dernières minutes.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
-        <translation>
-            <numerusform>%Ln requête a échoué dans la dernière minute (5xx) : consultez le journal du nœud.</numerusform>
-            <numerusform>%Ln requêtes ont échoué dans la dernière minute (5xx) : consultez le journal du nœud.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::NodePlots</name>
     <message>
         <source>Memory in MB</source>
@@ -3967,11 +3713,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>%1 per second</source>
-        <extracomment>Rate of changes in the whole cluster. %1 is a number.</extracomment>
-        <translation>%1 par seconde</translation>
-    </message>
-    <message>
         <source>Copied. Paste it into a terminal.</source>
         <translation>Copié. Collez-le dans un terminal.</translation>
     </message>
@@ -3982,110 +3723,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Cluster “%1”, through %2</source>
+        <extracomment>%1 is the name of a cluster, %2 the address of the node to which the console is connected.</extracomment>
         <translation>Cluster «&#xa0;%1&#xa0;», via %2</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <extracomment>Heading of the list of problems in the cluster.</extracomment>
-        <translation>Santé</translation>
     </message>
     <message>
         <source>Recent changes</source>
         <translation>Modifications récentes</translation>
     </message>
-    <message>
-        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
-        <translation>Rien n’a changé depuis votre connexion. Tout changement, sur quelque nœud que ce soit, apparaîtra ici.</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Heading of a small map of the cluster.</extracomment>
-        <translation>Carte</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::OverviewTiles</name>
-    <message>
-        <source>so far</source>
-        <comment>a number that still grows</comment>
-        <translation>jusqu’ici</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Applications</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>Services</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Nœuds</translation>
-    </message>
     <message numerus="yes">
-        <source>%Ln dead</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that are dead.</extracomment>
+        <source>%Ln application(s)</source>
         <translation>
-            <numerusform>%Ln mort</numerusform>
-            <numerusform>%Ln morts</numerusform>
+            <numerusform>%Ln application</numerusform>
+            <numerusform>%Ln applications</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln suspect</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that have been silent for longer than usual.</extracomment>
+        <source>%Ln service(s)</source>
         <translation>
-            <numerusform>%Ln suspect</numerusform>
-            <numerusform>%Ln suspects</numerusform>
+            <numerusform>%Ln service</numerusform>
+            <numerusform>%Ln services</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>all alive</source>
-        <extracomment>State of the cluster&apos;s members, or of the hosts of services.</extracomment>
-        <translation>tous vivants</translation>
-    </message>
-    <message>
-        <source>Hosts</source>
-        <extracomment>The hosts on which services run.</extracomment>
-        <translation>Hôtes</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln expired</source>
-        <comment>hosts</comment>
-        <extracomment>Number of hosts of services that were not refreshed in time.</extracomment>
+        <source>%Ln host(s)</source>
         <translation>
-            <numerusform>%Ln expiré</numerusform>
-            <numerusform>%Ln expirés</numerusform>
+            <numerusform>%Ln hôte</numerusform>
+            <numerusform>%Ln hôtes</numerusform>
         </translation>
     </message>
     <message>
-        <source>Web-hooks</source>
-        <translation>Web-hooks</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln failing</source>
-        <comment>web-hooks</comment>
-        <extracomment>Number of web-hooks whose last deliveries have failed.</extracomment>
-        <translation>
-            <numerusform>%Ln en échec</numerusform>
-            <numerusform>%Ln en échec</numerusform>
-        </translation>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>Le cluster exige un jeton valide. Ouvrez une session.</translation>
     </message>
     <message>
-        <source>none failing</source>
-        <extracomment>State of the web-hooks.</extracomment>
-        <translation>aucun en échec</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>Aucun nœud n’est joignable. La console continue d’essayer.</translation>
     </message>
     <message>
-        <source>no permission</source>
-        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
-        <translation>non autorisé</translation>
-    </message>
-    <message>
-        <source>partial count</source>
-        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
-        <translation>en partie seulement</translation>
+        <source>Problems and rollouts</source>
+        <translation>Problèmes et déploiements</translation>
     </message>
 </context>
 <context>
@@ -5852,22 +5528,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Title of a column: when a host of the service was last changed.</extracomment>
         <translation>Mise à jour</translation>
     </message>
-    <message>
-        <source>All hosts are alive</source>
-        <translation>Tous les hôtes sont vivants</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %Ln host(s) expired</source>
-        <extracomment>%1: number of hosts whose last heartbeat is longer ago than their lifetime (TTL). %n: number of all hosts of the service.</extracomment>
-        <translation>
-            <numerusform>%1 sur %Ln hôte expiré</numerusform>
-            <numerusform>%1 sur %Ln hôtes expirés</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All hosts have expired</source>
-        <translation>Tous les hôtes ont expiré</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln out of service</source>
         <comment>hosts</comment>
@@ -6110,6 +5770,310 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StatusList</name>
+    <message>
+        <source>Critical</source>
+        <translation>Critique</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Avertissement</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>Information</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusTexts</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>No host is usable (expired: %1, out of service: %2).</source>
+        <translation>Aucun hôte n’est utilisable (expirés : %1, hors service : %2).</translation>
+    </message>
+    <message>
+        <source>Start an instance, or put a host back into service.</source>
+        <translation>Démarrez une instance ou remettez un hôte en service.</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <extracomment>State of a service that has no usable host.</extracomment>
+        <translation>en panne</translation>
+    </message>
+    <message>
+        <source>The last instance of the service is gone.</source>
+        <translation>La dernière instance du service a disparu.</translation>
+    </message>
+    <message>
+        <source>Start an instance if the service is still needed.</source>
+        <translation>Démarrez une instance si le service est encore nécessaire.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) expired.</source>
+        <translation>
+            <numerusform>Hôtes expirés : %1 sur %Ln.</numerusform>
+            <numerusform>Hôtes expirés : %1 sur %Ln.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restart their programs, or delete the hosts that are gone for good.</source>
+        <translation>Redémarrez leurs programmes ou supprimez les hôtes qui n’existent plus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln delivery attempt(s) failed.</source>
+        <translation>
+            <numerusform>%Ln tentative de livraison a échoué.</numerusform>
+            <numerusform>%Ln tentatives de livraison ont échoué.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See its deliveries for the cause, and check the receiver.</source>
+        <translation>Consultez la cause dans ses livraisons et vérifiez le destinataire.</translation>
+    </message>
+    <message>
+        <source>The token expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Le jeton a expiré le %1.</translation>
+    </message>
+    <message>
+        <source>The token expires on %1.</source>
+        <translation>Le jeton expire le %1.</translation>
+    </message>
+    <message>
+        <source>Extend or replace the token, or delete it if it is no longer used.</source>
+        <translation>Prolongez ou remplacez le jeton, ou supprimez-le s’il ne sert plus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln instance(s) refused the current version.</source>
+        <translation>
+            <numerusform>Instances ayant refusé la version actuelle : %1 sur %Ln.</numerusform>
+            <numerusform>Instances ayant refusé la version actuelle : %1 sur %Ln.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct the configuration, or undo the change.</source>
+        <translation>Corrigez la configuration ou annulez la modification.</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>refusé</translation>
+    </message>
+    <message numerus="yes">
+        <source>An outdated version runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>Instances utilisant une version périmée : %1 sur %Ln.</numerusform>
+            <numerusform>Instances utilisant une version périmée : %1 sur %Ln.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See the logs of these instances.</source>
+        <translation>Consultez les journaux de ces instances.</translation>
+    </message>
+    <message>
+        <source>old version</source>
+        <translation>ancienne version</translation>
+    </message>
+    <message>
+        <source>A rollout is in step %1 of %2.</source>
+        <translation>Un déploiement en est à l’étape %1 sur %2.</translation>
+    </message>
+    <message>
+        <source>Follow its progress, or abort it.</source>
+        <translation>Suivez sa progression ou interrompez-le.</translation>
+    </message>
+    <message>
+        <source>rolling out</source>
+        <translation>en déploiement</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting for approval (%1 of %2).</source>
+        <translation>Un déploiement attend une approbation (%1 sur %2).</translation>
+    </message>
+    <message>
+        <source>Review the difference, then approve or reject it.</source>
+        <translation>Examinez la différence, puis approuvez-la ou rejetez-la.</translation>
+    </message>
+    <message>
+        <source>needs approval</source>
+        <translation>à approuver</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting to start.</source>
+        <translation>Un déploiement attend de démarrer.</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>en attente</translation>
+    </message>
+    <message>
+        <source>The rollout was rolled back.</source>
+        <translation>Le déploiement a fait l’objet d’un retour arrière.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, and roll the change out again.</source>
+        <translation>Corrigez la cause et redéployez la modification.</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>retour arrière</translation>
+    </message>
+    <message>
+        <source>An emergency write bypassed the policy.</source>
+        <translation>Une écriture d’urgence a contourné la politique.</translation>
+    </message>
+    <message>
+        <source>Review the change in the history.</source>
+        <translation>Examinez la modification dans l’historique.</translation>
+    </message>
+    <message>
+        <source>emergency</source>
+        <translation>urgence</translation>
+    </message>
+    <message>
+        <source>Check that the nodes are running and can reach each other.</source>
+        <translation>Vérifiez que les nœuds fonctionnent et peuvent se joindre.</translation>
+    </message>
+    <message>
+        <source>Check the free disk space and the node&apos;s log.</source>
+        <translation>Vérifiez l’espace disque libre et le journal du nœud.</translation>
+    </message>
+    <message>
+        <source>The node is dead.</source>
+        <translation>Le nœud est mort.</translation>
+    </message>
+    <message>
+        <source>Start it again, or remove it from the cluster.</source>
+        <translation>Redémarrez-le ou retirez-le du cluster.</translation>
+    </message>
+    <message>
+        <source>The node has been silent for longer than usual.</source>
+        <translation>Le nœud est silencieux depuis plus longtemps que d’habitude.</translation>
+    </message>
+    <message>
+        <source>The node is cut off from the majority.</source>
+        <translation>Le nœud est isolé de la majorité.</translation>
+    </message>
+    <message>
+        <source>The node may lack recent changes.</source>
+        <translation>Il manque peut-être des modifications récentes au nœud.</translation>
+    </message>
+    <message>
+        <source>There is no leader, so web-hooks and rollouts are paused.</source>
+        <translation>Sans leader, les web-hooks et les déploiements sont en pause.</translation>
+    </message>
+    <message>
+        <source>The node cannot write to its disk.</source>
+        <translation>Le nœud ne peut pas écrire sur son disque.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s disk is nearly full.</source>
+        <translation>Le disque du nœud est presque plein.</translation>
+    </message>
+    <message>
+        <source>The last backup has failed or is too old.</source>
+        <translation>La dernière sauvegarde a échoué ou est trop ancienne.</translation>
+    </message>
+    <message>
+        <source>The data uses more than 80 % of --max-storage.</source>
+        <translation>Les données occupent plus de 80 % de --max-storage.</translation>
+    </message>
+    <message>
+        <source>Delete data, or raise the limit.</source>
+        <translation>Supprimez des données ou augmentez la limite.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is wrong.</source>
+        <translation>L’horloge du nœud est décalée.</translation>
+    </message>
+    <message>
+        <source>Synchronize the clocks with NTP.</source>
+        <translation>Synchronisez les horloges avec NTP.</translation>
+    </message>
+    <message>
+        <source>The node lacks a key that secrets are encrypted with.</source>
+        <translation>Il manque au nœud une clé qui chiffre des secrets.</translation>
+    </message>
+    <message>
+        <source>Give all nodes the same keys.</source>
+        <translation>Donnez les mêmes clés à tous les nœuds.</translation>
+    </message>
+    <message>
+        <source>The certificate expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Le certificat a expiré le %1.</translation>
+    </message>
+    <message>
+        <source>The certificate expires on %1.</source>
+        <translation>Le certificat expire le %1.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate.</source>
+        <translation>Renouvelez le certificat.</translation>
+    </message>
+    <message>
+        <source>The nodes run different releases: %1.</source>
+        <translation>Les nœuds exécutent des versions différentes : %1.</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade.</source>
+        <translation>Terminez la mise à niveau.</translation>
+    </message>
+    <message>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
+        <translation>Le cluster est ouvert&#xa0;: quiconque atteint un nœud peut tout lire et tout modifier.</translation>
+    </message>
+    <message>
+        <source>Give the nodes a cluster key.</source>
+        <translation>Donnez aux nœuds une clé de cluster.</translation>
+    </message>
+    <message>
+        <source>All is well.</source>
+        <translation>Tout va bien.</translation>
+    </message>
+    <message>
+        <source>Waiting for the current status…</source>
+        <translation>En attente de l’état actuel…</translation>
+    </message>
+    <message>
+        <source>The status could not be read. %1</source>
+        <translation>L’état n’a pas pu être lu. %1</translation>
+    </message>
+    <message>
+        <source>This node is too old to report problems. Upgrade it to release 0.3.0 or later.</source>
+        <translation>Ce nœud est trop ancien pour signaler les problèmes. Mettez-le à niveau vers la version 0.3.0 ou ultérieure.</translation>
+    </message>
+    <message>
+        <source>The status is incomplete. %1</source>
+        <translation>L’état est incomplet. %1</translation>
+    </message>
+    <message>
+        <source>Your token does not have permission to read everything.</source>
+        <translation>Votre jeton n’a pas l’autorisation de tout lire.</translation>
+    </message>
+    <message>
+        <source>Only the most severe entries are shown.</source>
+        <translation>Seules les entrées les plus graves sont affichées.</translation>
+    </message>
+    <message>
+        <source>Without a leader, the state of web-hooks is unknown.</source>
+        <translation>Sans leader, l’état des web-hooks est inconnu.</translation>
+    </message>
+    <message>
+        <source>A node has not reported its state.</source>
+        <translation>Un nœud n’a pas signalé son état.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusWatch</name>
+    <message>
+        <source>The response of the node is invalid.</source>
+        <translation>La réponse du nœud n’est pas valide.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6175,11 +6139,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::TimePlots</name>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1&#xa0;: presque sûrement mort</translation>
@@ -6198,6 +6157,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Seconds since the last comparison</source>
         <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
         <translation>Secondes depuis la dernière comparaison</translation>
+    </message>
+    <message>
+        <source>Suspicion of failure (phi)</source>
+        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
+        <translation>Suspicion de panne (phi)</translation>
     </message>
 </context>
 <context>
@@ -6549,6 +6513,31 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a rollout has failed.</extracomment>
         <translation>Cause</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>créée</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <extracomment>What happened to a resource: its content was changed.</extracomment>
+        <translation>modifiée</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>supprimée</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
+        <translation>expiré</translation>
+    </message>
+    <message>
+        <source>came back</source>
+        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
+        <translation>de retour</translation>
     </message>
 </context>
 <context>

@@ -629,56 +629,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::ChangeModel</name>
-    <message>
-        <source>When</source>
-        <extracomment>Title of a column: when something changed.</extracomment>
-        <translation>日時</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <extracomment>Title of a column: what happened to a resource (&quot;created&quot;).</extracomment>
-        <translation>内容</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of the resource that changed (&quot;/app/shop&quot;).</extracomment>
-        <translation>リソース</translation>
-    </message>
-    <message>
-        <source>created</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>作成</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <extracomment>What happened to a resource: its content was changed.</extracomment>
-        <translation>変更</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>削除</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
-        <translation>期限切れ</translation>
-    </message>
-    <message>
-        <source>came back</source>
-        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
-        <translation>復帰</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, and %Ln more change(s) of hosts</source>
-        <extracomment>%1: path of a host.</extracomment>
-        <translation>
-            <numerusform>%1、ほかホストの変更 %Ln 件</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
         <source>Key, such as pool.max</source>
@@ -2341,158 +2291,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::HealthSummary</name>
-    <message>
-        <source>All is well.</source>
-        <translation>すべて正常です。</translation>
-    </message>
-    <message>
-        <source>Cannot reach any node. The console keeps trying.</source>
-        <translation>どのノードにも接続できません。コンソールは試し続けています。</translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
-        <translation>リーダーが決まっていません。決まるまで Web フックは呼び出されません。</translation>
-    </message>
-    <message>
-        <source>%1 is dead.</source>
-        <comment>a member</comment>
-        <translation>%1 は停止しています。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are dead: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln 台のノードが停止しています: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is suspect: it has been silent for longer than usual.</source>
-        <comment>a member</comment>
-        <translation>%1 は疑わしい状態です: いつもより長く沈黙しています。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln 台のノードが疑わしい状態です (いつもより長い沈黙): %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s fast.</source>
-        <translation>%1 の時計は %2 秒進んでいます。</translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s slow.</source>
-        <translation>%1 の時計は %2 秒遅れています。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln 台のノードの時計が 1 秒以上ずれています: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 cannot write to its disk. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 はディスクに書き込めません。ログを確認してください。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) cannot write to their disks: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%n 台のノードのディスクに書き込めません: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
-        <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 が遅れています: 他のノードとの最後の比較が始まったのは %2 秒前です。</translation>
-    </message>
-    <message>
-        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
-        <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>%1 が最新かどうか不明です: 起動してから他のノードとの比較が一度も完了していません。</translation>
-    </message>
-    <message numerus="yes">
-        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln 台のノードが最新かどうか不明です: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln 台のノードが遅れています (最後の比較は 1 分以上前): %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
-        <translation>このクラスターは公開されています。ノードに接続できる人は誰でも、すべてを読み取り変更できます。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
-        <translation>
-            <numerusform>%Ln の Web フックが失敗しています: 受信側が通知を受け取っていません。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln host(s) expired: they missed their heartbeats.</source>
-        <translation>
-            <numerusform>%Ln のホストが期限切れです: ハートビートが途絶えました。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
-        <comment>a member</comment>
-        <translation>%1 はノードの過半数から切り離されています。データが古い可能性があります。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are cut off from the majority: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln 台のノードが過半数から切り離されています: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 has not finished any backup. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 はバックアップを一度も完了していません。ログを確認してください。</translation>
-    </message>
-    <message>
-        <source>The last backup of %1 is old (%2). See its log.</source>
-        <translation>%1 の最後のバックアップが古くなっています (%2)。ログを確認してください。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) have no recent backup: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln 台のノードに最近のバックアップがありません: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes run different releases: %1. Finish the upgrade.</source>
-        <extracomment>%1 is a list of software versions</extracomment>
-        <translation>ノードのバージョンがそろっていません: %1。アップグレードを完了してください。</translation>
-    </message>
-    <message>
-        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
-        <translation>お使いのトークンでは読み取れないものがあるため、表示されない問題があるかもしれません。別のトークンを使ってください。</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>--max-storage の %1 % を使用しています。上限を超える書き込みは拒否されます。</translation>
-    </message>
-    <message>
-        <source>The cluster needs a valid token. Sign in.</source>
-        <translation>このクラスターには有効なトークンが必要です。サインインしてください。</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -3100,14 +2898,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::IssueButton</name>
+    <name>nesoi::InstancesLine</name>
     <message>
-        <source>Critical</source>
-        <translation>重大</translation>
+        <source>No instance reports that it uses this application.</source>
+        <translation>このアプリケーションの使用を報告しているインスタンスはありません。</translation>
     </message>
     <message>
-        <source>Warning</source>
-        <translation>警告</translation>
+        <source>Saved version: %1 of %2 instances use it</source>
+        <translation>保存済みのバージョン: インスタンス %2 件中 %1 件が使用中</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln refused</source>
+        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1、%Ln 件が拒否</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln in a rollout</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1、%Ln 件がロールアウト中</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3292,34 +3104,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::MapLegend</name>
-    <message>
-        <source>Phi</source>
-        <extracomment>Above a colour scale. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
-        <source>0, normal</source>
-        <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0、正常</translation>
-    </message>
-    <message>
-        <source>8, alarm</source>
-        <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
-        <translation>8、警報</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::MemberCard</name>
     <message>
         <source>Id</source>
         <extracomment>Of a member: 16 hexadecimal digits</extracomment>
         <translation>ID</translation>
-    </message>
-    <message>
-        <source>Phi</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Phi</translation>
     </message>
     <message>
         <source>Clock offset</source>
@@ -3348,14 +3137,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
         <translation>比較</translation>
     </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Of a member: how likely it is that it has failed</extracomment>
+        <translation>疑わしさ</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MemberDetail</name>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Suspicion level of a cluster member. %1 is a number.</extracomment>
-        <translation>phi %1</translation>
-    </message>
     <message>
         <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
@@ -3434,11 +3223,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>状態</translation>
     </message>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a column: how likely it is that a member has failed; the Greek letter φ.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>Clock</source>
         <extracomment>Title of a column: how far a member&apos;s clock is ahead.</extracomment>
         <translation>時計</translation>
@@ -3491,6 +3275,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compared</source>
         <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
         <translation>比較</translation>
+    </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
+        <translation>疑わしさ</translation>
     </message>
 </context>
 <context>
@@ -3576,11 +3365,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%Ln 日</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Of a member of the cluster; %1 is a number</extracomment>
-        <translation>phi %1</translation>
     </message>
     <message>
         <source>lags by %1 s</source>
@@ -3778,34 +3562,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::NodeHints</name>
-    <message>
-        <source>The node cannot write to its disk. See its log.</source>
-        <translation>ディスクに書き込めません: ノードのログを確認してください。</translation>
-    </message>
-    <message>
-        <source>The disk is nearly full: only %1 is free.</source>
-        <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
-        <translation>ディスクの空きがほとんどありません: 残り %1 です。</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>--max-storage の %1 % を使用しています。</translation>
-    </message>
-    <message>
-        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
-        <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
-        <translation>メモリーの使用量が増え続けています: この数分で %1 から %2 になりました。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
-        <translation>
-            <numerusform>直近 1 分間に %Ln 件のリクエストが失敗しました (5xx): ノードのログを確認してください。</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::NodePlots</name>
     <message>
         <source>Memory in MB</source>
@@ -3915,11 +3671,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>%1 per second</source>
-        <extracomment>Rate of changes in the whole cluster. %1 is a number.</extracomment>
-        <translation>毎秒 %1</translation>
-    </message>
-    <message>
         <source>Copied. Paste it into a terminal.</source>
         <translation>コピーしました。端末に貼り付けてください。</translation>
     </message>
@@ -3930,106 +3681,42 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Cluster “%1”, through %2</source>
+        <extracomment>%1 is the name of a cluster, %2 the address of the node to which the console is connected.</extracomment>
         <translation>クラスター「%1」(%2 経由)</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <extracomment>Heading of the list of problems in the cluster.</extracomment>
-        <translation>健全性</translation>
     </message>
     <message>
         <source>Recent changes</source>
         <translation>最近の変更</translation>
     </message>
-    <message>
-        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
-        <translation>接続してから変更はありません。どのノードでの変更も、ここに表示されます。</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Heading of a small map of the cluster.</extracomment>
-        <translation>地図</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::OverviewTiles</name>
-    <message>
-        <source>so far</source>
-        <comment>a number that still grows</comment>
-        <translation>現時点</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>アプリケーション</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>サービス</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>ノード</translation>
-    </message>
     <message numerus="yes">
-        <source>%Ln dead</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that are dead.</extracomment>
+        <source>%Ln application(s)</source>
         <translation>
-            <numerusform>停止 %Ln</numerusform>
+            <numerusform>アプリケーション %Ln 件</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln suspect</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that have been silent for longer than usual.</extracomment>
+        <source>%Ln service(s)</source>
         <translation>
-            <numerusform>疑わしい %Ln</numerusform>
+            <numerusform>サービス %Ln 件</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>all alive</source>
-        <extracomment>State of the cluster&apos;s members, or of the hosts of services.</extracomment>
-        <translation>すべて稼働中</translation>
-    </message>
-    <message>
-        <source>Hosts</source>
-        <extracomment>The hosts on which services run.</extracomment>
-        <translation>ホスト</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln expired</source>
-        <comment>hosts</comment>
-        <extracomment>Number of hosts of services that were not refreshed in time.</extracomment>
+        <source>%Ln host(s)</source>
         <translation>
-            <numerusform>期限切れ %Ln</numerusform>
+            <numerusform>ホスト %Ln 件</numerusform>
         </translation>
     </message>
     <message>
-        <source>Web-hooks</source>
-        <translation>Web フック</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln failing</source>
-        <comment>web-hooks</comment>
-        <extracomment>Number of web-hooks whose last deliveries have failed.</extracomment>
-        <translation>
-            <numerusform>失敗 %Ln</numerusform>
-        </translation>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>このクラスターには有効なトークンが必要です。サインインしてください。</translation>
     </message>
     <message>
-        <source>none failing</source>
-        <extracomment>State of the web-hooks.</extracomment>
-        <translation>失敗なし</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>どのノードにも接続できません。コンソールは試し続けています。</translation>
     </message>
     <message>
-        <source>no permission</source>
-        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
-        <translation>権限なし</translation>
-    </message>
-    <message>
-        <source>partial count</source>
-        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
-        <translation>一部のみ</translation>
+        <source>Problems and rollouts</source>
+        <translation>問題とロールアウト</translation>
     </message>
 </context>
 <context>
@@ -5760,21 +5447,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Title of a column: when a host of the service was last changed.</extracomment>
         <translation>更新</translation>
     </message>
-    <message>
-        <source>All hosts are alive</source>
-        <translation>すべてのホストが稼働中です</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %Ln host(s) expired</source>
-        <extracomment>%1: number of hosts whose last heartbeat is longer ago than their lifetime (TTL). %n: number of all hosts of the service.</extracomment>
-        <translation>
-            <numerusform>ホスト %Ln 件中 %1 件が期限切れ</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All hosts have expired</source>
-        <translation>すべてのホストが期限切れです</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln out of service</source>
         <comment>hosts</comment>
@@ -6014,6 +5686,306 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StatusList</name>
+    <message>
+        <source>Critical</source>
+        <translation>重大</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>情報</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusTexts</name>
+    <message>
+        <source>Cluster</source>
+        <translation>クラスター</translation>
+    </message>
+    <message>
+        <source>No host is usable (expired: %1, out of service: %2).</source>
+        <translation>使用できるホストがありません（期限切れ: %1、運用停止中: %2）。</translation>
+    </message>
+    <message>
+        <source>Start an instance, or put a host back into service.</source>
+        <translation>インスタンスを起動するか、ホストの運用を再開してください。</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <extracomment>State of a service that has no usable host.</extracomment>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>The last instance of the service is gone.</source>
+        <translation>サービスの最後のインスタンスがなくなりました。</translation>
+    </message>
+    <message>
+        <source>Start an instance if the service is still needed.</source>
+        <translation>サービスがまだ必要なら、インスタンスを起動してください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) expired.</source>
+        <translation>
+            <numerusform>ホスト %Ln 件中 %1 件が期限切れです。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restart their programs, or delete the hosts that are gone for good.</source>
+        <translation>プログラムを再起動するか、不要になったホストを削除してください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln delivery attempt(s) failed.</source>
+        <translation>
+            <numerusform>配信に %Ln 回失敗しました。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See its deliveries for the cause, and check the receiver.</source>
+        <translation>配信履歴で原因を調べ、受信側を確認してください。</translation>
+    </message>
+    <message>
+        <source>The token expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>トークンは %1 に期限切れになりました。</translation>
+    </message>
+    <message>
+        <source>The token expires on %1.</source>
+        <translation>トークンは %1 に期限切れになります。</translation>
+    </message>
+    <message>
+        <source>Extend or replace the token, or delete it if it is no longer used.</source>
+        <translation>トークンを延長または交換してください。不要なら削除してください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln instance(s) refused the current version.</source>
+        <translation>
+            <numerusform>インスタンス %Ln 件中 %1 件が現在のバージョンを拒否しました。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct the configuration, or undo the change.</source>
+        <translation>設定を修正するか、変更を元に戻してください。</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>拒否</translation>
+    </message>
+    <message numerus="yes">
+        <source>An outdated version runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>インスタンス %Ln 件中 %1 件が古いバージョンで動作しています。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See the logs of these instances.</source>
+        <translation>該当するインスタンスのログを確認してください。</translation>
+    </message>
+    <message>
+        <source>old version</source>
+        <translation>旧バージョン</translation>
+    </message>
+    <message>
+        <source>A rollout is in step %1 of %2.</source>
+        <translation>ロールアウトはステップ %1 / %2 を実行中です。</translation>
+    </message>
+    <message>
+        <source>Follow its progress, or abort it.</source>
+        <translation>進行状況を確認するか、中止してください。</translation>
+    </message>
+    <message>
+        <source>rolling out</source>
+        <translation>ロールアウト中</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting for approval (%1 of %2).</source>
+        <translation>ロールアウトが承認を待っています（%1 / %2）。</translation>
+    </message>
+    <message>
+        <source>Review the difference, then approve or reject it.</source>
+        <translation>差分を確認して、承認または却下してください。</translation>
+    </message>
+    <message>
+        <source>needs approval</source>
+        <translation>承認待ち</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting to start.</source>
+        <translation>ロールアウトが開始を待っています。</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>待機中</translation>
+    </message>
+    <message>
+        <source>The rollout was rolled back.</source>
+        <translation>ロールアウトはロールバックされました。</translation>
+    </message>
+    <message>
+        <source>Fix the cause, and roll the change out again.</source>
+        <translation>原因を修正して、もう一度ロールアウトしてください。</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>ロールバック済み</translation>
+    </message>
+    <message>
+        <source>An emergency write bypassed the policy.</source>
+        <translation>緊急書き込みがポリシーを迂回しました。</translation>
+    </message>
+    <message>
+        <source>Review the change in the history.</source>
+        <translation>履歴で変更を確認してください。</translation>
+    </message>
+    <message>
+        <source>emergency</source>
+        <translation>緊急</translation>
+    </message>
+    <message>
+        <source>Check that the nodes are running and can reach each other.</source>
+        <translation>ノードが動作していて、相互に通信できることを確認してください。</translation>
+    </message>
+    <message>
+        <source>Check the free disk space and the node&apos;s log.</source>
+        <translation>ディスクの空き容量とノードのログを確認してください。</translation>
+    </message>
+    <message>
+        <source>The node is dead.</source>
+        <translation>ノードは停止しています。</translation>
+    </message>
+    <message>
+        <source>Start it again, or remove it from the cluster.</source>
+        <translation>再起動するか、クラスターから削除してください。</translation>
+    </message>
+    <message>
+        <source>The node has been silent for longer than usual.</source>
+        <translation>ノードからの応答が通常より長く途絶えています。</translation>
+    </message>
+    <message>
+        <source>The node is cut off from the majority.</source>
+        <translation>ノードは過半数から切り離されています。</translation>
+    </message>
+    <message>
+        <source>The node may lack recent changes.</source>
+        <translation>ノードに最近の変更が届いていない可能性があります。</translation>
+    </message>
+    <message>
+        <source>There is no leader, so web-hooks and rollouts are paused.</source>
+        <translation>リーダーがいないため、Web フックとロールアウトは一時停止しています。</translation>
+    </message>
+    <message>
+        <source>The node cannot write to its disk.</source>
+        <translation>ノードはディスクに書き込めません。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s disk is nearly full.</source>
+        <translation>ノードのディスクがほぼ満杯です。</translation>
+    </message>
+    <message>
+        <source>The last backup has failed or is too old.</source>
+        <translation>最後のバックアップが失敗したか、古すぎます。</translation>
+    </message>
+    <message>
+        <source>The data uses more than 80 % of --max-storage.</source>
+        <translation>データが --max-storage の 80 % を超えています。</translation>
+    </message>
+    <message>
+        <source>Delete data, or raise the limit.</source>
+        <translation>データを削除するか、上限を引き上げてください。</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is wrong.</source>
+        <translation>ノードの時計がずれています。</translation>
+    </message>
+    <message>
+        <source>Synchronize the clocks with NTP.</source>
+        <translation>NTP で時計を同期してください。</translation>
+    </message>
+    <message>
+        <source>The node lacks a key that secrets are encrypted with.</source>
+        <translation>シークレットの暗号化に使われた鍵がノードにありません。</translation>
+    </message>
+    <message>
+        <source>Give all nodes the same keys.</source>
+        <translation>すべてのノードに同じ鍵を設定してください。</translation>
+    </message>
+    <message>
+        <source>The certificate expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>証明書は %1 に期限切れになりました。</translation>
+    </message>
+    <message>
+        <source>The certificate expires on %1.</source>
+        <translation>証明書は %1 に期限切れになります。</translation>
+    </message>
+    <message>
+        <source>Renew the certificate.</source>
+        <translation>証明書を更新してください。</translation>
+    </message>
+    <message>
+        <source>The nodes run different releases: %1.</source>
+        <translation>ノードのバージョンがそろっていません: %1。</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade.</source>
+        <translation>アップグレードを完了してください。</translation>
+    </message>
+    <message>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
+        <translation>このクラスターは公開されています。ノードに接続できる人は誰でも、すべてを読み取り変更できます。</translation>
+    </message>
+    <message>
+        <source>Give the nodes a cluster key.</source>
+        <translation>ノードにクラスターキーを設定してください。</translation>
+    </message>
+    <message>
+        <source>All is well.</source>
+        <translation>すべて正常です。</translation>
+    </message>
+    <message>
+        <source>Waiting for the current status…</source>
+        <translation>最新の状態を待っています…</translation>
+    </message>
+    <message>
+        <source>The status could not be read. %1</source>
+        <translation>状態を読み取れませんでした。%1</translation>
+    </message>
+    <message>
+        <source>This node is too old to report problems. Upgrade it to release 0.3.0 or later.</source>
+        <translation>このノードは古いため問題を報告できません。0.3.0 以降にアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>The status is incomplete. %1</source>
+        <translation>状態の情報は不完全です。%1</translation>
+    </message>
+    <message>
+        <source>Your token does not have permission to read everything.</source>
+        <translation>このトークンには、すべてを読み取る権限がありません。</translation>
+    </message>
+    <message>
+        <source>Only the most severe entries are shown.</source>
+        <translation>重大度の高い項目のみ表示しています。</translation>
+    </message>
+    <message>
+        <source>Without a leader, the state of web-hooks is unknown.</source>
+        <translation>リーダーがいないため、Web フックの状態は不明です。</translation>
+    </message>
+    <message>
+        <source>A node has not reported its state.</source>
+        <translation>状態を報告していないノードがあります。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusWatch</name>
+    <message>
+        <source>The response of the node is invalid.</source>
+        <translation>ノードの応答が不正です。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6078,11 +6050,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::TimePlots</name>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1: ほぼ確実に停止</translation>
@@ -6101,6 +6068,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Seconds since the last comparison</source>
         <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
         <translation>最後の比較からの秒数</translation>
+    </message>
+    <message>
+        <source>Suspicion of failure (phi)</source>
+        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
+        <translation>障害の疑わしさ（phi）</translation>
     </message>
 </context>
 <context>
@@ -6444,6 +6416,31 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a rollout has failed.</extracomment>
         <translation>原因</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>作成</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <extracomment>What happened to a resource: its content was changed.</extracomment>
+        <translation>変更</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>削除</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
+        <translation>期限切れ</translation>
+    </message>
+    <message>
+        <source>came back</source>
+        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
+        <translation>復帰</translation>
     </message>
 </context>
 <context>

@@ -636,57 +636,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::ChangeModel</name>
-    <message>
-        <source>When</source>
-        <extracomment>Title of a column: when something changed.</extracomment>
-        <translation>När</translation>
-    </message>
-    <message>
-        <source>What</source>
-        <extracomment>Title of a column: what happened to a resource (&quot;created&quot;).</extracomment>
-        <translation>Vad</translation>
-    </message>
-    <message>
-        <source>Resource</source>
-        <extracomment>Title of a column: the path of the resource that changed (&quot;/app/shop&quot;).</extracomment>
-        <translation>Resurs</translation>
-    </message>
-    <message>
-        <source>created</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>skapad</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <extracomment>What happened to a resource: its content was changed.</extracomment>
-        <translation>ändrad</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <extracomment>What happened to a resource.</extracomment>
-        <translation>borttagen</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
-        <translation>har gått ut</translation>
-    </message>
-    <message>
-        <source>came back</source>
-        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
-        <translation>kom tillbaka</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1, and %Ln more change(s) of hosts</source>
-        <extracomment>%1: path of a host.</extracomment>
-        <translation>
-            <numerusform>%1 och ytterligare %Ln ändring av värdar</numerusform>
-            <numerusform>%1 och ytterligare %Ln ändringar av värdar</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::ChangeSearchBar</name>
     <message>
         <source>Key, such as pool.max</source>
@@ -2361,168 +2310,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::HealthSummary</name>
-    <message>
-        <source>All is well.</source>
-        <translation>Allt är väl.</translation>
-    </message>
-    <message>
-        <source>Cannot reach any node. The console keeps trying.</source>
-        <translation>Ingen nod kan nås. Konsolen fortsätter att försöka.</translation>
-    </message>
-    <message>
-        <source>The nodes have not agreed on a leader. Until they do, web-hooks are not called.</source>
-        <translation>Ingen ledare har utsetts. Tills det finns en anropas inga webbhookar.</translation>
-    </message>
-    <message>
-        <source>%1 is dead.</source>
-        <comment>a member</comment>
-        <translation>%1 är död.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are dead: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nod är död: %1</numerusform>
-            <numerusform>%Ln noder är döda: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is suspect: it has been silent for longer than usual.</source>
-        <comment>a member</comment>
-        <translation>%1 är misstänkt: den har varit tyst längre än vanligt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are suspect, because they have been silent for longer than usual: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nod är misstänkt, tyst längre än vanligt: %1</numerusform>
-            <numerusform>%Ln noder är misstänkta, tysta längre än vanligt: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s fast.</source>
-        <translation>Klockan på %1 går %2 s före.</translation>
-    </message>
-    <message>
-        <source>The clock of %1 is %2 s slow.</source>
-        <translation>Klockan på %1 går %2 s efter.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The clocks of %Ln node(s) are off by more than a second: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>Klockan på %Ln nod går mer än en sekund fel: %1</numerusform>
-            <numerusform>Klockorna på %Ln noder går mer än en sekund fel: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 cannot write to its disk. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 kan inte skriva till sin disk. Se dess logg.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n node(s) cannot write to their disks: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%n nod kan inte skriva till sin disk: %1</numerusform>
-            <numerusform>%n noder kan inte skriva till sina diskar: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is lagging: its last comparison with another node began %2 s ago.</source>
-        <extracomment>%1 is a member of the cluster, %2 a number of seconds</extracomment>
-        <translation>%1 ligger efter: dess senaste jämförelse med en annan nod började för %2 s sedan.</translation>
-    </message>
-    <message>
-        <source>It is unknown whether %1 is up to date: it has not finished a comparison with another node since it started.</source>
-        <extracomment>%1 is a member of the cluster</extracomment>
-        <translation>Det är okänt om %1 är aktuell: sedan starten har den inte slutfört någon jämförelse med en annan nod.</translation>
-    </message>
-    <message numerus="yes">
-        <source>It is unknown whether %Ln node(s) are up to date: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>Det är okänt om %Ln nod är aktuell: %1</numerusform>
-            <numerusform>Det är okänt om %Ln noder är aktuella: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are lagging, and last compared their data more than a minute ago: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nod ligger efter, senast jämförd för mer än en minut sedan: %1</numerusform>
-            <numerusform>%Ln noder ligger efter, senast jämförda för mer än en minut sedan: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
-        <translation>Klustret är öppet: alla som når en nod får läsa och ändra allt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln web-hook(s) are failing: their receivers do not accept notifications.</source>
-        <translation>
-            <numerusform>%Ln webbhook misslyckas: dess mottagare tar inte emot meddelanden.</numerusform>
-            <numerusform>%Ln webbhookar misslyckas: deras mottagare tar inte emot meddelanden.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln host(s) expired: they missed their heartbeats.</source>
-        <translation>
-            <numerusform>%Ln värd har gått ut: dess hjärtslag uteblev.</numerusform>
-            <numerusform>%Ln värdar har gått ut: deras hjärtslag uteblev.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 is cut off from the majority of the nodes. Its data may be out of date.</source>
-        <comment>a member</comment>
-        <translation>%1 är avskuren från majoriteten av noderna. Dess data kan vara inaktuella.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) are cut off from the majority: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nod är avskuren från majoriteten: %1</numerusform>
-            <numerusform>%Ln noder är avskurna från majoriteten: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 has not finished any backup. See its log.</source>
-        <comment>a member</comment>
-        <translation>%1 har inte slutfört någon säkerhetskopiering. Se dess logg.</translation>
-    </message>
-    <message>
-        <source>The last backup of %1 is old (%2). See its log.</source>
-        <translation>Den senaste säkerhetskopian av %1 är gammal (%2). Se dess logg.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln node(s) have no recent backup: %1</source>
-        <extracomment>%1 is a list of the first members</extracomment>
-        <translation>
-            <numerusform>%Ln nod saknar en aktuell säkerhetskopia: %1</numerusform>
-            <numerusform>%Ln noder saknar en aktuell säkerhetskopia: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The nodes run different releases: %1. Finish the upgrade.</source>
-        <extracomment>%1 is a list of software versions</extracomment>
-        <translation>Noderna kör olika versioner: %1. Slutför uppgraderingen.</translation>
-    </message>
-    <message>
-        <source>Your token does not have permission to read everything, so some problems may not be shown. Use another token.</source>
-        <translation>Din token får inte läsa allt, så alla problem kanske inte visas här. Använd en annan token.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used. Writes that exceed the limit are refused.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % av --max-storage används. Skrivningar över gränsen nekas.</translation>
-    </message>
-    <message>
-        <source>The cluster needs a valid token. Sign in.</source>
-        <translation>Klustret kräver en giltig token. Logga in.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::HitModel</name>
     <message>
         <source>Names, tokens and the values that come from a file are not replaced here.</source>
@@ -3135,14 +2922,30 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::IssueButton</name>
+    <name>nesoi::InstancesLine</name>
     <message>
-        <source>Critical</source>
-        <translation>Kritiskt</translation>
+        <source>No instance reports that it uses this application.</source>
+        <translation>Ingen instans rapporterar att den använder applikationen.</translation>
     </message>
     <message>
-        <source>Warning</source>
-        <translation>Varning</translation>
+        <source>Saved version: %1 of %2 instances use it</source>
+        <translation>Sparad version: %1 av %2 instanser använder den</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln refused</source>
+        <extracomment>%1: such as &quot;Saved version: 0 of 1 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln avvisade den</numerusform>
+            <numerusform>%1, %Ln avvisade den</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln in a rollout</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln i en utrullning</numerusform>
+            <numerusform>%1, %Ln i en utrullning</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -3328,34 +3131,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::MapLegend</name>
-    <message>
-        <source>Phi</source>
-        <extracomment>Above a colour scale. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
-        <source>0, normal</source>
-        <extracomment>The low end of a scale: no problem</extracomment>
-        <translation>0, normalt</translation>
-    </message>
-    <message>
-        <source>8, alarm</source>
-        <extracomment>The high end of a scale: a member has almost certainly failed</extracomment>
-        <translation>8, larm</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::MemberCard</name>
     <message>
         <source>Id</source>
         <extracomment>Of a member: 16 hexadecimal digits</extracomment>
         <translation>Id</translation>
-    </message>
-    <message>
-        <source>Phi</source>
-        <extracomment>Of a member: how likely it is that it has failed</extracomment>
-        <translation>Phi</translation>
     </message>
     <message>
         <source>Clock offset</source>
@@ -3384,14 +3164,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Of a member: how long ago it compared its data with another member&apos;s</extracomment>
         <translation>Jämförd</translation>
     </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Of a member: how likely it is that it has failed</extracomment>
+        <translation>Misstanke</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::MemberDetail</name>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Suspicion level of a cluster member. %1 is a number.</extracomment>
-        <translation>phi %1</translation>
-    </message>
     <message>
         <source>Release %1</source>
         <extracomment>Software version of a cluster member.</extracomment>
@@ -3471,11 +3251,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Tillstånd</translation>
     </message>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a column: how likely it is that a member has failed; the Greek letter φ.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>Clock</source>
         <extracomment>Title of a column: how far a member&apos;s clock is ahead.</extracomment>
         <translation>Klocka</translation>
@@ -3528,6 +3303,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Compared</source>
         <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
         <translation>Jämförd</translation>
+    </message>
+    <message>
+        <source>Suspicion</source>
+        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
+        <translation>Misstanke</translation>
     </message>
 </context>
 <context>
@@ -3621,11 +3401,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln dag</numerusform>
             <numerusform>%Ln dagar</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>phi %1</source>
-        <extracomment>Of a member of the cluster; %1 is a number</extracomment>
-        <translation>phi %1</translation>
     </message>
     <message>
         <source>lags by %1 s</source>
@@ -3825,35 +3600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::NodeHints</name>
-    <message>
-        <source>The node cannot write to its disk. See its log.</source>
-        <translation>Det går inte att skriva till disken: se nodens logg.</translation>
-    </message>
-    <message>
-        <source>The disk is nearly full: only %1 is free.</source>
-        <extracomment>%1: a size, such as &quot;512 MB&quot;.</extracomment>
-        <translation>Disken är nästan full: %1 är ledigt.</translation>
-    </message>
-    <message>
-        <source>%1 % of --max-storage is used.</source>
-        <extracomment>%1: a number. --max-storage is an option of the node.</extracomment>
-        <translation>%1 % av --max-storage används.</translation>
-    </message>
-    <message>
-        <source>Memory use is growing steadily: from %1 to %2 in the last few minutes.</source>
-        <extracomment>%1 and %2: sizes, such as &quot;512 MB&quot;.</extracomment>
-        <translation>Minnet växer stadigt: från %1 till %2 de senaste minuterna.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln request(s) failed in the last minute (5xx). See the node&apos;s log.</source>
-        <translation>
-            <numerusform>%Ln begäran misslyckades den senaste minuten (5xx): se nodens logg.</numerusform>
-            <numerusform>%Ln begäranden misslyckades den senaste minuten (5xx): se nodens logg.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>nesoi::NodePlots</name>
     <message>
         <source>Memory in MB</source>
@@ -3967,11 +3713,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>%1 per second</source>
-        <extracomment>Rate of changes in the whole cluster. %1 is a number.</extracomment>
-        <translation>%1 per sekund</translation>
-    </message>
-    <message>
         <source>Copied. Paste it into a terminal.</source>
         <translation>Kopierat. Klistra in det i en terminal.</translation>
     </message>
@@ -3982,110 +3723,45 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>Cluster “%1”, through %2</source>
+        <extracomment>%1 is the name of a cluster, %2 the address of the node to which the console is connected.</extracomment>
         <translation>Kluster ”%1”, via %2</translation>
-    </message>
-    <message>
-        <source>Health</source>
-        <extracomment>Heading of the list of problems in the cluster.</extracomment>
-        <translation>Hälsa</translation>
     </message>
     <message>
         <source>Recent changes</source>
         <translation>Senaste ändringar</translation>
     </message>
-    <message>
-        <source>Nothing has changed since you connected. Changes made on any node appear here.</source>
-        <translation>Inget har ändrats sedan du anslöt. Det som ändras, oavsett nod, visas här.</translation>
-    </message>
-    <message>
-        <source>Map</source>
-        <extracomment>Heading of a small map of the cluster.</extracomment>
-        <translation>Karta</translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::OverviewTiles</name>
-    <message>
-        <source>so far</source>
-        <comment>a number that still grows</comment>
-        <translation>hittills</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Applikationer</translation>
-    </message>
-    <message>
-        <source>Services</source>
-        <translation>Tjänster</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Noder</translation>
-    </message>
     <message numerus="yes">
-        <source>%Ln dead</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that are dead.</extracomment>
+        <source>%Ln application(s)</source>
         <translation>
-            <numerusform>%Ln död</numerusform>
-            <numerusform>%Ln döda</numerusform>
+            <numerusform>%Ln applikation</numerusform>
+            <numerusform>%Ln applikationer</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln suspect</source>
-        <comment>members</comment>
-        <extracomment>Number of cluster members that have been silent for longer than usual.</extracomment>
+        <source>%Ln service(s)</source>
         <translation>
-            <numerusform>%Ln misstänkt</numerusform>
-            <numerusform>%Ln misstänkta</numerusform>
+            <numerusform>%Ln tjänst</numerusform>
+            <numerusform>%Ln tjänster</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>all alive</source>
-        <extracomment>State of the cluster&apos;s members, or of the hosts of services.</extracomment>
-        <translation>alla lever</translation>
-    </message>
-    <message>
-        <source>Hosts</source>
-        <extracomment>The hosts on which services run.</extracomment>
-        <translation>Värdar</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln expired</source>
-        <comment>hosts</comment>
-        <extracomment>Number of hosts of services that were not refreshed in time.</extracomment>
+        <source>%Ln host(s)</source>
         <translation>
-            <numerusform>%Ln utgången</numerusform>
-            <numerusform>%Ln utgångna</numerusform>
+            <numerusform>%Ln värd</numerusform>
+            <numerusform>%Ln värdar</numerusform>
         </translation>
     </message>
     <message>
-        <source>Web-hooks</source>
-        <translation>Webbhookar</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln failing</source>
-        <comment>web-hooks</comment>
-        <extracomment>Number of web-hooks whose last deliveries have failed.</extracomment>
-        <translation>
-            <numerusform>%Ln misslyckas</numerusform>
-            <numerusform>%Ln misslyckas</numerusform>
-        </translation>
+        <source>The cluster needs a valid token. Sign in.</source>
+        <translation>Klustret kräver en giltig token. Logga in.</translation>
     </message>
     <message>
-        <source>none failing</source>
-        <extracomment>State of the web-hooks.</extracomment>
-        <translation>ingen misslyckas</translation>
+        <source>Cannot reach any node. The console keeps trying.</source>
+        <translation>Ingen nod kan nås. Konsolen fortsätter att försöka.</translation>
     </message>
     <message>
-        <source>no permission</source>
-        <extracomment>In place of a number that the user&apos;s token may not read.</extracomment>
-        <translation>ingen behörighet</translation>
-    </message>
-    <message>
-        <source>partial count</source>
-        <extracomment>Below a number that counts only what the user&apos;s token may read.</extracomment>
-        <translation>bara en del</translation>
+        <source>Problems and rollouts</source>
+        <translation>Problem och utrullningar</translation>
     </message>
 </context>
 <context>
@@ -5852,22 +5528,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Title of a column: when a host of the service was last changed.</extracomment>
         <translation>Uppdaterad</translation>
     </message>
-    <message>
-        <source>All hosts are alive</source>
-        <translation>Alla värdar lever</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %Ln host(s) expired</source>
-        <extracomment>%1: number of hosts whose last heartbeat is longer ago than their lifetime (TTL). %n: number of all hosts of the service.</extracomment>
-        <translation>
-            <numerusform>%1 av %Ln värd har gått ut</numerusform>
-            <numerusform>%1 av %Ln värdar har gått ut</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>All hosts have expired</source>
-        <translation>Alla värdar har gått ut</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln out of service</source>
         <comment>hosts</comment>
@@ -6110,6 +5770,310 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StatusList</name>
+    <message>
+        <source>Critical</source>
+        <translation>Kritiskt</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Varning</translation>
+    </message>
+    <message>
+        <source>Information</source>
+        <translation>Information</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusTexts</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Kluster</translation>
+    </message>
+    <message>
+        <source>No host is usable (expired: %1, out of service: %2).</source>
+        <translation>Ingen värd kan användas (utgångna: %1, ur drift: %2).</translation>
+    </message>
+    <message>
+        <source>Start an instance, or put a host back into service.</source>
+        <translation>Starta en instans eller ta en värd i drift igen.</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <extracomment>State of a service that has no usable host.</extracomment>
+        <translation>nere</translation>
+    </message>
+    <message>
+        <source>The last instance of the service is gone.</source>
+        <translation>Tjänstens sista instans är borta.</translation>
+    </message>
+    <message>
+        <source>Start an instance if the service is still needed.</source>
+        <translation>Starta en instans om tjänsten fortfarande behövs.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) expired.</source>
+        <translation>
+            <numerusform>%1 av %Ln värd har gått ut.</numerusform>
+            <numerusform>%1 av %Ln värdar har gått ut.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Restart their programs, or delete the hosts that are gone for good.</source>
+        <translation>Starta om deras program eller ta bort de värdar som inte finns längre.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln delivery attempt(s) failed.</source>
+        <translation>
+            <numerusform>%Ln leveransförsök misslyckades.</numerusform>
+            <numerusform>%Ln leveransförsök misslyckades.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See its deliveries for the cause, and check the receiver.</source>
+        <translation>Se orsaken i leveranserna och kontrollera mottagaren.</translation>
+    </message>
+    <message>
+        <source>The token expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Token gick ut %1.</translation>
+    </message>
+    <message>
+        <source>The token expires on %1.</source>
+        <translation>Token går ut %1.</translation>
+    </message>
+    <message>
+        <source>Extend or replace the token, or delete it if it is no longer used.</source>
+        <translation>Förläng eller ersätt denna token, eller ta bort den om den inte används längre.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln instance(s) refused the current version.</source>
+        <translation>
+            <numerusform>%1 av %Ln instans avvisade den aktuella versionen.</numerusform>
+            <numerusform>%1 av %Ln instanser avvisade den aktuella versionen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct the configuration, or undo the change.</source>
+        <translation>Rätta konfigurationen eller ångra ändringen.</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>avvisades</translation>
+    </message>
+    <message numerus="yes">
+        <source>An outdated version runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>En inaktuell version körs på %1 av %Ln instans.</numerusform>
+            <numerusform>En inaktuell version körs på %1 av %Ln instanser.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>See the logs of these instances.</source>
+        <translation>Se loggarna för dessa instanser.</translation>
+    </message>
+    <message>
+        <source>old version</source>
+        <translation>gammal version</translation>
+    </message>
+    <message>
+        <source>A rollout is in step %1 of %2.</source>
+        <translation>En utrullning är i steg %1 av %2.</translation>
+    </message>
+    <message>
+        <source>Follow its progress, or abort it.</source>
+        <translation>Följ förloppet eller avbryt den.</translation>
+    </message>
+    <message>
+        <source>rolling out</source>
+        <translation>rullas ut</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting for approval (%1 of %2).</source>
+        <translation>En utrullning väntar på godkännande (%1 av %2).</translation>
+    </message>
+    <message>
+        <source>Review the difference, then approve or reject it.</source>
+        <translation>Granska skillnaden och godkänn eller avslå den.</translation>
+    </message>
+    <message>
+        <source>needs approval</source>
+        <translation>att godkänna</translation>
+    </message>
+    <message>
+        <source>A rollout is waiting to start.</source>
+        <translation>En utrullning väntar på att starta.</translation>
+    </message>
+    <message>
+        <source>waiting</source>
+        <translation>väntar</translation>
+    </message>
+    <message>
+        <source>The rollout was rolled back.</source>
+        <translation>Utrullningen rullades tillbaka.</translation>
+    </message>
+    <message>
+        <source>Fix the cause, and roll the change out again.</source>
+        <translation>Åtgärda orsaken och rulla ut ändringen igen.</translation>
+    </message>
+    <message>
+        <source>rolled back</source>
+        <translation>tillbakarullad</translation>
+    </message>
+    <message>
+        <source>An emergency write bypassed the policy.</source>
+        <translation>En nödskrivning kringgick policyn.</translation>
+    </message>
+    <message>
+        <source>Review the change in the history.</source>
+        <translation>Granska ändringen i historiken.</translation>
+    </message>
+    <message>
+        <source>emergency</source>
+        <translation>nödläge</translation>
+    </message>
+    <message>
+        <source>Check that the nodes are running and can reach each other.</source>
+        <translation>Kontrollera att noderna körs och når varandra.</translation>
+    </message>
+    <message>
+        <source>Check the free disk space and the node&apos;s log.</source>
+        <translation>Kontrollera ledigt diskutrymme och nodens logg.</translation>
+    </message>
+    <message>
+        <source>The node is dead.</source>
+        <translation>Noden är död.</translation>
+    </message>
+    <message>
+        <source>Start it again, or remove it from the cluster.</source>
+        <translation>Starta den igen eller ta bort den från klustret.</translation>
+    </message>
+    <message>
+        <source>The node has been silent for longer than usual.</source>
+        <translation>Noden har varit tyst längre än vanligt.</translation>
+    </message>
+    <message>
+        <source>The node is cut off from the majority.</source>
+        <translation>Noden är avskuren från majoriteten.</translation>
+    </message>
+    <message>
+        <source>The node may lack recent changes.</source>
+        <translation>Noden kan sakna de senaste ändringarna.</translation>
+    </message>
+    <message>
+        <source>There is no leader, so web-hooks and rollouts are paused.</source>
+        <translation>Det finns ingen ledare, så webbhookar och utrullningar är pausade.</translation>
+    </message>
+    <message>
+        <source>The node cannot write to its disk.</source>
+        <translation>Noden kan inte skriva till sin disk.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s disk is nearly full.</source>
+        <translation>Nodens disk är nästan full.</translation>
+    </message>
+    <message>
+        <source>The last backup has failed or is too old.</source>
+        <translation>Den senaste säkerhetskopian misslyckades eller är för gammal.</translation>
+    </message>
+    <message>
+        <source>The data uses more than 80 % of --max-storage.</source>
+        <translation>Data upptar mer än 80 % av --max-storage.</translation>
+    </message>
+    <message>
+        <source>Delete data, or raise the limit.</source>
+        <translation>Ta bort data eller höj gränsen.</translation>
+    </message>
+    <message>
+        <source>The node&apos;s clock is wrong.</source>
+        <translation>Nodens klocka går fel.</translation>
+    </message>
+    <message>
+        <source>Synchronize the clocks with NTP.</source>
+        <translation>Synkronisera klockorna med NTP.</translation>
+    </message>
+    <message>
+        <source>The node lacks a key that secrets are encrypted with.</source>
+        <translation>Noden saknar en nyckel som hemligheter är krypterade med.</translation>
+    </message>
+    <message>
+        <source>Give all nodes the same keys.</source>
+        <translation>Ge alla noder samma nycklar.</translation>
+    </message>
+    <message>
+        <source>The certificate expired on %1.</source>
+        <extracomment>%1: date and time.</extracomment>
+        <translation>Certifikatet gick ut %1.</translation>
+    </message>
+    <message>
+        <source>The certificate expires on %1.</source>
+        <translation>Certifikatet går ut %1.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate.</source>
+        <translation>Förnya certifikatet.</translation>
+    </message>
+    <message>
+        <source>The nodes run different releases: %1.</source>
+        <translation>Noderna kör olika versioner: %1.</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade.</source>
+        <translation>Slutför uppgraderingen.</translation>
+    </message>
+    <message>
+        <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
+        <translation>Klustret är öppet: alla som når en nod får läsa och ändra allt.</translation>
+    </message>
+    <message>
+        <source>Give the nodes a cluster key.</source>
+        <translation>Ge noderna en klusternyckel.</translation>
+    </message>
+    <message>
+        <source>All is well.</source>
+        <translation>Allt är väl.</translation>
+    </message>
+    <message>
+        <source>Waiting for the current status…</source>
+        <translation>Väntar på aktuell status…</translation>
+    </message>
+    <message>
+        <source>The status could not be read. %1</source>
+        <translation>Statusen kunde inte läsas. %1</translation>
+    </message>
+    <message>
+        <source>This node is too old to report problems. Upgrade it to release 0.3.0 or later.</source>
+        <translation>Noden är för gammal för att rapportera problem. Uppgradera den till version 0.3.0 eller senare.</translation>
+    </message>
+    <message>
+        <source>The status is incomplete. %1</source>
+        <translation>Statusen är ofullständig. %1</translation>
+    </message>
+    <message>
+        <source>Your token does not have permission to read everything.</source>
+        <translation>Din token har inte behörighet att läsa allt.</translation>
+    </message>
+    <message>
+        <source>Only the most severe entries are shown.</source>
+        <translation>Bara de allvarligaste posterna visas.</translation>
+    </message>
+    <message>
+        <source>Without a leader, the state of web-hooks is unknown.</source>
+        <translation>Utan ledare är webbhookarnas tillstånd okänt.</translation>
+    </message>
+    <message>
+        <source>A node has not reported its state.</source>
+        <translation>En nod har inte rapporterat sitt tillstånd.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusWatch</name>
+    <message>
+        <source>The response of the node is invalid.</source>
+        <translation>Nodens svar är ogiltigt.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6175,11 +6139,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
 <context>
     <name>nesoi::TimePlots</name>
     <message>
-        <source>Phi</source>
-        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
-        <translation>Phi</translation>
-    </message>
-    <message>
         <source>%1: almost certainly dead</source>
         <extracomment>Next to a line in the plot of phi; %1 is 8</extracomment>
         <translation>%1: så gott som död</translation>
@@ -6198,6 +6157,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Seconds since the last comparison</source>
         <extracomment>Title of a plot: how long ago each member compared its data with another member&apos;s</extracomment>
         <translation>Sekunder sedan senaste jämförelsen</translation>
+    </message>
+    <message>
+        <source>Suspicion of failure (phi)</source>
+        <extracomment>Title of a plot. Phi shows how likely it is that a member has failed.</extracomment>
+        <translation>Misstanke om fel (phi)</translation>
     </message>
 </context>
 <context>
@@ -6549,6 +6513,31 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Cause</source>
         <extracomment>Title of a column: why a rollout has failed.</extracomment>
         <translation>Orsak</translation>
+    </message>
+    <message>
+        <source>created</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>skapad</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <extracomment>What happened to a resource: its content was changed.</extracomment>
+        <translation>ändrad</translation>
+    </message>
+    <message>
+        <source>deleted</source>
+        <extracomment>What happened to a resource.</extracomment>
+        <translation>borttagen</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <extracomment>What happened to a host: its last heartbeat is too long ago.</extracomment>
+        <translation>utgången</translation>
+    </message>
+    <message>
+        <source>came back</source>
+        <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
+        <translation>kom tillbaka</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 
 #include "app/console.h"
 
+#include "client/catalog/statuswatch.h"
 #include "editing/pagecontext.h"
 #include "editing/places.h"
 #include "editing/resource/resourceeditor.h"
@@ -61,6 +62,7 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
     connect(&m_draftStore, &DraftStore::failed, this, [this](const QString &reason) {
         m_window.banners().post(Banner::failed(tr("Unsent changes will be lost if the console exits"), reason));
     });
+    connect(&StatusWatch::of(m_client), &StatusWatch::changed, this, &Console::countProblems);
     connect(&m_catalog, &Catalog::countsChanged, this, &Console::showBadges);
     connect(&m_client, &ClusterClient::statusRead, this, &Console::showBadges);
     connect(&m_client, &ClusterClient::stateChanged, this, &Console::showBadges);
@@ -90,7 +92,7 @@ void Console::addPages()
         .connectionName = [this] { return m_window.connectionState().title; },
     };
     // In the order of the sidebar.
-    add(overviewPage(context, m_recorder));
+    add(overviewPage(context));
     add(applicationsPage(context));
     add(servicesPage(context));
     add(hooksPage(context));
@@ -124,26 +126,30 @@ void Console::restoreDrafts(const Connection &connection)
                              .actions = {{tr("Show"), [this, first] { m_window.open(first); }}}});
 }
 
-std::array<Badge, 4> Console::badges(const CatalogCounts &counts, const ClusterStatus &cluster)
+void Console::countProblems()
 {
-    using State = MemberStatus::State;
-    const auto members
-        = [&cluster](State state) { return std::ranges::count(cluster.members, state, &MemberStatus::state); };
-    const auto badge = [](qint64 all, qint64 unhealthy) {
-        return Badge{unhealthy > 0 ? unhealthy : all, unhealthy > 0};
-    };
-    return {badge(counts.applications, 0), badge(counts.services, counts.expiredHosts),
-            badge(counts.hooks, counts.failingHooks),
-            badge(members(State::Alive), members(State::Suspect) + members(State::Dead))};
+    const AttentionReport &report = StatusWatch::of(m_client).report();
+    m_problems.clear();
+    for (const qsizetype index : report.worstByPath) {
+        // Without its type, an entry leads to the page that lists its resource.
+        if (const AttentionEntry &entry = report.entries.at(index); entry.isProblem())
+            ++m_problems[placeOfEntry({.path = entry.path}).page];
+    }
+    showBadges();
 }
 
+/// Shows for each page how many of its items have a problem or, if none has, how many there are.
 void Console::showBadges()
 {
-    const auto [applications, services, webHooks, members] = badges(m_catalog.counts(), m_client.status());
-    m_window.setBadge(pageId::applications, applications);
-    m_window.setBadge(pageId::services, services);
-    m_window.setBadge(pageId::webHooks, webHooks);
-    m_window.setBadge(pageId::members, members);
+    const auto show = [this](const QString &page, qint64 all) {
+        const qint64 problems = m_problems.value(page);
+        m_window.setBadge(page, {problems > 0 ? problems : all, problems > 0});
+    };
+    show(pageId::applications, m_catalog.counts().applications);
+    show(pageId::services, m_catalog.counts().services);
+    show(pageId::webHooks, m_catalog.counts().hooks);
+    show(pageId::tokens, 0);
+    show(pageId::members, std::ranges::count_if(m_client.status().members, &MemberStatus::isLive));
 }
 
 /// Shows the progress in a banner while the catalog is being read, unless this takes only a moment.

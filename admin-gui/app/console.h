@@ -15,10 +15,10 @@
 #include "pages/cluster/clusterrecorder.h"
 #include "shell/window/mainwindow.h"
 
+#include <QHash>
 #include <QObject>
 #include <QTimer>
 
-#include <array>
 #include <functional>
 #include <unordered_map>
 
@@ -40,13 +40,10 @@ public:
     [[nodiscard]] ClusterClient &client() { return m_client; }
     [[nodiscard]] const Catalog &catalog() const { return m_catalog; }
 
-    /// Returns the badges of applications, services, web-hooks and members. Each shows how many items need attention
-    /// or, if none does, how many there are.
-    [[nodiscard]] static std::array<Badge, 4> badges(const CatalogCounts &counts, const ClusterStatus &cluster);
-
 private:
     void addPages();
     void add(const ConsolePage &added);
+    void countProblems();
     void showBadges();
     void followLoading();
     void showLoading();
@@ -63,6 +60,7 @@ private:
     UnsavedGuard m_unsaved{m_window, m_drafts};
     ConnectionControl m_control;
     Comparisons m_comparisons;
+    QHash<QString, qint64> m_problems; ///< For the id of each page: how many of its items have a problem.
     QTimer m_loadingTimer; ///< Runs while the catalog is being read.
     /// Functions that create a resource. Keys are the ids of the pages.
     std::unordered_map<QString, std::function<void(const QString &selection)>> m_creators{};

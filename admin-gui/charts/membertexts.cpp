@@ -124,8 +124,6 @@ QString MemberTexts::isolated(const QString &address)
 QString MemberTexts::sentence(const MemberStatus &member, const ClusterStatus &cluster, const QLocale &locale)
 {
     QStringList words = QStringList{state(member.state)} + roles(member, cluster);
-    //: Of a member of the cluster; %1 is a number
-    words << tr("phi %1").arg(phi(member.phi, locale));
     if (cluster.mayLag(member))
         words << freshness(member, cluster, locale);
     return isolated(member.address) + u": "_s + words.join(u", "_s);

@@ -3,17 +3,27 @@
 
 #include "models/applicationmodel.h"
 
+#include "models/statustexts.h"
+
 namespace nesoi
 {
 
-ApplicationModel::ApplicationModel(const SortedTable<ApplicationRow> &table, QObject *parent)
+ApplicationModel::ApplicationModel(const SortedTable<ApplicationRow> &table, const AttentionReport *status,
+                                   QObject *parent)
     : RowModel(table, parent)
 {
+    using Row = ApplicationRow;
+    const auto name = [](const Row &row) { return QString::fromLatin1(row.name); };
+    const auto state
+        = [status](const Row &row) { return status ? StatusTexts::state(*status, row.path().text()) : QString(); };
     //: Title of a column: the name of an application.
-    addColumn({QT_TR_NOOP("Name"), [](const ApplicationRow &row) { return QString::fromLatin1(row.name); }});
+    addColumn({.title = QT_TR_NOOP("Name"), .text = name, .toolTip = [=](const Row &row) -> QString {
+                   return name(row) + u'\n' + state(row);
+               }});
     //: Title of a column: when it was last changed.
     addAgeColumn(QT_TR_NOOP("Updated"), &ApplicationRow::updatedAt);
     setRole(PathRole, [](const ApplicationRow &row) { return row.path().text(); });
+    setRole(Qt::AccessibleDescriptionRole, state);
 }
 
 bool ApplicationModel::matches(int row, QByteArrayView folded) const

@@ -9,6 +9,8 @@
 namespace nesoi
 {
 
+struct AttentionReport;
+
 /// All applications.
 class ApplicationModel : public RowModel<ApplicationRow>
 {
@@ -17,7 +19,9 @@ class ApplicationModel : public RowModel<ApplicationRow>
 public:
     enum Column : quint8 { Name, Updated, ColumnCount };
 
-    explicit ApplicationModel(const SortedTable<ApplicationRow> &table, QObject *parent = nullptr);
+    /// status: describes the rows for tool tips and screen readers. It must outlive the model, and may be null.
+    explicit ApplicationModel(const SortedTable<ApplicationRow> &table, const AttentionReport *status = nullptr,
+                              QObject *parent = nullptr);
 
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
 };

@@ -195,18 +195,11 @@ QList<int> FilterModel::sourceRowsOf(QModelIndexList indexes) const
     return rows;
 }
 
-/// Returns the data of a group: its name and the number of its rows. Its state is the highest one of its rows. Its path
-/// is the common beginning of their paths.
+/// Returns the data of a group: its name and the number of its rows. Its path is the common beginning of their paths.
 QVariant FilterModel::groupData(int group, int column, int role) const
 {
     const QByteArrayView name = m_groups->nameOf(group);
     const auto [first, last] = m_groups->rowsOf(group, m_source.rowCount());
-    if (role == TableModel::StateRole) {
-        int state = 0;
-        for (int row = first; row < last; ++row)
-            state = std::max(state, m_source.index(row, column).data(role).toInt());
-        return state;
-    }
     if (column != 0)
         return {};
     const QString text = u"%1 (%2)"_s.arg(QString::fromLatin1(name.chopped(1)), QLocale().toString(last - first));
@@ -350,7 +343,7 @@ void FilterModel::sourceRemoved(const QModelIndex & /*parent*/, int first, int l
 
 void FilterModel::sourceChanged(const QModelIndex &topLeft, const QModelIndex &bottomRight, const QList<int> &roles)
 {
-    if (m_isGrouped) { // Names never change, so only the content of rows and the states of groups can differ.
+    if (m_isGrouped) { // Names never change, so only the content of rows can differ.
         const auto [first, last] = m_groups->wholeGroups(topLeft.row(), bottomRight.row() + 1, m_source.rowCount());
         const auto [place, end] = groupsAround(first, last);
         Q_EMIT dataChanged(index(place, topLeft.column()), index(end - 1, bottomRight.column()), roles);

@@ -22,8 +22,8 @@ MemberModel::MemberModel(QObject *parent)
     addColumn({QT_TR_NOOP("Role"), roleText, [](const Row &row) { return row.isLeader ? 0 : (row.isEntry ? 1 : 2); }});
     //: Title of a column: whether a member is alive.
     addColumn({QT_TR_NOOP("State"), [](const Row &row) { return memberStateText(row.state); }, state});
-    //: Title of a column: how likely it is that a member has failed; the Greek letter φ.
-    addColumn({.title = QT_TR_NOOP("Phi"),
+    //: Title of a column: how likely it is that a member has failed.
+    addColumn({.title = QT_TR_NOOP("Suspicion"),
                .text = [](const Row &row) { return QLocale().toString(row.phi, 'f', 1); },
                .sortKey = &Row::phi,
                .isNumber = true,

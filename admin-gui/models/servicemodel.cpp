@@ -3,20 +3,24 @@
 
 #include "models/servicemodel.h"
 
+#include "models/statustexts.h"
+
 #include <QLocale>
 
 namespace nesoi
 {
 
-ServiceModel::ServiceModel(const SortedTable<ServiceRow> &table, QObject *parent)
+ServiceModel::ServiceModel(const SortedTable<ServiceRow> &table, const AttentionReport *status, QObject *parent)
     : RowModel(table, parent)
 {
     using Row = ServiceRow;
     const auto name = [](const Row &row) { return QString::fromLatin1(row.name); };
     const auto alive = [](const Row &row) { return row.inService(); };
+    const auto state
+        = [status](const Row &row) { return status ? StatusTexts::state(*status, row.path().text()) : QString(); };
     //: Title of a column: the name of a service.
-    addColumn({.title = QT_TR_NOOP("Service"), .text = name, .toolTip = [name](const Row &row) {
-                   return row.isRead ? name(row) + u'\n' + stateText(row) : name(row);
+    addColumn({.title = QT_TR_NOOP("Service"), .text = name, .toolTip = [=](const Row &row) -> QString {
+                   return name(row) + u'\n' + state(row);
                }});
     //: Title of a column: how many hosts a service has.
     addColumn({.title = QT_TR_NOOP("Hosts"),
@@ -33,37 +37,7 @@ ServiceModel::ServiceModel(const SortedTable<ServiceRow> &table, QObject *parent
     //: Title of a column: when a host of the service was last changed.
     addAgeColumn(QT_TR_NOOP("Updated"), &Row::updatedAt);
     setRole(PathRole, [](const Row &row) { return row.path().text(); });
-    setRole(StateRole, [](const Row &row) { return static_cast<int>(stateOf(row)); });
-    setRole(Qt::AccessibleDescriptionRole, stateText);
-}
-
-QString ServiceModel::stateText(const ServiceRow &row)
-{
-    switch (stateOf(row)) {
-    case State::Unknown:
-        break;
-    case State::Healthy:
-        if (row.outOfService > 0)
-            return tr("%Ln out of service", "hosts", static_cast<int>(row.outOfService));
-        return tr("All hosts are alive");
-    case State::SomeExpired:
-        //: %1: number of hosts whose last heartbeat is longer ago than their lifetime (TTL). %n: number of all hosts of
-        //: the service.
-        return tr("%1 of %Ln host(s) expired", nullptr, static_cast<int>(row.hosts))
-            .arg(QLocale().toString(row.expired));
-    case State::AllExpired:
-        return tr("All hosts have expired");
-    }
-    return {};
-}
-
-ServiceModel::State ServiceModel::stateOf(const ServiceRow &row)
-{
-    if (!row.isRead)
-        return State::Unknown;
-    if (row.expired == 0)
-        return State::Healthy;
-    return row.expired < row.hosts ? State::SomeExpired : State::AllExpired;
+    setRole(Qt::AccessibleDescriptionRole, state);
 }
 
 bool ServiceModel::matches(int row, QByteArrayView folded) const

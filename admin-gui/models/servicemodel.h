@@ -9,6 +9,8 @@
 namespace nesoi
 {
 
+struct AttentionReport;
+
 /// All services.
 class ServiceModel : public RowModel<ServiceRow>
 {
@@ -16,15 +18,12 @@ class ServiceModel : public RowModel<ServiceRow>
 
 public:
     enum Column : quint8 { Name, Hosts, Alive, Master, Updated, ColumnCount };
-    enum class State : quint8 { Unknown, Healthy, SomeExpired, AllExpired };
 
-    explicit ServiceModel(const SortedTable<ServiceRow> &table, QObject *parent = nullptr);
+    /// status: describes the rows for tool tips and screen readers. It must outlive the model, and may be null.
+    explicit ServiceModel(const SortedTable<ServiceRow> &table, const AttentionReport *status = nullptr,
+                          QObject *parent = nullptr);
 
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
-
-private:
-    [[nodiscard]] static State stateOf(const ServiceRow &row);
-    [[nodiscard]] static QString stateText(const ServiceRow &row); ///< Returns an empty text if the state is unknown.
 };
 
 } // namespace nesoi

@@ -3,7 +3,6 @@
 
 #include "models/versionmodel.h"
 
-#include "models/changemodel.h"
 #include "models/hostmodel.h"
 
 #include <QDateTime>
@@ -81,6 +80,28 @@ std::optional<ShownVersion> parseVersion(const QJsonObject &object)
                         object["keys"_L1].toVariant().toStringList(),
                         object.contains("keys"_L1) && !object["keys_incomplete"_L1].toBool(),
                         parseShownRollout(object["rollout"_L1])};
+}
+
+QString changeKindText(ChangeEvent::Kind kind)
+{
+    switch (kind) {
+    case ChangeEvent::Kind::Created:
+        //: What happened to a resource.
+        return VersionModel::tr("created");
+    case ChangeEvent::Kind::Replaced:
+        //: What happened to a resource: its content was changed.
+        return VersionModel::tr("changed");
+    case ChangeEvent::Kind::Deleted:
+        //: What happened to a resource.
+        return VersionModel::tr("deleted");
+    case ChangeEvent::Kind::Expired:
+        //: What happened to a host: its last heartbeat is too long ago.
+        return VersionModel::tr("expired");
+    case ChangeEvent::Kind::Revived:
+        //: What happened to a host: it had expired and sent a heartbeat again.
+        return VersionModel::tr("came back");
+    }
+    return {};
 }
 
 } // namespace

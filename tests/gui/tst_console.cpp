@@ -48,7 +48,6 @@ private Q_SLOTS:
     void clientAcceptsTheAddressesOfTheWindow();
     void showsTheConnectionState_data();
     void showsTheConnectionState();
-    void badgesPreferItemsThatNeedAttention();
     void connectsAndReportsAFailOver();
     void showsThatItsNodeIsCutOffUntilItFindsAnotherOne();
     void leavesAStaleNodeAndWarnsIfThereIsNoOther();
@@ -130,24 +129,6 @@ void ConsoleTest::showsTheConnectionState()
     if (shown.phase != ShownConnection::Phase::None)
         shown.title = u"Mine"_s;
     QCOMPARE(ConnectionControl::shown(state, named, cluster, contact), shown);
-}
-
-void ConsoleTest::badgesPreferItemsThatNeedAttention()
-{
-    using State = MemberStatus::State;
-    const auto member = [](State state) { return MemberStatus{.id = "0", .address = {}, .state = state}; };
-    using Badges = std::array<Badge, 4>;
-    ClusterStatus cluster;
-    cluster.members = {member(State::Alive), member(State::Left), member(State::Alive)};
-    const CatalogCounts healthy{.applications = 5, .services = 2, .hosts = 9, .hooks = 4};
-    QCOMPARE(Console::badges(healthy, cluster), (Badges{{{5, false}, {2, false}, {4, false}, {2, false}}}));
-
-    cluster.members << member(State::Dead) << member(State::Suspect);
-    CatalogCounts unhealthy = healthy;
-    unhealthy.expiredHosts = 3;
-    unhealthy.failingHooks = 1;
-    QCOMPARE(Console::badges(unhealthy, cluster), (Badges{{{5, false}, {3, true}, {1, true}, {2, true}}}));
-    QCOMPARE(Console::badges({}, {}), Badges());
 }
 
 void ConsoleTest::connectsAndReportsAFailOver()

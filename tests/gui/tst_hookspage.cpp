@@ -283,7 +283,8 @@ void HooksPageTest::explainsFailingHooksAtOnce()
         row.lastStatus = "unreachable";
         hooks.put(row);
     }
-    f.page->select(placeOfFailingHooks().selection);
+    f.page->select(u"/app/shop/web-hooks/bad"_s);
+    QVERIFY(click(f.window, u"hookFailing"_s));
     QCOMPARE(f.names(), (QStringList{u"bad"_s, u"worse"_s}));
     QCOMPARE(f.label(u"deliveriesTitle"_s), u"Failing"_s);
     QVERIFY(f.label(u"deliveriesState"_s).contains(u"could not reach the receiver"_s));

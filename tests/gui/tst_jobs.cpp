@@ -162,9 +162,7 @@ nesoi_storage_ready 0
 nesoi_disk_free_bytes 5e8
 )")
                                    .value_or(NodeMetrics());
-    QCOMPARE(parsed,
-             (NodeMetrics{
-                 .total = {.writes = 12, .requests = 10, .errors = 3}, .isStorageReady = false, .diskFreeBytes = 5e8}));
+    QCOMPARE(parsed, (NodeMetrics{.total = {.writes = 12, .requests = 10, .errors = 3}}));
     QVERIFY(!parseNodeMetrics("nesoi_writes_refused_total 1\n"));
 
     Cluster cluster;
@@ -183,7 +181,7 @@ nesoi_disk_free_bytes 5e8
     const NodeLoad load = meter.loadOf(cluster.client.status().self);
     QCOMPARE(*meter.writesPerSecond(), load.perSecond->writes);
     QVERIFY(load.perSecond->requests >= load.perSecond->writes);
-    QVERIFY(load.metrics->memoryBytes > 1e6 && load.metrics->fileBytes > 0 && load.metrics->diskFreeBytes > 0);
+    QVERIFY(load.metrics->memoryBytes > 1e6 && load.metrics->fileBytes > 0);
     cluster.node.kill();
     QVERIFY(waitFor([&] { return !meter.writesPerSecond(); }));
 }

@@ -5,7 +5,6 @@
 #include "client/transport/timeparser.h"
 #include "models/agetext.h"
 #include "models/applicationmodel.h"
-#include "models/changemodel.h"
 #include "models/filtermodel.h"
 #include "models/hookmodel.h"
 #include "models/hostmodel.h"
@@ -115,7 +114,6 @@ private Q_SLOTS:
     void hostModelFollowsALargeService();
     void hookModelShowsStates();
     void memberModelKeepsRows();
-    void changeModelKeepsTheLatestChanges();
     void versionModelSaysWhatIsMissingBetweenPages();
     void versionModelRemovesOldVersions();
     void filterModelEqualsASimpleImplementation();
@@ -126,7 +124,6 @@ private Q_SLOTS:
     void filters100000Rows();
     void groupsNamesOfLongLists();
     void groupsEqualASimpleImplementation();
-    void groupsShowTheWorstState();
     void emptyModelsHaveHeaders();
 };
 
@@ -357,20 +354,6 @@ void ModelsTest::memberModelKeepsRows()
     status.members.removeAt(1);
     model.setStatus(status);
     QCOMPARE(compared(0), QString()); // There is no other member with which it could compare.
-}
-
-void ModelsTest::changeModelKeepsTheLatestChanges()
-{
-    ChangeModel model;
-    const QAbstractItemModelTester tester(&model, fatal);
-    const ResourcePath applications = ResourcePath::applications();
-    for (int i = 0; i < ChangeModel::maxRows + 10; ++i)
-        model.add({ChangeEvent::Kind::Created, *applications.member("a" + QByteArray::number(i)), nowMicroseconds()});
-    QCOMPARE(model.rowCount(), ChangeModel::maxRows);
-    QCOMPARE(model.index(0, ChangeModel::Path).data().toString(), u"/app/a%1"_s.arg(ChangeModel::maxRows + 9));
-    QCOMPARE(model.index(0, ChangeModel::Change).data().toString(), u"created"_s);
-    model.clear();
-    QCOMPARE(model.rowCount(), 0);
 }
 
 void ModelsTest::versionModelSaysWhatIsMissingBetweenPages()
@@ -644,26 +627,6 @@ void ModelsTest::groupsEqualASimpleImplementation()
         QCOMPARE(column(model, 0),
                  table.size() < NameGroups::minRows ? column(source, 0) : groupedNames(table, isOpen));
     }
-}
-
-void ModelsTest::groupsShowTheWorstState()
-{
-    SortedTable<ServiceRow> table;
-    ServiceModel source(table);
-    FilterModel model(source);
-    model.setGroups([&table](int row) -> QByteArrayView { return table.at(row).name; });
-    for (int i = 0; i < NameGroups::minRows; ++i)
-        table.put({.name = "z" + QByteArray::number(i), .hosts = 2, .isRead = true});
-    table.put({.name = "shop.api", .hosts = 2, .isRead = true});
-    table.put({.name = "shop.web", .hosts = 2, .isRead = true});
-    const auto state
-        = [&model] { return static_cast<ServiceModel::State>(model.index(0, 0).data(TableModel::StateRole).toInt()); };
-    QVERIFY(model.isGroup(model.index(0, 0)));
-    QCOMPARE(state(), ServiceModel::State::Healthy);
-    const QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
-    table.put({.name = "shop.api", .hosts = 2, .expired = 1, .isRead = true});
-    QCOMPARE(state(), ServiceModel::State::SomeExpired);
-    QCOMPARE(changed.last().first().toModelIndex(), model.index(0, 0)); // The view paints the group again.
 }
 
 void ModelsTest::emptyModelsHaveHeaders()

@@ -1,28 +1,29 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "charts/map/clustermap.h"
-#include "charts/tiles/stattile.h"
 #include "consolefixture.h"
 #include "editing/places.h"
 #include "editing/resource/drafts.h"
-#include "models/changemodel.h"
-#include "pages/cluster/clusterrecorder.h"
+#include "editing/versionlist.h"
+#include "manyresources.h"
+#include "models/statustexts.h"
 #include "pages/overview/firststeps.h"
-#include "pages/overview/issuebutton.h"
-#include "pages/overview/issuelist.h"
 #include "pages/overview/overviewpage.h"
+#include "pages/overview/statuslist.h"
+#include "pagewindow.h"
 #include "patientclients.h"
+#include "rejectingproxy.h"
+#include "runninginstance.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/window/sidebarbutton.h"
 #include "signin.h"
 
 #include <QClipboard>
 #include <QLabel>
 #include <QProcess>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QStandardPaths>
-#include <QTableView>
-#include <QToolButton>
 #include <QTreeView>
 #include <QtTest>
 
@@ -61,18 +62,10 @@ public:
     {
         return *m_page.findChild<T *>(name);
     }
-    [[nodiscard]] QString tile(const QString &name) { return part<StatTile>(name).accessibleName(); }
-    [[nodiscard]] QTableView &table() { return part<QTableView>(u"changes"_s); }
-    void clickChange(int row)
-    {
-        const QRect place = table().visualRect(table().model()->index(row, ChangeModel::Path));
-        QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, place.center());
-    }
 
 private:
     ClusterClient m_client;
     Catalog m_catalog{m_client};
-    ClusterRecorder m_recorder{m_client};
     Drafts m_drafts;
     BannerStack m_banners;
     QList<Place> m_opened;
@@ -84,9 +77,15 @@ private:
                          [this](const Place &place) { m_opened << place; },
                          [this](const Place &place) { m_created << place.page; },
                          {},
-                         {}},
-                        m_recorder};
+                         {}}};
 };
+
+/// Returns the row of the first entry of this type, or −1.
+qsizetype rowOf(const StatusList &list, const QByteArray &type)
+{
+    const auto found = std::ranges::find(list.entries(), type, &AttentionEntry::type);
+    return found == list.entries().end() ? -1 : found - list.entries().begin();
+}
 
 } // namespace
 
@@ -96,12 +95,16 @@ class OverviewPageTest : public QObject
 
 private Q_SLOTS:
     void emptyClusterShowsFirstSteps();
-    void tilesShowCountsAndOpenPages();
-    void changesOpenTheirResources();
-    void issuesOpenTheirPages();
-    void issuesShowTheHostsThatTheyAreAbout();
     void warnsOfFailingBackups();
     void saysWhatTheTokenMayNotRead();
+    void changesHaveTheirReasonsAndLeaveHostsOut();
+    void serviceWithoutAUsableHostIsAProblemEverywhere();
+    void entriesOpenTheirPlaces();
+    void longListKeepsItsPlace();
+    void unknownStatusIsNeverWell();
+    void laterReleasesSpeakForThemselves();
+    void expiryIsShownInLocalTime();
+    void groupsShowTheWorstState();
     void fitsIntoTheWindow();
 };
 
@@ -126,127 +129,7 @@ void OverviewPageTest::emptyClusterShowsFirstSteps()
         QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, line + u" --fail --silent --output /dev/null"_s}), 0);
     }
     QTRY_VERIFY(!steps.isVisible());
-    QTRY_COMPARE(shown.tile(u"applicationCount"_s), u"Applications: 1"_s);
-    QTRY_COMPARE(shown.tile(u"hostCount"_s), u"Hosts: 1, all alive"_s);
-}
-
-void OverviewPageTest::tilesShowCountsAndOpenPages()
-{
-    NodeProcess node;
-    QVERIFY(node.start());
-    RestClient rest(node.port());
-    for (const char *path : {"/app/a", "/app/b", "/app/c"})
-        QCOMPARE(rest.put(path, applicationBody(QByteArrayView(path).sliced(5))).status, 201);
-    QCOMPARE(rest.put("/srv/tills/web1", hostBody("web1", R"(, "ttl": 0.2)")).status, 201);
-    QCOMPARE(rest.put("/srv/tills/web2", hostBody("web2")).status, 201);
-    Shown shown(node.port());
-    QVERIFY(shown.isReady());
-    QCOMPARE(rest.post("/app/a/web-hooks", hookBody("mine")).status, 201);
-    QTRY_COMPARE(shown.tile(u"memberCount"_s), u"Nodes: 1, all alive"_s);
-    QTRY_COMPARE(shown.tile(u"applicationCount"_s), u"Applications: 3"_s);
-    QTRY_COMPARE(shown.tile(u"serviceCount"_s), u"Services: 1"_s);
-    QTRY_COMPARE(shown.tile(u"hostCount"_s), u"Hosts: 2, 1 expired"_s);
-    QTRY_VERIFY(shown.tile(u"hookCount"_s).startsWith(u"Web-hooks: 1"_s));
-    QVERIFY(!shown.part<FirstSteps>().isVisible());
-
-    QTest::mouseClick(&shown.part<StatTile>(u"memberCount"_s), Qt::LeftButton);
-    QTest::keyClick(&shown.part<StatTile>(u"applicationCount"_s), Qt::Key_Space);
-    QTest::mouseClick(&shown.part<StatTile>(u"serviceCount"_s), Qt::LeftButton);
-    QTest::mouseClick(&shown.part<StatTile>(u"hostCount"_s), Qt::LeftButton);
-    QTest::mouseClick(&shown.part<StatTile>(u"hookCount"_s), Qt::LeftButton);
-    QCOMPARE(
-        shown.opened(),
-        (QList<Place>{
-            {pageId::members}, {pageId::applications}, {pageId::services}, {pageId::services}, {pageId::webHooks}}));
-}
-
-void OverviewPageTest::changesOpenTheirResources()
-{
-    NodeProcess node;
-    QVERIFY(node.start());
-    RestClient rest(node.port());
-    QCOMPARE(rest.put("/app/old", applicationBody("old")).status, 201);
-    Shown shown(node.port());
-    QVERIFY(shown.isReady());
-    const auto rows = [&] { return shown.table().model()->rowCount(); };
-    QTRY_COMPARE(rows(), 1); // From the history.
-    QVERIFY(shown.table().isVisible());
-    QVERIFY(!shown.part<QLabel>(u"noChanges"_s).isVisible());
-
-    QCOMPARE(rest.put("/srv/tills/web1", hostBody("web1")).status, 201);
-    QTRY_COMPARE(rows(), 2);
-    QCOMPARE(rest.put("/app/shop", applicationBody("shop")).status, 201);
-    QTRY_COMPARE(rows(), 3);
-    QCOMPARE(rest.remove("/srv/tills/web1").status, 204);
-    QTRY_COMPARE(rows(), 4);
-    QCOMPARE(rest.remove("/app/old").status, 204);
-    QTRY_COMPARE(rows(), 5);
-
-    for (int row = 0; row < 4; ++row)
-        shown.clickChange(row);
-    QCOMPARE(shown.opened(),
-             (QList<Place>{{pageId::applications},
-                           {pageId::services, u"/srv/tills"_s},
-                           {pageId::applications, u"/app/shop"_s},
-                           {pageId::services, u"/srv/tills/web1"_s}}));
-    QTest::keyClick(&shown.table(), Qt::Key_Return);
-    QCOMPARE(shown.opened().size(), 5);
-    QCOMPARE(shown.opened().last(), shown.opened().at(3));
-}
-
-void OverviewPageTest::issuesShowTheHostsThatTheyAreAbout()
-{
-    ConsoleFixture fixture;
-    QVERIFY(fixture.startNodes(1));
-    QVERIFY(fixture.put("/srv/shop/web1", hostBody("web1", R"(, "ttl": 0.2)")));
-    QVERIFY(fixture.put("/srv/shop/web2", hostBody("web2")));
-    QVERIFY(fixture.connect());
-    MainWindow &window = fixture.console().window();
-    window.open({pageId::overview});
-    QVERIFY(ConsoleFixture::waitUntil([&] { return window.findChild<IssueButton *>() != nullptr; }));
-    QTest::mouseClick(window.findChild<IssueButton *>(), Qt::LeftButton);
-    const auto &hosts = *window.findChild<QTreeView *>(u"hostList"_s);
-    QVERIFY(hosts.isVisible());
-    QCOMPARE(hosts.model()->rowCount(), 1);
-    QCOMPARE(hosts.model()->index(0, 0).data().toString(), u"web1"_s);
-    QVERIFY(window.findChild<QToolButton *>(u"expiredHosts"_s)->isVisible());
-    QVERIFY(window.findChild<QToolButton *>(u"deleteExpiredHosts"_s)->isEnabled());
-}
-
-void OverviewPageTest::issuesOpenTheirPages()
-{
-    ConsoleFixture fixture;
-    QVERIFY(fixture.startNodes(2));
-    Shown shown(fixture.node(0).port());
-    QVERIFY(shown.isReady());
-    auto &health = shown.part<IssueList>();
-    QTRY_VERIFY(health.findChild<QLabel *>(u"noIssues"_s)->isVisible());
-    QTRY_COMPARE(shown.client().status().members.size(), 2);
-
-    QVERIFY(fixture.put("/srv/tills/web1", hostBody("web1", R"(, "ttl": 0.2)")));
-    const auto needs = [&health](HealthIssue::Page place) {
-        const auto buttons = health.findChildren<IssueButton *>();
-        const auto found
-            = std::ranges::find_if(buttons, [place](const IssueButton *one) { return one->issue().page == place; });
-        return found == buttons.end() ? nullptr : *found;
-    };
-    QVERIFY(ConsoleFixture::waitUntil([&] { return needs(HealthIssue::Page::Services) != nullptr; }));
-    QTest::mouseClick(needs(HealthIssue::Page::Services), Qt::LeftButton);
-    QCOMPARE(shown.opened().last(), placeOfExpiredHosts());
-
-    fixture.node(1).kill();
-    QVERIFY(ConsoleFixture::waitUntil([&] {
-        const IssueButton *button = needs(HealthIssue::Page::Members);
-        return button != nullptr && button->issue().severity == HealthIssue::Severity::Critical
-            && !button->issue().member.isEmpty();
-    }));
-    const QByteArray dead = needs(HealthIssue::Page::Members)->issue().member;
-    needs(HealthIssue::Page::Members)->setFocus();
-    QTest::keyClick(needs(HealthIssue::Page::Members), Qt::Key_Space);
-    QCOMPARE(shown.opened().last(), placeOfMember(dead));
-    const auto opened = shown.opened().size();
-    QTest::keyClick(needs(HealthIssue::Page::Members), Qt::Key_Return);
-    QCOMPARE(shown.opened().size(), opened + 1);
+    QTRY_VERIFY(showsText(shown.page(), u"1 application"_s) && showsText(shown.page(), u"1 host"_s));
 }
 
 void OverviewPageTest::warnsOfFailingBackups()
@@ -263,10 +146,7 @@ void OverviewPageTest::warnsOfFailingBackups()
 
     Shown shown(node.port());
     QVERIFY(shown.isReady());
-    QTRY_VERIFY(shown.page().findChild<IssueButton *>());
-    const auto &warning = shown.part<IssueButton>();
-    QVERIFY2(warning.issue().text.contains(u"backup"_s), qPrintable(warning.issue().text));
-    QCOMPARE(shown.page().nextInFocusChain(), &warning);
+    QTRY_VERIFY(rowOf(shown.part<StatusList>(), "backup-old") >= 0);
 }
 
 void OverviewPageTest::saysWhatTheTokenMayNotRead()
@@ -279,55 +159,176 @@ void OverviewPageTest::saysWhatTheTokenMayNotRead()
     Shown shown(node.port());
     shown.client().connectTo({{u"127.0.0.1"_s, node.port()}}, {token});
     QVERIFY(shown.isReady());
-    QTRY_VERIFY(shown.tile(u"serviceCount"_s).contains(u"no permission"_s));
-    QVERIFY(!shown.tile(u"serviceCount"_s).contains(u'0'));
-    QVERIFY(shown.tile(u"applicationCount"_s).contains(u"partial count"_s));
+    QTRY_VERIFY(showsText(shown.page(), u"The status is incomplete. Your token"_s));
+    QVERIFY(!showsText(shown.page(), u"0 service"_s));
     QVERIFY(!showsText(shown.page(), u"All is well"_s));
     QVERIFY(!shown.part<FirstSteps>().isVisible());
-    QVERIFY(std::ranges::any_of(shown.page().findChildren<IssueButton *>(), [](const IssueButton *button) {
-        return button->issue().page == HealthIssue::Page::SignIn;
+    const QSignalSpy signIn(&shown.client(), &ClusterClient::signInRequested);
+    QVERIFY(click(shown.page(), u"Use Another Token…"_s));
+    QCOMPARE(signIn.size(), 1);
+}
+
+void OverviewPageTest::changesHaveTheirReasonsAndLeaveHostsOut()
+{
+    NodeProcess node;
+    QVERIFY(node.start());
+    RestClient rest(node.port());
+    QCOMPARE(rest.put("/app/shop", applicationBody("shop", R"({"vat": 19})")).status, 201);
+    Shown shown(node.port());
+    auto &changes = shown.part<VersionList>();
+    QTRY_COMPARE(changes.rows().rowCount(), 1);
+    QCOMPARE(rest.put("/srv/tills/web1", hostBody("web1")).status, 201);
+    rest.put("/app/shop", applicationBody("shop", R"({"vat": 21})"), "Nesoi-Reason: new law\r\n");
+    const auto cell = [&](int column) { return changes.rows().index(0, column).data().toString(); };
+    QTRY_COMPARE(cell(VersionModel::Reason), u"new law"_s);
+    QCOMPARE(cell(VersionModel::Keys), u"vat"_s);
+    QCOMPARE(cell(VersionModel::By), u"127.0.0.1"_s);
+    QCOMPARE(changes.rows().rowCount(), 2);
+    QTest::keyClick(&changes, Qt::Key_Return);
+    QCOMPARE(shown.opened(), (QList<Place>{{pageId::changes, u"/app/shop"_s}}));
+}
+
+void OverviewPageTest::serviceWithoutAUsableHostIsAProblemEverywhere()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/srv/shop/web1", hostBody("web1")) && fixture.connect());
+    MainWindow &window = fixture.console().window();
+    auto &list = *window.findChild<StatusList *>();
+    const auto &sidebar = *window.findChild<SidebarButton *>(pageId::services);
+    const auto &services = *window.findChild<QTreeView *>(u"serviceList"_s);
+    const auto state = [&] { return services.model()->index(0, 0).data(Qt::AccessibleDescriptionRole).toString(); };
+    QTRY_VERIFY(showsText(window, u"All is well."_s));
+    fixture.picture(u"overview-well"_s);
+
+    QVERIFY(fixture.put("/srv/shop/web1/maintenance", "{}"));
+    QTRY_COMPARE(rowOf(list, "service-down"), 0);
+    QVERIFY(!showsText(window, u"All is well."_s));
+    QCOMPARE(sidebar.badge(), (Badge{1, true}));
+    QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, list.visualRect(list.currentIndex()).center());
+    QVERIFY(services.isVisible());
+    QCOMPARE(state(), u"No host is usable (expired: 0, out of service: 1)."_s);
+
+    QCOMPARE(RestClient(fixture.node(0).port()).remove("/srv/shop/web1/maintenance").status, 204);
+    QTRY_COMPARE(state(), u"All is well."_s);
+    QCOMPARE(sidebar.badge(), (Badge{1, false}));
+}
+
+void OverviewPageTest::entriesOpenTheirPlaces()
+{
+    const auto place = [](const char *type, const char *path) { return placeOfEntry({.type = type, .path = path}); };
+    QCOMPARE(place("rollout-waiting", "/app/a"), (Place{pageId::applications, u"/app/a/rollout"_s}));
+    QCOMPARE(place("emergency-write", "/app/a"), (Place{pageId::changes, u"/app/a"_s}));
+    QCOMPARE(place("token-expiring", "/tokens/ci"), (Place{pageId::tokens, u"/tokens/ci"_s}));
+    QCOMPARE(place("node-dead", "/cluster/members/00000000000000aa"), placeOfMember("00000000000000aa"));
+    QCOMPARE(place("no-leader", "/cluster"), Place{pageId::members});
+}
+
+void OverviewPageTest::longListKeepsItsPlace()
+{
+    constexpr int count = 2000;
+    NodeProcess node;
+    QVERIFY(node.start());
+    const QByteArray expiring = hostBody("h", R"(, "ttl": 0.2)");
+    QVERIFY(putMany(node.port(), count, [&](int i) {
+        return TestResource{"/srv/s" + QByteArray::number(i) + "/h", expiring};
     }));
+    Shown shown(node.port());
+    auto &list = shown.part<StatusList>();
+    QTRY_COMPARE(list.entries().size(), count);
+    QTest::keyClick(&list, Qt::Key_End);
+    const int position = list.verticalScrollBar()->value();
+    QCOMPARE(RestClient(node.port()).put("/srv/a/h", expiring).status, 201);
+    QTRY_COMPARE(list.entries().size(), count + 1);
+    QCOMPARE(list.verticalScrollBar()->value(), position);
+    QTest::keyClick(&list, Qt::Key_Space);
+    QCOMPARE(shown.opened(), (QList<Place>{{pageId::services, u"/srv/s999"_s}}));
+    QVERIFY(shown.part<VersionList>().height() > 100);
+}
+
+void OverviewPageTest::unknownStatusIsNeverWell()
+{
+    NodeProcess node;
+    QVERIFY(node.start());
+    for (const auto &[status, text] : {std::pair{"404 Not Found", u"too old"_s},
+                                       {"500 Internal Server Error", u"could not be read"_s},
+                                       {"200 OK", u"is invalid"_s}}) {
+        const RejectingProxy proxy(node.port(), {"GET /status"}, status);
+        Shown shown(proxy.port());
+        const QString expected = text;
+        QVERIFY(!showsText(shown.page(), u"All is well"_s));
+        QTRY_VERIFY(showsText(shown.page(), expected));
+    }
+    Shown shown(node.port());
+    QTRY_VERIFY(showsText(shown.page(), u"All is well"_s));
+    node.kill();
+    QTRY_VERIFY(showsText(shown.page(), u"The console keeps trying"_s));
+    QVERIFY(!showsText(shown.page(), u"All is well"_s));
+}
+
+void OverviewPageTest::laterReleasesSpeakForThemselves()
+{
+    const auto report
+        = parseAttentionReport(R"({"complete": false, "incomplete": [{"reason": "fog", "summary": "Fog."}],
+        "entries": [{"severity": "fatal", "type": "fire", "path": "/app/a", "summary": "It\nburns."}]})");
+    QVERIFY(report && report->entries.first().isProblem());
+    QCOMPARE(StatusTexts::state(*report, "/app/a"), u"It burns."_s);
+    QCOMPARE(StatusTexts::state(*report, "/app/b"), u"The status is incomplete. Fog."_s);
+}
+
+void OverviewPageTest::expiryIsShownInLocalTime()
+{
+    const AttentionEntry entry{.type = "token-expiring", .details = {{u"expires"_s, u"2001-09-09 01:46:40"_s}}};
+    const QString time = QLocale().toString(QDateTime::fromSecsSinceEpoch(1'000'000'000), QLocale::ShortFormat);
+    QCOMPARE(StatusTexts::describe(entry).summary, u"The token expired on %1."_s.arg(time.simplified()));
+}
+
+void OverviewPageTest::groupsShowTheWorstState()
+{
+    const auto report = parseAttentionReport(R"({"complete": true, "entries": [{"path": "/srv/shopping"},
+        {"path": "/srv/shop.api/web-hooks/a"}, {"path": "/srv/shop.web"}, {"path": "/srv/shop.api"}]})");
+    QCOMPARE(report->worstOfGroup("/srv/shop.")->path, "/srv/shop.web");
+    QVERIFY(!report->worstOfGroup("/srv/mail."));
 }
 
 void OverviewPageTest::fitsIntoTheWindow()
 {
     ConsoleFixture fixture;
-    QVERIFY(fixture.startNodes(3));
-    QVERIFY(fixture.connect());
-    QVERIFY(fixture.waitForMembers(3));
+    QVERIFY(fixture.startNodes(3) && fixture.connect() && fixture.waitForMembers(3));
     MainWindow &window = fixture.console().window();
-    window.open({pageId::overview});
-    auto &page = *window.findChild<OverviewPage *>();
-    page.findChild<ClusterMap *>()->setAnimated(false);
+    window.resize(1366, 768);
+    const auto &page = *window.findChild<OverviewPage *>();
+    const auto &list = *page.findChild<StatusList *>();
     QTRY_VERIFY(page.findChild<FirstSteps *>()->isVisible());
     fixture.picture(u"overview-empty"_s);
-    fixture.appearance().choose(Appearance::Choice::Dark);
-    fixture.picture(u"overview-empty-dark"_s);
-    fixture.appearance().choose(Appearance::Choice::Light);
 
-    for (int i = 0; i < 12; ++i) {
-        const QByteArray name = "app" + QByteArray::number(i);
-        QVERIFY(fixture.put("/app/" + name, applicationBody(name)));
-        QVERIFY(fixture.put("/srv/tills/" + name, hostBody(name, i == 3 ? R"(, "ttl": 0.2)" : "")));
+    for (const QByteArray name : {"billing", "mail", "search", "shop"}) {
+        QVERIFY(fixture.put("/app/" + name, applicationBody(name, R"({"pool": 20})")));
+        QVERIFY(fixture.put("/srv/" + name + "/old", hostBody("old", name.size() == 4 ? R"(, "ttl": 0.2)" : "")));
     }
-    QVERIFY(ConsoleFixture::waitUntil([&] { return fixture.console().catalog().counts().expiredHosts == 1; }));
-    fixture.picture(u"overview-light"_s);
+    const RunningInstance instance(fixture.node(0).port(), u"web1"_s);
+    RestClient rest(fixture.node(0).port());
+    // The start is refused until the instance has registered.
+    QVERIFY(waitFor(
+        [&] { return rest.post("/app/shop/rollout", R"({"pool": 2000})", "Nesoi-Reason: sale\r\n").status == 201; }));
+    QTRY_VERIFY(rowOf(list, "rollout-rolled-back") >= 0);
     fixture.node(2).kill();
-    QVERIFY(fixture.waitForMembers(2));
-    QVERIFY(ConsoleFixture::waitUntil([&] {
-        return std::ranges::count(fixture.console().client().status().members, MemberStatus::State::Dead,
-                                  &MemberStatus::state)
-            == 1;
-    }));
-    fixture.appearance().choose(Appearance::Choice::Dark);
-    fixture.picture(u"overview-dark"_s);
+    QTRY_VERIFY(rowOf(list, "node-dead") >= 0);
+    for (const Place &place : {Place{pageId::overview}, Place{pageId::applications, u"/app/mail"_s},
+                               Place{pageId::services, u"/srv/shop"_s}, placeOfMember(fixture.memberId(2))}) {
+        window.open(place);
+        fixture.picture(u"status-"_s + place.page);
+        fixture.appearance().choose(Appearance::Choice::Dark);
+        fixture.language().choose(u"de"_s);
+        fixture.picture(u"status-dark-de-"_s + place.page);
+        fixture.appearance().choose(Appearance::Choice::Light);
+        fixture.language().choose(u"en"_s);
+    }
+    QTRY_VERIFY(showsText(window, u"The node is dead."_s));
+    window.open({pageId::overview});
     fixture.language().choose(u"de"_s);
     window.resize(760, 620);
     fixture.picture(u"overview-narrow-de"_s);
-    QVERIFY2(page.minimumSizeHint().width() < 100 * page.fontMetrics().averageCharWidth(),
-             qPrintable(u"%1 %2"_s.arg(page.minimumSizeHint().width()).arg(page.fontMetrics().averageCharWidth())));
-    auto &tile = *page.findChild<StatTile *>(u"memberCount"_s);
-    QTRY_VERIFY2(tile.height() >= tile.sizeHint().height(), "Two rows of tiles have no room.");
+    QVERIFY(page.minimumSizeHint().width() < 100 * page.fontMetrics().averageCharWidth());
 }
 
 QTEST_MAIN(OverviewPageTest)

@@ -1,21 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "charts/health/healthsummary.h"
-#include "charts/health/nodehints.h"
 #include "charts/plots/clusterhistory.h"
 #include "charts/plots/nodeplots.h"
 #include "charts/plots/plotscale.h"
 #include "charts/plots/serieslegend.h"
 #include "charts/plots/timeplot.h"
 #include "charts/plots/timeplots.h"
-#include "charts/tiles/sparkline.h"
-#include "charts/tiles/stattile.h"
 
-#include <QAccessible>
 #include <QCheckBox>
 #include <QMouseEvent>
-#include <QPainter>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -80,22 +74,6 @@ void moveMouse(QWidget &widget, QPointF place)
     QCoreApplication::sendEvent(&widget, &move);
 }
 
-HealthFacts wellFacts(int members = 3)
-{
-    HealthFacts facts;
-    facts.connected = true;
-    facts.cluster = clusterOf(members);
-    return facts;
-}
-
-QStringList sentences(const HealthFacts &facts)
-{
-    QStringList list;
-    for (const HealthIssue &issue : HealthSummary::of(facts))
-        list << issue.text;
-    return list;
-}
-
 } // namespace
 
 class PlotsTest : public QObject
@@ -128,21 +106,8 @@ private Q_SLOTS:
     void plotsAlignTheirNumbers();
     void hiddenPlotsAreNotUpdated();
 
-    void sparklinesShowTheLastValueAndGaps();
-    void tilesArePressedByMouseAndKeyboard();
-    void screenReadersGetTiles();
-    void tilesHaveSpaceForLongTexts();
-
     void memberLagsAfterAMinute();
     void singleMemberDoesNotLag();
-    void healthyClusterHasNoIssues();
-    void findsIssues_data();
-    void findsIssues();
-    void sortsIssuesBySeverity();
-    void combinesSimilarIssues();
-    void withoutConnectionThereIsNoOtherIssue();
-    void hintsNameWhatIsUnusual_data();
-    void hintsNameWhatIsUnusual();
 };
 
 void PlotsTest::historyKeepsTenMinutes()
@@ -470,245 +435,29 @@ void PlotsTest::hiddenPlotsAreNotUpdated()
     QCOMPARE(plots.phi()->content().series.size(), 3);
 }
 
-void PlotsTest::sparklinesShowTheLastValueAndGaps()
-{
-    const auto painted = [](const QList<Sample> &list) {
-        QImage image(120, 32, QImage::Format_ARGB32_Premultiplied);
-        image.fill(Qt::transparent);
-        QPainter painter(&image);
-        paintSparkline(painter, image.rect(), list, Qt::black);
-        return image;
-    };
-    const auto hasPaintAt = [](const QImage &image, int x) {
-        for (int y = 0; y < image.height(); ++y) {
-            if (image.pixelColor(x, y).alphaF() > 0.5F)
-                return true;
-        }
-        return false;
-    };
-    QVERIFY(!hasPaintAt(painted({}), 60));
-    QVERIFY(hasPaintAt(painted(samples({1, 2, 1, 2, 1})), 60));
-    QVERIFY(!hasPaintAt(painted(samples({1, 2, unknown, 2, 1})), 60));
-    QVERIFY(hasPaintAt(painted(samples({1, 2, unknown, 2, 1})), 117)); // The dot for the newest value.
-    QVERIFY(hasPaintAt(painted(samples({0, 0, 0})), 60)); // There is also a line if all values are 0.
-}
-
-void PlotsTest::tilesArePressedByMouseAndKeyboard()
-{
-    StatTile tile;
-    tile.setTitle(u"Nodes"_s);
-    tile.setNumber(u"3"_s);
-    tile.show();
-    QSignalSpy clicked(&tile, &QAbstractButton::clicked);
-    QTest::mouseClick(&tile, Qt::LeftButton);
-    QTest::keyClick(&tile, Qt::Key_Space);
-    QTest::keyClick(&tile, Qt::Key_Return);
-    QCOMPARE(clicked.size(), 3);
-}
-
-void PlotsTest::screenReadersGetTiles()
-{
-    StatTile tile;
-    tile.setTitle(u"Nodes"_s);
-    tile.setNumber(u"3"_s);
-    QCOMPARE(tile.accessibleName(), u"Nodes: 3"_s);
-    tile.setStatus(StatTile::Status::Critical, u"1 dead"_s);
-    QAccessibleInterface *interface = QAccessible::queryAccessibleInterface(&tile);
-    QCOMPARE(interface->text(QAccessible::Name), u"Nodes: 3, 1 dead"_s);
-    QCOMPARE(interface->role(), QAccessible::Button);
-}
-
-void PlotsTest::tilesHaveSpaceForLongTexts()
-{
-    StatTile tile;
-    tile.setTitle(u"Nodes"_s);
-    tile.setNumber(u"3"_s);
-    const int before = tile.sizeHint().width();
-    tile.setStatus(StatTile::Status::Warning, u"Benachrichtigungsempfängerverfügbarkeit"_s);
-    QVERIFY(tile.sizeHint().width() > before);
-    QVERIFY(tile.minimumSizeHint().width()
-            > QFontMetrics(tile.font()).horizontalAdvance(u"Benachrichtigungsempfängerverfügbarkeit"_s));
-}
-
 void PlotsTest::memberLagsAfterAMinute()
 {
-    HealthFacts facts = wellFacts();
-    facts.cluster->members[1].comparedAgoS = 60;
-    QVERIFY(HealthSummary::of(facts).isEmpty());
-    facts.cluster->members[1].comparedAgoS = 60.1;
-    QCOMPARE(HealthSummary::of(facts).size(), 1);
-    facts.cluster->members[1].state = State::Left; // A member that has left does not have to compare.
-    QVERIFY(HealthSummary::of(facts).isEmpty());
+    ClusterStatus cluster = clusterOf(3);
+    cluster.members[1].comparedAgoS = 60;
+    QVERIFY(!cluster.mayLag(cluster.members[1]));
+    cluster.members[1].comparedAgoS = 60.1;
+    QVERIFY(cluster.mayLag(cluster.members[1]));
+    cluster.members[1].state = State::Left; // A member that has left does not have to compare.
+    QVERIFY(!cluster.mayLag(cluster.members[1]));
 }
 
 void PlotsTest::singleMemberDoesNotLag()
 {
-    HealthFacts facts = wellFacts(1);
-    facts.cluster->members[0].comparedAgoS.reset();
-    QVERIFY(HealthSummary::of(facts).isEmpty());
+    ClusterStatus cluster = clusterOf(1);
+    cluster.members[0].comparedAgoS.reset();
+    QVERIFY(!cluster.mayLag(cluster.members[0]));
 
-    facts = wellFacts(2);
-    facts.cluster->members[0].comparedAgoS = 3600;
-    facts.cluster->members[1].state = State::Left;
-    QVERIFY(HealthSummary::of(facts).isEmpty());
-    facts.cluster->members[1].state = State::Alive;
-    QCOMPARE(HealthSummary::of(facts).size(), 1);
-}
-
-void PlotsTest::healthyClusterHasNoIssues()
-{
-    QVERIFY(HealthSummary::of(wellFacts()).isEmpty());
-    QCOMPARE(HealthSummary::noIssuesText(), u"All is well."_s);
-    HealthFacts facts = wellFacts();
-    facts.cluster->members[1].state = State::Left; // The member has left the cluster properly.
-    facts.cluster->members[1].comparedAgoS.reset();
-    facts.cluster->members[2].comparedAgoS = 12;
-    facts.cluster->members[2].clockOffsetMs = -999;
-    QVERIFY(HealthSummary::of(facts).isEmpty());
-    facts.cluster.reset(); // Connected, but the status of the cluster is still unknown.
-    QVERIFY(HealthSummary::of(facts).isEmpty());
-}
-
-void PlotsTest::findsIssues_data()
-{
-    QTest::addColumn<HealthFacts>("facts");
-    QTest::addColumn<QString>("part");
-    QTest::addColumn<HealthIssue::Severity>("severity");
-    QTest::addColumn<HealthIssue::Page>("place");
-    QTest::addColumn<QByteArray>("member");
-    using enum HealthIssue::Severity;
-    using enum HealthIssue::Page;
-
-    HealthFacts facts = wellFacts();
-    facts.cluster->leader.clear();
-    QTest::newRow("no leader") << facts << u"not agreed on a leader"_s << Critical << Members << QByteArray();
-    facts = wellFacts();
-    facts.cluster->members[1].state = State::Dead;
-    QTest::newRow("dead") << facts << u"10.2.2.3:6553\u2069 is dead"_s << Critical << Members << idOf(1);
-    facts = wellFacts();
-    facts.cluster->members[1].state = State::Suspect;
-    QTest::newRow("suspect") << facts << u"is suspect"_s << Warning << Members << idOf(1);
-    facts = wellFacts();
-    facts.cluster->members[2].clockOffsetMs = 1500;
-    QTest::newRow("clock fast") << facts << u"is 1.5 s fast"_s << Warning << Members << idOf(2);
-    facts.cluster->members[2].clockOffsetMs = -60'000;
-    QTest::newRow("clock slow") << facts << u"is 60.0 s slow"_s << Warning << Members << idOf(2);
-    facts = wellFacts();
-    facts.cluster->members[1].comparedAgoS = 75;
-    QTest::newRow("lags") << facts << u"is lagging: its last comparison with another node began 75 s ago"_s << Warning
-                          << Members << idOf(1);
-    facts.cluster->members[1].comparedAgoS.reset();
-    QTest::newRow("not compared") << facts << u"It is unknown whether"_s << Warning << Members << idOf(1);
-    facts = wellFacts();
-    facts.metrics = {{idOf(1), {.isStorageReady = false}}};
-    QTest::newRow("disk") << facts << u"cannot write to its disk"_s << Critical << Members << idOf(1);
-    facts.metrics = {{idOf(0), {.storageUsed = 0.85}}, {idOf(1), {.storageUsed = 1}}, {idOf(2), {}}};
-    QTest::newRow("full") << facts << u"100 % of --max-storage"_s << Warning << Members << idOf(1);
-    facts.metrics = {{idOf(2), {.isCutOff = true}}};
-    QTest::newRow("cut off") << facts << u"is cut off"_s << Critical << Members << idOf(2);
-    facts.metrics = {{idOf(0), {.backupAgeS = 7200, .backupIntervalS = 3600}},
-                     {idOf(1), {.backupAgeS = 3 * 3600, .backupIntervalS = 3600}}};
-    QTest::newRow("old backup") << facts << u"is old (3 h ago)"_s << Warning << Members << idOf(1);
-    facts = wellFacts();
-    facts.cluster->members[0].version = u"0.2.0"_s;
-    facts.cluster->members[1].version = u"0.1.0"_s;
-    facts.cluster->members[2].version = u"0.2.0"_s;
-    QTest::newRow("versions") << facts << u"releases: 0.1.0, 0.2.0."_s << Warning << Members << QByteArray();
-    facts = {.needsToken = true};
-    QTest::newRow("revoked") << facts << u"valid token"_s << Critical << SignIn << QByteArray();
-    facts = wellFacts();
-    facts.failingHooks = 2;
-    QTest::newRow("hooks") << facts << u"2 web-hook"_s << Warning << WebHooks << QByteArray();
-    facts = wellFacts();
-    facts.expiredHosts = 5;
-    QTest::newRow("hosts") << facts << u"5 host"_s << Warning << Services << QByteArray();
-}
-
-void PlotsTest::findsIssues()
-{
-    QFETCH(HealthFacts, facts);
-    QFETCH(QString, part);
-    const QList<HealthIssue> list = HealthSummary::of(facts);
-    QCOMPARE(list.size(), 1);
-    QVERIFY2(list.first().text.contains(part), qPrintable(list.first().text));
-    QTEST(list.first().severity, "severity");
-    QTEST(list.first().page, "place");
-    QTEST(list.first().member, "member");
-}
-
-void PlotsTest::sortsIssuesBySeverity()
-{
-    HealthFacts facts = wellFacts();
-    facts.failingHooks = 1;
-    facts.cluster->members[0].state = State::Suspect;
-    facts.cluster->members[2].state = State::Dead;
-    const QList<HealthIssue> list = HealthSummary::of(facts);
-    QCOMPARE(list.size(), 3);
-    QCOMPARE(list.at(0).severity, HealthIssue::Severity::Critical);
-    QCOMPARE(list.at(0).member, idOf(2));
-    QCOMPARE(list.at(1).member, idOf(0));
-    QCOMPARE(list.at(2).page, HealthIssue::Page::WebHooks);
-}
-
-void PlotsTest::combinesSimilarIssues()
-{
-    HealthFacts facts = wellFacts(10);
-    for (int i = 0; i < 3; ++i)
-        facts.cluster->members[i].state = State::Dead;
-    QCOMPARE(HealthSummary::of(facts).size(), 3);
-    for (int i = 0; i < 7; ++i)
-        facts.cluster->members[i].state = State::Dead;
-    const QStringList list = sentences(facts);
-    QCOMPARE(list.size(), 1);
-    QVERIFY2(list.first().startsWith(u"7 "_s), qPrintable(list.first()));
-    QVERIFY(list.first().contains(u"10.2.2.4:6553"_s));
-}
-
-void PlotsTest::withoutConnectionThereIsNoOtherIssue()
-{
-    HealthFacts facts = wellFacts();
-    facts.cluster->members[1].state = State::Dead;
-    facts.connected = false;
-    const QList<HealthIssue> list = HealthSummary::of(facts);
-    QCOMPARE(list.size(), 1);
-    QCOMPARE(list.first().page, HealthIssue::Page::Connection);
-    QCOMPARE(list.first().severity, HealthIssue::Severity::Critical);
-}
-
-void PlotsTest::hintsNameWhatIsUnusual_data()
-{
-    QTest::addColumn<double>("freeBytes");
-    QTest::addColumn<double>("storageUsed");
-    QTest::addColumn<double>("grownMemory"); // In MB, from 100 on.
-    QTest::addColumn<double>("errors");
-    QTest::addColumn<QString>("hint");
-    QTest::newRow("nothing") << 5e9 << 0.5 << 100.0 << 0.0 << QString();
-    QTest::newRow("a full disk") << 5e8 << 0.5 << 100.0 << 0.0 << u"The disk is nearly full"_s;
-    QTest::newRow("the limit") << 5e9 << 0.85 << 100.0 << 0.0 << u"85 % of --max-storage is used."_s;
-    QTest::newRow("more memory") << 5e9 << 0.5 << 400.0 << 0.0 << u"Memory use is growing steadily"_s;
-    QTest::newRow("a little more memory") << 5e9 << 0.5 << 180.0 << 0.0 << QString();
-    QTest::newRow("failures") << 5e9 << 0.5 << 100.0 << 2.0 << u"120 request(s) failed in the last minute"_s;
-    QTest::newRow("few failures") << 5e9 << 0.5 << 100.0 << 0.05 << QString();
-}
-
-void PlotsTest::hintsNameWhatIsUnusual()
-{
-    QFETCH(const double, freeBytes);
-    QFETCH(const double, storageUsed);
-    QFETCH(const double, grownMemory);
-    QFETCH(const double, errors);
-    QFETCH(const QString, hint);
-    LoadSamples load;
-    constexpr int count = 300;
-    for (int i = 0; i < count; ++i) {
-        const qint64 at = start + i * 2 * second;
-        load.memory << Sample{at, 100 + (grownMemory - 100) * i / count};
-        load.requests << Sample{at, 20.0};
-        load.errors << Sample{at, errors};
-    }
-    const QStringList hints = NodeHints::of({.diskFreeBytes = freeBytes, .storageUsed = storageUsed}, load);
-    QCOMPARE(hints.size(), hint.isEmpty() ? 0 : 1);
-    QVERIFY2(hints.join(u' ').startsWith(hint), qPrintable(hints.join(u' ')));
+    cluster = clusterOf(2);
+    cluster.members[0].comparedAgoS = 3600;
+    cluster.members[1].state = State::Left;
+    QVERIFY(!cluster.mayLag(cluster.members[0]));
+    cluster.members[1].state = State::Alive;
+    QVERIFY(cluster.mayLag(cluster.members[0]));
 }
 
 QTEST_MAIN(PlotsTest)

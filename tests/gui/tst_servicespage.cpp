@@ -260,12 +260,11 @@ void ServicesPageTest::showsStatesByMoreThanColour()
         return view.viewport()->grab(view.visualRect(index)).toImage().convertToFormat(QImage::Format_Mono);
     };
     // The states must be distinguishable without colours.
-    QCOMPARE(f.services().model()->index(0, 0).data(Qt::AccessibleDescriptionRole).toString(),
-             u"All hosts have expired"_s);
-    QCOMPARE(f.services().model()->index(1, 0).data(Qt::AccessibleDescriptionRole).toString(),
-             u"1 of 3 host(s) expired"_s);
-    QCOMPARE(f.services().model()->index(2, 0).data(Qt::AccessibleDescriptionRole).toString(),
-             u"All hosts are alive"_s);
+    QTRY_COMPARE(f.services().model()->index(0, 0).data(Qt::AccessibleDescriptionRole).toString(),
+                 u"No host is usable (expired: 1, out of service: 0)."_s);
+    QTRY_COMPARE(f.services().model()->index(1, 0).data(Qt::AccessibleDescriptionRole).toString(),
+                 u"1 of 3 host(s) expired."_s);
+    QTRY_COMPARE(f.services().model()->index(2, 0).data(Qt::AccessibleDescriptionRole).toString(), u"All is well."_s);
     QVERIFY(picture(f.hosts(), 0, HostModel::Status) != picture(f.hosts(), 2, HostModel::Status));
     QCOMPARE(f.header(u"remark"_s), u"1 expired"_s);
     Fixture::clickRow(f.hosts(), 1);

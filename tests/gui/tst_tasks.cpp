@@ -8,8 +8,9 @@
 #include "editor/jsoneditor.h"
 #include "filedrop.h"
 #include "keyfile.h"
+#include "pages/applications/rolloutview.h"
 #include "pages/compare/comparedialog.h"
-#include "pages/overview/issuebutton.h"
+#include "pages/overview/statuslist.h"
 #include "pages/search/hitmodel.h"
 #include "pages/search/searchpage.h"
 #include "pagewindow.h"
@@ -107,6 +108,7 @@ private Q_SLOTS:
     void replaceAHostNameEverywhereAndUndoIt();
     void makeAnApplicationFromAYamlFile();
     void findOutWhyAWebHookFails();
+    void findARefusedConfigurationByKeyboard();
     void copyAnApplicationToProduction();
     void copyTwoOfSevenChangesToProductionAndUndoThat();
     void giveAnApplicationItsToken();
@@ -180,22 +182,48 @@ void TasksTest::findOutWhyAWebHookFails()
     QVERIFY(fixture.put("/app/shop", applicationBody("shop", "2")));
     QVERIFY(fixture.connect());
     MainWindow &window = fixture.console().window();
-    const auto issue = [&]() -> IssueButton * {
-        for (auto *one : window.findChildren<IssueButton *>()) {
-            if (one->isVisible() && one->issue().page == HealthIssue::Page::WebHooks)
-                return one;
-        }
-        return nullptr;
-    };
-    QVERIFY(waitFor([&] { return issue() != nullptr; }));
+    const auto &problems = *window.findChild<StatusList *>();
+    QVERIFY(waitFor([&] { return problems.isVisible(); }));
 
     User user(window);
-    user.click(*issue());
+    user.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
     const auto text = [&](const QString &name) { return window.findChild<QLabel *>(name)->text(); };
     QVERIFY(waitFor([&] { return text(u"deliveriesState"_s).contains(u"could not reach the receiver"_s); }));
     QVERIFY(text(u"deliveriesAdvice"_s).contains(u"port"_s));
     QCOMPARE(user.clicks(), 1);
     takePicture(window, u"task-web-hook"_s);
+}
+
+void TasksTest::findARefusedConfigurationByKeyboard()
+{
+    const QByteArray good = "pool:\n  max: 20";
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(2) && fixture.put("/app/shop/config?format=yaml", good));
+    QVERIFY(fixture.put("/srv/mail/mx1", hostBody("mx1", R"(, "ttl": 0.2)")));
+    const RunningInstance instance(fixture.node(0).port(), u"web1"_s, {u"--verify"_s, u"grep -qE '200?$'"_s});
+    QVERIFY(fixture.connect());
+    MainWindow &window = fixture.console().window();
+    QVERIFY(QTest::qWaitForWindowActive(&window));
+    QTRY_COMPARE(instance.file(), good);
+    QVERIFY(fixture.put("/app/shop/config?format=yaml", good + "00"));
+
+    const auto &problems = *window.findChild<StatusList *>();
+    QTRY_VERIFY(problems.entries().size() == 2 && problems.entries().last().type == "version-refused");
+    QVERIFY(!showsText(window, u"All is well"_s));
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_1, Qt::ControlModifier);
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+    const QString entry = problems.currentIndex().data(Qt::AccessibleTextRole).toString();
+    QVERIFY2(entry.contains(u"shop/web1: Its --verify command refused the change"_s), qPrintable(entry));
+    takePicture(window, u"task-refused-overview"_s);
+    User::pressEnter();
+    QTRY_VERIFY(showsText(window, u"0 of 1 instances use it, 1 refused"_s));
+    QVERIFY(window.findChild<RolloutView *>()->isVisible());
+    QCOMPARE(window.findChild<SidebarButton *>(pageId::applications)->badge(), (Badge{1, true}));
+    takePicture(window, u"task-refused"_s);
+
+    QVERIFY(fixture.put("/app/shop/config?format=yaml", good + "0"));
+    QTRY_VERIFY(showsText(window, u"1 of 1 instances use it"_s));
+    QTRY_COMPARE(problems.entries().size(), 1);
 }
 
 void TasksTest::copyAnApplicationToProduction()

@@ -293,14 +293,6 @@ void ClusterMap::focusInEvent(QFocusEvent *event)
     const bool byKeyboard = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
     if (byKeyboard && m_current.isEmpty() && m_cluster && !m_cluster->members.isEmpty())
         select(std::max(0, indexOf(m_cluster->self)));
-    showCard();
-    update();
-}
-
-void ClusterMap::focusOutEvent(QFocusEvent *event)
-{
-    QWidget::focusOutEvent(event);
-    showCard();
     update();
 }
 
@@ -458,16 +450,9 @@ void ClusterMap::placeButtons()
     m_fit->setEnabled(m_zoom > 1);
 }
 
-void ClusterMap::setCardForCurrent(bool shown)
-{
-    m_cardForCurrent = shown;
-    showCard();
-}
-
 void ClusterMap::showCard()
 {
-    const bool showsCurrent = m_cardForCurrent && hasFocus();
-    const int index = !m_hovered.isEmpty() ? indexOf(m_hovered) : showsCurrent ? indexOf(m_current) : -1;
+    const int index = indexOf(m_hovered);
     if (index < 0 || !sea().contains(m_picture.islands.at(index).place))
         return m_card->hide();
     m_card->show(m_cluster->members.at(index), *m_cluster);

@@ -20,7 +20,7 @@ class MemberCard;
 
 /// A map of the cluster. Each member is an island. Its colour shows phi, its outline and a text show its state, and the
 /// leader has a crown. Links connect the member that the console uses with all others, and show which of them lag. A
-/// card shows details of the member under the mouse, or of the selected member while the map has the keyboard focus.
+/// card shows details of the member under the mouse.
 ///
 /// Keys: the arrow keys select the next island in their direction, Home and End the first and last member. Enter and
 /// Space activate a member. +, - and 0 zoom. The mouse wheel zooms at the mouse pointer. Dragging moves a zoomed map.
@@ -43,10 +43,6 @@ public:
 
     void setCurrent(const QByteArray &id); ///< Selects a member. Empty or unknown: none.
     [[nodiscard]] QByteArray current() const { return m_current; }
-
-    /// Sets whether the card also shows the selected member. False: only the member under the mouse. Useful if another
-    /// widget shows details of the selected member.
-    void setCardForCurrent(bool shown);
 
     /// Sets whether changes are animated. The style of the platform can also turn animations off.
     void setAnimated(bool animated) { m_animated = animated; }
@@ -71,7 +67,6 @@ Q_SIGNALS:
 
 protected:
     void focusInEvent(QFocusEvent *event) override;
-    void focusOutEvent(QFocusEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void leaveEvent(QEvent *event) override;
     void mouseDoubleClickEvent(QMouseEvent *event) override;
@@ -117,7 +112,6 @@ private:
     std::optional<QPointF> m_dragged; ///< Last position of the mouse while it drags the map.
 
     MemberCard *m_card;
-    bool m_cardForCurrent = true;
     QToolButton *m_zoomIn;
     QToolButton *m_zoomOut;
     QToolButton *m_fit;

@@ -6,7 +6,6 @@
 #include "charts/map/islandshape.h"
 #include "charts/membertexts.h"
 
-#include <QCoreApplication>
 #include <QFontMetricsF>
 #include <QPainter>
 #include <QPainterPath>
@@ -239,10 +238,7 @@ void paintLegend(QPainter &painter, const QRectF &strip, const MapFrame &frame)
     };
     const auto hasRoom
         = [&](const QString &text) { return used + 16 + metrics.horizontalAdvance(text) + 24 < strip.width(); };
-    //: Above a colour scale. Phi shows how likely it is that a member has failed.
-    write(QCoreApplication::translate("nesoi::MapLegend", "Phi"), theme.text);
-    //: The low end of a scale: no problem
-    write(QCoreApplication::translate("nesoi::MapLegend", "0, normal"), theme.mutedText);
+    write(MemberTexts::state(MemberStatus::State::Alive), theme.mutedText);
     const QRectF scale = next(std::clamp(strip.width() * 0.16, 40.0, 120.0)).adjusted(0, 3, 0, -3);
     QLinearGradient colors(mirrored ? scale.topRight() : scale.topLeft(),
                            mirrored ? scale.topLeft() : scale.topRight());
@@ -251,8 +247,7 @@ void paintLegend(QPainter &painter, const QRectF &strip, const MapFrame &frame)
     painter.setPen(Qt::NoPen);
     painter.setBrush(colors);
     painter.drawRoundedRect(scale, scale.height() / 2, scale.height() / 2);
-    //: The high end of a scale: a member has almost certainly failed
-    write(QCoreApplication::translate("nesoi::MapLegend", "8, alarm"), theme.mutedText);
+    write(MemberTexts::state(MemberStatus::State::Suspect), theme.mutedText);
 
     if (hasRoom(MemberTexts::leader())) {
         used += 14;

@@ -72,7 +72,7 @@ void MemberCard::show(const MemberStatus &member, const ClusterStatus &cluster)
     //: Of a member: 16 hexadecimal digits
     addRow(tr("Id"), MemberTexts::isolated(QString::fromLatin1(member.id)));
     //: Of a member: how likely it is that it has failed
-    addRow(tr("Phi"), MemberTexts::phi(member.phi, locale));
+    addRow(tr("Suspicion"), MemberTexts::phi(member.phi, locale));
     if (cluster.comparisonOf(member) != Comparison::NotNeeded)
         //: Of a member: how long ago it compared its data with another member's
         addRow(tr("Compared"), MemberTexts::comparedAgo(member.comparedAgoS, locale));

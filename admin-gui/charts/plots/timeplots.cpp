@@ -53,7 +53,7 @@ void TimePlots::retranslate()
 {
     const auto whole = [](double number) { return QLocale().toString(number, 'f', 0); };
     //: Title of a plot. Phi shows how likely it is that a member has failed.
-    m_phi->setStyle({.title = tr("Phi"),
+    m_phi->setStyle({.title = tr("Suspicion of failure (phi)"),
                      .minTop = 10,
                      .maxTop = 20, // A dead member reaches 300. This would flatten the lines of all others.
                      .threshold = ChartTheme::alarmPhi,

@@ -96,9 +96,7 @@ void MetricsReader::processResponse(const QByteArray &memberId, const ApiRespons
     if (!metrics) {
         member.load = {.failure = response.reason()};
         member.since.invalidate();
-    } else if (member.since.isValid() && elapsedMs < minInterval.count()) {
-        member.load.metrics->isStorageReady = metrics->isStorageReady;
-    } else {
+    } else if (!member.since.isValid() || elapsedMs >= minInterval.count()) {
         const bool isFirst = !member.load.metrics;
         member.load
             = {.metrics = metrics,

@@ -43,14 +43,8 @@ std::optional<NodeMetrics> parseNodeMetrics(QByteArrayView page)
                                  .requests = sumOf(page, requests).value_or(0),
                                  .errors = sumOf(page, requests, "status=\"5").value_or(0),
                                  .replicated = sumOf(page, "nesoi_replication_applied_total").value_or(0)},
-                       .isStorageReady = sumOf(page, "nesoi_storage_ready").value_or(1) > 0,
                        .memoryBytes = sumOf(page, "process_resident_memory_bytes").value_or(0),
-                       .fileBytes = sumOf(page, "nesoi_log_file_bytes").value_or(0),
-                       .diskFreeBytes = sumOf(page, "nesoi_disk_free_bytes"),
-                       .storageUsed = sumOf(page, "nesoi_store_used_ratio").value_or(0),
-                       .isCutOff = sumOf(page, "nesoi_cluster_cut_off").value_or(0) > 0,
-                       .backupAgeS = sumOf(page, "nesoi_backup_age_seconds").value_or(0),
-                       .backupIntervalS = sumOf(page, "nesoi_backup_interval_seconds").value_or(0)};
+                       .fileBytes = sumOf(page, "nesoi_log_file_bytes").value_or(0)};
 }
 
 } // namespace nesoi

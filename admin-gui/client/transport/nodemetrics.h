@@ -24,14 +24,8 @@ struct NodeCounters {
 /// The metrics of a node that the console uses (docs/reference/metrics.md).
 struct NodeMetrics {
     NodeCounters total{};
-    bool isStorageReady = true; ///< Whether the disk accepts writes.
     double memoryBytes = 0;
     double fileBytes = 0; ///< Of the data file.
-    std::optional<double> diskFreeBytes{};
-    double storageUsed = 0; ///< Part of --max-storage, from 0 to 1.
-    bool isCutOff = false;
-    double backupAgeS = 0; ///< Of the last good backup. Infinite: there is none. 0 if the node makes no backups.
-    double backupIntervalS = 0;
 
     bool operator==(const NodeMetrics &) const = default;
 };

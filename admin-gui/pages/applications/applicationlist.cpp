@@ -4,7 +4,8 @@
 #include "pages/applications/applicationlist.h"
 
 #include "client/catalog/catalog.h"
-#include "editing/resource/editeddelegate.h"
+#include "client/catalog/statuswatch.h"
+#include "editing/resource/statusdelegate.h"
 #include "models/applicationmodel.h"
 #include "models/filtermodel.h"
 #include "shell/look/symbol.h"
@@ -17,11 +18,11 @@ namespace nesoi
 using namespace Qt::StringLiterals;
 
 ApplicationList::ApplicationList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent)
-    : ResourceList(client, catalog, *new ApplicationModel(catalog.applications()), symbol(u"applications"_s),
-                   u"application"_s, parent)
+    : ResourceList(client, catalog, *new ApplicationModel(catalog.applications(), &StatusWatch::of(client).report()),
+                   symbol(u"applications"_s), u"application"_s, parent)
     , m_model(static_cast<ApplicationModel &>(model()))
 {
-    view().setItemDelegate(new EditedDelegate(drafts, view()));
+    view().setItemDelegate(new StatusDelegate(drafts, StatusWatch::of(client), view()));
     setWidths(ApplicationModel::Name, {ApplicationModel::Updated});
     rows().setGroups([&catalog](int row) -> QByteArrayView { return catalog.applications().at(row).name; });
     retranslate();

@@ -12,6 +12,7 @@
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
 #include "pages/applications/applicationlist.h"
+#include "pages/applications/instancesline.h"
 #include "pages/applications/rolloutview.h"
 #include "resource/canonicaljson.h"
 #include "schema/proposal.h"
@@ -61,6 +62,7 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     , m_deleteSchema(new QAction(symbol(u"remove"_s), {}, this))
 {
     ResourceEditor &editor = m_browser->editor();
+    new InstancesLine(m_context, editor);
     QWidget *schemaTab = editor.addSchemaTab(proposedSchemaText);
     m_rollout = new RolloutView(m_context, editor);
     connect(&m_rollout->watch(), &RolloutWatch::changed, this, [this, &editor, schemaTab] {

@@ -111,13 +111,6 @@ void HookList::setSubject(const std::optional<ResourcePath> &subject)
     setCondition();
 }
 
-void HookList::showFailing()
-{
-    setSubject(std::nullopt);
-    showAll();
-    m_failing->setChecked(true);
-}
-
 void HookList::removeSubject()
 {
     setSubject(std::nullopt);

@@ -25,7 +25,6 @@ public:
     /// Shows only the web-hooks of this application or service; nothing: shows all.
     void setSubject(const std::optional<ResourcePath> &subject);
     [[nodiscard]] const std::optional<ResourcePath> &subject() const { return m_subject; }
-    void showFailing(); ///< Shows all web-hooks that are failing, and no others.
 
 Q_SIGNALS:
     void subjectRemoved(); ///< Emitted when the user removes the filter for one resource.

@@ -72,11 +72,6 @@ HooksPage::~HooksPage()
 
 void HooksPage::select(const QString &selection)
 {
-    if (selection == placeOfFailingHooks().selection) {
-        m_list->showFailing();
-        m_list->focusRows(); // Selects the first one, so that the page says why it fails.
-        return;
-    }
     const auto path = ResourcePath::parse(selection.toLatin1());
     if (!path)
         return;

@@ -27,7 +27,7 @@ public:
     ~HooksPage() override;
 
     /// selection: from Place::selection. The path of one web-hook selects it. The path of a resource's web-hooks shows
-    /// only these, and that of all web-hooks shows all. That of placeOfFailingHooks() shows the failing ones.
+    /// only these, and that of all web-hooks shows all.
     void select(const QString &selection);
     void create();
 

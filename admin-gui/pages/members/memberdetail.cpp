@@ -61,8 +61,6 @@ void MemberDetail::showMember(const MemberStatus &member, const ClusterStatus &c
     const QLocale locale;
     m_address->setText(MemberTexts::isolated(member.address));
     QStringList words = QStringList{MemberTexts::state(member.state)} + MemberTexts::roles(member, cluster);
-    //: Suspicion level of a cluster member. %1 is a number.
-    words << tr("phi %1").arg(MemberTexts::phi(member.phi, locale));
     if (const QString freshness = MemberTexts::freshness(member, cluster, locale); !freshness.isEmpty())
         words << freshness;
     m_state->setText(words.join(u" · "_s));

@@ -3,15 +3,16 @@
 
 #include "pages/members/memberspage.h"
 
-#include "charts/health/nodehints.h"
 #include "charts/map/clustermap.h"
 #include "charts/membertexts.h"
 #include "charts/plots/nodeplots.h"
 #include "charts/plots/timeplots.h"
+#include "client/catalog/statuswatch.h"
 #include "client/transport/clusterclient.h"
 #include "editing/places.h"
 #include "editing/rightsnotice.h"
 #include "models/membermodel.h"
+#include "models/statustexts.h"
 #include "pages/cluster/clusterrecorder.h"
 #include "pages/members/memberdetail.h"
 #include "shell/banner/bannerstack.h"
@@ -88,7 +89,6 @@ void MembersPage::createLayout()
     m_table->horizontalHeader()->setStretchLastSection(true);
     for (const int column : {MemberModel::Version, MemberModel::Id})
         m_table->setColumnHidden(column, true); // MemberDetail shows them.
-    m_map->setCardForCurrent(false);
     for (QWidget *view : std::initializer_list<QWidget *>{m_map, m_table}) {
         view->addActions({m_connectHere, m_copyAddress});
         view->setContextMenuPolicy(Qt::ActionsContextMenu);
@@ -132,6 +132,7 @@ void MembersPage::connectSignals()
     connect(&client, &ClusterClient::statusRead, this, &MembersPage::showStatus);
     connect(&client, &ClusterClient::stateChanged, this, &MembersPage::showState);
     connect(&m_recorder, &ClusterRecorder::updated, this, &MembersPage::showHistory);
+    connect(&StatusWatch::of(m_context.client), &StatusWatch::changed, this, &MembersPage::showProblems);
 
     connect(m_map, &ClusterMap::currentChanged, this,
             [this](const QByteArray &id) { setSelected(id, SelectedBy::User); });
@@ -183,16 +184,27 @@ void MembersPage::showHistory()
     showLoad();
 }
 
-/// Shows the load of the selected member, and what is unusual about it.
+/// Shows the load of the selected member.
 void MembersPage::showLoad()
 {
     const NodeLoad load = m_recorder.loadOf(m_selectedId);
     const LoadSamples samples = m_recorder.history().loadOf(m_selectedId);
     m_nodePlots->setSamples(samples, QDateTime::currentMSecsSinceEpoch());
-    m_detail->setHints(load.metrics ? NodeHints::of(*load.metrics, samples) : QStringList());
     m_loadState->setText(selectedMember() == nullptr ? tr("Choose a node on the map or in the table.") : load.failure);
     // Without the right, the notice says why there are no plots.
     m_loadState->setVisible(!m_loadState->text().isEmpty() && m_context.client.readable("/metrics") == Readable::All);
+}
+
+void MembersPage::showProblems()
+{
+    QStringList lines;
+    for (const AttentionEntry &entry : StatusWatch::of(m_context.client).report().entries) {
+        if (!m_selectedId.isEmpty() && entry.member() == m_selectedId) {
+            const StatusTexts::Description description = StatusTexts::describe(entry);
+            lines << description.summary + u' ' + description.nextStep;
+        }
+    }
+    m_detail->setHints(lines);
 }
 
 void MembersPage::setSelected(const QByteArray &id, SelectedBy selectedBy)
@@ -243,6 +255,7 @@ void MembersPage::showSelected()
         m_detail->showMember(*member, cluster);
     m_recorder.prefer(m_selectedId);
     showLoad();
+    showProblems();
     m_copyAddress->setEnabled(member != nullptr);
     const bool isEntry = member != nullptr && member->id == cluster.self && m_context.client.isOnline();
     m_connectHere->setEnabled(member != nullptr && !isEntry && m_context.client.addressOf(*member).has_value());

@@ -49,6 +49,7 @@ private:
     void showState();
     void showHistory();
     void showLoad();
+    void showProblems();
     void setSelected(const QByteArray &id, SelectedBy selectedBy);
     void showSelected();
     void selectRow();

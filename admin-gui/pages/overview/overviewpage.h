@@ -3,77 +3,64 @@
 
 #pragma once
 
-#include "charts/health/healthsummary.h"
 #include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 
 #include <QWidget>
 
+class QLabel;
+class QPushButton;
 class QScrollArea;
 class QStackedWidget;
-class QTableView;
 
 namespace nesoi
 {
 
-class IssueList;
-class ChangeModel;
-class ClusterMap;
-class ClusterRecorder;
-struct ChangeEvent;
+struct AttentionEntry;
 class FirstSteps;
 class Label;
-class OverviewTiles;
-class Sparkline;
+class StatusList;
+class VersionList;
 
-/// Summarizes the state of the cluster: numbers of resources, problems, recent changes and a small map. Each of them
-/// links to a page with details. If the cluster is empty, FirstSteps replaces the recent changes.
+/// Shows what the person on call needs: problems and rollouts, and then the recent changes. Each of them links to a
+/// page with details. If the cluster is empty, FirstSteps replaces the recent changes.
 class OverviewPage : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// recorder and the objects that context refers to must outlive the page.
-    OverviewPage(PageContext context, const ClusterRecorder &recorder, QWidget *parent = nullptr);
-
-protected:
-    void resizeEvent(QResizeEvent *event) override;
+    /// The objects that context refers to must outlive the page.
+    explicit OverviewPage(PageContext context, QWidget *parent = nullptr);
 
 private:
     void createLayout();
     void connectSignals();
-    void refresh();
+    void showCluster();
+    void showStatus();
     void showChanges();
     void openChange(const QModelIndex &index);
-    void openIssue(const HealthIssue &issue);
-    void showCopiedBanner();
-    void retranslate();
-    [[nodiscard]] bool isEmpty() const;
-    [[nodiscard]] HealthFacts facts() const;
+    [[nodiscard]] QString caveat() const;
 
     PageContext m_context;
-    const ClusterRecorder &m_recorder;
-
     Label *m_title;
     Label *m_hint;
-    OverviewTiles *m_tiles;
-    Label *m_healthTitle;
-    IssueList *m_health;
+    Label *m_statusTitle;
+    StatusList *m_status;
+    QLabel *m_verdictIcon;
+    Label *m_verdict; ///< Says that all is well, or why the list may lack something.
+    QPushButton *m_signIn;
     QStackedWidget *m_below; ///< Shows the first steps or the recent changes.
     FirstSteps *m_firstSteps;
     QScrollArea *m_firstStepsArea;
     QWidget *m_changesPanel;
     Label *m_changesTitle;
-    Label *m_rate;
-    Sparkline *m_rateLine; ///< Changes per second during the last minutes.
-    Label *m_noChanges;
-    ChangeModel *m_changes;
-    QTableView *m_table;
-    QWidget *m_mapPanel; ///< Contains the map and its title.
-    Label *m_mapTitle;
-    ClusterMap *m_map;
+    Label *m_changesSummary;
+    VersionList *m_changes;
 };
 
-[[nodiscard]] ConsolePage overviewPage(const PageContext &context, const ClusterRecorder &recorder);
+/// Returns the place where the user finds the details of an entry, and can act on it.
+[[nodiscard]] Place placeOfEntry(const AttentionEntry &entry);
+
+[[nodiscard]] ConsolePage overviewPage(const PageContext &context);
 
 } // namespace nesoi

@@ -4,9 +4,10 @@
 #include "pages/services/servicelist.h"
 
 #include "client/catalog/catalog.h"
+#include "client/catalog/statuswatch.h"
+#include "editing/resource/statusdelegate.h"
 #include "models/filtermodel.h"
 #include "models/servicemodel.h"
-#include "pages/services/statedelegate.h"
 #include "shell/look/symbol.h"
 
 #include <QHeaderView>
@@ -17,31 +18,12 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-namespace
-{
-
-StateDelegate::Look lookOfService(int state)
-{
-    switch (static_cast<ServiceModel::State>(state)) {
-    case ServiceModel::State::Healthy:
-        return {u"good"_s, &Theme::good};
-    case ServiceModel::State::SomeExpired:
-        return {u"warning"_s, &Theme::warning};
-    case ServiceModel::State::AllExpired:
-        return {u"offline"_s, &Theme::bad};
-    case ServiceModel::State::Unknown:
-        break;
-    }
-    return {};
-}
-
-} // namespace
-
 ServiceList::ServiceList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent)
-    : ResourceList(client, catalog, *new ServiceModel(catalog.services()), symbol(u"services"_s), u"service"_s, parent)
+    : ResourceList(client, catalog, *new ServiceModel(catalog.services(), &StatusWatch::of(client).report()),
+                   symbol(u"services"_s), u"service"_s, parent)
     , m_model(static_cast<ServiceModel &>(model()))
 {
-    view().setItemDelegate(new StateDelegate(drafts, view(), lookOfService));
+    view().setItemDelegate(new StatusDelegate(drafts, StatusWatch::of(client), view()));
     setWidths(ServiceModel::Name, {ServiceModel::Hosts, ServiceModel::Alive});
     rows().setGroups([&catalog](int row) -> QByteArrayView { return catalog.services().at(row).name; });
     view().setColumnHidden(ServiceModel::Updated, true); // ServiceHeader shows it for the selected service.

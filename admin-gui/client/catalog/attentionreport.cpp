@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "client/catalog/attentionreport.h"
+
+#include "client/transport/timeparser.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+#include <algorithm>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+AttentionEntry parseAttentionEntry(const QJsonObject &object)
+{
+    AttentionEntry entry{.type = object["type"_L1].toString().toLatin1(),
+                         .path = object["path"_L1].toString().toLatin1(),
+                         .since = parseTime(object["since"_L1].toString().toLatin1()).value_or(0),
+                         .summary = object["summary"_L1].toString(),
+                         .nextStep = object["next_step"_L1].toString(),
+                         .details = object["details"_L1].toObject()};
+    if (const QString severity = object["severity"_L1].toString(); severity == "critical"_L1)
+        entry.severity = AttentionEntry::Severity::Critical;
+    else if (severity == "info"_L1)
+        entry.severity = AttentionEntry::Severity::Info;
+    return entry;
+}
+
+} // namespace
+
+QByteArray AttentionEntry::member() const
+{
+    constexpr QByteArrayView prefix("/cluster/members/");
+    return path.startsWith(prefix) ? path.sliced(prefix.size()) : QByteArray();
+}
+
+const AttentionEntry *AttentionReport::worstOf(const QByteArray &path) const
+{
+    const qsizetype index = worstByPath.value(path, -1);
+    return index < 0 ? nullptr : &entries.at(index);
+}
+
+const AttentionEntry *AttentionReport::worstOfGroup(const QByteArray &prefix) const
+{
+    qsizetype worst = entries.size();
+    for (auto one = worstByPath.lowerBound(prefix); one != worstByPath.end() && one.key().startsWith(prefix); ++one) {
+        if (*one < worst && one.key().indexOf('/', prefix.size()) < 0)
+            worst = *one;
+    }
+    return worst == entries.size() ? nullptr : &entries.at(worst);
+}
+
+bool AttentionReport::coversResources() const
+{
+    const auto isAboutOthers = [this](const Gap &gap) {
+        return gap.reason == "no-leader" || gap.reason == "node-silent"
+            || (gap.reason == "permissions" && mayReadResources);
+    };
+    return phase == Phase::Read && std::ranges::all_of(gaps, isAboutOthers);
+}
+
+std::optional<AttentionReport> parseAttentionReport(const QByteArray &json)
+{
+    constexpr qsizetype maxGaps = 100;
+    const QJsonObject object = QJsonDocument::fromJson(json).object();
+    const QJsonArray entries = object["entries"_L1].toArray();
+    const QJsonArray gaps = object["incomplete"_L1].toArray();
+    if (!object["entries"_L1].isArray() || entries.size() > AttentionReport::maxEntries
+        || (gaps.isEmpty() && !object["complete"_L1].toBool()))
+        return std::nullopt;
+    AttentionReport report{.phase = AttentionReport::Phase::Read};
+    for (const auto &value : entries)
+        report.entries << parseAttentionEntry(value.toObject());
+    for (qsizetype i = report.entries.size() - 1; i >= 0; --i)
+        report.worstByPath.insert(report.entries.at(i).path, i);
+    for (qsizetype i = 0; i < std::min(gaps.size(), maxGaps); ++i)
+        report.gaps.append({gaps[i]["reason"_L1].toString().toLatin1(), gaps[i]["summary"_L1].toString()});
+    if (const QJsonValue instances = object["instances"_L1]; instances.isObject()) {
+        report.instances = {.version = parseTime(instances["version"_L1].toString().toLatin1()).value_or(0),
+                            .total = instances["total"_L1].toInt(),
+                            .current = instances["current"_L1].toInt(),
+                            .candidate = instances["candidate"_L1].toInt(),
+                            .refused = instances["refused"_L1].toInt()};
+    }
+    return report;
+}
+
+} // namespace nesoi

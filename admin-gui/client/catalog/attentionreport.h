@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <QJsonObject>
+#include <QList>
+#include <QMap>
+#include <QString>
+
+#include <optional>
+
+namespace nesoi
+{
+
+/// Something that needs attention. docs/reference/status.md lists the types and their details.
+struct AttentionEntry {
+    enum class Severity : quint8 { Critical, Warning, Info };
+
+    Severity severity = Severity::Warning;
+    QByteArray type{};
+    QByteArray path{};
+    qint64 since = 0; ///< Microseconds since 1970. 0: not known.
+    QString summary{}; ///< In English, like nextStep.
+    QString nextStep{};
+    QJsonObject details{};
+
+    [[nodiscard]] bool isProblem() const { return severity != Severity::Info; }
+    [[nodiscard]] QByteArray member() const; ///< Returns the id of the member that the entry is about, if any.
+};
+
+/// What the console knows of GET /status.
+struct AttentionReport {
+    static constexpr int maxEntries = 10'000;
+
+    /// Unless the phase is Read, the entries are the last known ones.
+    enum class Phase : quint8 { Unread, Read, Failed, Unsupported };
+
+    /// Why entries may be missing.
+    struct Gap {
+        QByteArray reason;
+        QString summary; ///< In English.
+    };
+
+    /// What the live instances of an application have done with its current version.
+    struct Instances {
+        qint64 version = 0;
+        int total = 0;
+        int current = 0;
+        int candidate = 0;
+        int refused = 0;
+    };
+
+    Phase phase = Phase::Unread;
+    QString failure{}; ///< If the phase is Failed: why, as a sentence for the user.
+    QList<AttentionEntry> entries{}; ///< The most severe first.
+    QMap<QByteArray, qsizetype> worstByPath{}; ///< The index of the first entry of each path.
+    QList<Gap> gaps{};
+    std::optional<Instances> instances{};
+    bool mayReadResources = false; ///< The token may read all applications and services.
+
+    /// Returns the most severe entry of a resource, or null.
+    [[nodiscard]] const AttentionEntry *worstOf(const QByteArray &path) const;
+    /// Returns the most severe entry of a group of names, or null. prefix: such as "/app/shop."
+    [[nodiscard]] const AttentionEntry *worstOfGroup(const QByteArray &prefix) const;
+    /// Returns whether the report has all entries of applications and services.
+    [[nodiscard]] bool coversResources() const;
+};
+
+/// Parses the response to GET /status. Returns nothing if it is invalid.
+[[nodiscard]] std::optional<AttentionReport> parseAttentionReport(const QByteArray &json);
+
+} // namespace nesoi

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "client/catalog/attentionreport.h"
+#include "client/transport/httpclient.h"
+
+#include <QObject>
+#include <QTimer>
+
+#include <optional>
+
+namespace nesoi
+{
+
+class ClusterClient;
+
+/// Follows GET /status of the entry node with long polling.
+///
+/// Threads: one, with Qt's event loop. Responses are parsed in the background.
+class StatusWatch : public QObject
+{
+    Q_OBJECT
+
+public:
+    explicit StatusWatch(const ClusterClient &client); ///< client: must outlive this object.
+    /// Returns the watch of all entries, which all parts of the console share. The client owns it.
+    [[nodiscard]] static const StatusWatch &of(ClusterClient &client);
+
+    /// Forgets the report, and follows the entries at this path. Empty: all entries. Nothing: stops.
+    void follow(const std::optional<QByteArray> &path);
+    [[nodiscard]] const AttentionReport &report() const { return m_report; }
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    void restart();
+    void read();
+    void processResponse(const ApiResponse &response);
+    void fail(AttentionReport::Phase phase, const QString &reason);
+
+    const ClusterClient &m_client;
+    HttpClient m_http; ///< Has its own connections, so that no other request waits behind a long poll.
+    std::optional<QByteArray> m_path;
+    AttentionReport m_report;
+    QByteArray m_etag;
+    RequestHandle m_request;
+    QTimer m_nextRead;
+    quint64 m_round = 0; ///< restart() increases it. Responses of an earlier round are ignored.
+};
+
+} // namespace nesoi

@@ -1,0 +1,215 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "models/statustexts.h"
+
+#include "models/hostmodel.h"
+
+#include <QDateTime>
+#include <QLocale>
+#include <QStringList>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+constexpr qsizetype maxStatusTextLength = 600;
+
+/// Reads the details of an entry.
+struct EntryDetails {
+    const QJsonObject &object;
+
+    [[nodiscard]] QString text(QStringView key) const { return object[key].toString(); }
+    [[nodiscard]] int count(QStringView key) const { return object[key].toInt(); }
+    [[nodiscard]] QString number(QStringView key) const { return QLocale().toString(count(key)); }
+    [[nodiscard]] QDateTime expiry() const { return QDateTime::fromString(text(u"expires") + u'Z', Qt::ISODate); }
+    [[nodiscard]] bool hasExpired() const { return expiry() < QDateTime::currentDateTimeUtc(); }
+    [[nodiscard]] QString expiryText() const
+    {
+        return QLocale().toString(expiry().toLocalTime(), QLocale::ShortFormat);
+    }
+};
+
+QString statusTextLine(const QString &text)
+{
+    return (text.size() > maxStatusTextLength ? QString(text.first(maxStatusTextLength) + u'…') : text).simplified();
+}
+
+/// Returns "name: text", or the one of them that is not empty.
+QString attributedText(const QString &name, const QString &text)
+{
+    return name + (name.isEmpty() || text.isEmpty() ? QString() : u": "_s) + text;
+}
+
+} // namespace
+
+QString StatusTexts::subject(const AttentionEntry &entry)
+{
+    if (entry.path == "/cluster")
+        return tr("Cluster");
+    return statusTextLine(entry.details[u"address"].toString(QString::fromLatin1(entry.path)));
+}
+
+StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
+{
+    const EntryDetails details{entry.details};
+    for (const auto describeKind : {describeResource, describeChange, describeNodes}) {
+        std::optional<Description> known = describeKind(entry);
+        if (!known)
+            continue;
+        QString &summary = known->summary;
+        if (const QByteArray cause = details.text(u"cause").toUtf8(); !cause.isEmpty()) {
+            const QString failure = instanceFailureText(cause, details.text(u"detail").toUtf8());
+            summary += u' ' + attributedText(details.text(u"host").section(u'/', 2), failure);
+        }
+        if (const QString author = attributedText(details.text(u"by"), details.text(u"reason")); !author.isEmpty())
+            summary += u" (%1)"_s.arg(author);
+        summary = statusTextLine(summary);
+        return *known;
+    }
+    return {statusTextLine(entry.summary), statusTextLine(entry.nextStep)};
+}
+
+std::optional<StatusTexts::Description> StatusTexts::describeResource(const AttentionEntry &entry)
+{
+    const EntryDetails details{entry.details};
+    if (entry.type == "service-down")
+        return {{tr("No host is usable (expired: %1, out of service: %2).")
+                     .arg(details.number(u"expired"), details.number(u"maintenance")),
+                 tr("Start an instance, or put a host back into service."),
+                 //: State of a service that has no usable host.
+                 tr("down")}};
+    if (entry.type == "service-gone")
+        return {
+            {tr("The last instance of the service is gone."), tr("Start an instance if the service is still needed.")}};
+    if (entry.type == "hosts-expired")
+        return {{tr("%1 of %Ln host(s) expired.", nullptr, details.count(u"hosts")).arg(details.number(u"expired")),
+                 tr("Restart their programs, or delete the hosts that are gone for good.")}};
+    if (entry.type == "web-hook-failing")
+        return {{tr("%Ln delivery attempt(s) failed.", nullptr, details.count(u"attempts")),
+                 tr("See its deliveries for the cause, and check the receiver.")}};
+    if (entry.type == "token-expiring")
+        //: %1: date and time.
+        return {{(details.hasExpired() ? tr("The token expired on %1.") : tr("The token expires on %1."))
+                     .arg(details.expiryText()),
+                 tr("Extend or replace the token, or delete it if it is no longer used.")}};
+    return std::nullopt;
+}
+
+std::optional<StatusTexts::Description> StatusTexts::describeChange(const AttentionEntry &entry)
+{
+    const EntryDetails details{entry.details};
+    const int instances = details.count(u"instances");
+    if (entry.type == "version-refused")
+        return {
+            {tr("%1 of %Ln instance(s) refused the current version.", nullptr, instances).arg(details.number(u"count")),
+             tr("Correct the configuration, or undo the change."), tr("refused")}};
+    if (entry.type == "version-outdated")
+        return {
+            {tr("An outdated version runs on %1 of %Ln instance(s).", nullptr, instances).arg(details.number(u"count")),
+             tr("See the logs of these instances."), tr("old version")}};
+    if (entry.type == "rollout-running")
+        return {{tr("A rollout is in step %1 of %2.").arg(details.number(u"step"), details.number(u"steps")),
+                 tr("Follow its progress, or abort it."), tr("rolling out")}};
+    if (entry.type == "rollout-waiting" && details.count(u"approved") < details.count(u"approvals"))
+        return {{tr("A rollout is waiting for approval (%1 of %2).")
+                     .arg(details.number(u"approved"), details.number(u"approvals")),
+                 tr("Review the difference, then approve or reject it."), tr("needs approval")}};
+    if (entry.type == "rollout-waiting")
+        return {{tr("A rollout is waiting to start."), tr("Follow its progress, or abort it."), tr("waiting")}};
+    if (entry.type == "rollout-rolled-back")
+        return {{tr("The rollout was rolled back."), tr("Fix the cause, and roll the change out again."),
+                 tr("rolled back")}};
+    if (entry.type == "emergency-write")
+        return {
+            {tr("An emergency write bypassed the policy."), tr("Review the change in the history."), tr("emergency")}};
+    return std::nullopt;
+}
+
+std::optional<StatusTexts::Description> StatusTexts::describeNodes(const AttentionEntry &entry)
+{
+    const EntryDetails details{entry.details};
+    const QString checkNetwork = tr("Check that the nodes are running and can reach each other.");
+    const QString checkDisk = tr("Check the free disk space and the node's log.");
+    if (entry.type == "node-dead")
+        return {{tr("The node is dead."), tr("Start it again, or remove it from the cluster.")}};
+    if (entry.type == "node-suspect")
+        return {{tr("The node has been silent for longer than usual."), checkNetwork}};
+    if (entry.type == "node-cut-off")
+        return {{tr("The node is cut off from the majority."), checkNetwork}};
+    if (entry.type == "node-behind")
+        return {{tr("The node may lack recent changes."), checkNetwork}};
+    if (entry.type == "no-leader")
+        return {{tr("There is no leader, so web-hooks and rollouts are paused."), checkNetwork}};
+    if (entry.type == "node-disk-failing")
+        return {{tr("The node cannot write to its disk."), checkDisk}};
+    if (entry.type == "node-disk-low")
+        return {{tr("The node's disk is nearly full."), checkDisk}};
+    if (entry.type == "backup-old")
+        return {{tr("The last backup has failed or is too old."), checkDisk}};
+    if (entry.type == "node-storage-full")
+        return {{tr("The data uses more than 80 % of --max-storage."), tr("Delete data, or raise the limit.")}};
+    if (entry.type == "node-clock-wrong")
+        return {{tr("The node's clock is wrong."), tr("Synchronize the clocks with NTP.")}};
+    if (entry.type == "secrets-key-missing")
+        return {{tr("The node lacks a key that secrets are encrypted with."), tr("Give all nodes the same keys.")}};
+    if (entry.type == "certificate-expiring" || entry.type == "certificate-expired")
+        //: %1: date and time.
+        return {{(details.hasExpired() ? tr("The certificate expired on %1.") : tr("The certificate expires on %1."))
+                     .arg(details.expiryText()),
+                 tr("Renew the certificate.")}};
+    if (entry.type == "mixed-releases")
+        return {
+            {tr("The nodes run different releases: %1.").arg(details.text(u"releases")), tr("Finish the upgrade.")}};
+    if (entry.type == "cluster-open")
+        return {{tr("The cluster is open: anyone who can reach a node can read and change everything."),
+                 tr("Give the nodes a cluster key.")}};
+    return std::nullopt;
+}
+
+QString StatusTexts::state(const AttentionReport &report, const QByteArray &path)
+{
+    if (const AttentionEntry *entry = report.worstOf(path))
+        return describe(*entry).summary;
+    return report.coversResources() ? tr("All is well.") : caveat(report);
+}
+
+QString StatusTexts::caveat(const AttentionReport &report)
+{
+    switch (report.phase) {
+    case AttentionReport::Phase::Unread:
+        return tr("Waiting for the current status…");
+    case AttentionReport::Phase::Failed:
+        return tr("The status could not be read. %1").arg(statusTextLine(report.failure));
+    case AttentionReport::Phase::Unsupported:
+        return tr("This node is too old to report problems. Upgrade it to release 0.3.0 or later.");
+    case AttentionReport::Phase::Read:
+        break;
+    }
+    QStringList reasons;
+    for (const AttentionReport::Gap &gap : report.gaps)
+        reasons << gapText(gap);
+    reasons.removeDuplicates();
+    return reasons.isEmpty() ? QString() : tr("The status is incomplete. %1").arg(statusTextLine(reasons.join(u' ')));
+}
+
+QString StatusTexts::gapText(const AttentionReport::Gap &gap)
+{
+    if (gap.reason == "permissions")
+        return tr("Your token does not have permission to read everything.");
+    if (gap.reason == "limit")
+        return tr("Only the most severe entries are shown.");
+    if (gap.reason == "not-ready")
+        return tr("The node may lack recent changes.");
+    if (gap.reason == "cut-off")
+        return tr("The node is cut off from the majority.");
+    if (gap.reason == "no-leader")
+        return tr("Without a leader, the state of web-hooks is unknown.");
+    return gap.reason == "node-silent" ? tr("A node has not reported its state.") : gap.summary;
+}
+
+} // namespace nesoi

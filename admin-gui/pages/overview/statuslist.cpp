@@ -1,0 +1,176 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "pages/overview/statuslist.h"
+
+#include "editing/resource/statusdelegate.h"
+#include "models/agetext.h"
+#include "models/statustexts.h"
+#include "models/tablemodel.h"
+#include "shell/look/theme.h"
+
+#include <QKeyEvent>
+#include <QPainter>
+#include <QStyledItemDelegate>
+#include <QTimer>
+
+#include <algorithm>
+#include <array>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+/// Has the whole text of each entry, for tool tips and screen readers.
+class StatusListModel : public QAbstractListModel
+{
+public:
+    using QAbstractListModel::QAbstractListModel;
+
+    void setEntries(const QList<AttentionEntry> &entries)
+    {
+        beginResetModel();
+        m_entries = entries;
+        endResetModel();
+    }
+    [[nodiscard]] const QList<AttentionEntry> &entries() const { return m_entries; }
+
+    [[nodiscard]] int rowCount(const QModelIndex &parent) const override
+    {
+        return parent.isValid() ? 0 : static_cast<int>(m_entries.size());
+    }
+
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override
+    {
+        if (!index.isValid() || (role != Qt::AccessibleTextRole && role != Qt::ToolTipRole))
+            return {};
+        const AttentionEntry &entry = m_entries.at(index.row());
+        const StatusTexts::Description description = StatusTexts::describe(entry);
+        const std::array severities{StatusList::tr("Critical"), StatusList::tr("Warning"),
+                                    StatusList::tr("Information")};
+        return u"%1: %2\n%3\n%4\n%5"_s.arg(severities.at(static_cast<size_t>(entry.severity)),
+                                           StatusTexts::subject(entry), description.summary, description.nextStep,
+                                           timeText(entry.since));
+    }
+
+private:
+    QList<AttentionEntry> m_entries;
+};
+
+namespace
+{
+
+/// Draws an entry as a card with two lines.
+class StatusCardDelegate : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex & /*index*/) const override
+    {
+        return {1, 2 * option.fontMetrics.height() + 18};
+    }
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        constexpr int space = 10;
+        const AttentionEntry &entry = qobject_cast<const StatusList *>(option.widget)->entries().at(index.row());
+        const StatusTexts::Description description = StatusTexts::describe(entry);
+        const StatusLook look = StatusLook::of(entry);
+        const Theme theme = Theme::current();
+        const auto visual
+            = [&](const QRect &place) { return QStyle::visualRect(option.direction, option.rect, place); };
+        const auto write = [&](const QRect &place, const QString &text, Qt::Alignment side = Qt::AlignLeft) {
+            const QString shown = painter->fontMetrics().elidedText(text, Qt::ElideRight, place.width());
+            painter->drawText(visual(place), static_cast<int>(side), shown);
+            return painter->fontMetrics().horizontalAdvance(shown) + space;
+        };
+        painter->save();
+        painter->setRenderHint(QPainter::Antialiasing);
+        painter->setPen(option.state.testFlag(QStyle::State_HasFocus) ? QPen(theme.accent, 2) : QPen(Qt::NoPen));
+        painter->setBrush(option.state.testFlag(QStyle::State_MouseOver) ? theme.hover : look.tint);
+        painter->drawRoundedRect(option.rect.adjusted(1, 2, -1, -2), 6, 6);
+
+        const int height = option.fontMetrics.height();
+        QRect line(option.rect.left() + space, option.rect.top() + 8, option.rect.width() - 2 * space, height);
+        look.icon.paint(painter, visual({line.topLeft(), QSize(height + 2, height + 2)}));
+        line.adjust(height + space, 0, 0, 0);
+        painter->setPen(theme.mutedText);
+        write(line.translated(0, height + 2), description.nextStep);
+        line.adjust(0, 0, -write(line, ageText(entry.since, nowMicroseconds()), Qt::AlignRight), 0);
+        QFont bold = option.font;
+        bold.setWeight(QFont::DemiBold);
+        painter->setPen(theme.text);
+        painter->setFont(bold);
+        line.adjust(write(line.adjusted(0, 0, -line.width() / 2, 0), StatusTexts::subject(entry)), 0, 0, 0);
+        painter->setFont(option.font);
+        write(line, description.summary);
+        painter->restore();
+    }
+};
+
+} // namespace
+
+StatusList::StatusList(QWidget *parent)
+    : QListView(parent)
+    , m_model(new StatusListModel(this))
+{
+    setModel(m_model);
+    setItemDelegate(new StatusCardDelegate(this));
+    setUniformItemSizes(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    setVerticalScrollMode(ScrollPerPixel);
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
+    setStyleSheet(u"QListView { background: transparent; border: none; }"_s);
+    viewport()->setCursor(Qt::PointingHandCursor);
+    connect(this, &QListView::clicked, this,
+            [this](const QModelIndex &index) { Q_EMIT chosen(entries().at(index.row())); });
+    auto *ages = new QTimer(this);
+    connect(ages, &QTimer::timeout, viewport(), qOverload<>(&QWidget::update));
+    ages->start(TableModel::ageInterval);
+}
+
+const QList<AttentionEntry> &StatusList::entries() const
+{
+    return m_model->entries();
+}
+
+void StatusList::setEntries(const QList<AttentionEntry> &entries)
+{
+    const qsizetype before = std::max(currentIndex().row(), 0);
+    const AttentionEntry current = m_model->entries().value(before);
+    const auto found = std::ranges::find_if(entries, [&current](const AttentionEntry &entry) {
+        return entry.path == current.path && entry.type == current.type;
+    });
+    // Until the user moves on, the first entry stays the current one.
+    const bool follows = before > 0 && found != entries.end();
+    const qsizetype row = follows ? found - entries.begin() : std::min(before, entries.size() - 1);
+    m_model->setEntries(entries);
+    setAutoScroll(false);
+    setCurrentIndex(m_model->index(static_cast<int>(row)));
+    setAutoScroll(true);
+    updateGeometry();
+}
+
+QSize StatusList::sizeHint() const
+{
+    constexpr qsizetype maxRows = 100; // More than any screen shows.
+    return {0, minimumSizeHint().height() * static_cast<int>(std::min(entries().size(), maxRows))};
+}
+
+QSize StatusList::minimumSizeHint() const
+{
+    return {0, std::max(sizeHintForRow(0), 0)};
+}
+
+void StatusList::keyPressEvent(QKeyEvent *event)
+{
+    const int key = event->key();
+    if (currentIndex().isValid() && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space))
+        Q_EMIT chosen(entries().at(currentIndex().row()));
+    else
+        QListView::keyPressEvent(event);
+}
+
+} // namespace nesoi
