@@ -356,8 +356,8 @@ void ChangesPage::merge()
     const ResourcePath path = version.path;
     readTexts(path, {version.replaces, version.etag, currentVersion}, [=, this](const QList<ResourceSnapshot> &texts) {
         const auto check = [=](const QByteArray &json) { return findProblem(path, json, &texts[2]); };
-        auto *dialog = new MergeDialog({texts[0].text, texts[1].text, texts[2].text}, QString::fromLatin1(path.text()),
-                                       check, this);
+        auto *dialog = new MergeDialog({texts[0].text, texts[1].text, texts[2].text, m_schemas.value(path)},
+                                       QString::fromLatin1(path.text()), check, this);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
         connect(dialog, &QDialog::accepted, this, [=, this] {
             review(PlanTarget::of(m_context), writePlan(path, dialog->mergedText(), texts[2]), *this);
