@@ -5890,15 +5890,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>A rollout is waiting for approval (%1 of %2).</source>
-        <translation>Ein Rollout wartet auf Freigabe (%1 von %2).</translation>
+        <translation>Ein Rollout wartet auf Genehmigung (%1 von %2).</translation>
     </message>
     <message>
         <source>Review the difference, then approve or reject it.</source>
-        <translation>Prüfen Sie den Unterschied, und geben Sie ihn frei oder lehnen Sie ihn ab.</translation>
+        <translation>Prüfen Sie den Unterschied, und genehmigen Sie ihn oder lehnen Sie ihn ab.</translation>
     </message>
     <message>
         <source>needs approval</source>
-        <translation>Freigabe nötig</translation>
+        <translation>zu genehmigen</translation>
     </message>
     <message>
         <source>A rollout is waiting to start.</source>
@@ -5994,7 +5994,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>The node lacks a key that secrets are encrypted with.</source>
-        <translation>Dem Knoten fehlt ein Schlüssel, mit dem Geheimnisse verschlüsselt sind.</translation>
+        <translation>Dem Knoten fehlt ein Schlüssel, mit dem Secrets verschlüsselt sind.</translation>
     </message>
     <message>
         <source>Give all nodes the same keys.</source>

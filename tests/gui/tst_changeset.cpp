@@ -404,16 +404,18 @@ void ChangeSetTest::randomFilesSurviveAnyChoice()
         for (ChangeSet *one : {&set, &plain}) {
             for (qsizetype i = 0; i < one->changes().size(); ++i) {
                 const QString &label = one->changes().at(i).label;
-                one->setChosen(i, label.startsWith("name"_L1) || qHash(label, seed) % 2 == 0);
+                one->setChosen(i, label == "Create the resource"_L1 || qHash(label, seed) % 2 == 0);
             }
         }
         const QByteArray context
             = files[0] + '\n' + files[1] + '\n' + describe(set).toUtf8() + '\n' + resultingFile(set);
         QVERIFY2(set.result(), context.constData());
-        if (!isJson)
+        QCOMPARE(set.result()->isNull(), isNew && set.chosenCount() == 0);
+        if (!isJson || set.result()->isNull())
             continue;
+        const QByteArray expected = plain.result()->isNull() ? withConfig("{}") : *plain.result();
         const auto written = parseStrictJson(asStd(resultingFile(set)));
-        QVERIFY2(written && haveSameValues(*written, parseStrictJson(asStd(*plain.result()))->at("config")),
+        QVERIFY2(written && haveSameValues(*written, parseStrictJson(asStd(expected))->at("config")),
                  context.constData());
     }
 }

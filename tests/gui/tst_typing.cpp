@@ -281,8 +281,8 @@ void TypingTest::enterCancelsADeletion()
     QVERIFY(!cancelled.isOpen());
     QCOMPARE(f.get("/app/shop").status, 200);
 
-    remove.trigger();
-    QVERIFY(f.typeIntoReview());
+    remove.trigger(); // The reason is still there.
+    QVERIFY(openDialog<PlanDialog>(f.window()) && PlanReview(f.window()).canSend());
     press(Qt::Key_Return, Qt::ControlModifier);
     QVERIFY(waitForReason(f.node(0).port(), "/app/shop"));
     QCOMPARE(f.get("/app/shop").status, 404);

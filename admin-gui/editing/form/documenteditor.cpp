@@ -79,6 +79,7 @@ void DocumentEditor::addFirstView(QWidget *view)
     auto *box = named("editorSecrets", new QCheckBox(this));
     setCornerWidget(box);
     box->show();
+    filterEvents(*this, {QEvent::Paint}, [](QEvent &) { return true; }); // Qt would draw a line through the corner.
     keepTranslated(*box, [box] { box->setText(tr("Show secrets")); });
     connect(box, &QCheckBox::toggled, this, &DocumentEditor::setShowsSecrets);
     connect(this, &DocumentEditor::showsSecretsChanged, box, &QCheckBox::setChecked);

@@ -143,7 +143,7 @@ void ResourceBrowser::addDetail(QWidget *widget)
         const bool isWide = m_right->width()
             >= std::max(740, m_editor->minimumSizeHint().width() + widget->minimumSizeHint().width() + 60);
         m_right->setOrientation(isWide ? Qt::Horizontal : Qt::Vertical);
-        widget->setContentsMargins(isWide ? 10 : 0, 0, 0, 0);
+        widget->setContentsMargins(isWide ? 10 : 0, isWide ? 0 : 8, 0, 0);
     });
 }
 

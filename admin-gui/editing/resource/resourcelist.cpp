@@ -344,6 +344,7 @@ void ResourceList::showState()
     m_signIn->setVisible(isForbidden);
     m_signIn->setText(RightsNotice::buttonText(m_client));
     m_stack->setCurrentWidget(shown > 0 ? static_cast<QWidget *>(m_view) : m_empty);
+    m_stack->setMinimumHeight(shown > 0 ? 120 : 0); // Rows need less room than the hint of an empty list.
     const bool isTyped = !m_filter->text().isEmpty();
     const Notice notice = all > 0 ? texts.noneMatching : emptyNotice(texts);
     m_create->setEnabled(!m_client.isReadOnly());

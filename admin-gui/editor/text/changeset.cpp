@@ -102,9 +102,9 @@ public:
             = (change.before && secrets.contains(*change.before)) || (change.after && secrets.contains(*change.after));
         const bool isFile = member == "config_file" && change.key == member;
         const auto print = [&](VersionPair::Side side, const ConfigValue *value, QString &plain, QString &masked) {
-            if (!value)
-                return;
             const ParsedVersion &version = m_versions.version(side);
+            if (!value || (member.empty() && version.file)) // The difference shows a deleted file.
+                return;
             const ConfigValue names = change.isOrder ? namesOf(*value) : ConfigValue();
             const ConfigValue &part = change.isOrder ? names : isFile && version.file ? *value->find("format") : *value;
             const ConfigValue shown = isFile && !version.file

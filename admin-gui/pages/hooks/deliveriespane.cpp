@@ -149,7 +149,7 @@ void DeliveriesPane::createLayout()
     area->setFrameShape(QFrame::NoFrame);
     area->setFocusPolicy(Qt::NoFocus);
     boxColumn(8, {m_result, m_state, m_advice, {m_stack, 1}, m_reason, m_responseView}, area->widget());
-    boxColumn(8, {boxRow(8, {m_icon, {m_title, 1}, m_test}), {area, 1}}, this)->setContentsMargins(0, 8, 0, 0);
+    boxColumn(8, {boxRow(8, {m_icon, {m_title, 1}, m_test}), {area, 1}}, this);
     forwardFocus(*this, *m_table);
 }
 

@@ -84,6 +84,7 @@ nesoi--PaneColumn > nesoi--CodePane { border: 1px solid transparent; }
 nesoi--PaneColumn > nesoi--CodePane:focus { border: 1px solid %accent; }
 
 QTabWidget::pane { border: none; border-top: 1px solid %border; }
+QTabWidget > QCheckBox { padding: 7px 4px 8px 0; }
 QTabBar { qproperty-drawBase: 0; }
 QTabBar::tab { padding: 7px 14px; border: none; border-bottom: 2px solid transparent; color: %mutedText; }
 QTabBar::tab:hover { color: %text; background: %hover; }
