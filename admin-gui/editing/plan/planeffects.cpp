@@ -9,6 +9,7 @@
 #include "config/format.h"
 #include "config/names.h"
 #include "config/rolloutstate.h"
+#include "config/secretreferences.h"
 #include "resource/application.h"
 #include "resource/document.h"
 
@@ -35,6 +36,7 @@ struct Delivered {
         auto document = parseStrictJson(asStd(stored ? stored->text : text));
         if (!document)
             return;
+        pins = secretPinsOf(*document);
         if (const auto effective = effectiveFile(*document))
             file = effective->file.bytes();
         if (const ConfigValue *member = document->find("config"))
@@ -54,18 +56,22 @@ struct Delivered {
         return found;
     }
 
-    /// Returns the file and its values. A forged checksum lets them differ independently.
+    /// Returns the file, its values and their pins. A forged checksum lets file and values differ independently.
     [[nodiscard]] std::string fileWith(const QList<const ConfigValue *> &applied) const
     {
         ConfigValue patched = config;
         for (const ConfigValue *patch : applied)
             applyMergePatch(patched, *patch);
-        return (applied.isEmpty() ? file : printIndented(patched)) + printCompact(patched);
+        std::string text = (applied.isEmpty() ? file : printIndented(patched)) + printCompact(patched);
+        for (const std::string &name : secretsReferredIn(patched))
+            text += pins.contains(name) ? pins.at(name) : "-";
+        return text;
     }
 
     std::string file;
     ConfigValue config;
     ConfigValue patches;
+    SecretPins pins;
 };
 
 QString instanceName(const HostRow &host)
