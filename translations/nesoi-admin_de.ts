@@ -1929,6 +1929,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DocumentsPage</name>
+    <message>
+        <source>De&amp;lete…</source>
+        <translation>&amp;Löschen…</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditMenu</name>
     <message>
         <source>&amp;Undo</source>
@@ -3072,6 +3079,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Wie das System</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ListPage</name>
+    <message>
+        <source>This cluster is open to everyone</source>
+        <translation>Dieser Cluster steht allen offen</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
+        <translation>Wer einen Knoten erreicht, darf ohne Token alles lesen und ändern. Um den Cluster zu schützen, starten Sie die Knoten mit einem Clusterschlüssel: nesoid --new-cluster-key FILE erzeugt einen.</translation>
+    </message>
+    <message>
+        <source>The list cannot be shown</source>
+        <translation>Die Liste kann nicht angezeigt werden</translation>
+    </message>
+    <message>
+        <source>This page needs release 0.3.0. Upgrade the nodes.</source>
+        <translation>Diese Seite braucht Release 0.3.0. Aktualisieren Sie die Knoten.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>Kein Zugriff</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Ressourcen werden gelesen…</translation>
     </message>
 </context>
 <context>
@@ -4395,6 +4429,108 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln Hosts wieder in Betrieb genommen</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Delete the policy %1?</source>
+        <translation>Die Richtlinie %1 löschen?</translation>
+    </message>
+    <message>
+        <source>Its applications lose their protection, unless a more general policy covers them.</source>
+        <translation>Ihre Anwendungen verlieren den Schutz, sofern keine allgemeinere Richtlinie sie abdeckt.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PoliciesPage</name>
+    <message>
+        <source>Policies</source>
+        <translation>Richtlinien</translation>
+    </message>
+    <message>
+        <source>If several policies cover an application, only the most specific one applies.</source>
+        <translation>Wenn mehrere Richtlinien eine Anwendung abdecken, gilt nur die spezifischste.</translation>
+    </message>
+    <message>
+        <source>&amp;New Policy…</source>
+        <translation>&amp;Neue Richtlinie…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Anwendungen</translation>
+    </message>
+    <message>
+        <source>Approvals</source>
+        <translation>Genehmigungen</translation>
+    </message>
+    <message>
+        <source>There are no policies yet</source>
+        <translation>Es gibt noch keine Richtlinien</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
+        <translation>Eine Richtlinie schützt Anwendungen: Jede Änderung braucht einen Rollout und gegebenenfalls Genehmigungen.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyForm</name>
+    <message>
+        <source>A number of instances, or a percentage such as 25%.</source>
+        <translation>Eine Anzahl von Instanzen oder ein Anteil wie 25%.</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Anwendungen</translation>
+    </message>
+    <message>
+        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
+        <translation>Eine Anwendung wie /app/shop oder ein Präfix wie /app/prod-*. Alle anderen Felder sind optional.</translation>
+    </message>
+    <message>
+        <source>Approvals that a change needs</source>
+        <translation>Nötige Genehmigungen für eine Änderung</translation>
+    </message>
+    <message>
+        <source>Who may approve</source>
+        <translation>Wer genehmigen darf</translation>
+    </message>
+    <message>
+        <source>Tokens or people, such as “oncall, sso/alice”. By default, each writer of the application may approve.</source>
+        <translation>Tokens oder Personen, etwa „oncall, sso/alice“. Ohne Angabe darf genehmigen, wer die Anwendung ändern darf.</translation>
+    </message>
+    <message>
+        <source>Who may write in an emergency, besides administrators</source>
+        <translation>Wer außer Administratoren im Notfall schreiben darf</translation>
+    </message>
+    <message>
+        <source>Shortest bake time in seconds</source>
+        <translation>Kürzeste Beobachtungszeit in Sekunden</translation>
+    </message>
+    <message>
+        <source>Largest first step</source>
+        <translation>Größter erster Schritt</translation>
+    </message>
+    <message>
+        <source>Limit for unavailable instances</source>
+        <translation>Obergrenze für nicht verfügbare Instanzen</translation>
+    </message>
+    <message>
+        <source>Limit for tolerated failures</source>
+        <translation>Obergrenze für tolerierte Ausfälle</translation>
+    </message>
+    <message>
+        <source>PromQL query of a metric</source>
+        <translation>PromQL-Abfrage einer Metrik</translation>
+    </message>
+    <message>
+        <source>Highest good value of the metric</source>
+        <translation>Höchster zulässiger Wert der Metrik</translation>
+    </message>
+    <message>
+        <source>Name of the metric</source>
+        <translation>Name der Metrik</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -4443,6 +4579,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Review…</source>
         <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
         <translation>&amp;Prüfen…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RequestDialog</name>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Grund, für den Verlauf (optional)</translation>
+    </message>
+    <message>
+        <source>The request may have succeeded. It is safe to repeat it.</source>
+        <translation>Die Anfrage war möglicherweise erfolgreich. Sie können sie gefahrlos wiederholen.</translation>
     </message>
 </context>
 <context>
@@ -4747,6 +4898,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
         <translation>Ihre nicht gesendeten Änderungen werden ebenfalls gelöscht. „Rückgängig“ kann sie nicht wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>New Policy</source>
+        <translation>Neue Richtlinie</translation>
     </message>
 </context>
 <context>
@@ -5364,6 +5519,93 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::SecretDetail</name>
+    <message>
+        <source>version destroyed or missing</source>
+        <translation>Version vernichtet oder nicht vorhanden</translation>
+    </message>
+    <message>
+        <source>in a running rollout</source>
+        <translation>in einem laufenden Rollout</translation>
+    </message>
+    <message>
+        <source>in a waiting proposal</source>
+        <translation>in einem wartenden Vorschlag</translation>
+    </message>
+    <message>
+        <source>latest version</source>
+        <translation>neueste Version</translation>
+    </message>
+    <message>
+        <source>older version</source>
+        <translation>ältere Version</translation>
+    </message>
+    <message>
+        <source>%1 could not be read</source>
+        <translation>%1 konnte nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>&amp;Copy and Close</source>
+        <translation>&amp;Kopieren und schließen</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Grund</translation>
+    </message>
+    <message>
+        <source>Show Value</source>
+        <translation>Wert zeigen</translation>
+    </message>
+    <message>
+        <source>Roll Out This Version…</source>
+        <translation>Diese Version ausrollen…</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Anwendung</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>Auch Anwendungen, die Ihr Token nicht lesen darf, verwenden dieses Secret.</translation>
+    </message>
+    <message>
+        <source>To use this secret, write %1 in a configuration.</source>
+        <translation>Um dieses Secret zu verwenden, schreiben Sie %1 in eine Konfiguration.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SecretField</name>
     <message>
         <source>set, but hidden</source>
@@ -5383,6 +5625,101 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
         <translation>Entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SecretsPage</name>
+    <message>
+        <source>Secrets</source>
+        <translation>Secrets</translation>
+    </message>
+    <message>
+        <source>The console reads a value only if you ask for it.</source>
+        <translation>Die Konsole liest einen Wert nur, wenn Sie ihn anfordern.</translation>
+    </message>
+    <message>
+        <source>The list has only the secrets on which your token has a permission.</source>
+        <translation>Die Liste enthält nur die Secrets, für die Ihr Token eine Berechtigung hat.</translation>
+    </message>
+    <message>
+        <source>&amp;New Secret…</source>
+        <translation>&amp;Neues Secret…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>There are no secrets yet</source>
+        <translation>Es gibt noch keine Secrets</translation>
+    </message>
+    <message>
+        <source>A secret keeps a password encrypted, and out of configurations and their history.</source>
+        <translation>Ein Secret speichert ein Passwort verschlüsselt und hält es aus Konfigurationen und deren Verlauf heraus.</translation>
+    </message>
+    <message>
+        <source>Reload Secrets</source>
+        <translation>Secrets neu laden</translation>
+    </message>
+    <message>
+        <source>Rotate…</source>
+        <translation>Rotieren…</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Name</translation>
+    </message>
+    <message>
+        <source>New Secret</source>
+        <translation>Neues Secret</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>Auch Anwendungen, die Ihr Token nicht lesen darf, verwenden dieses Secret.</translation>
+    </message>
+    <message>
+        <source>Another change of %1 is being rolled out, or waits for approvals.</source>
+        <translation>Eine andere Änderung von %1 wird ausgerollt oder wartet auf Genehmigungen.</translation>
+    </message>
+    <message>
+        <source>Your token has no write permission on %1.</source>
+        <translation>Ihr Token hat keine Schreibberechtigung für %1.</translation>
+    </message>
+    <message>
+        <source>No application uses this secret.</source>
+        <translation>Keine Anwendung verwendet dieses Secret.</translation>
+    </message>
+    <message>
+        <source>The value becomes a new version. Keep the old value valid until all rollouts have ended.</source>
+        <translation>Der Wert wird zu einer neuen Version. Der alte Wert muss gültig bleiben, bis alle Rollouts beendet sind.</translation>
+    </message>
+    <message>
+        <source>You can store a new version now, and roll it out later.</source>
+        <translation>Sie können jetzt eine neue Version speichern und sie später ausrollen.</translation>
+    </message>
+    <message>
+        <source>Rotate %1</source>
+        <translation>%1 rotieren</translation>
+    </message>
+    <message>
+        <source>Store and Roll Out…</source>
+        <translation>Speichern und ausrollen…</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored</source>
+        <translation>Version %1 von %2 wurde gespeichert</translation>
+    </message>
+    <message>
+        <source>Roll out version %1 of the secret %2</source>
+        <translation>Version %1 des Secrets %2 ausrollen</translation>
     </message>
 </context>
 <context>
@@ -6074,6 +6411,33 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StoreDialog</name>
+    <message>
+        <source>Enter a text in UTF-8 of at most 64 KiB. Encode binary data, for example with base64.</source>
+        <translation>Geben Sie einen UTF-8-Text von höchstens 64 KiB ein. Kodieren Sie Binärdaten, etwa mit Base64.</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Zeigen</translation>
+    </message>
+    <message>
+        <source>From File…</source>
+        <translation>Aus Datei…</translation>
+    </message>
+    <message>
+        <source>You can paste several lines. A final line break is left out.</source>
+        <translation>Sie können mehrere Zeilen einfügen. Ein Zeilenumbruch am Ende entfällt.</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Ihre Eingaben verwerfen?</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6220,6 +6584,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
         <translation>speichern (nur Secrets)</translation>
     </message>
+    <message>
+        <source>This token also has “trust” or “quota”. The form keeps them, and the Text tab shows them.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>Dieses Token hat auch „trust“ oder „quota“. Das Formular behält sie bei, und der Tab „Text“ zeigt sie.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>
@@ -6229,19 +6598,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>You use the token “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
         <translation>Sie benutzen das Token „%1“.</translation>
-    </message>
-    <message>
-        <source>This cluster is open to everyone</source>
-        <translation>Dieser Cluster steht allen offen</translation>
-    </message>
-    <message>
-        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
-        <translation>Wer einen Knoten erreicht, darf ohne Token alles lesen und ändern. Um den Cluster zu schützen, starten Sie die Knoten mit einem Clusterschlüssel: nesoid --new-cluster-key FILE erzeugt einen.</translation>
-    </message>
-    <message>
-        <source>The tokens cannot be shown</source>
-        <translation>Die Token können nicht angezeigt werden</translation>
     </message>
     <message>
         <source>There are no tokens yet</source>
@@ -6260,14 +6618,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>&amp;Neues Token…</translation>
     </message>
     <message>
-        <source>De&amp;lete Token…</source>
-        <translation>Token &amp;löschen…</translation>
-    </message>
-    <message>
-        <source>New Token…</source>
-        <translation>Neues Token…</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Name</translation>
     </message>
@@ -6280,20 +6630,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Läuft ab</translation>
     </message>
     <message>
-        <source>Changed</source>
-        <translation>Geändert</translation>
-    </message>
-    <message>
         <source>For the &amp;application</source>
         <translation>Für die Anwen&amp;dung</translation>
-    </message>
-    <message>
-        <source>No token selected</source>
-        <translation>Kein Token ausgewählt</translation>
-    </message>
-    <message>
-        <source>Choose one in the list to see and change its rules.</source>
-        <translation>Wählen Sie eines in der Liste, um seine Regeln zu sehen und zu ändern.</translation>
     </message>
     <message>
         <source>secret revoked</source>
@@ -6309,20 +6647,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Die Konsole kennt keine Anwendung mit diesem Namen. Prüfen Sie die Schreibweise.</translation>
     </message>
     <message>
-        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
-        <translation>Das Token darf dann diese Anwendung samt Verlauf, Schema, Rollout und Web-Hooks lesen, aber nichts ändern. Lassen Sie das Feld leer, um andere Regeln zu wählen.</translation>
+        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
+        <translation>Trägt den Namen ein, dazu eine Regel für diese Anwendung samt Verlauf, Schema, Rollout und Web-Hooks. Lassen Sie das Feld leer, um andere Regeln zu wählen.</translation>
     </message>
     <message>
-        <source>No access</source>
-        <translation>Kein Zugriff</translation>
+        <source>Rotate…</source>
+        <translation>Rotieren…</translation>
     </message>
     <message>
-        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
-        <translation>Ihr Token darf keine Token lesen. Dafür brauchen Sie ein Administrator-Token.</translation>
+        <source>Rotate %1</source>
+        <translation>%1 rotieren</translation>
     </message>
     <message>
-        <source>Reading tokens…</source>
-        <translation>Token werden gelesen…</translation>
+        <source>Overlap in minutes</source>
+        <translation>Übergangszeit in Minuten</translation>
+    </message>
+    <message>
+        <source>The token gets a new secret. The previous one stays valid for this time, so that its users can switch. After a leak, enter 0.</source>
+        <translation>Das Token erhält ein neues Secret. Das bisherige bleibt so lange gültig, damit seine Nutzer wechseln können. Geben Sie nach einem Leck 0 ein.</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>Rotieren</translation>
     </message>
 </context>
 <context>

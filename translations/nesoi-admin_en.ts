@@ -1929,6 +1929,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DocumentsPage</name>
+    <message>
+        <source>De&amp;lete…</source>
+        <translation>De&amp;lete…</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditMenu</name>
     <message>
         <source>&amp;Undo</source>
@@ -3072,6 +3079,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Follow the system</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ListPage</name>
+    <message>
+        <source>This cluster is open to everyone</source>
+        <translation>This cluster is open to everyone</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
+        <translation>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</translation>
+    </message>
+    <message>
+        <source>The list cannot be shown</source>
+        <translation>The list cannot be shown</translation>
+    </message>
+    <message>
+        <source>This page needs release 0.3.0. Upgrade the nodes.</source>
+        <translation>This page needs release 0.3.0. Upgrade the nodes.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>No access</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Reading the resources…</translation>
     </message>
 </context>
 <context>
@@ -4395,6 +4429,108 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln hosts put back in service</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Delete the policy %1?</source>
+        <translation>Delete the policy %1?</translation>
+    </message>
+    <message>
+        <source>Its applications lose their protection, unless a more general policy covers them.</source>
+        <translation>Its applications lose their protection, unless a more general policy covers them.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PoliciesPage</name>
+    <message>
+        <source>Policies</source>
+        <translation>Policies</translation>
+    </message>
+    <message>
+        <source>If several policies cover an application, only the most specific one applies.</source>
+        <translation>If several policies cover an application, only the most specific one applies.</translation>
+    </message>
+    <message>
+        <source>&amp;New Policy…</source>
+        <translation>&amp;New Policy…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Applications</translation>
+    </message>
+    <message>
+        <source>Approvals</source>
+        <translation>Approvals</translation>
+    </message>
+    <message>
+        <source>There are no policies yet</source>
+        <translation>There are no policies yet</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
+        <translation>A policy protects applications: each change needs a rollout, and perhaps approvals.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyForm</name>
+    <message>
+        <source>A number of instances, or a percentage such as 25%.</source>
+        <translation>A number of instances, or a percentage such as 25%.</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Applications</translation>
+    </message>
+    <message>
+        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
+        <translation>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</translation>
+    </message>
+    <message>
+        <source>Approvals that a change needs</source>
+        <translation>Approvals that a change needs</translation>
+    </message>
+    <message>
+        <source>Who may approve</source>
+        <translation>Who may approve</translation>
+    </message>
+    <message>
+        <source>Tokens or people, such as “oncall, sso/alice”. By default, each writer of the application may approve.</source>
+        <translation>Tokens or people, such as “oncall, sso/alice”. By default, each writer of the application may approve.</translation>
+    </message>
+    <message>
+        <source>Who may write in an emergency, besides administrators</source>
+        <translation>Who may write in an emergency, besides administrators</translation>
+    </message>
+    <message>
+        <source>Shortest bake time in seconds</source>
+        <translation>Shortest bake time in seconds</translation>
+    </message>
+    <message>
+        <source>Largest first step</source>
+        <translation>Largest first step</translation>
+    </message>
+    <message>
+        <source>Limit for unavailable instances</source>
+        <translation>Limit for unavailable instances</translation>
+    </message>
+    <message>
+        <source>Limit for tolerated failures</source>
+        <translation>Limit for tolerated failures</translation>
+    </message>
+    <message>
+        <source>PromQL query of a metric</source>
+        <translation>PromQL query of a metric</translation>
+    </message>
+    <message>
+        <source>Highest good value of the metric</source>
+        <translation>Highest good value of the metric</translation>
+    </message>
+    <message>
+        <source>Name of the metric</source>
+        <translation>Name of the metric</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -4443,6 +4579,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Review…</source>
         <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
         <translation>&amp;Review…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RequestDialog</name>
+    <message>
+        <source>Reason</source>
+        <translation>Reason</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Reason, for the history (optional)</translation>
+    </message>
+    <message>
+        <source>The request may have succeeded. It is safe to repeat it.</source>
+        <translation>The request may have succeeded. It is safe to repeat it.</translation>
     </message>
 </context>
 <context>
@@ -4747,6 +4898,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
         <translation>Your unsent changes are deleted as well. Undo cannot restore them.</translation>
+    </message>
+    <message>
+        <source>New Policy</source>
+        <translation>New Policy</translation>
     </message>
 </context>
 <context>
@@ -5364,6 +5519,93 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::SecretDetail</name>
+    <message>
+        <source>version destroyed or missing</source>
+        <translation>version destroyed or missing</translation>
+    </message>
+    <message>
+        <source>in a running rollout</source>
+        <translation>in a running rollout</translation>
+    </message>
+    <message>
+        <source>in a waiting proposal</source>
+        <translation>in a waiting proposal</translation>
+    </message>
+    <message>
+        <source>latest version</source>
+        <translation>latest version</translation>
+    </message>
+    <message>
+        <source>older version</source>
+        <translation>older version</translation>
+    </message>
+    <message>
+        <source>%1 could not be read</source>
+        <translation>%1 could not be read</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Value</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Close</translation>
+    </message>
+    <message>
+        <source>&amp;Copy and Close</source>
+        <translation>&amp;Copy and Close</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versions</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Time</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>By</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Reason</translation>
+    </message>
+    <message>
+        <source>Show Value</source>
+        <translation>Show Value</translation>
+    </message>
+    <message>
+        <source>Roll Out This Version…</source>
+        <translation>Roll Out This Version…</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Used by</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Application</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>State</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>Applications that your token may not read also use this secret.</translation>
+    </message>
+    <message>
+        <source>To use this secret, write %1 in a configuration.</source>
+        <translation>To use this secret, write %1 in a configuration.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SecretField</name>
     <message>
         <source>set, but hidden</source>
@@ -5383,6 +5625,101 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
         <translation>Remove</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SecretsPage</name>
+    <message>
+        <source>Secrets</source>
+        <translation>Secrets</translation>
+    </message>
+    <message>
+        <source>The console reads a value only if you ask for it.</source>
+        <translation>The console reads a value only if you ask for it.</translation>
+    </message>
+    <message>
+        <source>The list has only the secrets on which your token has a permission.</source>
+        <translation>The list has only the secrets on which your token has a permission.</translation>
+    </message>
+    <message>
+        <source>&amp;New Secret…</source>
+        <translation>&amp;New Secret…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Used by</translation>
+    </message>
+    <message>
+        <source>There are no secrets yet</source>
+        <translation>There are no secrets yet</translation>
+    </message>
+    <message>
+        <source>A secret keeps a password encrypted, and out of configurations and their history.</source>
+        <translation>A secret keeps a password encrypted, and out of configurations and their history.</translation>
+    </message>
+    <message>
+        <source>Reload Secrets</source>
+        <translation>Reload Secrets</translation>
+    </message>
+    <message>
+        <source>Rotate…</source>
+        <translation>Rotate…</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Name</translation>
+    </message>
+    <message>
+        <source>New Secret</source>
+        <translation>New Secret</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>Store</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>Applications that your token may not read also use this secret.</translation>
+    </message>
+    <message>
+        <source>Another change of %1 is being rolled out, or waits for approvals.</source>
+        <translation>Another change of %1 is being rolled out, or waits for approvals.</translation>
+    </message>
+    <message>
+        <source>Your token has no write permission on %1.</source>
+        <translation>Your token has no write permission on %1.</translation>
+    </message>
+    <message>
+        <source>No application uses this secret.</source>
+        <translation>No application uses this secret.</translation>
+    </message>
+    <message>
+        <source>The value becomes a new version. Keep the old value valid until all rollouts have ended.</source>
+        <translation>The value becomes a new version. Keep the old value valid until all rollouts have ended.</translation>
+    </message>
+    <message>
+        <source>You can store a new version now, and roll it out later.</source>
+        <translation>You can store a new version now, and roll it out later.</translation>
+    </message>
+    <message>
+        <source>Rotate %1</source>
+        <translation>Rotate %1</translation>
+    </message>
+    <message>
+        <source>Store and Roll Out…</source>
+        <translation>Store and Roll Out…</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored</source>
+        <translation>Version %1 of %2 was stored</translation>
+    </message>
+    <message>
+        <source>Roll out version %1 of the secret %2</source>
+        <translation>Roll out version %1 of the secret %2</translation>
     </message>
 </context>
 <context>
@@ -6074,6 +6411,33 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StoreDialog</name>
+    <message>
+        <source>Enter a text in UTF-8 of at most 64 KiB. Encode binary data, for example with base64.</source>
+        <translation>Enter a text in UTF-8 of at most 64 KiB. Encode binary data, for example with base64.</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Value</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Show</translation>
+    </message>
+    <message>
+        <source>From File…</source>
+        <translation>From File…</translation>
+    </message>
+    <message>
+        <source>You can paste several lines. A final line break is left out.</source>
+        <translation>You can paste several lines. A final line break is left out.</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Discard what you have entered?</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6220,6 +6584,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
         <translation>store (only secrets)</translation>
     </message>
+    <message>
+        <source>This token also has “trust” or “quota”. The form keeps them, and the Text tab shows them.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>This token also has “trust” or “quota”. The form keeps them, and the Text tab shows them.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>
@@ -6229,19 +6598,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>You use the token “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
         <translation>You use the token “%1”.</translation>
-    </message>
-    <message>
-        <source>This cluster is open to everyone</source>
-        <translation>This cluster is open to everyone</translation>
-    </message>
-    <message>
-        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
-        <translation>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</translation>
-    </message>
-    <message>
-        <source>The tokens cannot be shown</source>
-        <translation>The tokens cannot be shown</translation>
     </message>
     <message>
         <source>There are no tokens yet</source>
@@ -6260,14 +6618,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>&amp;New Token…</translation>
     </message>
     <message>
-        <source>De&amp;lete Token…</source>
-        <translation>De&amp;lete Token…</translation>
-    </message>
-    <message>
-        <source>New Token…</source>
-        <translation>New Token…</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Name</translation>
     </message>
@@ -6280,20 +6630,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Expires</translation>
     </message>
     <message>
-        <source>Changed</source>
-        <translation>Changed</translation>
-    </message>
-    <message>
         <source>For the &amp;application</source>
         <translation>For the &amp;application</translation>
-    </message>
-    <message>
-        <source>No token selected</source>
-        <translation>No token selected</translation>
-    </message>
-    <message>
-        <source>Choose one in the list to see and change its rules.</source>
-        <translation>Choose one in the list to see and change its rules.</translation>
     </message>
     <message>
         <source>secret revoked</source>
@@ -6309,20 +6647,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>The console knows no application with this name. Check the spelling.</translation>
     </message>
     <message>
-        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
-        <translation>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</translation>
+        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
+        <translation>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</translation>
     </message>
     <message>
-        <source>No access</source>
-        <translation>No access</translation>
+        <source>Rotate…</source>
+        <translation>Rotate…</translation>
     </message>
     <message>
-        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
-        <translation>Your token does not have permission to read tokens. Use an administrator’s token.</translation>
+        <source>Rotate %1</source>
+        <translation>Rotate %1</translation>
     </message>
     <message>
-        <source>Reading tokens…</source>
-        <translation>Reading tokens…</translation>
+        <source>Overlap in minutes</source>
+        <translation>Overlap in minutes</translation>
+    </message>
+    <message>
+        <source>The token gets a new secret. The previous one stays valid for this time, so that its users can switch. After a leak, enter 0.</source>
+        <translation>The token gets a new secret. The previous one stays valid for this time, so that its users can switch. After a leak, enter 0.</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>Rotate</translation>
     </message>
 </context>
 <context>

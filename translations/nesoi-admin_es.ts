@@ -1929,6 +1929,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DocumentsPage</name>
+    <message>
+        <source>De&amp;lete…</source>
+        <translation>&amp;Eliminar…</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditMenu</name>
     <message>
         <source>&amp;Undo</source>
@@ -3072,6 +3079,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Seguir al sistema</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ListPage</name>
+    <message>
+        <source>This cluster is open to everyone</source>
+        <translation>Este clúster está abierto a todos</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
+        <translation>Quien llegue a un nodo puede leerlo y modificarlo todo sin token. Para proteger el clúster, inicie sus nodos con una clave de clúster: nesoid --new-cluster-key FILE crea una.</translation>
+    </message>
+    <message>
+        <source>The list cannot be shown</source>
+        <translation>No se puede mostrar la lista</translation>
+    </message>
+    <message>
+        <source>This page needs release 0.3.0. Upgrade the nodes.</source>
+        <translation>Esta página requiere la versión 0.3.0. Actualice los nodos.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>Sin acceso</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Leyendo los recursos…</translation>
     </message>
 </context>
 <context>
@@ -4395,6 +4429,108 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln hosts puestos de nuevo en servicio</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Delete the policy %1?</source>
+        <translation>¿Eliminar la política %1?</translation>
+    </message>
+    <message>
+        <source>Its applications lose their protection, unless a more general policy covers them.</source>
+        <translation>Sus aplicaciones pierden la protección, salvo que las cubra una política más general.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PoliciesPage</name>
+    <message>
+        <source>Policies</source>
+        <translation>Políticas</translation>
+    </message>
+    <message>
+        <source>If several policies cover an application, only the most specific one applies.</source>
+        <translation>Si varias políticas cubren una aplicación, solo se aplica la más específica.</translation>
+    </message>
+    <message>
+        <source>&amp;New Policy…</source>
+        <translation>&amp;Nueva política…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Aplicaciones</translation>
+    </message>
+    <message>
+        <source>Approvals</source>
+        <translation>Aprobaciones</translation>
+    </message>
+    <message>
+        <source>There are no policies yet</source>
+        <translation>Aún no hay políticas</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
+        <translation>Una política protege aplicaciones: cada cambio requiere un despliegue y, en su caso, aprobaciones.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyForm</name>
+    <message>
+        <source>A number of instances, or a percentage such as 25%.</source>
+        <translation>Un número de instancias o un porcentaje, como 25%.</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Aplicaciones</translation>
+    </message>
+    <message>
+        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
+        <translation>Una aplicación, como /app/shop, o un prefijo, como /app/prod-*. Los demás campos son opcionales.</translation>
+    </message>
+    <message>
+        <source>Approvals that a change needs</source>
+        <translation>Aprobaciones necesarias para un cambio</translation>
+    </message>
+    <message>
+        <source>Who may approve</source>
+        <translation>Quién puede aprobar</translation>
+    </message>
+    <message>
+        <source>Tokens or people, such as “oncall, sso/alice”. By default, each writer of the application may approve.</source>
+        <translation>Tokens o personas, como «oncall, sso/alice». Por defecto, puede aprobar quien pueda modificar la aplicación.</translation>
+    </message>
+    <message>
+        <source>Who may write in an emergency, besides administrators</source>
+        <translation>Quién puede escribir en una emergencia, además de los administradores</translation>
+    </message>
+    <message>
+        <source>Shortest bake time in seconds</source>
+        <translation>Observación mínima en segundos</translation>
+    </message>
+    <message>
+        <source>Largest first step</source>
+        <translation>Tamaño máximo del primer paso</translation>
+    </message>
+    <message>
+        <source>Limit for unavailable instances</source>
+        <translation>Límite de instancias no disponibles</translation>
+    </message>
+    <message>
+        <source>Limit for tolerated failures</source>
+        <translation>Límite de fallos tolerados</translation>
+    </message>
+    <message>
+        <source>PromQL query of a metric</source>
+        <translation>Consulta PromQL de una métrica</translation>
+    </message>
+    <message>
+        <source>Highest good value of the metric</source>
+        <translation>Valor máximo aceptable de la métrica</translation>
+    </message>
+    <message>
+        <source>Name of the metric</source>
+        <translation>Nombre de la métrica</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -4443,6 +4579,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Review…</source>
         <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
         <translation>&amp;Revisar…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RequestDialog</name>
+    <message>
+        <source>Reason</source>
+        <translation>Motivo</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Motivo, para el historial (opcional)</translation>
+    </message>
+    <message>
+        <source>The request may have succeeded. It is safe to repeat it.</source>
+        <translation>Puede que la solicitud se haya completado. Puede repetirla sin riesgo.</translation>
     </message>
 </context>
 <context>
@@ -4747,6 +4898,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
         <translation>Sus cambios sin enviar también se eliminan. Deshacer no puede restaurarlos.</translation>
+    </message>
+    <message>
+        <source>New Policy</source>
+        <translation>Nueva política</translation>
     </message>
 </context>
 <context>
@@ -5364,6 +5519,93 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::SecretDetail</name>
+    <message>
+        <source>version destroyed or missing</source>
+        <translation>versión destruida o ausente</translation>
+    </message>
+    <message>
+        <source>in a running rollout</source>
+        <translation>en un despliegue en curso</translation>
+    </message>
+    <message>
+        <source>in a waiting proposal</source>
+        <translation>en una propuesta pendiente</translation>
+    </message>
+    <message>
+        <source>latest version</source>
+        <translation>última versión</translation>
+    </message>
+    <message>
+        <source>older version</source>
+        <translation>versión anterior</translation>
+    </message>
+    <message>
+        <source>%1 could not be read</source>
+        <translation>No se pudo leer %1</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Cerrar</translation>
+    </message>
+    <message>
+        <source>&amp;Copy and Close</source>
+        <translation>&amp;Copiar y cerrar</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versiones</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Versión</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Hora</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Por</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motivo</translation>
+    </message>
+    <message>
+        <source>Show Value</source>
+        <translation>Mostrar valor</translation>
+    </message>
+    <message>
+        <source>Roll Out This Version…</source>
+        <translation>Desplegar esta versión…</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Usado por</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Aplicación</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>También usan este secreto aplicaciones que su token no puede leer.</translation>
+    </message>
+    <message>
+        <source>To use this secret, write %1 in a configuration.</source>
+        <translation>Para usar este secreto, escriba %1 en una configuración.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SecretField</name>
     <message>
         <source>set, but hidden</source>
@@ -5383,6 +5625,101 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
         <translation>Quitar</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SecretsPage</name>
+    <message>
+        <source>Secrets</source>
+        <translation>Secretos</translation>
+    </message>
+    <message>
+        <source>The console reads a value only if you ask for it.</source>
+        <translation>La consola solo lee un valor si usted lo pide.</translation>
+    </message>
+    <message>
+        <source>The list has only the secrets on which your token has a permission.</source>
+        <translation>La lista solo contiene los secretos para los que su token tiene permiso.</translation>
+    </message>
+    <message>
+        <source>&amp;New Secret…</source>
+        <translation>&amp;Nuevo secreto…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nombre</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Usado por</translation>
+    </message>
+    <message>
+        <source>There are no secrets yet</source>
+        <translation>Aún no hay secretos</translation>
+    </message>
+    <message>
+        <source>A secret keeps a password encrypted, and out of configurations and their history.</source>
+        <translation>Un secreto guarda una contraseña cifrada, fuera de las configuraciones y de su historial.</translation>
+    </message>
+    <message>
+        <source>Reload Secrets</source>
+        <translation>Recargar secretos</translation>
+    </message>
+    <message>
+        <source>Rotate…</source>
+        <translation>Rotar…</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Nombre</translation>
+    </message>
+    <message>
+        <source>New Secret</source>
+        <translation>Nuevo secreto</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>Guardar</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>También usan este secreto aplicaciones que su token no puede leer.</translation>
+    </message>
+    <message>
+        <source>Another change of %1 is being rolled out, or waits for approvals.</source>
+        <translation>Otro cambio de %1 se está desplegando o espera aprobaciones.</translation>
+    </message>
+    <message>
+        <source>Your token has no write permission on %1.</source>
+        <translation>Su token no tiene permiso de escritura en %1.</translation>
+    </message>
+    <message>
+        <source>No application uses this secret.</source>
+        <translation>Ninguna aplicación usa este secreto.</translation>
+    </message>
+    <message>
+        <source>The value becomes a new version. Keep the old value valid until all rollouts have ended.</source>
+        <translation>El valor será una nueva versión. Mantenga válido el anterior hasta que terminen todos los despliegues.</translation>
+    </message>
+    <message>
+        <source>You can store a new version now, and roll it out later.</source>
+        <translation>Puede guardar ahora una nueva versión y desplegarla más tarde.</translation>
+    </message>
+    <message>
+        <source>Rotate %1</source>
+        <translation>Rotar %1</translation>
+    </message>
+    <message>
+        <source>Store and Roll Out…</source>
+        <translation>Guardar y desplegar…</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored</source>
+        <translation>Se guardó la versión %1 de %2</translation>
+    </message>
+    <message>
+        <source>Roll out version %1 of the secret %2</source>
+        <translation>Desplegar la versión %1 del secreto %2</translation>
     </message>
 </context>
 <context>
@@ -6074,6 +6411,33 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StoreDialog</name>
+    <message>
+        <source>Enter a text in UTF-8 of at most 64 KiB. Encode binary data, for example with base64.</source>
+        <translation>Introduzca un texto en UTF-8 de 64 KiB como máximo. Codifique los datos binarios, por ejemplo con base64.</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valor</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Mostrar</translation>
+    </message>
+    <message>
+        <source>From File…</source>
+        <translation>Desde archivo…</translation>
+    </message>
+    <message>
+        <source>You can paste several lines. A final line break is left out.</source>
+        <translation>Puede pegar varias líneas. Se omite el salto de línea final.</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>¿Descartar lo que ha introducido?</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6220,6 +6584,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
         <translation>guardar (solo secretos)</translation>
     </message>
+    <message>
+        <source>This token also has “trust” or “quota”. The form keeps them, and the Text tab shows them.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>Este token también tiene «trust» o «quota». El formulario los conserva y la pestaña Texto los muestra.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>
@@ -6229,19 +6598,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>You use the token “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
         <translation>Usa el token «%1».</translation>
-    </message>
-    <message>
-        <source>This cluster is open to everyone</source>
-        <translation>Este clúster está abierto a todos</translation>
-    </message>
-    <message>
-        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
-        <translation>Quien llegue a un nodo puede leerlo y modificarlo todo sin token. Para proteger el clúster, inicie sus nodos con una clave de clúster: nesoid --new-cluster-key FILE crea una.</translation>
-    </message>
-    <message>
-        <source>The tokens cannot be shown</source>
-        <translation>No se pueden mostrar los tokens</translation>
     </message>
     <message>
         <source>There are no tokens yet</source>
@@ -6260,14 +6618,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>&amp;Nuevo token…</translation>
     </message>
     <message>
-        <source>De&amp;lete Token…</source>
-        <translation>E&amp;liminar token…</translation>
-    </message>
-    <message>
-        <source>New Token…</source>
-        <translation>Nuevo token…</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Nombre</translation>
     </message>
@@ -6280,20 +6630,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Caduca</translation>
     </message>
     <message>
-        <source>Changed</source>
-        <translation>Modificado</translation>
-    </message>
-    <message>
         <source>For the &amp;application</source>
         <translation>Para la &amp;aplicación</translation>
-    </message>
-    <message>
-        <source>No token selected</source>
-        <translation>Ningún token seleccionado</translation>
-    </message>
-    <message>
-        <source>Choose one in the list to see and change its rules.</source>
-        <translation>Elija uno en la lista para ver y modificar sus reglas.</translation>
     </message>
     <message>
         <source>secret revoked</source>
@@ -6309,20 +6647,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>La consola no conoce ninguna aplicación con este nombre. Compruebe cómo está escrito.</translation>
     </message>
     <message>
-        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
-        <translation>El token permitirá leer esta aplicación con su historial, esquema, despliegue y web-hooks, y no modificar nada. Déjelo vacío para elegir otras reglas.</translation>
+        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
+        <translation>Rellena el nombre y una regla para esta aplicación con su historial, esquema, despliegue y webhooks. Déjelo vacío para elegir otras reglas.</translation>
     </message>
     <message>
-        <source>No access</source>
-        <translation>Sin acceso</translation>
+        <source>Rotate…</source>
+        <translation>Rotar…</translation>
     </message>
     <message>
-        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
-        <translation>Su token no permite leer tokens. El de un administrador sí.</translation>
+        <source>Rotate %1</source>
+        <translation>Rotar %1</translation>
     </message>
     <message>
-        <source>Reading tokens…</source>
-        <translation>Leyendo tokens…</translation>
+        <source>Overlap in minutes</source>
+        <translation>Solapamiento en minutos</translation>
+    </message>
+    <message>
+        <source>The token gets a new secret. The previous one stays valid for this time, so that its users can switch. After a leak, enter 0.</source>
+        <translation>El token recibe un nuevo secreto. El anterior sigue siendo válido durante este tiempo, para que sus usuarios puedan cambiarlo. Tras una filtración, introduzca 0.</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>Rotar</translation>
     </message>
 </context>
 <context>

@@ -1929,6 +1929,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DocumentsPage</name>
+    <message>
+        <source>De&amp;lete…</source>
+        <translation>&amp;Supprimer…</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditMenu</name>
     <message>
         <source>&amp;Undo</source>
@@ -3072,6 +3079,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Suivre le système</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ListPage</name>
+    <message>
+        <source>This cluster is open to everyone</source>
+        <translation>Ce cluster est ouvert à tous</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
+        <translation>Quiconque atteint un nœud peut tout lire et tout modifier, sans jeton. Pour protéger le cluster, démarrez ses nœuds avec une clé de cluster&#xa0;: nesoid --new-cluster-key FILE en crée une.</translation>
+    </message>
+    <message>
+        <source>The list cannot be shown</source>
+        <translation>Impossible d’afficher la liste</translation>
+    </message>
+    <message>
+        <source>This page needs release 0.3.0. Upgrade the nodes.</source>
+        <translation>Cette page nécessite la version 0.3.0. Mettez les nœuds à niveau.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>Accès refusé</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Lecture des ressources…</translation>
     </message>
 </context>
 <context>
@@ -4395,6 +4429,108 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln hôtes remis en service</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Delete the policy %1?</source>
+        <translation>Supprimer la politique %1 ?</translation>
+    </message>
+    <message>
+        <source>Its applications lose their protection, unless a more general policy covers them.</source>
+        <translation>Ses applications perdent leur protection, sauf si une politique plus générale les couvre.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PoliciesPage</name>
+    <message>
+        <source>Policies</source>
+        <translation>Politiques</translation>
+    </message>
+    <message>
+        <source>If several policies cover an application, only the most specific one applies.</source>
+        <translation>Si plusieurs politiques couvrent une application, seule la plus précise s’applique.</translation>
+    </message>
+    <message>
+        <source>&amp;New Policy…</source>
+        <translation>&amp;Nouvelle politique…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nom</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Applications</translation>
+    </message>
+    <message>
+        <source>Approvals</source>
+        <translation>Approbations</translation>
+    </message>
+    <message>
+        <source>There are no policies yet</source>
+        <translation>Il n’y a pas encore de politique</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
+        <translation>Une politique protège des applications : chaque modification exige un déploiement, voire des approbations.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyForm</name>
+    <message>
+        <source>A number of instances, or a percentage such as 25%.</source>
+        <translation>Un nombre d’instances, ou un pourcentage tel que 25%.</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Applications</translation>
+    </message>
+    <message>
+        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
+        <translation>Une application telle que /app/shop, ou un préfixe tel que /app/prod-*. Les autres champs sont facultatifs.</translation>
+    </message>
+    <message>
+        <source>Approvals that a change needs</source>
+        <translation>Approbations requises pour une modification</translation>
+    </message>
+    <message>
+        <source>Who may approve</source>
+        <translation>Qui peut approuver</translation>
+    </message>
+    <message>
+        <source>Tokens or people, such as “oncall, sso/alice”. By default, each writer of the application may approve.</source>
+        <translation>Des jetons ou des personnes, comme « oncall, sso/alice ». Par défaut, quiconque peut modifier l’application peut approuver.</translation>
+    </message>
+    <message>
+        <source>Who may write in an emergency, besides administrators</source>
+        <translation>Qui peut écrire en urgence, outre les administrateurs</translation>
+    </message>
+    <message>
+        <source>Shortest bake time in seconds</source>
+        <translation>Observation minimale en secondes</translation>
+    </message>
+    <message>
+        <source>Largest first step</source>
+        <translation>Taille maximale de la première étape</translation>
+    </message>
+    <message>
+        <source>Limit for unavailable instances</source>
+        <translation>Limite d’instances indisponibles</translation>
+    </message>
+    <message>
+        <source>Limit for tolerated failures</source>
+        <translation>Limite d’échecs tolérés</translation>
+    </message>
+    <message>
+        <source>PromQL query of a metric</source>
+        <translation>Requête PromQL d’une métrique</translation>
+    </message>
+    <message>
+        <source>Highest good value of the metric</source>
+        <translation>Valeur maximale acceptable de la métrique</translation>
+    </message>
+    <message>
+        <source>Name of the metric</source>
+        <translation>Nom de la métrique</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -4443,6 +4579,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Review…</source>
         <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
         <translation>&amp;Vérifier…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RequestDialog</name>
+    <message>
+        <source>Reason</source>
+        <translation>Motif</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Motif, pour l’historique (facultatif)</translation>
+    </message>
+    <message>
+        <source>The request may have succeeded. It is safe to repeat it.</source>
+        <translation>La requête a peut-être abouti. Vous pouvez la répéter sans risque.</translation>
     </message>
 </context>
 <context>
@@ -4747,6 +4898,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
         <translation>Vos modifications non envoyées sont aussi supprimées. L’annulation ne peut pas les restaurer.</translation>
+    </message>
+    <message>
+        <source>New Policy</source>
+        <translation>Nouvelle politique</translation>
     </message>
 </context>
 <context>
@@ -5364,6 +5519,93 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::SecretDetail</name>
+    <message>
+        <source>version destroyed or missing</source>
+        <translation>version détruite ou absente</translation>
+    </message>
+    <message>
+        <source>in a running rollout</source>
+        <translation>dans un déploiement en cours</translation>
+    </message>
+    <message>
+        <source>in a waiting proposal</source>
+        <translation>dans une proposition en attente</translation>
+    </message>
+    <message>
+        <source>latest version</source>
+        <translation>dernière version</translation>
+    </message>
+    <message>
+        <source>older version</source>
+        <translation>version antérieure</translation>
+    </message>
+    <message>
+        <source>%1 could not be read</source>
+        <translation>Impossible de lire %1</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valeur</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Fermer</translation>
+    </message>
+    <message>
+        <source>&amp;Copy and Close</source>
+        <translation>&amp;Copier et fermer</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versions</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Date</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Par</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Motif</translation>
+    </message>
+    <message>
+        <source>Show Value</source>
+        <translation>Afficher la valeur</translation>
+    </message>
+    <message>
+        <source>Roll Out This Version…</source>
+        <translation>Déployer cette version…</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Utilisé par</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Application</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>Des applications que votre jeton ne peut pas lire utilisent aussi ce secret.</translation>
+    </message>
+    <message>
+        <source>To use this secret, write %1 in a configuration.</source>
+        <translation>Pour utiliser ce secret, écrivez %1 dans une configuration.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SecretField</name>
     <message>
         <source>set, but hidden</source>
@@ -5383,6 +5625,101 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
         <translation>Supprimer</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SecretsPage</name>
+    <message>
+        <source>Secrets</source>
+        <translation>Secrets</translation>
+    </message>
+    <message>
+        <source>The console reads a value only if you ask for it.</source>
+        <translation>La console ne lit une valeur que si vous le demandez.</translation>
+    </message>
+    <message>
+        <source>The list has only the secrets on which your token has a permission.</source>
+        <translation>La liste ne contient que les secrets pour lesquels votre jeton a une autorisation.</translation>
+    </message>
+    <message>
+        <source>&amp;New Secret…</source>
+        <translation>&amp;Nouveau secret…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nom</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Utilisé par</translation>
+    </message>
+    <message>
+        <source>There are no secrets yet</source>
+        <translation>Il n’y a pas encore de secret</translation>
+    </message>
+    <message>
+        <source>A secret keeps a password encrypted, and out of configurations and their history.</source>
+        <translation>Un secret conserve un mot de passe chiffré, hors des configurations et de leur historique.</translation>
+    </message>
+    <message>
+        <source>Reload Secrets</source>
+        <translation>Recharger les secrets</translation>
+    </message>
+    <message>
+        <source>Rotate…</source>
+        <translation>Renouveler…</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Nom</translation>
+    </message>
+    <message>
+        <source>New Secret</source>
+        <translation>Nouveau secret</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>Enregistrer</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>Des applications que votre jeton ne peut pas lire utilisent aussi ce secret.</translation>
+    </message>
+    <message>
+        <source>Another change of %1 is being rolled out, or waits for approvals.</source>
+        <translation>Une autre modification de %1 est en cours de déploiement ou attend des approbations.</translation>
+    </message>
+    <message>
+        <source>Your token has no write permission on %1.</source>
+        <translation>Votre jeton n’a pas l’autorisation d’écrire sur %1.</translation>
+    </message>
+    <message>
+        <source>No application uses this secret.</source>
+        <translation>Aucune application n’utilise ce secret.</translation>
+    </message>
+    <message>
+        <source>The value becomes a new version. Keep the old value valid until all rollouts have ended.</source>
+        <translation>La valeur devient une nouvelle version. L’ancienne doit rester valide jusqu’à la fin de tous les déploiements.</translation>
+    </message>
+    <message>
+        <source>You can store a new version now, and roll it out later.</source>
+        <translation>Vous pouvez enregistrer une nouvelle version maintenant et la déployer plus tard.</translation>
+    </message>
+    <message>
+        <source>Rotate %1</source>
+        <translation>Renouveler %1</translation>
+    </message>
+    <message>
+        <source>Store and Roll Out…</source>
+        <translation>Enregistrer et déployer…</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored</source>
+        <translation>La version %1 de %2 a été enregistrée</translation>
+    </message>
+    <message>
+        <source>Roll out version %1 of the secret %2</source>
+        <translation>Déployer la version %1 du secret %2</translation>
     </message>
 </context>
 <context>
@@ -6074,6 +6411,33 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StoreDialog</name>
+    <message>
+        <source>Enter a text in UTF-8 of at most 64 KiB. Encode binary data, for example with base64.</source>
+        <translation>Saisissez un texte en UTF-8 de 64 Kio au plus. Encodez les données binaires, par exemple en base64.</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valeur</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Afficher</translation>
+    </message>
+    <message>
+        <source>From File…</source>
+        <translation>Depuis un fichier…</translation>
+    </message>
+    <message>
+        <source>You can paste several lines. A final line break is left out.</source>
+        <translation>Vous pouvez coller plusieurs lignes. Le saut de ligne final est omis.</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Abandonner votre saisie&#xa0;?</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6220,6 +6584,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
         <translation>enregistrer (secrets uniquement)</translation>
     </message>
+    <message>
+        <source>This token also has “trust” or “quota”. The form keeps them, and the Text tab shows them.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>Ce jeton a aussi « trust » ou « quota ». Le formulaire les conserve et l’onglet Texte les affiche.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>
@@ -6229,19 +6598,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>You use the token “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
         <translation>Vous utilisez le jeton « %1 ».</translation>
-    </message>
-    <message>
-        <source>This cluster is open to everyone</source>
-        <translation>Ce cluster est ouvert à tous</translation>
-    </message>
-    <message>
-        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
-        <translation>Quiconque atteint un nœud peut tout lire et tout modifier, sans jeton. Pour protéger le cluster, démarrez ses nœuds avec une clé de cluster&#xa0;: nesoid --new-cluster-key FILE en crée une.</translation>
-    </message>
-    <message>
-        <source>The tokens cannot be shown</source>
-        <translation>Les jetons ne peuvent pas être affichés</translation>
     </message>
     <message>
         <source>There are no tokens yet</source>
@@ -6260,14 +6618,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>&amp;Nouveau jeton…</translation>
     </message>
     <message>
-        <source>De&amp;lete Token…</source>
-        <translation>&amp;Supprimer le jeton…</translation>
-    </message>
-    <message>
-        <source>New Token…</source>
-        <translation>Nouveau jeton…</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Nom</translation>
     </message>
@@ -6280,20 +6630,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Expire</translation>
     </message>
     <message>
-        <source>Changed</source>
-        <translation>Modifié</translation>
-    </message>
-    <message>
         <source>For the &amp;application</source>
         <translation>Pour l’&amp;application</translation>
-    </message>
-    <message>
-        <source>No token selected</source>
-        <translation>Aucun jeton sélectionné</translation>
-    </message>
-    <message>
-        <source>Choose one in the list to see and change its rules.</source>
-        <translation>Choisissez-en un dans la liste pour voir et modifier ses règles.</translation>
     </message>
     <message>
         <source>secret revoked</source>
@@ -6309,20 +6647,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>La console ne connaît aucune application de ce nom. Vérifiez l’orthographe.</translation>
     </message>
     <message>
-        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
-        <translation>Le jeton permettra de lire cette application avec son historique, son schéma, son déploiement et ses web-hooks, sans rien modifier. Laissez ce champ vide pour choisir d’autres règles.</translation>
+        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
+        <translation>Renseigne le nom et une règle pour cette application avec son historique, son schéma, son déploiement et ses webhooks. Laissez vide pour choisir d’autres règles.</translation>
     </message>
     <message>
-        <source>No access</source>
-        <translation>Accès refusé</translation>
+        <source>Rotate…</source>
+        <translation>Renouveler…</translation>
     </message>
     <message>
-        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
-        <translation>Votre jeton ne permet pas de lire les jetons. Celui d’un administrateur le permet.</translation>
+        <source>Rotate %1</source>
+        <translation>Renouveler %1</translation>
     </message>
     <message>
-        <source>Reading tokens…</source>
-        <translation>Lecture des jetons…</translation>
+        <source>Overlap in minutes</source>
+        <translation>Chevauchement en minutes</translation>
+    </message>
+    <message>
+        <source>The token gets a new secret. The previous one stays valid for this time, so that its users can switch. After a leak, enter 0.</source>
+        <translation>Le jeton reçoit un nouveau secret. Le précédent reste valide pendant cette durée, pour que ses utilisateurs puissent en changer. Après une fuite, saisissez 0.</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>Renouveler</translation>
     </message>
 </context>
 <context>

@@ -1913,6 +1913,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DocumentsPage</name>
+    <message>
+        <source>De&amp;lete…</source>
+        <translation>削除(&amp;L)…</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditMenu</name>
     <message>
         <source>&amp;Undo</source>
@@ -3045,6 +3052,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>システムに従う(&amp;F)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ListPage</name>
+    <message>
+        <source>This cluster is open to everyone</source>
+        <translation>このクラスターは誰でも利用できます</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
+        <translation>ノードに接続できる人は誰でも、トークンなしですべてを読み取り変更できます。クラスターを保護するには、クラスターキーを使ってノードを起動してください。nesoid --new-cluster-key FILE で作成できます。</translation>
+    </message>
+    <message>
+        <source>The list cannot be shown</source>
+        <translation>一覧を表示できません</translation>
+    </message>
+    <message>
+        <source>This page needs release 0.3.0. Upgrade the nodes.</source>
+        <translation>このページにはリリース 0.3.0 が必要です。ノードをアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>アクセス権なし</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>リソースを読み込み中…</translation>
     </message>
 </context>
 <context>
@@ -4323,6 +4357,108 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln 台のホストの運用を再開しました</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Delete the policy %1?</source>
+        <translation>ポリシー %1 を削除しますか?</translation>
+    </message>
+    <message>
+        <source>Its applications lose their protection, unless a more general policy covers them.</source>
+        <translation>より広いポリシーに該当しない限り、対象のアプリケーションは保護されなくなります。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PoliciesPage</name>
+    <message>
+        <source>Policies</source>
+        <translation>ポリシー</translation>
+    </message>
+    <message>
+        <source>If several policies cover an application, only the most specific one applies.</source>
+        <translation>複数のポリシーがアプリケーションに該当する場合、最も限定的なものだけが適用されます。</translation>
+    </message>
+    <message>
+        <source>&amp;New Policy…</source>
+        <translation>新しいポリシー(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名前</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>アプリケーション</translation>
+    </message>
+    <message>
+        <source>Approvals</source>
+        <translation>承認数</translation>
+    </message>
+    <message>
+        <source>There are no policies yet</source>
+        <translation>ポリシーはまだありません</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
+        <translation>ポリシーはアプリケーションを保護します。変更にはロールアウトが必要になり、承認も必須にできます。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyForm</name>
+    <message>
+        <source>A number of instances, or a percentage such as 25%.</source>
+        <translation>インスタンス数、または 25% のような割合。</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>アプリケーション</translation>
+    </message>
+    <message>
+        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
+        <translation>/app/shop のようなアプリケーション、または /app/prod-* のような接頭辞。他の項目は省略できます。</translation>
+    </message>
+    <message>
+        <source>Approvals that a change needs</source>
+        <translation>変更に必要な承認数</translation>
+    </message>
+    <message>
+        <source>Who may approve</source>
+        <translation>承認できるユーザー</translation>
+    </message>
+    <message>
+        <source>Tokens or people, such as “oncall, sso/alice”. By default, each writer of the application may approve.</source>
+        <translation>「oncall, sso/alice」のようなトークンまたはユーザー。既定では、アプリケーションに書き込める全員が承認できます。</translation>
+    </message>
+    <message>
+        <source>Who may write in an emergency, besides administrators</source>
+        <translation>管理者以外に緊急時に書き込めるユーザー</translation>
+    </message>
+    <message>
+        <source>Shortest bake time in seconds</source>
+        <translation>最短の観察時間 (秒)</translation>
+    </message>
+    <message>
+        <source>Largest first step</source>
+        <translation>最初のステップの上限</translation>
+    </message>
+    <message>
+        <source>Limit for unavailable instances</source>
+        <translation>利用できないインスタンスの上限</translation>
+    </message>
+    <message>
+        <source>Limit for tolerated failures</source>
+        <translation>許容する失敗の上限</translation>
+    </message>
+    <message>
+        <source>PromQL query of a metric</source>
+        <translation>メトリクスの PromQL クエリ</translation>
+    </message>
+    <message>
+        <source>Highest good value of the metric</source>
+        <translation>メトリクスの正常値の上限</translation>
+    </message>
+    <message>
+        <source>Name of the metric</source>
+        <translation>メトリクスの名前</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -4371,6 +4507,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Review…</source>
         <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
         <translation>確認(&amp;R)…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RequestDialog</name>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>履歴に残す理由 (任意)</translation>
+    </message>
+    <message>
+        <source>The request may have succeeded. It is safe to repeat it.</source>
+        <translation>リクエストは成功した可能性があります。再実行しても問題ありません。</translation>
     </message>
 </context>
 <context>
@@ -4675,6 +4826,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
         <translation>未送信の変更も削除されます。これは元に戻せません。</translation>
+    </message>
+    <message>
+        <source>New Policy</source>
+        <translation>新しいポリシー</translation>
     </message>
 </context>
 <context>
@@ -5287,6 +5442,93 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::SecretDetail</name>
+    <message>
+        <source>version destroyed or missing</source>
+        <translation>バージョンが破棄済みまたは不明</translation>
+    </message>
+    <message>
+        <source>in a running rollout</source>
+        <translation>実行中のロールアウトで使用</translation>
+    </message>
+    <message>
+        <source>in a waiting proposal</source>
+        <translation>待機中の提案で使用</translation>
+    </message>
+    <message>
+        <source>latest version</source>
+        <translation>最新のバージョン</translation>
+    </message>
+    <message>
+        <source>older version</source>
+        <translation>古いバージョン</translation>
+    </message>
+    <message>
+        <source>%1 could not be read</source>
+        <translation>%1 を読み込めませんでした</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>値</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>&amp;Copy and Close</source>
+        <translation>コピーして閉じる(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>日時</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>変更者</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Show Value</source>
+        <translation>値を表示</translation>
+    </message>
+    <message>
+        <source>Roll Out This Version…</source>
+        <translation>このバージョンをロールアウト…</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用元</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>アプリケーション</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状態</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>トークンで読み取れないアプリケーションも、このシークレットを使用しています。</translation>
+    </message>
+    <message>
+        <source>To use this secret, write %1 in a configuration.</source>
+        <translation>このシークレットを使うには、設定に %1 と記述します。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SecretField</name>
     <message>
         <source>set, but hidden</source>
@@ -5306,6 +5548,101 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
         <translation>削除</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SecretsPage</name>
+    <message>
+        <source>Secrets</source>
+        <translation>シークレット</translation>
+    </message>
+    <message>
+        <source>The console reads a value only if you ask for it.</source>
+        <translation>コンソールは、要求されたときにだけ値を読み取ります。</translation>
+    </message>
+    <message>
+        <source>The list has only the secrets on which your token has a permission.</source>
+        <translation>一覧には、トークンに権限があるシークレットだけが表示されます。</translation>
+    </message>
+    <message>
+        <source>&amp;New Secret…</source>
+        <translation>新しいシークレット(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名前</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用元</translation>
+    </message>
+    <message>
+        <source>There are no secrets yet</source>
+        <translation>シークレットはまだありません</translation>
+    </message>
+    <message>
+        <source>A secret keeps a password encrypted, and out of configurations and their history.</source>
+        <translation>シークレットはパスワードを暗号化して保管し、設定やその履歴には残しません。</translation>
+    </message>
+    <message>
+        <source>Reload Secrets</source>
+        <translation>シークレットを再読み込み</translation>
+    </message>
+    <message>
+        <source>Rotate…</source>
+        <translation>ローテーション…</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>名前(&amp;N)</translation>
+    </message>
+    <message>
+        <source>New Secret</source>
+        <translation>新しいシークレット</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>トークンで読み取れないアプリケーションも、このシークレットを使用しています。</translation>
+    </message>
+    <message>
+        <source>Another change of %1 is being rolled out, or waits for approvals.</source>
+        <translation>%1 の別の変更がロールアウト中、または承認待ちです。</translation>
+    </message>
+    <message>
+        <source>Your token has no write permission on %1.</source>
+        <translation>トークンには %1 の書き込み権限がありません。</translation>
+    </message>
+    <message>
+        <source>No application uses this secret.</source>
+        <translation>このシークレットを使用しているアプリケーションはありません。</translation>
+    </message>
+    <message>
+        <source>The value becomes a new version. Keep the old value valid until all rollouts have ended.</source>
+        <translation>この値は新しいバージョンになります。すべてのロールアウトが終わるまで、古い値を有効にしておいてください。</translation>
+    </message>
+    <message>
+        <source>You can store a new version now, and roll it out later.</source>
+        <translation>新しいバージョンを今保存して、後でロールアウトできます。</translation>
+    </message>
+    <message>
+        <source>Rotate %1</source>
+        <translation>%1 のローテーション</translation>
+    </message>
+    <message>
+        <source>Store and Roll Out…</source>
+        <translation>保存してロールアウト…</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored</source>
+        <translation>%2 のバージョン %1 を保存しました</translation>
+    </message>
+    <message>
+        <source>Roll out version %1 of the secret %2</source>
+        <translation>シークレット %2 のバージョン %1 のロールアウト</translation>
     </message>
 </context>
 <context>
@@ -5986,6 +6323,33 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StoreDialog</name>
+    <message>
+        <source>Enter a text in UTF-8 of at most 64 KiB. Encode binary data, for example with base64.</source>
+        <translation>64 KiB 以下の UTF-8 テキストを入力してください。バイナリデータは base64 などでエンコードしてください。</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>値</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>表示</translation>
+    </message>
+    <message>
+        <source>From File…</source>
+        <translation>ファイルから…</translation>
+    </message>
+    <message>
+        <source>You can paste several lines. A final line break is left out.</source>
+        <translation>複数行を貼り付けられます。末尾の改行は除かれます。</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>入力した内容を破棄しますか?</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6131,6 +6495,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
         <translation>保存（シークレットのみ）</translation>
     </message>
+    <message>
+        <source>This token also has “trust” or “quota”. The form keeps them, and the Text tab shows them.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>このトークンには「trust」または「quota」もあります。フォームで編集しても保持され、テキストタブに表示されます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>
@@ -6140,19 +6509,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>You use the token “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
         <translation>トークン「%1」を使用しています。</translation>
-    </message>
-    <message>
-        <source>This cluster is open to everyone</source>
-        <translation>このクラスターは誰でも利用できます</translation>
-    </message>
-    <message>
-        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
-        <translation>ノードに接続できる人は誰でも、トークンなしですべてを読み取り変更できます。クラスターを保護するには、クラスターキーを使ってノードを起動してください。nesoid --new-cluster-key FILE で作成できます。</translation>
-    </message>
-    <message>
-        <source>The tokens cannot be shown</source>
-        <translation>トークンを表示できません</translation>
     </message>
     <message>
         <source>There are no tokens yet</source>
@@ -6171,14 +6529,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>新しいトークン(&amp;N)…</translation>
     </message>
     <message>
-        <source>De&amp;lete Token…</source>
-        <translation>トークンを削除(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>New Token…</source>
-        <translation>新しいトークン…</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>名前</translation>
     </message>
@@ -6191,20 +6541,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>有効期限</translation>
     </message>
     <message>
-        <source>Changed</source>
-        <translation>変更</translation>
-    </message>
-    <message>
         <source>For the &amp;application</source>
         <translation>対象のアプリケーション(&amp;A)</translation>
-    </message>
-    <message>
-        <source>No token selected</source>
-        <translation>トークンが選択されていません</translation>
-    </message>
-    <message>
-        <source>Choose one in the list to see and change its rules.</source>
-        <translation>リストから選ぶと、ルールの表示と変更ができます。</translation>
     </message>
     <message>
         <source>secret revoked</source>
@@ -6220,20 +6558,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>この名前のアプリケーションは見つかりません。つづりを確認してください。</translation>
     </message>
     <message>
-        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
-        <translation>トークンは、このアプリケーションとその履歴、スキーマ、ロールアウト、Web フックを読み取れますが、変更はできません。ほかのルールを選ぶには空欄にしてください。</translation>
+        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
+        <translation>名前と、このアプリケーション (履歴、スキーマ、ロールアウト、Webhook を含む) のルールを入力します。他のルールを選ぶには空のままにします。</translation>
     </message>
     <message>
-        <source>No access</source>
-        <translation>アクセス権なし</translation>
+        <source>Rotate…</source>
+        <translation>ローテーション…</translation>
     </message>
     <message>
-        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
-        <translation>お使いのトークンではトークンを読み取れません。管理者のトークンなら読み取れます。</translation>
+        <source>Rotate %1</source>
+        <translation>%1 のローテーション</translation>
     </message>
     <message>
-        <source>Reading tokens…</source>
-        <translation>トークンを読み込み中…</translation>
+        <source>Overlap in minutes</source>
+        <translation>併用期間 (分)</translation>
+    </message>
+    <message>
+        <source>The token gets a new secret. The previous one stays valid for this time, so that its users can switch. After a leak, enter 0.</source>
+        <translation>トークンに新しいシークレットが発行されます。切り替えのため、以前のものはこの期間だけ有効です。漏えいした場合は 0 を入力してください。</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>ローテーション</translation>
     </message>
 </context>
 <context>

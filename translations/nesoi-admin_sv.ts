@@ -1929,6 +1929,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DocumentsPage</name>
+    <message>
+        <source>De&amp;lete…</source>
+        <translation>&amp;Ta bort…</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditMenu</name>
     <message>
         <source>&amp;Undo</source>
@@ -3072,6 +3079,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>&amp;Följ systemet</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ListPage</name>
+    <message>
+        <source>This cluster is open to everyone</source>
+        <translation>Detta kluster är öppet för alla</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
+        <translation>Alla som når en nod får läsa och ändra allt utan token. Skydda klustret genom att starta noderna med en klusternyckel: nesoid --new-cluster-key FILE skapar en.</translation>
+    </message>
+    <message>
+        <source>The list cannot be shown</source>
+        <translation>Listan kan inte visas</translation>
+    </message>
+    <message>
+        <source>This page needs release 0.3.0. Upgrade the nodes.</source>
+        <translation>Den här sidan kräver utgåva 0.3.0. Uppgradera noderna.</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>Ingen åtkomst</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>Läser resurserna…</translation>
     </message>
 </context>
 <context>
@@ -4395,6 +4429,108 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln värdar togs i drift igen</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Delete the policy %1?</source>
+        <translation>Ta bort policyn %1?</translation>
+    </message>
+    <message>
+        <source>Its applications lose their protection, unless a more general policy covers them.</source>
+        <translation>Dess applikationer förlorar sitt skydd, om inte en mer allmän policy omfattar dem.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PoliciesPage</name>
+    <message>
+        <source>Policies</source>
+        <translation>Policyer</translation>
+    </message>
+    <message>
+        <source>If several policies cover an application, only the most specific one applies.</source>
+        <translation>Om flera policyer omfattar en applikation gäller bara den mest specifika.</translation>
+    </message>
+    <message>
+        <source>&amp;New Policy…</source>
+        <translation>&amp;Ny policy…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Namn</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Applikationer</translation>
+    </message>
+    <message>
+        <source>Approvals</source>
+        <translation>Godkännanden</translation>
+    </message>
+    <message>
+        <source>There are no policies yet</source>
+        <translation>Det finns inga policyer än</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
+        <translation>En policy skyddar applikationer: varje ändring kräver en utrullning och eventuellt godkännanden.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyForm</name>
+    <message>
+        <source>A number of instances, or a percentage such as 25%.</source>
+        <translation>Ett antal instanser eller en andel, till exempel 25%.</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>Applikationer</translation>
+    </message>
+    <message>
+        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
+        <translation>En applikation som /app/shop eller ett prefix som /app/prod-*. Alla andra fält är valfria.</translation>
+    </message>
+    <message>
+        <source>Approvals that a change needs</source>
+        <translation>Godkännanden som en ändring kräver</translation>
+    </message>
+    <message>
+        <source>Who may approve</source>
+        <translation>Vem som får godkänna</translation>
+    </message>
+    <message>
+        <source>Tokens or people, such as “oncall, sso/alice”. By default, each writer of the application may approve.</source>
+        <translation>Token eller personer, till exempel ”oncall, sso/alice”. Som standard får alla som kan ändra applikationen godkänna.</translation>
+    </message>
+    <message>
+        <source>Who may write in an emergency, besides administrators</source>
+        <translation>Vem som får skriva i nödläge, utöver administratörer</translation>
+    </message>
+    <message>
+        <source>Shortest bake time in seconds</source>
+        <translation>Kortaste observationstid i sekunder</translation>
+    </message>
+    <message>
+        <source>Largest first step</source>
+        <translation>Största första steg</translation>
+    </message>
+    <message>
+        <source>Limit for unavailable instances</source>
+        <translation>Gräns för otillgängliga instanser</translation>
+    </message>
+    <message>
+        <source>Limit for tolerated failures</source>
+        <translation>Gräns för tolererade fel</translation>
+    </message>
+    <message>
+        <source>PromQL query of a metric</source>
+        <translation>PromQL-fråga för ett mätvärde</translation>
+    </message>
+    <message>
+        <source>Highest good value of the metric</source>
+        <translation>Högsta godtagbara mätvärde</translation>
+    </message>
+    <message>
+        <source>Name of the metric</source>
+        <translation>Mätvärdets namn</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -4443,6 +4579,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Review…</source>
         <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
         <translation>&amp;Granska…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RequestDialog</name>
+    <message>
+        <source>Reason</source>
+        <translation>Anledning</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>Anledning, för historiken (valfritt)</translation>
+    </message>
+    <message>
+        <source>The request may have succeeded. It is safe to repeat it.</source>
+        <translation>Begäran kan ha lyckats. Det är säkert att upprepa den.</translation>
     </message>
 </context>
 <context>
@@ -4747,6 +4898,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
         <translation>Dina oskickade ändringar tas också bort. Ångra kan inte återställa dem.</translation>
+    </message>
+    <message>
+        <source>New Policy</source>
+        <translation>Ny policy</translation>
     </message>
 </context>
 <context>
@@ -5364,6 +5519,93 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::SecretDetail</name>
+    <message>
+        <source>version destroyed or missing</source>
+        <translation>versionen är förstörd eller saknas</translation>
+    </message>
+    <message>
+        <source>in a running rollout</source>
+        <translation>i en pågående utrullning</translation>
+    </message>
+    <message>
+        <source>in a waiting proposal</source>
+        <translation>i ett väntande förslag</translation>
+    </message>
+    <message>
+        <source>latest version</source>
+        <translation>senaste versionen</translation>
+    </message>
+    <message>
+        <source>older version</source>
+        <translation>äldre version</translation>
+    </message>
+    <message>
+        <source>%1 could not be read</source>
+        <translation>%1 kunde inte läsas</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Värde</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Stäng</translation>
+    </message>
+    <message>
+        <source>&amp;Copy and Close</source>
+        <translation>&amp;Kopiera och stäng</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versioner</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Tid</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>Av</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Anledning</translation>
+    </message>
+    <message>
+        <source>Show Value</source>
+        <translation>Visa värdet</translation>
+    </message>
+    <message>
+        <source>Roll Out This Version…</source>
+        <translation>Rulla ut versionen…</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Används av</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Applikation</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Tillstånd</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>Även applikationer som din token inte får läsa använder hemligheten.</translation>
+    </message>
+    <message>
+        <source>To use this secret, write %1 in a configuration.</source>
+        <translation>Skriv %1 i en konfiguration för att använda hemligheten.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SecretField</name>
     <message>
         <source>set, but hidden</source>
@@ -5383,6 +5625,101 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
         <translation>Ta bort</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SecretsPage</name>
+    <message>
+        <source>Secrets</source>
+        <translation>Hemligheter</translation>
+    </message>
+    <message>
+        <source>The console reads a value only if you ask for it.</source>
+        <translation>Konsolen läser ett värde bara när du ber om det.</translation>
+    </message>
+    <message>
+        <source>The list has only the secrets on which your token has a permission.</source>
+        <translation>Listan visar bara de hemligheter som din token har behörighet till.</translation>
+    </message>
+    <message>
+        <source>&amp;New Secret…</source>
+        <translation>&amp;Ny hemlighet…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Namn</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Används av</translation>
+    </message>
+    <message>
+        <source>There are no secrets yet</source>
+        <translation>Det finns inga hemligheter än</translation>
+    </message>
+    <message>
+        <source>A secret keeps a password encrypted, and out of configurations and their history.</source>
+        <translation>En hemlighet håller ett lösenord krypterat och utanför konfigurationer och deras historik.</translation>
+    </message>
+    <message>
+        <source>Reload Secrets</source>
+        <translation>Läs in hemligheter igen</translation>
+    </message>
+    <message>
+        <source>Rotate…</source>
+        <translation>Rotera…</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>&amp;Namn</translation>
+    </message>
+    <message>
+        <source>New Secret</source>
+        <translation>Ny hemlighet</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>Spara</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>Även applikationer som din token inte får läsa använder hemligheten.</translation>
+    </message>
+    <message>
+        <source>Another change of %1 is being rolled out, or waits for approvals.</source>
+        <translation>En annan ändring av %1 rullas ut eller väntar på godkännanden.</translation>
+    </message>
+    <message>
+        <source>Your token has no write permission on %1.</source>
+        <translation>Din token saknar skrivbehörighet för %1.</translation>
+    </message>
+    <message>
+        <source>No application uses this secret.</source>
+        <translation>Ingen applikation använder hemligheten.</translation>
+    </message>
+    <message>
+        <source>The value becomes a new version. Keep the old value valid until all rollouts have ended.</source>
+        <translation>Värdet blir en ny version. Låt det gamla värdet gälla tills alla utrullningar är klara.</translation>
+    </message>
+    <message>
+        <source>You can store a new version now, and roll it out later.</source>
+        <translation>Du kan spara en ny version nu och rulla ut den senare.</translation>
+    </message>
+    <message>
+        <source>Rotate %1</source>
+        <translation>Rotera %1</translation>
+    </message>
+    <message>
+        <source>Store and Roll Out…</source>
+        <translation>Spara och rulla ut…</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored</source>
+        <translation>Version %1 av %2 har sparats</translation>
+    </message>
+    <message>
+        <source>Roll out version %1 of the secret %2</source>
+        <translation>Rulla ut version %1 av hemligheten %2</translation>
     </message>
 </context>
 <context>
@@ -6074,6 +6411,33 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StoreDialog</name>
+    <message>
+        <source>Enter a text in UTF-8 of at most 64 KiB. Encode binary data, for example with base64.</source>
+        <translation>Ange en text i UTF-8 på högst 64 KiB. Koda binärdata, till exempel med base64.</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Värde</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>Visa</translation>
+    </message>
+    <message>
+        <source>From File…</source>
+        <translation>Från fil…</translation>
+    </message>
+    <message>
+        <source>You can paste several lines. A final line break is left out.</source>
+        <translation>Du kan klistra in flera rader. En avslutande radbrytning utelämnas.</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>Vill du förkasta det du har angett?</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6220,6 +6584,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
         <translation>lagra (endast hemligheter)</translation>
     </message>
+    <message>
+        <source>This token also has “trust” or “quota”. The form keeps them, and the Text tab shows them.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>Denna token har också ”trust” eller ”quota”. Formuläret behåller dem och fliken Text visar dem.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>
@@ -6229,19 +6598,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>You use the token “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
         <translation>Du använder token ”%1”.</translation>
-    </message>
-    <message>
-        <source>This cluster is open to everyone</source>
-        <translation>Detta kluster är öppet för alla</translation>
-    </message>
-    <message>
-        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
-        <translation>Alla som når en nod får läsa och ändra allt utan token. Skydda klustret genom att starta noderna med en klusternyckel: nesoid --new-cluster-key FILE skapar en.</translation>
-    </message>
-    <message>
-        <source>The tokens cannot be shown</source>
-        <translation>Det går inte att visa token</translation>
     </message>
     <message>
         <source>There are no tokens yet</source>
@@ -6260,14 +6618,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>&amp;Ny token…</translation>
     </message>
     <message>
-        <source>De&amp;lete Token…</source>
-        <translation>Ta &amp;bort token…</translation>
-    </message>
-    <message>
-        <source>New Token…</source>
-        <translation>Ny token…</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>Namn</translation>
     </message>
@@ -6280,20 +6630,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Upphör</translation>
     </message>
     <message>
-        <source>Changed</source>
-        <translation>Ändrad</translation>
-    </message>
-    <message>
         <source>For the &amp;application</source>
         <translation>För &amp;applikationen</translation>
-    </message>
-    <message>
-        <source>No token selected</source>
-        <translation>Ingen token vald</translation>
-    </message>
-    <message>
-        <source>Choose one in the list to see and change its rules.</source>
-        <translation>Välj en i listan för att visa och ändra dess regler.</translation>
     </message>
     <message>
         <source>secret revoked</source>
@@ -6309,20 +6647,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Konsolen känner inte till någon applikation med det namnet. Kontrollera stavningen.</translation>
     </message>
     <message>
-        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
-        <translation>Denna token får då läsa applikationen med dess historik, schema, utrullning och webbhookar, men inte ändra något. Lämna fältet tomt för att välja andra regler.</translation>
+        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
+        <translation>Fyller i namnet och en regel för applikationen med dess historik, schema, utrullning och webhooks. Lämna tomt för att välja andra regler.</translation>
     </message>
     <message>
-        <source>No access</source>
-        <translation>Ingen åtkomst</translation>
+        <source>Rotate…</source>
+        <translation>Rotera…</translation>
     </message>
     <message>
-        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
-        <translation>Din token får inte läsa token. Det får en administratörs token.</translation>
+        <source>Rotate %1</source>
+        <translation>Rotera %1</translation>
     </message>
     <message>
-        <source>Reading tokens…</source>
-        <translation>Läser token…</translation>
+        <source>Overlap in minutes</source>
+        <translation>Överlappning i minuter</translation>
+    </message>
+    <message>
+        <source>The token gets a new secret. The previous one stays valid for this time, so that its users can switch. After a leak, enter 0.</source>
+        <translation>Token får en ny hemlighet. Den förra gäller under denna tid, så att användarna hinner byta. Ange 0 efter en läcka.</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>Rotera</translation>
     </message>
 </context>
 <context>

@@ -1913,6 +1913,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::DocumentsPage</name>
+    <message>
+        <source>De&amp;lete…</source>
+        <translation>删除(&amp;L)…</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::EditMenu</name>
     <message>
         <source>&amp;Undo</source>
@@ -3045,6 +3052,33 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Follow the system</source>
         <extracomment>Uses the language of the desktop.</extracomment>
         <translation>跟随系统(&amp;F)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ListPage</name>
+    <message>
+        <source>This cluster is open to everyone</source>
+        <translation>此集群对所有人开放</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
+        <translation>任何能连接到节点的人无需令牌即可读取和修改全部内容。要保护集群，请使用集群密钥启动节点：nesoid --new-cluster-key FILE 可生成密钥。</translation>
+    </message>
+    <message>
+        <source>The list cannot be shown</source>
+        <translation>无法显示列表</translation>
+    </message>
+    <message>
+        <source>This page needs release 0.3.0. Upgrade the nodes.</source>
+        <translation>此页面需要 0.3.0 版。请升级节点。</translation>
+    </message>
+    <message>
+        <source>No access</source>
+        <translation>无权访问</translation>
+    </message>
+    <message>
+        <source>Reading the resources…</source>
+        <translation>正在读取资源…</translation>
     </message>
 </context>
 <context>
@@ -4323,6 +4357,108 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln 台主机已恢复启用</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Delete the policy %1?</source>
+        <translation>删除策略 %1？</translation>
+    </message>
+    <message>
+        <source>Its applications lose their protection, unless a more general policy covers them.</source>
+        <translation>除非有更宽泛的策略涵盖，否则其应用将失去保护。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PoliciesPage</name>
+    <message>
+        <source>Policies</source>
+        <translation>策略</translation>
+    </message>
+    <message>
+        <source>If several policies cover an application, only the most specific one applies.</source>
+        <translation>如果多个策略涵盖同一应用，则只有最具体的策略生效。</translation>
+    </message>
+    <message>
+        <source>&amp;New Policy…</source>
+        <translation>新建策略(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>Approvals</source>
+        <translation>批准数</translation>
+    </message>
+    <message>
+        <source>There are no policies yet</source>
+        <translation>还没有策略</translation>
+    </message>
+    <message>
+        <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
+        <translation>策略用于保护应用：每次更改都需要灰度发布，还可以要求批准。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyForm</name>
+    <message>
+        <source>A number of instances, or a percentage such as 25%.</source>
+        <translation>实例数量或百分比，例如 25%。</translation>
+    </message>
+    <message>
+        <source>Applications</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
+        <translation>单个应用（如 /app/shop）或前缀（如 /app/prod-*）。其他字段均为可选。</translation>
+    </message>
+    <message>
+        <source>Approvals that a change needs</source>
+        <translation>更改所需的批准数</translation>
+    </message>
+    <message>
+        <source>Who may approve</source>
+        <translation>谁可以批准</translation>
+    </message>
+    <message>
+        <source>Tokens or people, such as “oncall, sso/alice”. By default, each writer of the application may approve.</source>
+        <translation>令牌或人员，例如“oncall, sso/alice”。默认情况下，对该应用有写入权限者均可批准。</translation>
+    </message>
+    <message>
+        <source>Who may write in an emergency, besides administrators</source>
+        <translation>除管理员外，谁可以紧急写入</translation>
+    </message>
+    <message>
+        <source>Shortest bake time in seconds</source>
+        <translation>最短观察时间（秒）</translation>
+    </message>
+    <message>
+        <source>Largest first step</source>
+        <translation>第一步的上限</translation>
+    </message>
+    <message>
+        <source>Limit for unavailable instances</source>
+        <translation>不可用实例的上限</translation>
+    </message>
+    <message>
+        <source>Limit for tolerated failures</source>
+        <translation>可容忍失败的上限</translation>
+    </message>
+    <message>
+        <source>PromQL query of a metric</source>
+        <translation>指标的 PromQL 查询</translation>
+    </message>
+    <message>
+        <source>Highest good value of the metric</source>
+        <translation>指标正常值的上限</translation>
+    </message>
+    <message>
+        <source>Name of the metric</source>
+        <translation>指标名称</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -4371,6 +4507,21 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>&amp;Review…</source>
         <extracomment>Button: shows what the new name changes, before anything is sent.</extracomment>
         <translation>检查(&amp;R)…</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RequestDialog</name>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Reason, for the history (optional)</source>
+        <translation>原因，记入历史记录（可选）</translation>
+    </message>
+    <message>
+        <source>The request may have succeeded. It is safe to repeat it.</source>
+        <translation>请求可能已成功。可以放心重试。</translation>
     </message>
 </context>
 <context>
@@ -4675,6 +4826,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Your unsent changes are deleted as well. Undo cannot restore them.</source>
         <translation>未发送的更改也会被删除，撤销无法恢复它们。</translation>
+    </message>
+    <message>
+        <source>New Policy</source>
+        <translation>新建策略</translation>
     </message>
 </context>
 <context>
@@ -5287,6 +5442,93 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::SecretDetail</name>
+    <message>
+        <source>version destroyed or missing</source>
+        <translation>版本已销毁或缺失</translation>
+    </message>
+    <message>
+        <source>in a running rollout</source>
+        <translation>用于进行中的灰度发布</translation>
+    </message>
+    <message>
+        <source>in a waiting proposal</source>
+        <translation>用于等待中的提案</translation>
+    </message>
+    <message>
+        <source>latest version</source>
+        <translation>最新版本</translation>
+    </message>
+    <message>
+        <source>older version</source>
+        <translation>较旧版本</translation>
+    </message>
+    <message>
+        <source>%1 could not be read</source>
+        <translation>无法读取 %1</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>&amp;Copy and Close</source>
+        <translation>复制并关闭(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>By</source>
+        <translation>操作者</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Show Value</source>
+        <translation>显示值</translation>
+    </message>
+    <message>
+        <source>Roll Out This Version…</source>
+        <translation>灰度发布此版本…</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用者</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>您的令牌无权读取的应用也在使用此密钥。</translation>
+    </message>
+    <message>
+        <source>To use this secret, write %1 in a configuration.</source>
+        <translation>要使用此密钥，请在配置中写入 %1。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SecretField</name>
     <message>
         <source>set, but hidden</source>
@@ -5306,6 +5548,101 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Remove</source>
         <extracomment>Button: removes the secret of a web-hook.</extracomment>
         <translation>移除</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::SecretsPage</name>
+    <message>
+        <source>Secrets</source>
+        <translation>密钥</translation>
+    </message>
+    <message>
+        <source>The console reads a value only if you ask for it.</source>
+        <translation>控制台仅在您请求时才读取值。</translation>
+    </message>
+    <message>
+        <source>The list has only the secrets on which your token has a permission.</source>
+        <translation>列表仅包含您的令牌有权限的密钥。</translation>
+    </message>
+    <message>
+        <source>&amp;New Secret…</source>
+        <translation>新建密钥(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用者</translation>
+    </message>
+    <message>
+        <source>There are no secrets yet</source>
+        <translation>还没有密钥</translation>
+    </message>
+    <message>
+        <source>A secret keeps a password encrypted, and out of configurations and their history.</source>
+        <translation>密钥以加密方式保存密码，使其不出现在配置及其历史记录中。</translation>
+    </message>
+    <message>
+        <source>Reload Secrets</source>
+        <translation>重新加载密钥</translation>
+    </message>
+    <message>
+        <source>Rotate…</source>
+        <translation>轮换…</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>名称(&amp;N)</translation>
+    </message>
+    <message>
+        <source>New Secret</source>
+        <translation>新建密钥</translation>
+    </message>
+    <message>
+        <source>Store</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Applications that your token may not read also use this secret.</source>
+        <translation>您的令牌无权读取的应用也在使用此密钥。</translation>
+    </message>
+    <message>
+        <source>Another change of %1 is being rolled out, or waits for approvals.</source>
+        <translation>%1 的另一项更改正在灰度发布或等待批准。</translation>
+    </message>
+    <message>
+        <source>Your token has no write permission on %1.</source>
+        <translation>您的令牌没有 %1 的写入权限。</translation>
+    </message>
+    <message>
+        <source>No application uses this secret.</source>
+        <translation>没有应用使用此密钥。</translation>
+    </message>
+    <message>
+        <source>The value becomes a new version. Keep the old value valid until all rollouts have ended.</source>
+        <translation>该值将成为新版本。在所有灰度发布结束前，请保持旧值有效。</translation>
+    </message>
+    <message>
+        <source>You can store a new version now, and roll it out later.</source>
+        <translation>您可以现在保存新版本，稍后再灰度发布。</translation>
+    </message>
+    <message>
+        <source>Rotate %1</source>
+        <translation>轮换 %1</translation>
+    </message>
+    <message>
+        <source>Store and Roll Out…</source>
+        <translation>保存并灰度发布…</translation>
+    </message>
+    <message>
+        <source>Version %1 of %2 was stored</source>
+        <translation>已保存 %2 的版本 %1</translation>
+    </message>
+    <message>
+        <source>Roll out version %1 of the secret %2</source>
+        <translation>灰度发布密钥 %2 的版本 %1</translation>
     </message>
 </context>
 <context>
@@ -5986,6 +6323,33 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::StoreDialog</name>
+    <message>
+        <source>Enter a text in UTF-8 of at most 64 KiB. Encode binary data, for example with base64.</source>
+        <translation>请输入不超过 64 KiB 的 UTF-8 文本。二进制数据请用 base64 等方式编码。</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>显示</translation>
+    </message>
+    <message>
+        <source>From File…</source>
+        <translation>从文件…</translation>
+    </message>
+    <message>
+        <source>You can paste several lines. A final line break is left out.</source>
+        <translation>可以粘贴多行。末尾的换行符会被去掉。</translation>
+    </message>
+    <message>
+        <source>Discard what you have entered?</source>
+        <translation>放弃已输入的内容？</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::SubjectField</name>
     <message>
         <source>Enter /app/NAME for an application, or /srv/NAME for a service.</source>
@@ -6131,6 +6495,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <extracomment>What a token may do at a path below /secrets: store new values, but read none.</extracomment>
         <translation>存储（仅限密钥）</translation>
     </message>
+    <message>
+        <source>This token also has “trust” or “quota”. The form keeps them, and the Text tab shows them.</source>
+        <extracomment>Do not translate the words in quotes.</extracomment>
+        <translation>此令牌还包含“trust”或“quota”。表单会保留它们，可在“文本”选项卡中查看。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>
@@ -6140,19 +6509,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>You use the token “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
         <translation>您正在使用令牌“%1”。</translation>
-    </message>
-    <message>
-        <source>This cluster is open to everyone</source>
-        <translation>此集群对所有人开放</translation>
-    </message>
-    <message>
-        <source>Anyone who can reach a node can read and change everything, without a token. To protect the cluster, start its nodes with a cluster key. Create the key with nesoid --new-cluster-key FILE.</source>
-        <translation>任何能连接到节点的人无需令牌即可读取和修改全部内容。要保护集群，请使用集群密钥启动节点：nesoid --new-cluster-key FILE 可生成密钥。</translation>
-    </message>
-    <message>
-        <source>The tokens cannot be shown</source>
-        <translation>无法显示令牌</translation>
     </message>
     <message>
         <source>There are no tokens yet</source>
@@ -6171,14 +6529,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>新建令牌(&amp;N)…</translation>
     </message>
     <message>
-        <source>De&amp;lete Token…</source>
-        <translation>删除令牌(&amp;L)…</translation>
-    </message>
-    <message>
-        <source>New Token…</source>
-        <translation>新建令牌…</translation>
-    </message>
-    <message>
         <source>Name</source>
         <translation>名称</translation>
     </message>
@@ -6191,20 +6541,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>过期时间</translation>
     </message>
     <message>
-        <source>Changed</source>
-        <translation>修改时间</translation>
-    </message>
-    <message>
         <source>For the &amp;application</source>
         <translation>用于应用(&amp;A)</translation>
-    </message>
-    <message>
-        <source>No token selected</source>
-        <translation>未选择令牌</translation>
-    </message>
-    <message>
-        <source>Choose one in the list to see and change its rules.</source>
-        <translation>在列表中选择一个令牌即可查看和更改其规则。</translation>
     </message>
     <message>
         <source>secret revoked</source>
@@ -6220,20 +6558,28 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>控制台未找到此名称的应用。请检查拼写。</translation>
     </message>
     <message>
-        <source>The token can then read this application with its history, schema, rollout and web-hooks, but cannot change anything. Leave this empty to choose other rules.</source>
-        <translation>令牌将可以读取此应用及其历史记录、Schema、灰度发布和网络钩子，但不能做任何修改。留空可选择其他规则。</translation>
+        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
+        <translation>自动填写名称，以及针对此应用及其历史记录、模式、灰度发布和 Webhook 的规则。留空可选择其他规则。</translation>
     </message>
     <message>
-        <source>No access</source>
-        <translation>无权访问</translation>
+        <source>Rotate…</source>
+        <translation>轮换…</translation>
     </message>
     <message>
-        <source>Your token does not have permission to read tokens. Use an administrator’s token.</source>
-        <translation>您的令牌无权读取令牌。管理员令牌可以读取。</translation>
+        <source>Rotate %1</source>
+        <translation>轮换 %1</translation>
     </message>
     <message>
-        <source>Reading tokens…</source>
-        <translation>正在读取令牌…</translation>
+        <source>Overlap in minutes</source>
+        <translation>过渡期（分钟）</translation>
+    </message>
+    <message>
+        <source>The token gets a new secret. The previous one stays valid for this time, so that its users can switch. After a leak, enter 0.</source>
+        <translation>令牌将获得新密钥。旧密钥在此期间仍然有效，以便使用者切换。如已泄露，请输入 0。</translation>
+    </message>
+    <message>
+        <source>Rotate</source>
+        <translation>轮换</translation>
     </message>
 </context>
 <context>

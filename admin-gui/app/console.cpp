@@ -13,7 +13,9 @@
 #include "pages/hooks/hookspage.h"
 #include "pages/members/memberspage.h"
 #include "pages/overview/overviewpage.h"
+#include "pages/policies/policiespage.h"
 #include "pages/search/searchpage.h"
+#include "pages/secrets/secretspage.h"
 #include "pages/services/servicespage.h"
 #include "pages/tokens/tokenspage.h"
 #include "shell/banner/bannerstack.h"
@@ -98,8 +100,10 @@ void Console::addPages()
     add(hooksPage(context));
     add(searchPage(context));
     add(changesPage(context));
-    add(tokensPage(context));
+    add((new TokensPage(context))->consolePage());
     add(membersPage(context, m_recorder));
+    add((new SecretsPage(context))->consolePage());
+    add((new PoliciesPage(context))->consolePage());
 }
 
 void Console::add(const ConsolePage &added)

@@ -24,8 +24,13 @@ QString pageOf(ResourcePath::Kind kind)
     case ResourcePath::Kind::Tokens:
     case ResourcePath::Kind::Token:
         return pageId::tokens;
+    case ResourcePath::Kind::Policies:
     case ResourcePath::Kind::Policy:
-        return pageId::changes;
+        return pageId::policies;
+    case ResourcePath::Kind::Secrets:
+    case ResourcePath::Kind::Secret:
+    case ResourcePath::Kind::SecretVersion:
+        return pageId::secrets;
     default:
         break;
     }

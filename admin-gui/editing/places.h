@@ -22,6 +22,8 @@ inline constexpr QLatin1StringView search{"textsearch"};
 inline constexpr QLatin1StringView changes{"changes"};
 inline constexpr QLatin1StringView tokens{"tokens"};
 inline constexpr QLatin1StringView members{"members"};
+inline constexpr QLatin1StringView secrets{"secrets"};
+inline constexpr QLatin1StringView policies{"policies"};
 } // namespace pageId
 
 /// Returns the place that shows a resource. Its selection is the path's text().

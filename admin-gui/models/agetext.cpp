@@ -54,6 +54,11 @@ QString ageText(qint64 time, qint64 now)
     return QLocale().toString(dateTime(time).date(), QLocale::ShortFormat);
 }
 
+QString shortTimeText(qint64 time)
+{
+    return QLocale().toString(dateTime(time), QLocale::ShortFormat);
+}
+
 QString timeText(qint64 time)
 {
     return time <= 0 ? QString() : QLocale().toString(dateTime(time), QLocale::LongFormat);

@@ -18,6 +18,7 @@ namespace nesoi
 
 /// Returns the date and time in the user's time zone and format. Returns an empty text for 0.
 [[nodiscard]] QString timeText(qint64 time);
+[[nodiscard]] QString shortTimeText(qint64 time); ///< For a column of a list.
 
 /// Returns the text for a `ttl`, such as "2.5 s", "3 min" or "2 h".
 [[nodiscard]] QString durationText(double seconds);

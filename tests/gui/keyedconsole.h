@@ -58,6 +58,7 @@ struct KeyedConsole : ConsoleFixture {
         picture(name);
         appearance().choose(Appearance::Choice::Dark);
         language().choose(QStringLiteral("de"));
+        QCoreApplication::processEvents();
         picture(name + QStringLiteral("-de-dark"));
         language().choose(QStringLiteral("en"));
     }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "editing/collection/requestdialog.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/resourcebrowser.h"
@@ -13,6 +14,7 @@
 #include "pagewindow.h"
 #include "planreview.h"
 #include "restclient.h"
+#include "signin.h"
 
 #include <QApplication>
 #include <QCheckBox>
@@ -22,6 +24,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
+#include <QSpinBox>
 #include <QTreeWidget>
 
 namespace tst_tokenspage
@@ -94,6 +97,8 @@ private Q_SLOTS:
     void changesRules();
     void showsTheSecretOfATokenThatIsCreatedAgain();
     void showsARevokedTokenAndItsNewSecret();
+    void keepsTrustAndQuota();
+    void rotatesWithAndWithoutAnOverlap();
     void deletesAToken();
     void openClusterHasNoTokens();
     void editorsAreReadOnlyWithoutWriteAccess();
@@ -174,6 +179,7 @@ void TokensPageTest::createsATokenWithOtherRules()
     child<QComboBox>(*dialog, u"memberValue"_s).setCurrentIndex(1);
     QCOMPARE(child<QLabel>(*dialog, u"checkResult"_s).text(),
              u"The token has read and write permission on this path."_s);
+    QVERIFY(!showsText(*dialog, u"cannot change"_s));
     QVERIFY(click(*dialog, u"create"_s));
     QVERIFY(waitFor([&] { return cell(*page, 0, 1) == "/app/shop*: write"_L1; }));
 }
@@ -292,6 +298,55 @@ void TokensPageTest::showsARevokedTokenAndItsNewSecret()
     QVERIFY(waitFor([&] { return cell(*page, 0, 2) == "never"_L1; }));
 }
 
+void TokensPageTest::keepsTrustAndQuota()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    const QByteArray issuer = "https://127.0.0.1:" + QByteArray::number(fixture.node.port());
+    const ApiResponse created = fixture.put(ci,
+                                            R"({"name": "ci", "allow": {"/srv/shop/{sub}": "read"}, "quota": 1000000,
+        "trust": {"audience": "nesoi", "claims": {"ref": ["main", "next"]}, "issuer": ")"
+                                                + issuer + "\"}}");
+    QCOMPARE(created.status, 201);
+    auto *page = new TokensPage(fixture.context);
+    fixture.show(page);
+    QTRY_VERIFY(showsText(*page, u"also has “trust”"_s));
+    child<QComboBox>(page->editor(), u"memberValue"_s).setCurrentIndex(1);
+    QVERIFY(click(page->editor(), u"save"_s) && confirmReview(*page));
+    QTRY_COMPARE(cell(*page, 0, 1), u"/srv/shop/{sub}: write"_s);
+    const Token stored = *parseToken(fixture.send(ApiRequest::get(ci)).body);
+    QVERIFY(stored.trust && stored.trust == parseToken(created.body)->trust);
+    QCOMPARE(stored.quota, 1'000'000);
+    QVERIFY(!button(*page, u"Rotate…"_s)->isEnabled());
+}
+
+void TokensPageTest::rotatesWithAndWithoutAnOverlap()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    QByteArray previous = createToken(fixture.node.port(), fixture.key, "ci", R"({"/": "read"})");
+    const auto statusWith = [&](const QByteArray &secret) {
+        return RestClient(fixture.node.port()).get("/", "Authorization: Bearer " + secret + "\r\n").status;
+    };
+    auto *page = new TokensPage(fixture.context);
+    fixture.show(page);
+    for (const int minutes : {60, 0}) {
+        QVERIFY(waitFor([&] { return click(*page, u"Rotate…"_s); }));
+        auto *dialog = openDialog<RequestDialog>(*page);
+        QVERIFY(dialog);
+        takePicture(*dialog, u"token-rotate"_s);
+        child<QSpinBox>(*dialog, u"overlap"_s).setValue(minutes);
+        QVERIFY(click(*dialog, u"send"_s));
+        auto *secret = openDialog<QMessageBox>(*page);
+        QVERIFY(secret && secret->informativeText().toLatin1() != previous);
+        QCOMPARE(statusWith(previous), minutes > 0 ? 200 : 401);
+        previous = secret->informativeText().toLatin1();
+        QCOMPARE(statusWith(previous), 200);
+        secret->close();
+    }
+    QVERIFY(fixture.send({.path = "/tokens/ci/history"}).body.contains("overlap of 3600 s"));
+}
+
 void TokensPageTest::deletesAToken()
 {
     Fixture fixture;
@@ -299,8 +354,8 @@ void TokensPageTest::deletesAToken()
     auto *page = new TokensPage(fixture.context);
     fixture.show(page);
     QCOMPARE(fixture.put(ci, R"({"name": "ci", "allow": {"/srv": "read"}})").status, 201);
-    QVERIFY(waitFor([&] { return page->action(TokensPage::Action::Delete)->isEnabled(); }));
-    page->action(TokensPage::Action::Delete)->trigger();
+    QVERIFY(waitFor([&] { return page->deleteAction()->isEnabled(); }));
+    page->deleteAction()->trigger();
     const PlanReview review(*page);
     QVERIFY(review.isOpen());
     QVERIFY(review.send());
@@ -314,7 +369,7 @@ void TokensPageTest::openClusterHasNoTokens()
     QVERIFY(window.start());
     auto *page = new TokensPage(window.context);
     window.show(page);
-    QVERIFY(!page->action(TokensPage::Action::New)->isEnabled());
+    QVERIFY(!page->newAction()->isEnabled());
     QVERIFY(waitFor([&] {
         const QList<QLabel *> labels = page->findChildren<QLabel *>();
         return std::ranges::any_of(labels, [](const QLabel *label) {

@@ -80,6 +80,8 @@ QString deletionTitle(const ResourcePath &first, int count)
                           : Planners::tr("Delete %Ln host(s)?", nullptr, count);
     case ResourceKind::Token:
         return Planners::tr("Delete the token %1?").arg(name);
+    case ResourceKind::Policy:
+        return Planners::tr("Delete the policy %1?").arg(name);
     case ResourceKind::Schema:
         return Planners::tr("Delete the schema of %1?").arg(subject);
     default:
@@ -136,6 +138,8 @@ QStringList deletionNotes(const QList<ResourcePath> &paths, const Catalog &catal
         return hostDeletionNotes(paths, catalog, areExpired);
     case ResourceKind::Token:
         return {Planners::tr("Its users lose access at once. A new token with the same name gets a different secret.")};
+    case ResourceKind::Policy:
+        return {Planners::tr("Its applications lose their protection, unless a more general policy covers them.")};
     case ResourceKind::Hook:
         return {Planners::tr("Its receiver will no longer be notified.")};
     default:

@@ -35,6 +35,8 @@ QString createTitle(ResourcePath::Kind kind, bool isCopy)
         return isCopy ? ResourceOperations::tr("Duplicate Host") : ResourceOperations::tr("New Host");
     case ResourcePath::Kind::Token:
         return ResourceOperations::tr("New Token");
+    case ResourcePath::Kind::Policy:
+        return ResourceOperations::tr("New Policy");
     default:
         return isCopy ? ResourceOperations::tr("Duplicate Web-hook") : ResourceOperations::tr("New Web-hook");
     }

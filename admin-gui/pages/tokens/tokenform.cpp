@@ -8,6 +8,7 @@
 #include "resource/canonicaljson.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
+#include "shell/look/label.h"
 
 #include <QCheckBox>
 #include <QDateTimeEdit>
@@ -24,6 +25,7 @@ TokenForm::TokenForm(JsonEditor &json, const Catalog &catalog)
     , m_expires(named("expires", new QCheckBox))
     , m_expiry(named("expiry", new QDateTimeEdit))
     , m_check(new AccessCheck(catalog))
+    , m_others(new Label(Label::Rank::Hint))
     , m_rulesField(addField("allow", m_rules))
 {
     auto *expiry = new QWidget;
@@ -31,6 +33,7 @@ TokenForm::TokenForm(JsonEditor &json, const Catalog &catalog)
     expiry->setFocusProxy(m_expires);
     addField("expires", expiry)->setTexts({}, {});
     addField({}, m_check)->setTexts({}, {});
+    addField({}, m_others)->setTexts({}, {});
     m_expiry->setCalendarPopup(true);
     m_expiry->setEnabled(false);
     m_expiry->setDateTime(QDateTime(QDate::currentDate().addMonths(3), QTime(12, 0)));
@@ -61,6 +64,7 @@ void TokenForm::showMembers()
 {
     m_rules->setJson(member("allow"));
     checkAccess();
+    m_others->setVisible(!member("trust").isNull() || !member("quota").isNull());
     const QByteArray expires = member("expires");
     m_expires->setChecked(!expires.isNull());
     const QDateTime time = QDateTime::fromString(QString::fromUtf8(plainText(expires)) + u'Z', Qt::ISODate);
@@ -90,6 +94,8 @@ void TokenForm::retranslate()
                               "the longest path wins."));
     //: Check box, followed by a time.
     m_expires->setText(tr("Expires on"));
+    //: Do not translate the words in quotes.
+    m_others->setText(tr("This token also has “trust” or “quota”. The form keeps them, and the Text tab shows them."));
     m_expiry->setAccessibleName(tr("Time of expiry"));
 }
 

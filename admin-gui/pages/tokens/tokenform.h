@@ -35,6 +35,7 @@ private:
     QCheckBox *m_expires;
     QDateTimeEdit *m_expiry;
     AccessCheck *m_check;
+    Label *m_others; ///< Shown if the token has fields that only its text shows.
     FormField *m_rulesField;
 };
 

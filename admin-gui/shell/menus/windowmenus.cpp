@@ -107,7 +107,8 @@ void WindowMenus::addPage(const Page &page)
     auto *action = new QAction(page.icon, page.title(), m_view);
     action->setObjectName(u"page_"_s + page.id);
     action->setCheckable(true);
-    action->setShortcut(QKeySequence(u"Ctrl+%1"_s.arg(m_pages.size() + 1)));
+    if (m_pages.size() < 9) // Ctrl+0 resets the zoom.
+        action->setShortcut(QKeySequence(u"Ctrl+%1"_s.arg(m_pages.size() + 1)));
     connect(action, &QAction::triggered, this, [this, id = page.id] { Q_EMIT pageChosen(id); });
     m_view->insertAction(m_belowPages, action);
     m_pages << PageAction{page.title, action};

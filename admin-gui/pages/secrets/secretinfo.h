@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "resource/resourcepath.h"
+
+#include <QList>
+#include <QMap>
+#include <QString>
+
+#include <optional>
+
+namespace nesoi
+{
+
+/// The versions and uses of a secret. It never holds a value.
+struct SecretInfo {
+    struct Version {
+        QString id;
+        qint64 createdAt;
+        QString client;
+        QString reason;
+    };
+    struct Use {
+        ResourcePath path; ///< Of an application, its running rollout or its waiting proposal
+        QString version;
+
+        [[nodiscard]] bool isPending() const { return path.kind() != ResourceKind::Application; }
+    };
+
+    QString latest{}; ///< Empty if all versions were destroyed.
+    QList<Version> versions{}; ///< The newest first
+    QList<Use> uses{};
+    int hiddenUses = 0; ///< In applications that the token may not read
+
+    [[nodiscard]] bool has(const QString &version) const;
+    /// Returns the applications that pin another version, and have no rollout or proposal of this one.
+    [[nodiscard]] QList<ResourcePath> applicationsWithout(const QString &version) const;
+};
+using SecretInfos = QMap<QString, SecretInfo>; ///< By name
+
+[[nodiscard]] std::optional<SecretInfos> parseSecretInfos(const QByteArray &body); ///< body: of GET /secrets
+
+} // namespace nesoi
