@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "charts/plots/timeplot.h"
 #include "client/jobs/resourcetexts.h"
 #include "consolefixture.h"
 #include "editing/form/configeditor.h"
@@ -16,6 +17,7 @@
 #include "pagewindow.h"
 #include "planreview.h"
 #include "runninginstance.h"
+#include "runningprometheus.h"
 #include "shell/connection/connectionband.h"
 #include "shell/window/sidebarbutton.h"
 #include "signin.h"
@@ -113,6 +115,8 @@ private Q_SLOTS:
     void copyTwoOfSevenChangesToProductionAndUndoThat();
     void giveAnApplicationItsToken();
     void rollOutABadChangeAndReadWhyItWasTakenBack();
+    void approveAChangeAndSeeAMetricRollItBack();
+    void copyToAProtectedProductionByARollout();
     void changeTheToken();
 };
 
@@ -425,6 +429,80 @@ void TasksTest::rollOutABadChangeAndReadWhyItWasTakenBack()
     QVERIFY(user.click(u"editCandidate"_s));
     QVERIFY(file.isVisible());
     QCOMPARE(file.text(), good + "00");
+}
+
+void TasksTest::approveAChangeAndSeeAMetricRollItBack()
+{
+    std::optional<RunningInstance> canary;
+    const RunningPrometheus prometheus([&canary] {
+        const bool isBad = canary && canary->file().contains("max: 1\n");
+        return QByteArray(isBad ? "errors{host=\"web1\"} 0.4\n" : "errors{host=\"web1\"} 0.02\n");
+    });
+    KeyFile key;
+    NodeProcess node;
+    QVERIFY2(prometheus.isRunning(), "Install Prometheus with: scripts/packages install test");
+    QVERIFY(key.create() && node.start(key.options() << u"--prometheus-url"_s << prometheus.url()));
+    RestClient rest(node.port());
+    const QByteArray good = "pool:\n  max: 20\n";
+    const QByteArray policy = R"({"name": "prod", "covers": "/app/shop", "approvals": 1, "approvers": ["ann"],
+        "metric": {"name": "error ratio", "query": "errors{host=~'{{candidates}}'}", "limit": 0.1}})";
+    createToken(node.port(), key, "anonymous", R"({"/app": "read", "/srv": "write"})");
+    const QByteArray approver = createToken(node.port(), key, "ann", R"({"/": "read"})");
+    QCOMPARE(rest.put("/app/shop/config?format=yaml", good, adminField(key)).status, 201);
+    QCOMPARE(rest.put("/policies/prod", policy, adminField(key)).status, 201);
+    canary.emplace(node.port(), u"web1"_s);
+    const RunningInstance second(node.port(), u"web2"_s);
+    ConsoleFixture fixture;
+    MainWindow &window = fixture.console().window();
+    window.connectTo({{}, {u"127.0.0.1:%1"_s.arg(node.port())}});
+    QVERIFY(enterToken(window, approver));
+    QVERIFY(waitFor([&] { return instancesOf(fixture.console().catalog().hosts(), "shop").size() == 2; }));
+    const QByteArray fields = adminField(key) + "Nesoi-Reason: fewer connections\r\n";
+    QCOMPARE(rest.post("/app/shop/rollout?bake=10", "pool:\n  max: 1\n", fields).status, 202);
+
+    window.open({pageId::applications, u"/app/shop/rollout"_s});
+    const RolloutView &tab = *window.findChild<RolloutView *>();
+    QTRY_VERIFY(showsText(tab, u"Waiting for approval (0 of 1)"_s) && showsText(tab, u"fewer connections"_s));
+    fixture.picture(u"task-proposal"_s);
+    QCOMPARE(canary->file(), good);
+    User user(window);
+    QVERIFY(user.click(u"approve"_s) && user.click(u"send"_s));
+    QTRY_VERIFY(showsText(tab, u"Rolled back in step 1 of 2"_s));
+    QVERIFY(showsText(tab, u"A metric exceeded its limit"_s) && showsText(tab, u"Approved by ann"_s));
+    const TimePlot &plot = *tab.findChild<TimePlot *>();
+    QTRY_COMPARE(plot.accessibleName(), u"error ratio: 0.4"_s);
+    QTRY_VERIFY(plot.isVisible() && plot.content().series.first().samples.size() >= 3);
+    QCOMPARE(user.clicks(), 2);
+    QTRY_COMPARE(canary->file(), good);
+    QCOMPARE(second.file(), good);
+    QCOMPARE(rest.get("/app/shop/config").body, good);
+    fixture.picture(u"task-metric"_s);
+}
+
+void TasksTest::copyToAProtectedProductionByARollout()
+{
+    ConsoleFixture fixture;
+    NodeProcess production;
+    QVERIFY(fixture.startNodes(1) && production.start() && fixture.put("/app/shop/config?format=yaml", "max: 30\n"));
+    RestClient rest(production.port());
+    QCOMPARE(rest.put("/app/shop/config?format=yaml", "max: 20\n").status, 201);
+    QCOMPARE(rest.put("/policies/prod", R"({"name": "prod", "covers": "/app/*", "min_bake": 3600})").status, 201);
+    const RunningInstance instance(production.port(), u"web1"_s);
+    QTRY_COMPARE(rest.get("/srv/shop/web1").status, 200);
+    MainWindow &window = fixture.console().window();
+    window.connectTo({u"Production"_s, {u"127.0.0.1:%1"_s.arg(production.port())}, {}, Connection::Colour::Red});
+    QVERIFY(fixture.connect());
+
+    User user(window);
+    user.choose(*window.findChild<QAction *>(u"compareWith"_s));
+    QVERIFY(user.click(u"compare"_s) && user.click(u"Copy to Production…"_s));
+    QVERIFY(PlanReview(window).text().contains(u"The policy “prod” requires a rollout."_s));
+    takePictureOfDialog(u"task-copy-rollout"_s);
+    QVERIFY(user.click(u"Start Rollout"_s));
+    QTRY_COMPARE(instance.file(), "max: 30\n");
+    QTRY_VERIFY(showsText(*window.findChild<CompareDialog *>(), u"Rollout started: /app/shop"_s));
+    QVERIFY(!showsText(window, u"copied to"_s));
+    QCOMPARE(rest.get("/app/shop/config").body, "max: 20\n");
 }
 
 QTEST_MAIN(TasksTest)
