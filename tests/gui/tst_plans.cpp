@@ -694,9 +694,10 @@ void PlansTest::tabReachesOptionsBeforeTheReason()
     Fixture f;
     QVERIFY(f.begin());
     Plan plan = planOf({{"/app/a", applicationBody("a")}});
-    plan.options = new QLineEdit;
+    f.rest().put("/app/a", applicationBody("a", "1"));
+    plan.delivery = {.rollsOut = true, .allowsUntested = true};
     const PlanReview review = f.open(plan);
-    plan.options->setFocus();
+    review.child<QWidget>("timeout").setFocus();
     for (const QString &next : {u"reasonField"_s, u"send"_s, u"cancel"_s, u"changes"_s}) {
         QTest::keyClick(review.dialog().focusWidget(), Qt::Key_Tab);
         QCOMPARE(review.dialog().focusWidget()->objectName(), next);

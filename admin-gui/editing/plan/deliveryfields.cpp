@@ -24,7 +24,6 @@ using namespace Qt::StringLiterals;
 
 DeliveryFields::DeliveryFields(const PlanDelivery &delivery, QWidget *parent)
     : QWidget(parent)
-    , m_wantsRollout(delivery.rollsOut)
     , m_rollsOut(named("rollsOut", new QCheckBox(tr("Roll out step by step"), this)))
     , m_untested(named("untested", new QCheckBox(tr("Allow an untested change"), this)))
     , m_emergency(named("emergency", new QCheckBox(tr("Emergency: bypass the policy"), this)))
@@ -36,12 +35,12 @@ DeliveryFields::DeliveryFields(const PlanDelivery &delivery, QWidget *parent)
 {
     m_rollsOut->setToolTip(
         tr("Canary instances get the change first. If an instance fails, the cluster rolls the change back."));
+    m_rollsOut->setChecked(delivery.rollsOut);
     m_untested->setToolTip(tr("Stores the change if no instance can try it. Approvals are still required."));
     m_untested->setChecked(delivery.allowsUntested);
     m_emergency->setToolTip(tr("Only for administrators, and for those that the policy names."));
     createOptions();
     boxColumn(8, {boxRow(24, {m_rollsOut, m_untested, freeSpace, m_emergency}), m_options}, this);
-    connect(m_rollsOut, &QCheckBox::clicked, this, [this](bool isChecked) { m_wantsRollout = isChecked; });
     for (QCheckBox *box : {m_rollsOut, m_untested, m_emergency})
         connect(box, &QCheckBox::clicked, this, &DeliveryFields::toggled);
     hide();
@@ -82,29 +81,23 @@ void DeliveryFields::setItems(const Plan &plan, const QList<PlanItem> &items)
 {
     bool hasChoice = false;
     bool hasPolicy = m_emergency->isChecked();
-    bool canRollOut = false;
     bool rollsOut = false;
     qint64 minBake = 0;
     for (const PlanItem &item : items) {
         if (item.state != PlanItem::State::Ready || !item.isChosen)
             continue;
-        const bool isPossible = PlanRollout::isPossible(plan, item);
-        canRollOut = canRollOut || isPossible;
-        hasChoice = hasChoice || (isPossible && !item.policy);
+        hasChoice = hasChoice || (PlanRollout::isPossible(plan, item) && !item.policy);
         hasPolicy = hasPolicy || item.policy;
         rollsOut = rollsOut || item.isRollout;
         if (item.isRollout && item.policy)
             minBake = std::max(minBake, item.policy->minBake);
     }
-    hasChoice = hasChoice && !m_emergency->isChecked();
-    m_rollsOut->setVisible(canRollOut);
-    m_rollsOut->setEnabled(hasChoice);
-    m_rollsOut->setChecked(hasChoice ? m_wantsRollout : rollsOut);
+    m_rollsOut->setVisible(hasChoice && !m_emergency->isChecked());
     m_untested->setVisible(rollsOut);
     m_emergency->setVisible(hasPolicy);
     m_options->setVisible(rollsOut);
     m_bake->setMinimum(int((minBake + 999'999) / 1'000'000));
-    setVisible(canRollOut || hasPolicy);
+    setVisible(hasChoice || hasPolicy);
 }
 
 void DeliveryFields::addLabels(const QByteArrayList &labels)
@@ -124,7 +117,7 @@ PlanDelivery DeliveryFields::delivery() const
         query.append({"steps", steps.toUtf8()});
     if (m_label->currentIndex() > 0)
         query.append({"label", m_label->currentData().toByteArray()});
-    return {.rollsOut = m_wantsRollout,
+    return {.rollsOut = m_rollsOut->isChecked(),
             .allowsUntested = m_untested->isChecked(),
             .isEmergency = m_emergency->isChecked(),
             .options = query};

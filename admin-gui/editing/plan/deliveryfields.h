@@ -34,7 +34,6 @@ Q_SIGNALS:
 private:
     void createOptions();
 
-    bool m_wantsRollout; ///< The user's choice. A policy may overrule it in m_rollsOut.
     QCheckBox *m_rollsOut;
     QCheckBox *m_untested;
     QCheckBox *m_emergency;

@@ -123,7 +123,6 @@ struct Plan {
     /// What an approval or a rejection does. Such a plan changes no resource, and needs no write permission.
     QString verdict{};
     PlanDelivery delivery{}; ///< The choice with which the review begins. Plans with a `request` have no rollouts.
-    QWidget *options = nullptr; ///< Shown above the reason. It becomes a child of the dialog.
     /// Returns a request to send instead of PUT or DELETE, or why there is none. It needs its own condition. It is sent
     /// even if the text stays the same, and cannot be undone.
     std::function<Result<ApiRequest, QString>(const PlanItem &)> request{};

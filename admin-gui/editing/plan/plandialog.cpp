@@ -142,10 +142,8 @@ void PlanDialog::createLayout()
     splitter->setChildrenCollapsible(false);
     splitter->setSizes({320, 860});
     QVBoxLayout *below = boxColumn(12, {m_notices, m_notes, m_delivery, m_reason});
-    if (plan.options)
-        below->insertWidget(2, plan.options);
     addContent({boxRow(12, {{m_summary, 1}, m_progress}), {splitter, 1}, freeSpace, below});
-    QWidget *last = previousInFocusChain(); // The options were added last, but Tab reaches them before the reason.
+    QWidget *last = previousInFocusChain(); // Tab reaches all other fields before the reason.
     while (!(last->focusPolicy() & Qt::TabFocus) || last->focusProxy())
         last = last->previousInFocusChain();
     setTabOrder(last, m_reason);
@@ -215,10 +213,8 @@ void PlanDialog::redirectTyping()
         QCoreApplication::sendEvent(&typingTarget(), &event);
         return true;
     };
-    const QWidget *options = m_run.plan().options;
     for (QWidget *widget : findChildren<QWidget *>()) {
-        if (!qobject_cast<QLineEdit *>(widget) && !m_delivery->takesText(widget)
-            && !(options && options->isAncestorOf(widget)))
+        if (!qobject_cast<QLineEdit *>(widget) && !m_delivery->takesText(widget))
             filterEvents(*widget, {QEvent::KeyPress}, redirect);
     }
 }

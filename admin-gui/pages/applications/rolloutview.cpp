@@ -155,6 +155,8 @@ void RolloutView::showApplication()
 {
     const std::optional<ResourcePath> &path = m_editor.path();
     m_now = {};
+    if (!std::exchange(m_shownChange, {}).isEmpty())
+        m_change->setDocuments(ResourcePath::applications(), {}, {});
     m_instances->setScope({.application = path ? path->name().toByteArray() : QByteArray()});
     if (path)
         m_earlier->setPath(path->text());

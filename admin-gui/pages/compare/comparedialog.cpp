@@ -91,7 +91,7 @@ void CompareDialog::createLayout()
     m_list->setColumnCount(2);
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    m_list->header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
+    m_list->header()->resizeSection(1, 140);
 
     QHBoxLayout *sides = boxRow(8, {});
     for (size_t i = 0; i < m_sides.size(); ++i) {
@@ -108,8 +108,10 @@ void CompareDialog::createLayout()
     auto *splitter = new QSplitter(this);
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_list);
-    splitter->addWidget(m_diff);
-    splitter->setSizes({340, 860});
+    auto *detail = new QWidget(this); // It keeps the room while the difference is hidden.
+    boxColumn(0, {m_diff}, detail);
+    splitter->addWidget(detail);
+    splitter->setSizes({360, 840});
     splitter->setStretchFactor(1, 1);
     addContent({sides, boxRow(8, {m_kinds, {m_filter, 1}, m_hosts}), {splitter, 1}, m_summary, m_problem, m_copied});
     resize(1240, 680);
