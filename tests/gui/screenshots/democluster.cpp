@@ -89,7 +89,8 @@ void DemoCluster::work()
     if (m_round % 3 == 0) {
         const QByteArray name = busy.at(static_cast<size_t>(m_round / 3) % busy.size());
         const QByteArray config = "{\"revision\": " + QByteArray::number(m_round) + "}";
-        (void)m_fixture.put("/app/" + name, applicationBody(name, config));
+        const QByteArray reason = "Nesoi-Reason: deploy build " + QByteArray::number(m_round) + "\r\n";
+        RestClient(m_fixture.node(0).port()).put("/app/" + name, applicationBody(name, config), reason);
     }
     if (m_round % 8 == 0)
         (void)m_fixture.put("/srv/search/s1", hosts.at(4).body);

@@ -82,6 +82,7 @@ private:
     DemoCluster m_cluster{m_fixture};
     NodeProcess m_production;
     KeyFile m_key;
+    KeyFile m_secretsKey;
     NodeProcess m_protected;
 };
 
@@ -268,7 +269,15 @@ void Photographer::choose(const QString &language, Appearance::Choice look)
 
 bool Photographer::connectToProtectedNode()
 {
-    if (!m_key.create() || !m_protected.start(m_key.options()))
+    if (!m_key.create() || !m_secretsKey.create()
+        || !m_protected.start(m_key.options() + m_secretsKey.secretsOptions()))
+        return false;
+    RestClient rest(m_protected.port());
+    const auto create
+        = [&](const char *path, const char *body) { return rest.put(path, body, adminField(m_key)).status / 100 == 2; };
+    if (!create("/secrets/shop-db", "example")
+        || !create("/app/shop/config?format=yaml", "password: \"nesoi-secret(shop-db)\"\n")
+        || !create("/policies/production", R"({"name": "production", "covers": "/app/*", "approvals": 1})"))
         return false;
     m_fixture.console().window().connectTo({{}, {u"127.0.0.1:%1"_s.arg(m_protected.port())}});
     return enterToken(m_fixture.console().window(), m_key.adminToken())
@@ -278,6 +287,12 @@ bool Photographer::connectToProtectedNode()
 bool Photographer::takeToken(const QString &language, Appearance::Choice look)
 {
     choose(language, look);
+    for (const char *path : {"/secrets/shop-db", "/policies/production"}) {
+        const Place place = placeOf(*ResourcePath::parse(path));
+        show(place);
+        if (!take(place.page))
+            return false;
+    }
     show({pageId::tokens});
     m_fixture.console().client().requestSignIn();
     auto *signIn = openDialog<SignInDialog>();
@@ -300,10 +315,10 @@ bool Photographer::takeAll(const QString &language, Appearance::Choice look)
     choose(language, look);
     MainWindow &window = m_fixture.console().window();
 
-    show({pageId::overview});
-    bool isGood = take(u"overview"_s);
     show({pageId::applications, u"/app/shop"_s});
-    isGood = take(u"applications"_s) && takeEditing() && takeCreating() && takeRollout() && isGood;
+    bool isGood = take(u"applications"_s) && takeEditing() && takeCreating() && takeRollout();
+    show({pageId::overview});
+    isGood = take(u"overview"_s) && isGood;
     show({pageId::services, u"/srv/shop/web1"_s});
     isGood = take(u"services"_s) && isGood;
     show({pageId::webHooks, u"/app/till/web-hooks/tills"_s});
