@@ -105,7 +105,6 @@ ChartTheme ChartTheme::of(const QPalette &palette)
     theme.accent = isDark ? QColor(0x7f, 0xb6, 0xff) : QColor(0x1c, 0x5f, 0xc4);
     theme.onAccent = isDark ? QColor(0x0b, 0x1d, 0x38) : QColor(Qt::white);
     theme.neutral = mixed(theme.sea, theme.text, isDark ? 0.30 : 0.26);
-    theme.good = isDark ? QColor(0x74, 0xd3, 0xa4) : QColor(0x14, 0x66, 0x47);
     theme.warning = isDark ? QColor(0xf4, 0xbd, 0x55) : QColor(0x85, 0x52, 0x00);
     theme.critical = isDark ? QColor(0xff, 0x92, 0x86) : QColor(0xb0, 0x20, 0x1c);
     return theme;

@@ -12,14 +12,14 @@
 namespace nesoi
 {
 
-/// The colours of the map, the plots and the tiles, for a light or a dark palette. Texts have a contrast of at least
+/// The colours of the map and the plots, for a light or a dark palette. Texts have a contrast of at least
 /// 4.5:1 to `sea`, `panel` and the window colour of the palette (WCAG AA). No information is shown by colour only.
 struct ChartTheme {
     bool isDark = false;
     QColor window; ///< Background around map and plots.
     QColor sea; ///< Background of the map.
     QColor shallows; ///< Water around islands. Drawn translucent.
-    QColor panel; ///< Background of cards and tiles.
+    QColor panel; ///< Background of cards.
     QColor border; ///< Thin lines around panels.
     QColor grid; ///< Grid lines of plots.
     QColor text;
@@ -28,7 +28,6 @@ struct ChartTheme {
     QColor accent; ///< The selection, and the member to which the console is connected.
     QColor onAccent; ///< Symbols on `accent`.
     QColor neutral; ///< Islands of members that are dead or have left.
-    QColor good;
     QColor warning;
     QColor critical;
 

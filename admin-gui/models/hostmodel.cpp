@@ -266,6 +266,12 @@ QString instanceFailureText(const QByteArray &cause, const QByteArray &detail)
         return HostModel::tr("It cannot get a secret, or cannot write it into the file.");
     if (cause == "expired")
         return HostModel::tr("It expired after the change.");
+    if (cause == "metric")
+        //: %1: English text with the name of a metric, its value and its limit.
+        return HostModel::tr("A metric exceeded its limit: %1").arg(QString::fromUtf8(detail));
+    if (cause == "no-data")
+        //: %1: English text that says why.
+        return HostModel::tr("A metric had no value: %1").arg(QString::fromUtf8(detail));
     if (cause != "silent") // A later release may have more causes.
         return QString::fromUtf8(detail.isEmpty() ? cause : detail);
     if (detail.contains("again and again"))

@@ -64,7 +64,9 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
         QString &summary = known->summary;
         if (const QByteArray cause = details.text(u"cause").toUtf8(); !cause.isEmpty()) {
             const QString failure = instanceFailureText(cause, details.text(u"detail").toUtf8());
-            summary += u' ' + attributedText(details.text(u"host").section(u'/', 2), failure);
+            const bool isOfAllHosts = cause == "metric" || cause == "no-data";
+            summary
+                += u' ' + attributedText(isOfAllHosts ? QString() : details.text(u"host").section(u'/', 2), failure);
         }
         if (const QString author = attributedText(details.text(u"by"), details.text(u"reason")); !author.isEmpty())
             summary += u" (%1)"_s.arg(author);

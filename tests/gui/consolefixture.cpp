@@ -130,6 +130,7 @@ void ConsoleFixture::picture(const QString &name)
     if (folder.isEmpty())
         return;
     QTest::qWait(100); // Time for layouts and for changes after a new language.
+    QCoreApplication::processEvents(); // A new theme can use up all that time.
     m_console->window().grab().save(QDir(folder).filePath(name + u".png"_s));
 }
 

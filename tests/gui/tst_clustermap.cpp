@@ -259,8 +259,7 @@ void ClusterMapTest::textsHaveEnoughContrast()
     QFETCH(QPalette, palette);
     const ChartTheme theme = ChartTheme::of(palette);
     for (const QColor &ground : {theme.sea, theme.panel, theme.window}) {
-        for (const QColor &text :
-             {theme.text, theme.mutedText, theme.good, theme.warning, theme.critical, theme.accent})
+        for (const QColor &text : {theme.text, theme.mutedText, theme.warning, theme.critical, theme.accent})
             QVERIFY2(contrast(text, ground) >= 4.5, qPrintable(text.name() + u" on "_s + ground.name()));
     }
     QVERIFY(contrast(theme.accent, theme.onAccent) >= 4.5);

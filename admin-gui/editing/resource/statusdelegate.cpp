@@ -69,8 +69,7 @@ void StatusDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
     const bool isSelected = option.state.testFlag(QStyle::State_Selected);
     painter->save();
     painter->setPen(isSelected ? Theme::current().onSelection : StatusLook::of(*entry).colour);
-    painter->drawText(QStyle::visualRect(option.direction, option.rect, room), Qt::AlignVCenter | Qt::AlignRight,
-                      label);
+    painter->drawText(QStyle::visualRect(option.direction, option.rect, room), Qt::AlignVCenter | Qt::AlignLeft, label);
     painter->restore();
 }
 

@@ -89,12 +89,8 @@ QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostR
 QString takeBackText(const Rollout &rollout, const SortedTable<HostRow> &hosts)
 {
     RolloutHost failure = rollout.failure.value_or(RolloutHost());
-    if (failure.cause == "metric") // A metric is about all hosts with the change.
-        //: %1: English text with the name of a metric, its value and its limit.
-        return RolloutView::tr("A metric exceeded its limit: %1").arg(QString::fromUtf8(failure.detail));
-    if (failure.cause == "no-data")
-        //: %1: English text that says why.
-        return RolloutView::tr("A metric had no value: %1").arg(QString::fromUtf8(failure.detail));
+    if (failure.cause == "metric" || failure.cause == "no-data") // A metric is about all hosts with the change.
+        return instanceFailureText(failure.cause, failure.detail);
     // The leader may have seen only that the host was gone. The host knows why.
     const QByteArrayList parts = failure.path.split('/');
     const qsizetype row = hosts.find({parts.value(2), parts.value(3)});
