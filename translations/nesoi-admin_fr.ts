@@ -2879,6 +2879,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>It cannot get a secret, or cannot write it into the file.</source>
         <translation>Il ne peut pas obtenir un secret, ou ne peut pas l’écrire dans le fichier.</translation>
     </message>
+    <message>
+        <source>A metric exceeded its limit: %1</source>
+        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
+        <translation>Une métrique a dépassé sa limite&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>A metric had no value: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>Une métrique n’avait pas de valeur&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -5251,16 +5261,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Skipped because its token may not read the application: %1</source>
         <translation>Ignorés car leur jeton ne peut pas lire l’application&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>A metric exceeded its limit: %1</source>
-        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
-        <translation>Une métrique a dépassé sa limite&#xa0;: %1</translation>
-    </message>
-    <message>
-        <source>A metric had no value: %1</source>
-        <extracomment>%1: English text that says why.</extracomment>
-        <translation>Une métrique n’avait pas de valeur&#xa0;: %1</translation>
     </message>
     <message>
         <source>Another change has superseded the proposal</source>

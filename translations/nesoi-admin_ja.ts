@@ -2855,6 +2855,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>It cannot get a secret, or cannot write it into the file.</source>
         <translation>シークレットを取得できないか、ファイルに書き込めません。</translation>
     </message>
+    <message>
+        <source>A metric exceeded its limit: %1</source>
+        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
+        <translation>メトリクスが上限を超えました: %1</translation>
+    </message>
+    <message>
+        <source>A metric had no value: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>メトリクスの値がありませんでした: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -5178,16 +5188,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Skipped because its token may not read the application: %1</source>
         <translation>トークンにアプリケーションの読み取り権限がないためスキップ: %1</translation>
-    </message>
-    <message>
-        <source>A metric exceeded its limit: %1</source>
-        <extracomment>%1: English text with the name of a metric, its value and its limit.</extracomment>
-        <translation>メトリクスが上限を超えました: %1</translation>
-    </message>
-    <message>
-        <source>A metric had no value: %1</source>
-        <extracomment>%1: English text that says why.</extracomment>
-        <translation>メトリクスの値がありませんでした: %1</translation>
     </message>
     <message>
         <source>Another change has superseded the proposal</source>

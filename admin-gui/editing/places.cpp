@@ -46,11 +46,6 @@ Place placeOf(const ResourcePath &path)
     return {pageOf(path.kind()), QString::fromLatin1(path.text())};
 }
 
-Place placeOfFailingHooks()
-{
-    return {pageId::webHooks, QStringLiteral("failing")};
-}
-
 Place placeOfExpiredHosts()
 {
     return {pageId::services, QStringLiteral("expired")};

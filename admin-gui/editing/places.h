@@ -29,9 +29,6 @@ inline constexpr QLatin1StringView policies{"policies"};
 /// Returns the place that shows a resource. Its selection is the path's text().
 [[nodiscard]] Place placeOf(const ResourcePath &path);
 
-/// Returns the place that shows only the web-hooks that fail.
-[[nodiscard]] Place placeOfFailingHooks();
-
 /// Returns the place that shows the expired hosts of all services.
 [[nodiscard]] Place placeOfExpiredHosts();
 
