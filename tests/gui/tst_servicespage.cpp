@@ -778,10 +778,11 @@ void ServicesPageTest::takesAHostOutOfServiceAndBack()
     QVERIFY(waitFor([&] { return !f.catalog.hosts().at(0).isAlive; }));
     QCOMPARE(f.catalog.services().at(0).expired, 0);
 
-    f.page->action(Action::PutBack)->trigger();
+    QVERIFY(click(f.window, u"putBack"_s));
     QVERIFY(PlanReview(f.window).send());
     QVERIFY(waitFor([&] { return states() == QStringList({u"alive"_s, u"alive"_s}); }));
     QCOMPARE(f.rest().get("/maintenance").body, "{}\n");
+    QVERIFY(!button(f.window, u"putBack"_s));
 }
 
 void ServicesPageTest::deletesAllExpiredHostsExceptRevivedOnes()

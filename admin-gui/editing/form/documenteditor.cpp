@@ -66,7 +66,6 @@ void DocumentEditor::addConfiguration()
     m_configuration = new ConfigEditor(*m_json);
     connect(m_configuration, &ConfigEditor::typed, this, &DocumentEditor::typed);
     addFirstView(m_configuration);
-    maskSecrets();
 }
 
 void DocumentEditor::addFirstView(QWidget *view)
@@ -78,14 +77,12 @@ void DocumentEditor::addFirstView(QWidget *view)
         return;
     auto *box = named("editorSecrets", new QCheckBox(this));
     setCornerWidget(box);
-    box->show();
     filterEvents(*this, {QEvent::Paint}, [](QEvent &) { return true; }); // Qt would draw a line through the corner.
     keepTranslated(*box, [box] { box->setText(tr("Show secrets")); });
     connect(box, &QCheckBox::toggled, this, &DocumentEditor::setShowsSecrets);
     connect(this, &DocumentEditor::showsSecretsChanged, box, &QCheckBox::setChecked);
-    connect(this, &QTabWidget::currentChanged, box, [this, box](int index) {
-        box->setVisible(index <= indexOf(m_json) || widget(index)->findChild<DocumentEditor *>());
-    });
+    connect(this, &QTabWidget::currentChanged, box, [this] { maskSecrets(); });
+    maskSecrets();
 }
 
 void DocumentEditor::addPage(QWidget *page, std::function<QString()> title)
@@ -117,8 +114,13 @@ void DocumentEditor::setShowsSecrets(bool showsSecrets)
 
 void DocumentEditor::maskSecrets()
 {
-    const auto masker = [this](bool isConfiguration) {
-        return m_showsSecrets ? std::nullopt : std::optional(EditorMasker{m_path, m_schema, isConfiguration});
+    const bool mayHaveSecrets = m_path.kind() != ResourceKind::Token && m_path.kind() != ResourceKind::Policy;
+    if (QWidget *box = cornerWidget())
+        box->setVisible(mayHaveSecrets
+                        && (currentIndex() <= indexOf(m_json) || currentWidget()->findChild<DocumentEditor *>()));
+    const auto masker = [&](bool isConfiguration) {
+        return m_showsSecrets || !mayHaveSecrets ? std::nullopt
+                                                 : std::optional(EditorMasker{m_path, m_schema, isConfiguration});
     };
     SecretCover::set(m_json->pane(), masker(false));
     if (m_configuration)
