@@ -8,6 +8,7 @@
 #include "editing/places.h"
 #include "editor/jsoneditor.h"
 #include "filedrop.h"
+#include "keyedconsole.h"
 #include "keyfile.h"
 #include "pages/applications/rolloutview.h"
 #include "pages/compare/comparedialog.h"
@@ -29,6 +30,8 @@
 #include <QListWidget>
 #include <QMenuBar>
 #include <QPushButton>
+#include <QSpinBox>
+#include <QTemporaryFile>
 #include <QTreeWidget>
 
 namespace tst_tasks
@@ -112,6 +115,7 @@ private Q_SLOTS:
     void findOutWhyAWebHookFails();
     void findARefusedConfigurationByKeyboard();
     void copyAnApplicationToProduction();
+    void rotateASecret();
     void copyTwoOfSevenChangesToProductionAndUndoThat();
     void giveAnApplicationItsToken();
     void rollOutABadChangeAndReadWhyItWasTakenBack();
@@ -503,6 +507,40 @@ void TasksTest::copyToAProtectedProductionByARollout()
     QTRY_VERIFY(showsText(*window.findChild<CompareDialog *>(), u"Rollout started: /app/shop"_s));
     QVERIFY(!showsText(window, u"copied to"_s));
     QCOMPARE(rest.get("/app/shop/config").body, "max: 20\n");
+}
+
+void TasksTest::rotateASecret()
+{
+    KeyedConsole fixture;
+    QVERIFY(fixture.start() && fixture.write("/secrets/db", "first"));
+    QVERIFY(fixture.write("/app/shop/config?format=text", "password nesoi-secret(db)\n"));
+    QVERIFY(fixture.write("/policies/prod", R"({"name": "prod", "covers": "/app/shop"})"));
+    QTemporaryFile token;
+    QVERIFY(token.open() && token.write(fixture.key.adminToken()) > 0 && token.flush());
+    const RunningInstance instance(fixture.keyed.port(), u"web1"_s, {u"--token-file"_s, token.fileName()});
+    QVERIFY(fixture.signIn());
+    QTRY_COMPARE(instancesOf(fixture.console().catalog().hosts(), "shop").size(), 1);
+    QCOMPARE(instance.file(), "password first\n"_ba);
+
+    User user(fixture.window());
+    user.openPage(pageId::secrets);
+    QVERIFY(user.click(u"Rotate…"_s) && openDialog<Dialog>(fixture.window()));
+    user.type(u"hunter2"_s);
+    for (int stop = 0; stop < 3; ++stop) // Past "Show" and "From File…"
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+    user.type(u"yearly rotation"_s);
+    user.pressEnter();
+    const PlanReview review(fixture.window());
+    QVERIFY(review.text().contains(u"shop/web1"));
+    review.child<QSpinBox>("bake").setValue(1);
+    takePictureOfDialog(u"task-rotate"_s);
+    QVERIFY(user.click(u"send"_s));
+    QCOMPARE(user.clicks(), 3);
+    QTRY_COMPARE(instance.file(), "password hunter2\n"_ba);
+    QTRY_COMPARE(fixture.column("secretUses", 2), QStringList{u"latest version"_s});
+    QCOMPARE(jsonOf(fixture.read("/app/shop/rollout")).value(u"reason").toString(), u"yearly rotation"_s);
+    QVERIFY(!showsText(fixture.window(), u"hunter2"_s));
+    fixture.picture(u"task-rotated"_s);
 }
 
 QTEST_MAIN(TasksTest)
