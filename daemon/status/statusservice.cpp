@@ -9,6 +9,8 @@
 #include <QEventLoop>
 #include <QTimer>
 
+#include <numeric>
+
 using namespace Qt::StringLiterals;
 
 namespace nesoi
@@ -19,6 +21,13 @@ namespace
 
 constexpr int statusUpdateMs = 250;
 constexpr int minFailedDeliveries = 3; ///< In a row. Fewer are usual while a receiver restarts.
+
+bool needsAttention(const ShownHookState &hook)
+{
+    // A test, or a message to a chat that may be lost. Neither is repeated, so neither counts in `failures`.
+    const bool isUnconfirmed = hook.failures == 0 && !hook.lastStatus.isEmpty() && !hook.lastStatus.startsWith('2');
+    return hook.isFailing || hook.failures >= minFailedDeliveries || isUnconfirmed;
+}
 
 } // namespace
 
@@ -141,11 +150,13 @@ void StatusService::report(PeerClient &client)
     m_reports.exchange(*view, entries, client);
 }
 
-/// Reads the states of all web-hooks only while a notification is pending, and less often if there are many.
+/// Reads the states of all web-hooks only if an attempt has ever failed, and less often if there are many.
 void StatusService::checkHooks(bool isLeading)
 {
-    const NotificationQueue::Depth depth = m_setup.hooks.statistics().depth;
-    if (!isLeading || (depth.failing == 0 && depth.oldest < NodeReports::minInterval)) {
+    const HookService::Statistics hooks = m_setup.hooks.statistics();
+    const bool haveAllSucceeded = std::reduce(hooks.attempts.begin(), hooks.attempts.end())
+        == hooks.attempts[size_t(HookResponse::Kind::Received)];
+    if (!isLeading || (haveAllSucceeded && hooks.depth.failing == 0)) {
         m_hookEntries.clear();
         m_hookStates = {};
         return;
@@ -155,8 +166,9 @@ void StatusService::checkHooks(bool isLeading)
         m_nextHookCheck = monotonicMilliseconds() + std::ssize(states) / 2;
         m_hookEntries.clear();
         for (const auto &[hook, state] : states) {
-            if (state.isFailing || state.failures >= minFailedDeliveries)
-                m_hookEntries.push_back({StatusType::WebHookFailing, hook.text(), {{u"attempts"_s, state.failures}}});
+            if (needsAttention(state))
+                m_hookEntries.push_back(
+                    {StatusType::WebHookFailing, hook.text(), {{u"attempts"_s, std::max(state.failures, 1)}}});
         }
     }
     if (!m_hookStates.valid() && monotonicMilliseconds() >= m_nextHookCheck) {

@@ -3,10 +3,11 @@
 
 """The entries that only one node knows, and those about other nodes."""
 
+import socket
 import subprocess
 
 from patience import eventually
-from processes import free_port
+from processes import LIMIT, free_port
 from statussetup import StatusTest, by_type
 
 
@@ -49,6 +50,14 @@ class Nodes(StatusTest):
         self.await_status("node-dead", "web-hook-failing", node=self.await_leader(nodes))
         self.ask("admin", 204, "DELETE", hook, node=nodes[0])
         self.await_status("node-dead", node=nodes[1])
+
+    def test_a_chat_message_that_may_be_lost_is_listed(self):
+        with socket.create_server(("127.0.0.1", 0)) as chat:
+            chat.settimeout(LIMIT)
+            self.node.put("/app/mail/web-hooks/chat", {"endpoint": f"slack+http://127.0.0.1:{chat.getsockname()[1]}/x"})
+            self.node.put("/app/mail", {"config": {}})
+            with chat.accept()[0]:  # It never responds.
+                self.assertEqual(self.await_status("web-hook-failing")["web-hook-failing"]["details"], {"attempts": 1})
 
     def test_a_node_reports_its_storage_and_its_backups(self):
         backups = self.folder / "backups"
