@@ -78,8 +78,7 @@ ConfigValue parseResponse(std::string_view body)
         return {};
     ParseLimits limits;
     limits.maxDepth += 2; // Collections and exports enclose the deepest documents.
-    Result<ConfigValue, SyntaxError> value = parseStrictJson(body, limits);
-    return value ? *std::move(value) : ConfigValue();
+    return parseJsonOrNull(body, limits);
 }
 
 const ConfigValue &memberOf(const ConfigValue &object, std::string_view name)

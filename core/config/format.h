@@ -68,4 +68,7 @@ struct SyntaxError {
 /// Parses any JSON value by RFC 8259, such as the response of a node. Refuses a key that occurs twice.
 [[nodiscard]] Result<ConfigValue, SyntaxError> parseStrictJson(std::string_view text, const ParseLimits &limits = {});
 
+/// Returns the value of parseStrictJson(), or null if the text is not valid.
+[[nodiscard]] ConfigValue parseJsonOrNull(std::string_view text, const ParseLimits &limits = {});
+
 } // namespace nesoi

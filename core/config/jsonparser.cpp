@@ -179,4 +179,10 @@ ParsedConfig parseStrictJson(std::string_view text, const ParseLimits &limits)
     return JsonValueParser(text, limits, false).parse(nullptr);
 }
 
+ConfigValue parseJsonOrNull(std::string_view text, const ParseLimits &limits)
+{
+    ParsedConfig value = parseStrictJson(text, limits);
+    return value ? *std::move(value) : ConfigValue();
+}
+
 } // namespace nesoi

@@ -57,10 +57,7 @@ bool isOfBareKey(const ConfigDifference &difference)
 std::set<QByteArray> changedKeys(const Store &store, const ResourcePath &path, QByteArrayView before,
                                  QByteArrayView after)
 {
-    const auto parse = [](QByteArrayView text) {
-        auto value = parseStrictJson(asStd(text));
-        return value ? *std::move(value) : ConfigValue();
-    };
+    const auto parse = [](QByteArrayView text) { return parseJsonOrNull(asStd(text)); };
     const RecordPointer schema = store.find(path.part(ResourceKind::Schema));
     const std::vector<ConfigValue> schemas(schema ? 1 : 0, parse(textIfLive(schema)));
     const ConfigValue oldDocument = parse(before);

@@ -62,8 +62,7 @@ std::optional<Problem> parsePolicyShare(const JsonMember &member, const ConfigVa
 
 std::optional<Problem> parsePolicyMember(const JsonMember &member, Policy &policy)
 {
-    const auto parsed = parseStrictJson(asStd(member.text));
-    const ConfigValue value = parsed ? *parsed : ConfigValue();
+    const ConfigValue value = parseJsonOrNull(asStd(member.text));
     const double number = member.type == JsonMember::Type::Number ? member.text.toDouble() : -1;
     if (member.key == "name") {
         policy.name = member.string;

@@ -143,4 +143,10 @@ private:
     Kind m_kind;
 };
 
+/// Returns whether a path is "/secrets" or below it. The records there are never history.
+[[nodiscard]] inline bool isOfSecrets(QByteArrayView path)
+{
+    return path == "/secrets" || path.startsWith("/secrets/");
+}
+
 } // namespace nesoi

@@ -20,11 +20,6 @@ constexpr QByteArrayView everythingElse("/"); ///< All but the tokens and the se
 constexpr QByteArrayView tokens("/tokens");
 constexpr QByteArrayView metrics("/metrics");
 
-bool isOfSecrets(QByteArrayView path)
-{
-    return ruleCovers("/secrets", false, asStd(path));
-}
-
 Right commonRight(Right a, Right b)
 {
     return Right(quint8(a) & quint8(b));

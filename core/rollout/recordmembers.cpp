@@ -47,8 +47,7 @@ std::optional<qint64> parseMoment(const QByteArray &text)
 ConfigValue valueIn(const CanonicalObject &object, QByteArrayView key)
 {
     const JsonMember *member = object.find(key);
-    auto value = parseStrictJson(member ? asStd(member->text) : "null");
-    return value ? *std::move(value) : ConfigValue();
+    return parseJsonOrNull(member ? asStd(member->text) : "null");
 }
 
 std::vector<QByteArray> stringsIn(const CanonicalObject &object, QByteArrayView key)

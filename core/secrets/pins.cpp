@@ -20,12 +20,6 @@ namespace
 
 constexpr size_t maxPins = 256;
 
-ConfigValue parseOrNull(std::string_view json)
-{
-    auto value = parseStrictJson(json);
-    return value ? *std::move(value) : ConfigValue();
-}
-
 bool hasMalformedReferenceIn(const ConfigValue &value)
 {
     size_t starts = 0;
@@ -68,7 +62,7 @@ public:
         if (isKept)
             return kept->second;
         if (!m_inBase)
-            m_inBase = secretsReferredBy(parseOrNull(asStd(m_base)));
+            m_inBase = secretsReferredBy(parseJsonOrNull(asStd(m_base)));
         if (m_inBase->contains(name))
             return std::string();
         if (!latest.empty() || m_choice.isLenient || !m_choice.hasSecrets)
@@ -140,7 +134,7 @@ SecretPins secretPinsIn(QByteArrayView text)
     const size_t end = all.find("\n  }", begin);
     if (end == std::string_view::npos)
         return {};
-    return secretPinsOf(parseOrNull('{' + std::string(all.substr(begin, end - begin)) + "}}"));
+    return secretPinsOf(parseJsonOrNull('{' + std::string(all.substr(begin, end - begin)) + "}}"));
 }
 
 Result<Document, Problem> pinSecrets(const Store &store, Document application, const RecordPointer &base,
@@ -148,7 +142,7 @@ Result<Document, Problem> pinSecrets(const Store &store, Document application, c
 {
     if (!mentionsSecrets(application.text) && choice.given.empty())
         return application;
-    const ConfigValue document = parseOrNull(asStd(application.text));
+    const ConfigValue document = parseJsonOrNull(asStd(application.text));
     const SecretNames names = secretsReferredBy(document);
     for (const auto &[name, id] : choice.given) {
         if (!names.contains(name))
@@ -184,13 +178,13 @@ bool hasMalformedReference(QByteArrayView text)
 {
     if (!mentionsSecrets(text))
         return false;
-    const ConfigValue document = parseOrNull(asStd(text));
+    const ConfigValue document = parseJsonOrNull(asStd(text));
     return hasMalformedReferenceIn(document.at("config")) || hasMalformedReferenceIn(document.at("for"));
 }
 
 bool hasUnpinnedReference(QByteArrayView text)
 {
-    return mentionsSecrets(text) && secretsReferredBy(parseOrNull(asStd(text))).size() > secretPinsIn(text).size();
+    return mentionsSecrets(text) && secretsReferredBy(parseJsonOrNull(asStd(text))).size() > secretPinsIn(text).size();
 }
 
 std::map<std::string, std::vector<SecretUse>> usesOfSecrets(const Store &store)

@@ -49,8 +49,8 @@ const RolloutParts::Parsed *RolloutParts::parse(const ResourcePath &rollout) con
     }
     Parsed &parsed = m_parsed[rollout];
     if (parsed.record != record) {
-        auto result = parseStrictJson(asStd(record->body()), {.maxDepth = maxStoredDepth + 1});
-        const ConfigValue value = result ? *std::move(result) : ConfigValue(); // Instances take this for no rollout.
+        // Instances take an invalid text for no rollout.
+        const ConfigValue value = parseJsonOrNull(asStd(record->body()), {.maxDepth = maxStoredDepth + 1});
         parsed = {.record = record,
                   .turns = {},
                   .seats = std::make_unique<RolloutSeats>(value),

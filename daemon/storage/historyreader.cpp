@@ -240,7 +240,7 @@ Result<RowPage, StorageError> HistoryReader::scan(const RowFilter &filter, quint
     int result = row.step();
     for (int scanned = 1; result == SQLITE_ROW; result = row.step(), ++scanned) {
         const QByteArrayView path = row.bytes(1);
-        const HybridTime time{filter.selects(path) && !schema::isOfSecret(path) ? quint64(row.integer(2)) : 0};
+        const HybridTime time{filter.selects(path) && !isOfSecrets(path) ? quint64(row.integer(2)) : 0};
         // Refreshes of hosts are no versions.
         if (time > filter.after && time.ticks == quint64(row.integer(3)))
             page.rows.push_back({.path = path.toByteArray(),
@@ -286,7 +286,7 @@ Result<RecordPointer, StorageError> HistoryReader::readRecord(qint64 sequence)
     const RecordPointer record(result == SQLITE_ROW ? schema::toRecord(schema::readRow(m_selectRow)) : nullptr);
     m_selectRow.reset();
     if (result == SQLITE_ROW || result == SQLITE_DONE)
-        return record && schema::isOfSecret(record->pathText()) ? RecordPointer() : record;
+        return record && isOfSecrets(record->pathText()) ? RecordPointer() : record;
     return m_database.readError();
 }
 
@@ -329,7 +329,7 @@ std::optional<StorageError> HistoryReader::updateIndex()
 void HistoryReader::addEntry(const Statement &row)
 {
     const std::optional<ResourcePath> path = ResourcePath::fromKnownRecordText(row.bytes(3));
-    if (!path || schema::isOfSecret(path->text()))
+    if (!path || isOfSecrets(path->text()))
         return;
     auto index = m_pathIndexes.constFind(*path);
     if (index == m_pathIndexes.constEnd()) {

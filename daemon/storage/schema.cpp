@@ -414,11 +414,6 @@ Row toRow(const Record &record, qint64 sequence)
             .fields = record.fields()};
 }
 
-bool isOfSecret(QByteArrayView path)
-{
-    return path.startsWith("/secrets/");
-}
-
 void bindRow(Statement &statement, const Row &row)
 {
     int column = 0;
@@ -433,7 +428,7 @@ void bindRow(Statement &statement, const Row &row)
     // never moves what comes after the first page of a row. So a ciphertext gets a page of spaces before it: they
     // follow the digits of `replaces`, which SQLite still reads as that number.
     constexpr int replacesParameter = 5;
-    if (isOfSecret(row.path) && !row.body.isEmpty())
+    if (isOfSecrets(row.path) && !row.body.isEmpty())
         statement.bindCopyOfBlob(replacesParameter,
                                  QByteArray::number(qint64(row.replaces.ticks)).leftJustified(pageSize));
 }

@@ -87,8 +87,6 @@ inline constexpr char insertRow[] = "INSERT INTO log VALUES(?1, ?2, ?3, ?4, ?5, 
 /// Returns the record in a row, or null if this program does not know its path or kind. It is not shared yet.
 [[nodiscard]] Record *toRecord(const Row &row);
 [[nodiscard]] Row toRow(const Record &record, qint64 sequence);
-/// Returns whether a row with this path belongs to a version of a secret. Such rows are never history.
-[[nodiscard]] bool isOfSecret(QByteArrayView path);
 /// Binds the row and its checksum to ?1, ?2, … in the order of the columns.
 void bindRow(Statement &statement, const Row &row);
 /// Returns the CRC-32 (zlib's) over seq, time, author, changed_at, replaces (8 bytes each, big-endian), kind (1 byte),

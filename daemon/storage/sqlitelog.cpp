@@ -344,7 +344,7 @@ std::optional<StorageError> SqliteLog::Private::read(const Settings &settings, c
             for (const RecordPointer &record : block) {
                 noteChange(record, loader(record));
                 // The node may have stopped in the middle of eraseSecrets().
-                needsCheckpoint = needsCheckpoint || (hadWal && schema::isOfSecret(record->pathText()));
+                needsCheckpoint = needsCheckpoint || (hadWal && isOfSecrets(record->pathText()));
             }
         }
     });
@@ -491,7 +491,7 @@ std::optional<StorageError> SqliteLog::addHistory(std::span<const RecordPointer>
     for (const RecordPointer &record : records) {
         const RecordPointer current = store.findIncludingTombstone(record->path());
         if (!current || record->version() >= current->version() || record->isRefresh() || d->historyBudget == 0
-            || schema::isOfSecret(record->pathText()))
+            || isOfSecrets(record->pathText()))
             continue;
         RecordPointer &known = missing[keyOf(*record)];
         if (!known || supersedes(*record, *known))
@@ -541,7 +541,7 @@ std::optional<StorageError> SqliteLog::drop(std::span<const RecordPointer> recor
     for (const RecordPointer &record : records)
         after.bounds.noteDropped(*record);
     const bool hasSecrets
-        = std::ranges::any_of(records, [](const RecordPointer &one) { return schema::isOfSecret(one->pathText()); });
+        = std::ranges::any_of(records, [](const RecordPointer &one) { return isOfSecrets(one->pathText()); });
     if (auto error = hasSecrets ? d->erase(*rows, after) : d->removeNow(*rows, after))
         return error;
     const auto isGone = [&](qint64 sequence) { return std::ranges::binary_search(*rows, sequence); };
@@ -682,7 +682,7 @@ void SqliteLog::Private::noteChange(const RecordPointer &record, const Change &c
         return;
     --counters.liveRows;
     const bool isCopy = change.before->version() == record->version();
-    if (schema::isOfSecret(record->pathText()))
+    if (isOfSecrets(record->pathText()))
         replacedSecrets.push_back(qint64(superseded->sequence));
     else if (superseded->isRefresh() || isCopy)
         outdated.push_back(qint64(superseded->sequence));

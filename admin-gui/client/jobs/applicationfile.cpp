@@ -29,8 +29,7 @@ QByteArray memberText(const CanonicalObject &object, QByteArrayView key)
 
 ConfigValue parseValue(QByteArrayView json)
 {
-    auto value = parseStrictJson(asStd(json));
-    return value ? *std::move(value) : ConfigValue();
+    return parseJsonOrNull(asStd(json));
 }
 
 /// Is much cheaper than parsing, and false for nearly all resources without a file.

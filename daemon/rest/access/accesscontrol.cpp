@@ -93,7 +93,7 @@ std::optional<QByteArray> missingRightToSecrets(const AccessRules &rules, const 
 /// Returns the right that is missing to access a resource or a collection.
 std::optional<QByteArray> missingRight(const AccessRules &rules, const RequestHead &head, const ResourcePath &path)
 {
-    if (path.text().startsWith("/secrets"))
+    if (isOfSecrets(path.text()))
         return missingRightToSecrets(rules, head, path);
     const Right right = head.isReading() ? Right::Read : Right::Write;
     const bool isAllowed = path.isRecord() ? rules.allows(right, path.text())

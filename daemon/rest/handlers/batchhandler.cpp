@@ -111,8 +111,7 @@ ConfigValue parseBatchJson(QByteArrayView body)
     }
     if (commas > 100 * maxBatchRequests)
         return {};
-    auto json = parseStrictJson(asStd(body), {.maxDepth = 8});
-    return json ? *std::move(json) : ConfigValue();
+    return parseJsonOrNull(asStd(body), {.maxDepth = 8});
 }
 
 Result<std::vector<BatchEntry>, Problem> parseBatch(const ApiCall &call)

@@ -100,10 +100,9 @@ std::optional<Response> getSecretsOfApplication(const ApiCall &call)
     const RecordPointer application = store.find(*call.resource);
     if (!application)
         return notFound(*call.resource);
-    const auto document = parseStrictJson(asStd(application->body()));
     SecretPins pins = secretPinsIn(application->body());
     QJsonArray secrets;
-    for (const std::string &name : document ? secretsReferredBy(*document) : SecretNames()) {
+    for (const std::string &name : secretsReferredBy(parseJsonOrNull(asStd(application->body())))) {
         const std::string latest = latestSecretVersion(store, name);
         secrets.append(QJsonObject{{u"name"_s, textOrNull(name)},
                                    {u"version"_s, textOrNull(pins[name])},
