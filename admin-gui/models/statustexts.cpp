@@ -139,6 +139,8 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
     const QString checkDisk = tr("Check the free disk space and the node's log.");
     if (entry.type == "node-dead")
         return {{tr("The node is dead."), tr("Start it again, or remove it from the cluster.")}};
+    if (entry.type == "node-left")
+        return {{tr("The node has left the cluster."), tr("Start it again if it is still needed.")}};
     if (entry.type == "node-suspect")
         return {{tr("The node has been silent for longer than usual."), checkNetwork}};
     if (entry.type == "node-cut-off")

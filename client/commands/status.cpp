@@ -37,7 +37,11 @@ void printStatusEntry(const ConfigValue &entry)
 void printStatus(const ConfigValue &status)
 {
     std::ranges::for_each(status.at("entries").children, printStatusEntry);
-    if (const ConfigValue *instances = status.find("instances"))
+    const ConfigValue *instances = status.find("instances");
+    const bool isUnused = instances != nullptr && instances->at("total").text == "0";
+    if (isUnused)
+        printLines({"No live instance uses this application. If one should, see nesoi status /srv."});
+    else if (instances != nullptr)
         printLines({"Instances: " + instances->at("current").text + " current, " + instances->at("candidate").text
                     + " with a candidate, " + instances->at("refused").text + " refused, "
                     + instances->at("outdated").text + " outdated."});
@@ -45,7 +49,7 @@ void printStatus(const ConfigValue &status)
     if (!status.at("entries").children.empty())
         printLines({counts.at("critical").text + " critical, " + counts.at("warning").text + " warning, "
                     + counts.at("info").text + " info."});
-    else
+    else if (!isUnused)
         printLines({status.at("complete").text == "true" ? "Nothing needs attention." : "No problem is known."});
     for (const ConfigValue &gap : status.at("incomplete").children)
         log("The list is incomplete. " + gap.at("summary").text);

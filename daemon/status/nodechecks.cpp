@@ -59,6 +59,8 @@ std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now)
     for (const Member &member : view.members) {
         if (member.state == MemberState::Dead)
             entries.push_back(entryAbout(member, StatusType::NodeDead));
+        if (member.state == MemberState::Left)
+            entries.push_back(entryAbout(member, StatusType::NodeLeft));
         if (!member.isLive())
             continue;
         if (member.state == MemberState::Suspect)

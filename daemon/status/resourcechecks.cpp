@@ -39,7 +39,7 @@ QJsonObject detailsOfFailure(const RolloutHost &failure)
 
 qint64 endOfTtl(const Record &host)
 {
-    return host.time.toMicroseconds() + lifetimeOf(host.body()).ttl.value_or(0);
+    return host.updatedAt().toMicroseconds() + lifetimeOf(host.body()).ttl.value_or(0);
 }
 
 } // namespace

@@ -42,6 +42,7 @@ enum class StatusType : quint8 {
     WebHookFailing,
     RolloutWaiting,
     RolloutRunning,
+    NodeLeft,
     ClusterOpen,
 };
 inline constexpr size_t statusTypeCount = static_cast<size_t>(StatusType::ClusterOpen) + 1;

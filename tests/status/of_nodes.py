@@ -3,6 +3,7 @@
 
 """The entries that only one node knows, and those about other nodes."""
 
+import signal
 import socket
 import subprocess
 
@@ -27,6 +28,11 @@ class Nodes(StatusTest):
         second.start()
         third.start()
         self.await_status()
+
+    def test_a_node_that_was_stopped_is_listed_but_is_no_fault(self):
+        self.grow_cluster()[2].send_signal(signal.SIGTERM)
+        self.await_status("node-left")
+        self.run_status(0)
 
     def test_all_nodes_show_the_full_disk_of_one(self):
         first, second, third = self.grow_cluster()

@@ -52,6 +52,7 @@ class Services(ResourceTest):
         for number in 2, 3, 4:
             self.register(self.node, f"/srv/shop/web{number}", self.base, ttl=0.1)
         self.await_status("service-down")
+        self.assertRegex(self.run_status(0, "/app/shop").stdout, "^No live instance.*\n$")
         self.register(self.node, "/srv/shop/web1", self.base)
         self.await_status("hosts-expired")
 
@@ -66,6 +67,16 @@ class Services(ResourceTest):
         self.await_status("service-gone")
         self.node.put("/srv/mail/m2", {"endpoints": {}})
         self.await_status()
+
+    def test_an_outage_begins_after_the_last_keep_alive(self):
+        client = self.start_client(self.node, "run", "--srv", "mail/m1", "--endpoint", "a=b://c", "--ttl", 3,
+                                   *self.program(), environment={"NESOI_TOKEN": self.node.token})
+        client.await_output("is registered")
+        times = set()
+        eventually("more than a ttl has passed",
+                   lambda: times.add(self.node.get("/srv/mail/m1")["updated_at"]) or len(times) > 8)
+        client.kill()
+        self.assertGreater(self.await_status("service-down")["service-down"]["since"], max(times))
 
     def test_deleting_a_static_host_leaves_no_entry(self):
         self.take_down("mail")
@@ -133,7 +144,10 @@ class Reading(ResourceTest):
             self.add_token(name, {"/": "read"}, expires=time.strftime("%F %T", time.gmtime(time.time() + seconds)))
         self.assertEqual(self.await_status("token-expiring")["token-expiring"]["path"], "/tokens/brief")
         self.assertEqual(self.ask("hour", 200, "GET", "/status?path=/tokens").json()["entries"], [])
-        self.ask("admin", 204, "DELETE", "/tokens/brief")
+        later = json.dumps(self.node.get("/tokens/brief") | {"expires": "2999-01-01 00:00:00"})
+        edit = self.call(self.node, "put", "/tokens/brief", "-", text=later,
+                         environment={"NESOI_TOKEN": self.node.token})
+        self.assertEqual(edit.returncode, 0, edit)
         self.await_status()
 
     def test_a_token_sees_only_what_it_may_read(self):
