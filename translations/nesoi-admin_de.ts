@@ -6402,6 +6402,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>A node has not reported its state.</source>
         <translation>Ein Knoten hat seinen Zustand nicht gemeldet.</translation>
     </message>
+    <message>
+        <source>The node has left the cluster.</source>
+        <translation>Der Knoten hat den Cluster verlassen.</translation>
+    </message>
+    <message>
+        <source>Start it again if it is still needed.</source>
+        <translation>Starten Sie ihn wieder, wenn er noch gebraucht wird.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -6402,6 +6402,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>A node has not reported its state.</source>
         <translation>A node has not reported its state.</translation>
     </message>
+    <message>
+        <source>The node has left the cluster.</source>
+        <translation>The node has left the cluster.</translation>
+    </message>
+    <message>
+        <source>Start it again if it is still needed.</source>
+        <translation>Start it again if it is still needed.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -6402,6 +6402,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>A node has not reported its state.</source>
         <translation>Un nodo no ha informado de su estado.</translation>
     </message>
+    <message>
+        <source>The node has left the cluster.</source>
+        <translation>El nodo ha abandonado el clúster.</translation>
+    </message>
+    <message>
+        <source>Start it again if it is still needed.</source>
+        <translation>Vuelva a iniciarlo si todavía se necesita.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

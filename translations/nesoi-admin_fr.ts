@@ -6402,6 +6402,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>A node has not reported its state.</source>
         <translation>Un nœud n’a pas signalé son état.</translation>
     </message>
+    <message>
+        <source>The node has left the cluster.</source>
+        <translation>Le nœud a quitté le cluster.</translation>
+    </message>
+    <message>
+        <source>Start it again if it is still needed.</source>
+        <translation>Redémarrez-le s’il est encore nécessaire.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -6314,6 +6314,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>A node has not reported its state.</source>
         <translation>状態を報告していないノードがあります。</translation>
     </message>
+    <message>
+        <source>The node has left the cluster.</source>
+        <translation>ノードはクラスターから離脱しました。</translation>
+    </message>
+    <message>
+        <source>Start it again if it is still needed.</source>
+        <translation>まだ必要な場合は、もう一度起動してください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

@@ -6402,6 +6402,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>A node has not reported its state.</source>
         <translation>En nod har inte rapporterat sitt tillstånd.</translation>
     </message>
+    <message>
+        <source>The node has left the cluster.</source>
+        <translation>Noden har lämnat klustret.</translation>
+    </message>
+    <message>
+        <source>Start it again if it is still needed.</source>
+        <translation>Starta den igen om den fortfarande behövs.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

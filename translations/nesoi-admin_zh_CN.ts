@@ -6314,6 +6314,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>A node has not reported its state.</source>
         <translation>有节点尚未报告其状态。</translation>
     </message>
+    <message>
+        <source>The node has left the cluster.</source>
+        <translation>该节点已离开集群。</translation>
+    </message>
+    <message>
+        <source>Start it again if it is still needed.</source>
+        <translation>如果仍然需要，请重新启动它。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusWatch</name>

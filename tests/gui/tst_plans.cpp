@@ -341,7 +341,7 @@ void PlansTest::handsAFailureOverIfAsked()
     PlanResult result;
     plan.finished = [&result](const PlanResult &items) { result = items; };
     QVERIFY(f.open(plan).send());
-    QCOMPARE(result.first().outcome->kind, WriteOutcome::Kind::Conflict);
+    QCOMPARE(result.first().outcome->kind, SendOutcome::Kind::Conflict);
     QCOMPARE(result.first().outcome->now.text, f.stored("/app/a"));
     QCOMPARE(f.banners->count(), 0);
 }

@@ -54,7 +54,7 @@ struct PlanItem {
     QString problem{}; ///< Why it was not sent, or cannot be sent as it is.
     QStringList warnings{};
     QStringList fileWarnings{}; ///< About `text`. Those that the stored file does not have come first.
-    std::optional<WriteOutcome> outcome{}; ///< Of the last attempt to send it.
+    std::optional<SendOutcome> outcome{}; ///< Of the last attempt to send it.
     std::shared_ptr<const Policy> policy{}; ///< That protects the application. Null: none.
     bool isRollout = false; ///< Sending only starts or proposes a rollout, so the application stays as it is for now.
 

@@ -244,7 +244,7 @@ void PlanDialog::stepFinished()
 {
     const bool isComplete = count(hasFailed) + count(&PlanItem::isToSend) == 0;
     const auto isRefusedRollout = [](const PlanItem &item) { // Other options may help.
-        return item.isRollout && item.outcome && item.outcome->kind == WriteOutcome::Kind::Refused;
+        return item.isRollout && item.outcome && item.outcome->kind == SendOutcome::Kind::Refused;
     };
     if (isComplete && (m_phase == Phase::Sending || (count(&PlanItem::isDone) > 0 && count(isBlocked) == 0)))
         accept();

@@ -134,7 +134,7 @@ void PlanRun::takeVersion(qsizetype index, const ApiResponse &response)
     if (!now || (!response.ok() && response.status != 404))
         return decided(index, State::Failed, response.reason());
     if (item.outcome && item.outcome->mayBeWritten && now->text == item.text && !m_plan.request) {
-        item.outcome = {.kind = WriteOutcome::Kind::Written, .now = *now}; // Only the response was lost.
+        item.outcome = {.kind = SendOutcome::Kind::Written, .now = *now}; // Only the response was lost.
         return decided(index, State::Done);
     }
     if (item.outcome)
@@ -364,14 +364,14 @@ void PlanRun::write(qsizetype index)
     if (m_plan.request) {
         const Result<ApiRequest, QString> request = m_plan.request(item);
         if (!request)
-            return takeOutcome(index, {.kind = WriteOutcome::Kind::Refused, .reason = request.error()});
+            return takeOutcome(index, {.kind = SendOutcome::Kind::Refused, .reason = request.error()});
         write.request = *request;
     } else if (item.isRollout) {
         write.request = PlanRollout::startRequest(item, m_delivery);
     }
     write.isEmergency = m_delivery.isEmergency && item.policy;
     auto *writer = new ResourceWriter(*m_queue, std::move(write));
-    connect(writer, &ResourceWriter::finished, this, [this, writer, index](const WriteOutcome &outcome) {
+    connect(writer, &ResourceWriter::finished, this, [this, writer, index](const SendOutcome &outcome) {
         writer->deleteLater();
         takeOutcome(index, outcome);
         if (m_plan.isOrdered && m_items.at(index).isDone() && !m_unsent.isEmpty())
@@ -380,9 +380,9 @@ void PlanRun::write(qsizetype index)
     writer->start();
 }
 
-void PlanRun::takeOutcome(qsizetype index, const WriteOutcome &outcome)
+void PlanRun::takeOutcome(qsizetype index, const SendOutcome &outcome)
 {
-    using Kind = WriteOutcome::Kind;
+    using Kind = SendOutcome::Kind;
     PlanItem &item = m_items[index];
     item.outcome = outcome;
     item.state = outcome.kind == Kind::Written ? State::Done : State::Failed;

@@ -70,7 +70,7 @@ private:
     /// Returns the schema that an application has after sending. Null: it has none.
     [[nodiscard]] const QByteArray &schemaOf(const PlanItem &item) const;
     void write(qsizetype index);
-    void takeOutcome(qsizetype index, const WriteOutcome &outcome);
+    void takeOutcome(qsizetype index, const SendOutcome &outcome);
 
     ClusterClient &m_client;
     const Catalog &m_catalog;

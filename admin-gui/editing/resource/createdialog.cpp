@@ -191,37 +191,37 @@ void CreateDialog::create()
     showProblem({});
     m_writer = new ResourceWriter(m_client, *path, document(*path), {}, this);
     connect(m_writer, &ResourceWriter::finished, this,
-            [this, path = *path](const WriteOutcome &outcome) { finished(path, outcome); });
+            [this, path = *path](const SendOutcome &outcome) { finished(path, outcome); });
     m_writer->start();
     setFocus(); // The disabled fields would pass it on to a button, which a typed space presses.
     showState();
 }
 
-void CreateDialog::finished(const ResourcePath &path, const WriteOutcome &outcome)
+void CreateDialog::finished(const ResourcePath &path, const SendOutcome &outcome)
 {
     m_writer->deleteLater();
     m_writer = nullptr;
     showState();
     m_document->restoreFocus();
     switch (outcome.kind) {
-    case WriteOutcome::Kind::Written:
+    case SendOutcome::Kind::Written:
         Q_EMIT created(path, outcome);
         accept();
         showSecret(path, outcome.secret, parentWidget());
         return;
-    case WriteOutcome::Kind::Conflict:
+    case SendOutcome::Kind::Conflict:
         //: %1: the name that the user entered for a new resource.
         m_name->showProblem(tr("“%1” already exists. Choose another name.").arg(m_name->text()));
         m_name->setFocus();
         return;
-    case WriteOutcome::Kind::Refused:
+    case SendOutcome::Kind::Refused:
         if (outcome.problem && !outcome.problem->pointer.isNull()) {
             m_content->showProblem(*outcome.problem);
             m_document->goToError();
         }
         break;
-    case WriteOutcome::Kind::Gone: // Deleted between two responses. The user can try again.
-    case WriteOutcome::Kind::Unreached:
+    case SendOutcome::Kind::Gone: // Deleted between two responses. The user can try again.
+    case SendOutcome::Kind::Unreached:
         break;
     }
     //: %1: a sentence with the reason.

@@ -52,14 +52,14 @@ public:
     void reject() override; ///< Asks first if the user has changed the content.
 
 Q_SIGNALS:
-    void created(const nesoi::ResourcePath &path, const nesoi::WriteOutcome &outcome);
+    void created(const nesoi::ResourcePath &path, const nesoi::SendOutcome &outcome);
 
 private:
     void addConfiguration();
     void recognizePasted();
     void retranslate();
     void create();
-    void finished(const ResourcePath &path, const WriteOutcome &outcome);
+    void finished(const ResourcePath &path, const SendOutcome &outcome);
     void showState();
     void showProblem(const QString &problem);
     /// Returns the content with the name of this path.

@@ -95,11 +95,11 @@ Banner EditorHints::failureBanner() const
 {
     if (!m_session.state().failure)
         return Banner::failed(tr("This resource could not be read"), m_session.state().readFailure);
-    const WriteOutcome &failure = *m_session.state().failure;
+    const SendOutcome &failure = *m_session.state().failure;
     Banner banner = Banner::failed(failure.mayBeWritten ? tr("It is not known whether your changes were saved")
                                                         : tr("Your changes were not saved"),
                                    failure.problem ? problemText(*failure.problem) : failure.reason);
-    if (failure.kind == WriteOutcome::Kind::Unreached)
+    if (failure.kind == SendOutcome::Kind::Unreached)
         banner.actions = {{tr("Retry"), [this] { m_session.save(); }, false}};
     return banner;
 }

@@ -227,7 +227,7 @@ void EditSession::textEdited()
         return;
     const bool wasEdited = m_state.isEdited;
     updateDraft();
-    const bool wasRefused = m_state.failure && m_state.failure->kind == WriteOutcome::Kind::Refused;
+    const bool wasRefused = m_state.failure && m_state.failure->kind == SendOutcome::Kind::Refused;
     if (wasRefused)
         m_state.failure.reset(); // It was about the previous text.
     if (wasRefused || wasEdited != m_state.isEdited)
@@ -325,14 +325,14 @@ void EditSession::send(bool rollsOut)
 /// reviewed: the text of the editor when the review began.
 void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
 {
-    using Kind = WriteOutcome::Kind;
+    using Kind = SendOutcome::Kind;
     if (!item.outcome) {
         m_state.isSaving = false;
         update();
         m_document.restoreFocus();
         return;
     }
-    const WriteOutcome &outcome = *item.outcome;
+    const SendOutcome &outcome = *item.outcome;
     // Changes that the user has left out stay in the editor.
     const bool isAllSent = outcome.kind == Kind::Written && item.text == item.planned;
     if (m_state.path != item.path || !m_state.base) {
@@ -378,7 +378,7 @@ void EditSession::finishedElsewhere(const PlanItem &item, bool isAllSent)
 {
     if (isAllSent)
         m_context.drafts.remove(item.path);
-    if (item.outcome->kind == WriteOutcome::Kind::Written)
+    if (item.outcome->kind == SendOutcome::Kind::Written)
         return;
     const Place place = placeOf(item.path);
     //: %1: path of a resource.

@@ -40,7 +40,7 @@ public:
         std::optional<ResourceSnapshot> base{};
         /// A different, newer version that was written elsewhere while the user edited `base`.
         std::optional<ResourceSnapshot> theirs{};
-        std::optional<WriteOutcome> failure{}; ///< Why the text could not be sent the last time.
+        std::optional<SendOutcome> failure{}; ///< Why the text could not be sent the last time.
         QString readFailure{};
         QString author{}; ///< Who has written the newest version that was read. Empty: unknown.
         QString reason{}; ///< Of the draft. It outlasts a moment in which the typed text equals `base` again.

@@ -105,7 +105,7 @@ CreateDialog &ResourceOperations::openCreateDialog(const ResourcePath &collectio
     dialog->name().selectAll();
     if (isOfNewService)
         addServiceField(*dialog);
-    connect(dialog, &CreateDialog::created, this, [this](const ResourcePath &path, const WriteOutcome &outcome) {
+    connect(dialog, &CreateDialog::created, this, [this](const ResourcePath &path, const SendOutcome &outcome) {
         const Plan undo = undoPlan({{.path = path, .existed = false, .text = outcome.now.text}});
         reportWarnings(PlanTarget::of(m_context), outcome.warnings);
         //: %1: name of a resource.

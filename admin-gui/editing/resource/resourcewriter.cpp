@@ -44,7 +44,7 @@ void ResourceWriter::written(const ApiResponse &response)
         return;
     }
     if ((text().isNull() && (response.ok() || response.status == 404)) || (m_write.request && response.ok())) {
-        Q_EMIT finished({.kind = WriteOutcome::Kind::Written,
+        Q_EMIT finished({.kind = SendOutcome::Kind::Written,
                          .warnings = newWarningsOf(response),
                          .isPending = response.status == 202});
         return;
@@ -56,7 +56,7 @@ void ResourceWriter::written(const ApiResponse &response)
     }
     const QByteArray secret
         = path().traits().hasIssuedSecret ? plainText(topLevelMember(response.body, "token")) : QByteArray();
-    Q_EMIT finished({.kind = WriteOutcome::Kind::Written,
+    Q_EMIT finished({.kind = SendOutcome::Kind::Written,
                      .now = *now,
                      .secret = QString::fromLatin1(secret),
                      .warnings = newWarningsOf(response)});
@@ -81,7 +81,7 @@ QStringList ResourceWriter::newWarningsOf(const ApiResponse &response) const
 void ResourceWriter::theirsRead(const ApiResponse &response)
 {
     if (response.status == 404) {
-        Q_EMIT finished({.kind = text().isNull() ? WriteOutcome::Kind::Written : WriteOutcome::Kind::Gone});
+        Q_EMIT finished({.kind = text().isNull() ? SendOutcome::Kind::Written : SendOutcome::Kind::Gone});
         return;
     }
     const std::optional<ResourceSnapshot> theirs = response.ok() ? parseSnapshot(path(), response) : std::nullopt;
@@ -90,19 +90,19 @@ void ResourceWriter::theirsRead(const ApiResponse &response)
     if (!theirs) {
         fail(response);
     } else if (theirs->text == canonicalJson(text(), path().text()) && !isSecretLost) {
-        Q_EMIT finished({.kind = WriteOutcome::Kind::Written, .now = *theirs});
+        Q_EMIT finished({.kind = SendOutcome::Kind::Written, .now = *theirs});
     } else if (theirs->text == m_write.base.text && m_attempts < maxAttempts && !m_write.isExact && !m_write.request) {
         m_write.base = *theirs;
         start();
     } else {
-        Q_EMIT finished({.kind = WriteOutcome::Kind::Conflict, .now = *theirs});
+        Q_EMIT finished({.kind = SendOutcome::Kind::Conflict, .now = *theirs});
     }
 }
 
 void ResourceWriter::fail(const ApiResponse &response)
 {
-    WriteOutcome outcome;
-    outcome.kind = response.error ? WriteOutcome::Kind::Unreached : WriteOutcome::Kind::Refused;
+    SendOutcome outcome;
+    outcome.kind = response.error ? SendOutcome::Kind::Unreached : SendOutcome::Kind::Refused;
     outcome.problem = response.problem;
     outcome.reason = response.reason();
     outcome.mayBeWritten = response.error && response.error->mayBeProcessed();

@@ -18,7 +18,7 @@ namespace nesoi
 class RequestQueue;
 
 /// The result of writing or deleting a resource.
-struct WriteOutcome {
+struct SendOutcome {
     enum class Kind : quint8 {
         Written, ///< `now` is the version that was stored. It is empty after a deletion.
         Conflict, ///< The resource was changed elsewhere; `now` is the new version.
@@ -76,7 +76,7 @@ public:
     [[nodiscard]] const QByteArray &text() const { return m_write.text; }
 
 Q_SIGNALS:
-    void finished(const nesoi::WriteOutcome &outcome);
+    void finished(const nesoi::SendOutcome &outcome);
 
 private:
     void written(const ApiResponse &response);
