@@ -276,7 +276,10 @@ void ClusterClient::searchAmong(const QList<NodeAddress> &nodes)
 void ClusterClient::probeNext()
 {
     if (m_candidates.empty()) {
-        if (m_probes.empty())
+        // A node that is cut off is better than a second wait for the node that has just failed.
+        const bool awaitsLostNode
+            = m_probes.size() == 1 && m_probes.front().node == m_state.node && !m_state.reason.isEmpty();
+        if (m_probes.empty() || (awaitsLostNode && m_outdatedNode))
             searchFailed();
         return;
     }
