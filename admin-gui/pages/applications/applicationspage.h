@@ -24,7 +24,7 @@ public:
     explicit ApplicationsPage(PageContext context, QWidget *parent = nullptr);
     ~ApplicationsPage() override;
 
-    void select(const QString &selection); ///< selection: the path of an application or its rollout, from Place::selection.
+    void select(const QString &selection); ///< selection: the path of an application or its rollout.
     void create();
 
     [[nodiscard]] ResourceBrowser &browser() const { return *m_browser; }

@@ -67,6 +67,7 @@ QCheckBox::indicator:checked, QAbstractItemView::indicator:checked { background:
     image: url(:/shell/icons/check-%scheme.svg); }
 QCheckBox::indicator:focus { border: 1px solid %text; }
 QCheckBox::indicator:disabled { background: %window; border-color: %border; }
+QCheckBox::indicator:checked:disabled { background: %disabled; }
 
 QTableView, QTreeView, QListView { background: %surface; border: 1px solid %border; border-radius: 6px; outline: none;
     gridline-color: %border; alternate-background-color: %alternate; }
