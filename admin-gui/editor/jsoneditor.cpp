@@ -18,7 +18,6 @@
 #include <QLabel>
 #include <QLocale>
 #include <QMenu>
-#include <QTextDocument>
 #include <QToolTip>
 
 #include <algorithm>
@@ -166,8 +165,7 @@ void JsonEditor::connectPane()
                 texts << error.text;
         }
         if (!texts.isEmpty())
-            QToolTip::showText(m_pane->viewport()->mapToGlobal(QPoint(x, y)),
-                               Qt::convertFromPlainText(texts.join(u'\n'), Qt::WhiteSpaceNormal), m_pane);
+            QToolTip::showText(m_pane->viewport()->mapToGlobal(QPoint(x, y)), texts.join(u'\n'), m_pane);
     });
     connect(m_message, &QLabel::linkActivated, this, &JsonEditor::goToError);
 }

@@ -8,7 +8,9 @@
 #include "planreview.h"
 
 #include <QDirIterator>
+#include <QLabel>
 #include <QPlainTextEdit>
+#include <QToolTip>
 
 namespace tst_secretspage
 {
@@ -25,6 +27,7 @@ private Q_SLOTS:
     void showsAValueOnlyOnRequest();
     void continuesARotationAndGoesBack();
     void doesNotRotateWhatTheTokenCannotSee();
+    void toolTipsShowNoMarkup();
 };
 
 namespace
@@ -130,6 +133,17 @@ void SecretsPageTest::doesNotRotateWhatTheTokenCannotSee()
     QVERIFY(click(*dialog, u"store"_s));
     QTRY_VERIFY(showsText(*dialog, u"permission on /secrets/other"_s));
     QCOMPARE(dialog->findChild<QLineEdit *>(u"value"_s)->text(), u"typed"_s);
+}
+
+void SecretsPageTest::toolTipsShowNoMarkup()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    auto &list = *f.window().findChild<QTreeWidget *>(pageId::secrets);
+    QToolTip::showText({}, list.topLevelItem(0)->toolTip(1), &list);
+    const auto *tip = list.findChild<QLabel *>(u"qtooltip_label"_s);
+    QVERIFY(tip && tip->textFormat() == Qt::PlainText);
+    QCOMPARE(tip->text(), u"bank, shop"_s);
 }
 
 QTEST_MAIN(SecretsPageTest)

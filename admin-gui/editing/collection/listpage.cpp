@@ -19,7 +19,6 @@
 #include <QSignalBlocker>
 #include <QSplitter>
 #include <QStackedWidget>
-#include <QTextDocument>
 #include <QToolButton>
 #include <QTreeWidget>
 
@@ -47,9 +46,7 @@ QTreeWidgetItem *addTextRow(QTreeWidget &list, const QStringList &texts)
 {
     auto *item = new QTreeWidgetItem(texts);
     for (int column = 0; column < texts.size(); ++column)
-        item->setToolTip(column,
-                         texts[column].isEmpty() ? QString()
-                                                 : Qt::convertFromPlainText(texts[column], Qt::WhiteSpaceNormal));
+        item->setToolTip(column, texts[column]);
     list.addTopLevelItem(item);
     return item;
 }

@@ -25,7 +25,6 @@
 #include <QShortcut>
 #include <QSplitter>
 #include <QStyle>
-#include <QTextDocument>
 #include <QTreeView>
 
 namespace nesoi
@@ -331,8 +330,7 @@ void PlanDialog::showNotices()
         const PlanItem &item = m_run.items().at(currentIndex());
         const QStringList warnings = m_effects.warningsOf(item);
         post(Banner::Severity::Warning, joinFirst(warnings, u"\n"_s, maxNoticeLines));
-        const QString all = Qt::convertFromPlainText(warnings.join(u'\n'), Qt::WhiteSpaceNormal);
-        m_notices->setToolTip(warnings.size() > maxNoticeLines ? all : QString());
+        m_notices->setToolTip(warnings.size() > maxNoticeLines ? warnings.join(u'\n') : QString());
         if (!item.changes || item.changes->result()) // Otherwise, the list of changes says what is wrong.
             post(Banner::Severity::Error, item.problem);
         notes << joinFirst(m_effects.patchTexts(item), u"\n"_s, maxNoticeLines) << PlanRollout::notesOf(item);

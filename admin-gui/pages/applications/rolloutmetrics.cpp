@@ -11,7 +11,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLocale>
-#include <QTextDocument>
 
 #include <algorithm>
 #include <cmath>
@@ -55,7 +54,7 @@ void plotRolloutMetric(TimePlot &plot, const MetricGate &metric, const QJsonArra
     const qint64 to = std::max(from + minute, series.samples.value(series.samples.size() - 1).atMs);
     plot.setContent({.series = {series}, .fromMs = from, .toMs = to, .maxGapMs = minute});
     plot.setNumbersWidth(plot.numbersWidth());
-    plot.setToolTip(Qt::convertFromPlainText(title + u'\n' + QString::fromUtf8(metric.query), Qt::WhiteSpaceNormal));
+    plot.setToolTip(title + u'\n' + QString::fromUtf8(metric.query));
 }
 
 } // namespace
