@@ -122,6 +122,7 @@ private Q_SLOTS:
     void namesTheInstancesThatNeedAttention();
     void doesNotEndALaterRollout();
     void refusesWhatARolloutCannotDo();
+    void keepsItsOptionsAfterACancelAndALostResponse();
     void countsDownFromTheChangeOfAHostNotFromItsHeartbeat();
     void listsEarlierRollouts();
     void showsARefusalWithoutARollout();
@@ -317,6 +318,29 @@ void RolloutsTest::refusesWhatARolloutCannotDo()
     review.child<QLineEdit>("steps").setText(u"1, 50%"_s);
     QVERIFY(review.send());
     QVERIFY(f.rest().get("/app/shop/rollout").body.simplified().contains(R"("config": { "z": 2.50, "a": 1 })"));
+}
+
+void RolloutsTest::keepsItsOptionsAfterACancelAndALostResponse()
+{
+    Fixture f;
+    QVERIFY(f.start());
+    f.rest().put("/app/shop/config?format=yaml", "max: 20\n");
+    f.putInstance("web1");
+    const RejectingProxy lossy(f.node.port(), {"POST /app/shop/rollout"}, {});
+    QVERIFY(f.connectThrough(lossy) && f.open());
+    f.edit("max: 20", "max: 20 # enough");
+    QVERIFY(f.clickSoon(u"rollOut"_s));
+    const PlanReview cancelled(f.window);
+    cancelled.child<QLineEdit>("steps").setText(u"50%,100%"_s);
+    cancelled.child<QSpinBox>("bake").setValue(3600);
+    cancelled.cancel();
+
+    QVERIFY(f.clickSoon(u"rollOut"_s) && PlanReview(f.window).send());
+    QCOMPARE(jsonOf(f.rest().get("/app/shop/rollout")).value("bake"_L1).toInt(), 3600);
+    QVERIFY(waitFor([&] { return f.client.isOnline() && click(f.window, u"Retry"_s); }));
+    const PlanReview retry(f.window);
+    QVERIFY(retry.child<QCheckBox>("rollsOut").isChecked());
+    QCOMPARE(retry.child<QLineEdit>("steps").text(), u"50%,100%"_s);
 }
 
 void RolloutsTest::countsDownFromTheChangeOfAHostNotFromItsHeartbeat()

@@ -40,6 +40,7 @@ DeliveryFields::DeliveryFields(const PlanDelivery &delivery, QWidget *parent)
     m_untested->setChecked(delivery.allowsUntested);
     m_emergency->setToolTip(tr("Only for administrators, and for those that the policy names."));
     createOptions();
+    setOptions(delivery.options);
     boxColumn(8, {boxRow(24, {m_rollsOut, m_untested, freeSpace, m_emergency}), m_options}, this);
     for (QCheckBox *box : {m_rollsOut, m_untested, m_emergency})
         connect(box, &QCheckBox::clicked, this, &DeliveryFields::toggled);
@@ -75,6 +76,22 @@ void DeliveryFields::createOptions()
     add(m_bake, u"bake"_s, tr("Bake time in seconds"), tr("How long the instances of a step must stay healthy."));
     add(m_timeout, u"timeout"_s, tr("Timeout in seconds"),
         tr("How long an instance may take to become healthy with the change."));
+}
+
+void DeliveryFields::setOptions(const ApiRequest::Query &options)
+{
+    for (const auto &[name, value] : options) {
+        if (name == "bake") {
+            m_bake->setValue(value.toInt());
+        } else if (name == "timeout") {
+            m_timeout->setValue(value.toInt());
+        } else if (name == "steps") {
+            m_steps->setText(QString::fromUtf8(value));
+        } else if (name == "label") {
+            addLabels({value});
+            m_label->setCurrentIndex(m_label->findData(value));
+        }
+    }
 }
 
 void DeliveryFields::setItems(const Plan &plan, const QList<PlanItem> &items)

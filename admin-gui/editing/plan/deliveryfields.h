@@ -33,6 +33,7 @@ Q_SIGNALS:
 
 private:
     void createOptions();
+    void setOptions(const ApiRequest::Query &options);
 
     QCheckBox *m_rollsOut;
     QCheckBox *m_untested;

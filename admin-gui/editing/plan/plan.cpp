@@ -155,6 +155,22 @@ void keepReason(PlanDialog &dialog, const PlanTarget &target)
     QObject::connect(&dialog, &QDialog::accepted, &dialog, [keep] { keep({}); });
 }
 
+/// Creates the dialog. If the last review of the window was about the same resources and was not sent, the dialog
+/// begins with its options for rollouts.
+PlanDialog *makeReviewDialog(const PlanTarget &target, Plan plan, QWidget &parent)
+{
+    const QString key = QString::number(qHashMulti(0, target.shown.title, plan.paths));
+    if (const QVariant kept = target.banners.property("unsentOptions").toHash().value(key); kept.isValid())
+        plan.delivery.options = kept.value<ApiRequest::Query>();
+    auto *dialog = new PlanDialog(target, std::move(plan), &parent);
+    BannerStack &banners = target.banners;
+    QObject::connect(dialog, &QDialog::finished, &banners, [dialog, &banners, key](int result) {
+        const QVariantHash unsent{{key, QVariant::fromValue(dialog->rolloutOptions())}};
+        banners.setProperty("unsentOptions", result == QDialog::Accepted ? QVariantHash() : unsent);
+    });
+    return dialog;
+}
+
 } // namespace
 
 QDialog &review(const PlanTarget &target, Plan plan, QWidget &parent)
@@ -168,7 +184,7 @@ QDialog &review(const PlanTarget &target, Plan plan, QWidget &parent)
         if (changed && guard)
             changed();
     };
-    auto *dialog = new PlanDialog(named, std::move(plan), &parent);
+    PlanDialog *dialog = makeReviewDialog(named, std::move(plan), parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     QObject::connect(
         dialog, &QDialog::finished, dialog,

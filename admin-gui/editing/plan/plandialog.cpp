@@ -218,6 +218,11 @@ void PlanDialog::redirectTyping()
     }
 }
 
+ApiRequest::Query PlanDialog::rolloutOptions() const
+{
+    return m_delivery->delivery().options;
+}
+
 QWidget &PlanDialog::typingTarget()
 {
     return m_reason->isHidden() ? static_cast<QWidget &>(*this) : *m_reason;

@@ -36,6 +36,7 @@ public:
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] const PlanRun &run() const { return m_run; }
     [[nodiscard]] QLineEdit &reasonField() const { return *m_reason; }
+    [[nodiscard]] ApiRequest::Query rolloutOptions() const; ///< Returns what the fields have now.
     [[nodiscard]] bool hasLeftCluster() const { return m_hasLeftCluster; }
 
     void reject() override; ///< Stops if changes are being sent; otherwise closes the dialog.

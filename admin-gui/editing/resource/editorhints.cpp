@@ -100,7 +100,7 @@ Banner EditorHints::failureBanner() const
                                                         : tr("Your changes were not saved"),
                                    failure.problem ? problemText(*failure.problem) : failure.reason);
     if (failure.kind == SendOutcome::Kind::Unreached)
-        banner.actions = {{tr("Retry"), [this] { m_session.save(); }, false}};
+        banner.actions = {{tr("Retry"), [this] { m_session.retry(); }, false}};
     return banner;
 }
 

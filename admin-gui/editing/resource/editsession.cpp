@@ -364,6 +364,7 @@ void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
     case Kind::Refused:
     case Kind::Unreached:
         m_state.failure = outcome;
+        m_state.wasRollout = item.isRollout;
         if (outcome.problem && !outcome.problem->pointer.isNull()) {
             m_document.json().showProblem(*outcome.problem);
             m_document.goToError();

@@ -47,6 +47,7 @@ public:
         bool isGone = false; ///< The resource does not exist.
         bool isEdited = false;
         bool isSaving = false;
+        bool wasRollout = false; ///< Whether `failure` is about the start of a rollout.
     };
 
     /// context: must outlive this object. document: becomes its parent. propose: only for schemas.
@@ -63,6 +64,7 @@ public:
 
     void rollOut(); ///< Like save(), but the review begins with a rollout chosen.
     void save(); ///< Checks the text, and opens the review.
+    void retry() { send(m_state.wasRollout); } ///< Opens the review again after State::failure.
     void discard(); ///< Restores the newest version that was read. The user can undo this.
     void merge();
     void showChanged(); ///< Shows what was changed elsewhere.
