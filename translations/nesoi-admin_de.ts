@@ -6761,6 +6761,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message>
+        <source>The node reports that some versions are missing.</source>
+        <translation>Der Knoten meldet, dass einige Versionen fehlen.</translation>
+    </message>
+    <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>Dieser Knoten ist zu alt, um geänderte Schlüssel und Rollouts aufzulisten.</translation>
     </message>

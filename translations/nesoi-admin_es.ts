@@ -6761,6 +6761,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message>
+        <source>The node reports that some versions are missing.</source>
+        <translation>El nodo indica que faltan algunas versiones.</translation>
+    </message>
+    <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>Este nodo es demasiado antiguo para listar claves cambiadas y despliegues.</translation>
     </message>

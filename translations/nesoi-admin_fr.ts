@@ -6761,6 +6761,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message>
+        <source>The node reports that some versions are missing.</source>
+        <translation>Le nœud signale que certaines versions manquent.</translation>
+    </message>
+    <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>Ce nœud est trop ancien pour lister les clés modifiées et les déploiements.</translation>
     </message>

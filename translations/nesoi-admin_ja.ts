@@ -6665,6 +6665,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message>
+        <source>The node reports that some versions are missing.</source>
+        <translation>ノードから一部のバージョンが欠落していると報告されています。</translation>
+    </message>
+    <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>このノードは古いため、変更されたキーとロールアウトを一覧表示できません。</translation>
     </message>

@@ -6761,6 +6761,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message>
+        <source>The node reports that some versions are missing.</source>
+        <translation>Noden rapporterar att vissa versioner saknas.</translation>
+    </message>
+    <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>Noden är för gammal för att lista ändrade nycklar och utrullningar.</translation>
     </message>

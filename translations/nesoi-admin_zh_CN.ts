@@ -6665,6 +6665,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         </translation>
     </message>
     <message>
+        <source>The node reports that some versions are missing.</source>
+        <translation>节点报告部分版本缺失。</translation>
+    </message>
+    <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>此节点版本过旧，无法列出更改的键和灰度发布。</translation>
     </message>

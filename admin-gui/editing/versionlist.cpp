@@ -214,13 +214,16 @@ QStringList VersionList::caveats() const
         caveats << tr("This node is too old to list changed keys and rollouts.");
     else if (const auto unknown = needsKeys ? std::ranges::count_if(all, lacksKeys) : 0)
         caveats << tr("The keys of %Ln change(s) are not fully known.", nullptr, static_cast<int>(unknown));
-    if (const auto gaps = std::ranges::count_if(all, &ShownVersion::followsGap))
+    const auto gaps = std::ranges::count_if(all, &ShownVersion::followsGap);
+    if (gaps > 0)
         caveats << tr("The history has %Ln gap(s): some versions are not kept.", nullptr, static_cast<int>(gaps));
     const auto isSilent = [](const MemberStatus &member) {
         return member.state == MemberStatus::State::Suspect || member.state == MemberStatus::State::Dead;
     };
     if (const auto silent = std::ranges::count_if(m_client.status().members, isSilent))
         caveats << tr("%Ln node(s) cannot be reached, and may have more changes.", nullptr, static_cast<int>(silent));
+    else if (gaps == 0 && !m_incompletePages.isEmpty())
+        caveats << tr("The node reports that some versions are missing.");
     return caveats;
 }
 
@@ -238,6 +241,7 @@ void VersionList::restart()
     m_isRead = false;
     m_gap.clear();
     m_fresh.clear();
+    m_incompletePages.clear();
     m_failure.clear();
     m_versions->clear();
     for (const auto &done : std::exchange(m_waiting, {}))
@@ -329,8 +333,12 @@ void VersionList::processPage(const QByteArray &before, const ApiResponse &respo
         m_isOldNode = !response.body.contains(R"("keys":)");
         m_fresh = page->last().etag;
     }
-    if (page)
+    if (page) {
+        m_incompletePages.remove(before);
+        if (response.lacksHistory)
+            m_incompletePages.insert(before);
         addPage(before, *page, response.hasNext);
+    }
     readOn();
 }
 

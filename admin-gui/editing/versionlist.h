@@ -7,6 +7,7 @@
 #include "models/filtermodel.h"
 #include "models/versionmodel.h"
 
+#include <QSet>
 #include <QTimer>
 #include <QTreeView>
 
@@ -89,6 +90,7 @@ private:
     QTimer m_poll; ///< Rollouts cause no events.
     VersionSearch m_search;
     QByteArray m_fresh{}; ///< The versions down to this one were just read again. Empty: no more need that.
+    QSet<QByteArray> m_incompletePages; ///< The `before` of each page in which the node has missed versions.
     QByteArray m_path{};
     bool m_isRead = false; ///< The first page has arrived.
     bool m_isRefreshing = false; ///< The request only keeps the rows up to date.

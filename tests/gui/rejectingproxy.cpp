@@ -39,8 +39,10 @@ void RejectingProxy::accept()
     }
 }
 
-QByteArray RejectingProxy::editResponse(const QByteArray &bytes) const
+QByteArray RejectingProxy::editResponse(QByteArray bytes) const
 {
+    if (!m_addedHeader.isEmpty() && bytes.startsWith("HTTP/1.1 200"))
+        bytes.insert(bytes.indexOf("\r\n"), QByteArray("\r\n" + m_addedHeader));
     static const QRegularExpression version(QStringLiteral(R"((?<="version": ")\d\.\d\.)"));
     return m_reportsOldRelease ? QString::fromLatin1(bytes).replace(version, QStringLiteral("0.1.")).toLatin1() : bytes;
 }

@@ -28,16 +28,19 @@ public:
     [[nodiscard]] QByteArrayList requests(QByteArrayView beginning) const;
     /// Makes the node claim to be of release 0.1.0.
     void reportOldRelease() { m_reportsOldRelease = true; }
+    /// Adds a header, such as "Name: value", to each response with the status 200. Empty: none.
+    void setAddedHeader(const QByteArray &header) { m_addedHeader = header; }
 
 private:
     void accept();
     void pass(QTcpSocket *client, QTcpSocket *node);
-    [[nodiscard]] QByteArray editResponse(const QByteArray &bytes) const;
+    [[nodiscard]] QByteArray editResponse(QByteArray bytes) const;
 
     const quint16 m_nodePort;
     const QByteArrayList m_rejected;
     const QByteArray m_status;
     bool m_reportsOldRelease = false;
+    QByteArray m_addedHeader;
     QByteArrayList m_requests;
     QTcpServer m_server;
 };

@@ -11,6 +11,7 @@
 #include "pages/compare/comparedialog.h"
 #include "pagewindow.h"
 #include "planreview.h"
+#include "rejectingproxy.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
@@ -117,6 +118,7 @@ private Q_SLOTS:
     void aSchemaIsRestored();
     void gapsAreNamed();
     void anUnreadHistoryIsNotCalledEmpty();
+    void versionsThatTheNodeMissesAreNamed();
     void aKeyIsFoundByAuthorAndTime();
     void aRolloutIsOneRowWithItsOutcome();
     void anEarlierTimeIsComparedWithNow();
@@ -432,6 +434,19 @@ void ChangesPageTest::anUnreadHistoryIsNotCalledEmpty()
     fixture.page->exportTo(file);
     QVERIFY(fixture.waitForBanner(file + u" could not be written"_s));
     QVERIFY(!QFile::exists(file));
+}
+
+void ChangesPageTest::versionsThatTheNodeMissesAreNamed()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    RejectingProxy proxy(fixture.node.port(), {});
+    proxy.setAddedHeader("Nesoi-History: incomplete");
+    QVERIFY(fixture.connectThrough(proxy));
+    QVERIFY(fixture.waitForLabel(u"summary"_s, u"some versions are missing"_s));
+    proxy.setAddedHeader({});
+    fixture.rest().put("/app/mail", applicationBody("mail"));
+    QTRY_VERIFY(!fixture.page->findChild<QLabel *>(u"summary"_s)->text().contains(u"missing"_s));
 }
 
 void ChangesPageTest::aKeyIsFoundByAuthorAndTime()

@@ -87,6 +87,7 @@ struct ApiResponse {
     NodeAddress node{}; ///< The node that received the request.
     bool hasNext = false; ///< The response is a page of a collection, and more pages follow.
     bool didWait = false; ///< The node supports the `Prefer: wait` of the request.
+    bool lacksHistory = false; ///< The header Nesoi-History: versions are missing.
     QByteArray warning{}; ///< The header Nesoi-Warning.
 
     [[nodiscard]] bool ok() const { return status >= 200 && status < 300; }

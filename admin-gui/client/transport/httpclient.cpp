@@ -228,6 +228,7 @@ void PendingRequest::finished()
     }
     response.etag = m_reply->rawHeader("ETag");
     response.warning = m_reply->rawHeader("Nesoi-Warning");
+    response.lacksHistory = m_reply->rawHeader("Nesoi-History") == "incomplete";
     response.didWait = m_reply->hasRawHeader("Preference-Applied");
     response.hasNext = m_reply->rawHeader("Link").contains("rel=\"next\"");
     response.body = std::move(m_body);
