@@ -5300,13 +5300,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Options: %1</source>
         <translation>Optionen: %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln instance(s) refused the stored configuration.</source>
-        <translation>
-            <numerusform>%Ln Instanz hat die gespeicherte Konfiguration abgelehnt.</numerusform>
-            <numerusform>%Ln Instanzen haben die gespeicherte Konfiguration abgelehnt.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Approve…</source>
         <translation>Genehmigen…</translation>

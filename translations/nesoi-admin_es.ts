@@ -5300,13 +5300,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Options: %1</source>
         <translation>Opciones: %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln instance(s) refused the stored configuration.</source>
-        <translation>
-            <numerusform>%Ln instancia rechazó la configuración guardada.</numerusform>
-            <numerusform>%Ln instancias rechazaron la configuración guardada.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Approve…</source>
         <translation>Aprobar…</translation>

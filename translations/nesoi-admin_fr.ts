@@ -5300,13 +5300,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Options: %1</source>
         <translation>Options&#xa0;: %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln instance(s) refused the stored configuration.</source>
-        <translation>
-            <numerusform>%Ln instance a refusé la configuration enregistrée.</numerusform>
-            <numerusform>%Ln instances ont refusé la configuration enregistrée.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Approve…</source>
         <translation>Approuver…</translation>

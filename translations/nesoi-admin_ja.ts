@@ -5227,12 +5227,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Options: %1</source>
         <translation>オプション: %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln instance(s) refused the stored configuration.</source>
-        <translation>
-            <numerusform>%Ln 個のインスタンスが保存済みの設定を拒否しました。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Approve…</source>
         <translation>承認…</translation>

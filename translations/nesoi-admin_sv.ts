@@ -5300,13 +5300,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Options: %1</source>
         <translation>Alternativ: %1</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln instance(s) refused the stored configuration.</source>
-        <translation>
-            <numerusform>%Ln instans avvisade den sparade konfigurationen.</numerusform>
-            <numerusform>%Ln instanser avvisade den sparade konfigurationen.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Approve…</source>
         <translation>Godkänn…</translation>

@@ -5227,12 +5227,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Options: %1</source>
         <translation>选项：%1</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln instance(s) refused the stored configuration.</source>
-        <translation>
-            <numerusform>%Ln 个实例拒绝了已保存的配置。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Approve…</source>
         <translation>批准…</translation>

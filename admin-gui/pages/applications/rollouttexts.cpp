@@ -6,6 +6,7 @@
 #include "editing/plan/planeffects.h"
 #include "models/agetext.h"
 #include "models/hostmodel.h"
+#include "models/statustexts.h"
 #include "pages/applications/rolloutview.h"
 
 #include <QLocale>
@@ -216,18 +217,12 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
     return texts;
 }
 
-QString storedRefusalsText(const ApplicationRow &application, const SortedTable<HostRow> &hosts)
+QString storedRefusalsText(const AttentionReport &status, const ResourcePath &application)
 {
-    int count = 0;
-    QString example;
-    for (const HostRow &host : hosts.rows()) {
-        const ApplicationUse *use = host.isExpired() ? nullptr : host.useOf(application.name);
-        if (use && use->refusedVersion == application.updatedAt && use->version < application.updatedAt && ++count == 1)
-            example = nameOfHostPath(host.path().text()) + u": "_s + instanceFailureText(use->cause, use->detail);
-    }
-    if (count == 0)
-        return {};
-    return RolloutView::tr("%Ln instance(s) refused the stored configuration.", nullptr, count) + u'\n' + example;
+    const auto refusal = std::ranges::find_if(status.entries, [&application](const AttentionEntry &entry) {
+        return entry.path == application.text() && entry.type == "version-refused";
+    });
+    return refusal == status.entries.end() ? QString() : StatusTexts::describe(*refusal).summary;
 }
 
 } // namespace nesoi

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "client/catalog/attentionreport.h"
 #include "client/catalog/catalogrows.h"
 #include "client/catalog/sortedtable.h"
 #include "pages/applications/rolloutwatch.h"
@@ -21,6 +22,6 @@ struct RolloutTexts {
 
 [[nodiscard]] RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTable<HostRow> &hosts);
 /// Says how many instances have refused the stored version of an application, and why. Empty if none has.
-[[nodiscard]] QString storedRefusalsText(const ApplicationRow &application, const SortedTable<HostRow> &hosts);
+[[nodiscard]] QString storedRefusalsText(const AttentionReport &status, const ResourcePath &application);
 
 } // namespace nesoi

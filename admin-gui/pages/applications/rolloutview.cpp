@@ -4,6 +4,7 @@
 #include "pages/applications/rolloutview.h"
 
 #include "client/catalog/catalog.h"
+#include "client/catalog/statuswatch.h"
 #include "client/jobs/applicationfile.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
@@ -166,10 +167,9 @@ void RolloutView::showApplication()
 void RolloutView::showState()
 {
     const RolloutWatch::Reading &reading = m_watch.reading();
-    const SortedTable<HostRow> &hosts = m_context.catalog.hosts();
-    RolloutTexts texts = rolloutTexts(reading, hosts);
+    RolloutTexts texts = rolloutTexts(reading, m_context.catalog.hosts());
     const QString refusals = m_editor.path()
-        ? storedRefusalsText({m_editor.path()->name().toByteArray(), m_now.updatedAt}, hosts)
+        ? storedRefusalsText(StatusWatch::of(m_context.client).report(), *m_editor.path())
         : QString();
     const bool hasChange = reading.rollout || reading.proposal;
     const bool isOnPresentVersion = hasChange
