@@ -20,7 +20,9 @@ HookModel::HookModel(const SortedTable<HookRow> &table, QObject *parent)
     //: Title of a column: the name of a web-hook.
     addColumn({QT_TR_NOOP("Web-hook"), [=](const HookRow &row) { return QString::fromLatin1(name(row)); }});
     //: Title of a column: the URL to which a web-hook's notifications are sent.
-    addColumn({QT_TR_NOOP("Endpoint"), [this](const HookRow &row) { return endpointText(row); }});
+    addColumn({QT_TR_NOOP("Endpoint"), [](const HookRow &row) {
+                   return QString::fromStdString(maskSecretsInText(row.endpoint.toStdString()));
+               }});
     //: Title of a column: the delivery state of a web-hook, such as "healthy" or "retrying".
     addColumn({.title = QT_TR_NOOP("State"),
                .text = statusText,
@@ -36,12 +38,6 @@ HookModel::HookModel(const SortedTable<HookRow> &table, QObject *parent)
     addAgeColumn(QT_TR_NOOP("Last delivery"), &HookRow::lastDelivery);
     setRole(PathRole, &HookRow::path);
     setRole(StateRole, [](const HookRow &row) { return static_cast<int>(stateOf(row)); });
-}
-
-QString HookModel::endpointText(const HookRow &row) const
-{
-    const std::string endpoint = row.endpoint.toStdString();
-    return QString::fromStdString(maskSecretsInText(endpoint));
 }
 
 HookModel::State HookModel::stateOf(const HookRow &row)

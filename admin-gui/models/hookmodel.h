@@ -32,7 +32,6 @@ public:
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
 
 private:
-    [[nodiscard]] QString endpointText(const HookRow &row) const;
     [[nodiscard]] static QString statusText(const HookRow &row);
     [[nodiscard]] static QString statusToolTip(const HookRow &row);
 };

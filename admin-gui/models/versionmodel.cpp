@@ -5,11 +5,9 @@
 
 #include "models/hostmodel.h"
 
-#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QLocale>
 
 #include <algorithm>
 
@@ -47,12 +45,6 @@ QString shownRolloutText(const ShownRollout &rollout)
         {u"stored"_s, VersionModel::tr("stored without a trial")},
     };
     return texts.value(rollout.state, VersionModel::tr("rollout, outcome unknown"));
-}
-
-QString versionClockText(const ShownVersion &version)
-{
-    const QDateTime time = QDateTime::fromMSecsSinceEpoch(version.updatedAt / 1000);
-    return QLocale().toString(time, QLocale::ShortFormat);
 }
 
 QString versionKeysText(const ShownVersion &version)
@@ -126,8 +118,8 @@ VersionModel::VersionModel(QObject *parent)
     const auto resource = [](const ShownVersion &row) {
         return QString::fromLatin1((row.rollout ? row.path.subject() : row.path).text());
     };
-    addColumn({QT_TR_NOOP("Time"), versionClockText, &ShownVersion::updatedAt,
-               [](const ShownVersion &row) { return timeText(row.updatedAt); }});
+    addColumn({QT_TR_NOOP("Time"), [](const ShownVersion &row) { return shortTimeText(row.updatedAt); },
+               &ShownVersion::updatedAt, [](const ShownVersion &row) { return timeText(row.updatedAt); }});
     addColumn({QT_TR_NOOP("Resource"), resource});
     addColumn({QT_TR_NOOP("Change"), changeText});
     //: Title of a column: who made a change.
@@ -138,7 +130,6 @@ VersionModel::VersionModel(QObject *parent)
     //: Title of a column: why a rollout has failed.
     addColumn({QT_TR_NOOP("Cause"), causeText});
     setRole(PathRole, [](const ShownVersion &row) { return row.path.text(); });
-    setRole(StateRole, [](const ShownVersion &row) { return static_cast<int>(row.kind); });
 }
 
 QString VersionModel::causeText(const ShownVersion &version)

@@ -59,7 +59,7 @@ struct ShownVersion : ChangeEvent {
 /// Parses the response to GET /history. Returns nothing if it is invalid.
 [[nodiscard]] std::optional<QList<ShownVersion>> parseVersions(const QByteArray &json);
 
-/// Versions of resources, the newest first. StateRole returns the ChangeEvent::Kind.
+/// Versions of resources, the newest first.
 class VersionModel : public RowModel<ShownVersion>
 {
     Q_OBJECT

@@ -33,7 +33,7 @@ struct CatalogCounts {
     qsizetype expiredHosts = 0;
     qsizetype hooks = 0;
     qsizetype failingHooks = 0; ///< HookRow::needsAttention()
-    qsizetype outOfServiceHosts = 0;
+    qsizetype outOfServiceHosts = 0; ///< A review updates its warnings when this changes.
 
     bool operator==(const CatalogCounts &) const = default;
 };
