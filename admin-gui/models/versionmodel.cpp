@@ -4,6 +4,7 @@
 #include "models/versionmodel.h"
 
 #include "models/hostmodel.h"
+#include "models/statustexts.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -71,7 +72,8 @@ std::optional<ShownVersion> parseVersion(const QJsonObject &object)
                         object["follows_gap"_L1].toBool(),
                         object["keys"_L1].toVariant().toStringList(),
                         object.contains("keys"_L1) && !object["keys_incomplete"_L1].toBool(),
-                        parseShownRollout(object["rollout"_L1])};
+                        parseShownRollout(object["rollout"_L1]),
+                        object["emergency"_L1].toBool()};
 }
 
 QString changeKindText(ChangeEvent::Kind kind)
@@ -147,7 +149,9 @@ QString VersionModel::changeText(const ShownVersion &version)
 {
     if (version.rollout)
         return shownRolloutText(*version.rollout);
-    const QString kind = changeKindText(version.kind);
+    QString kind = changeKindText(version.kind);
+    if (version.isEmergency)
+        kind += u" (%1)"_s.arg(StatusTexts::tr("emergency"));
     if (version.isOverwritten)
         //: %1: what happened to a resource, such as "changed". Another user changed it at the same time and won.
         return tr("%1, but overwritten").arg(kind);

@@ -41,6 +41,7 @@ struct ShownVersion : ChangeEvent {
     QStringList keys{}; ///< Those whose values have changed.
     bool hasAllKeys = false;
     std::optional<ShownRollout> rollout{}; ///< Nothing if the version is an ordinary change.
+    bool isEmergency = false; ///< The write has bypassed a policy.
 
     /// Returns the ETag of the text that a user wants back: this one, or the one that was deleted.
     [[nodiscard]] const QByteArray &restorable() const { return kind == Kind::Deleted ? replaces : etag; }

@@ -119,6 +119,7 @@ private Q_SLOTS:
     void gapsAreNamed();
     void anUnreadHistoryIsNotCalledEmpty();
     void versionsThatTheNodeMissesAreNamed();
+    void anEmergencyIsMarked();
     void aKeyIsFoundByAuthorAndTime();
     void aRolloutIsOneRowWithItsOutcome();
     void anEarlierTimeIsComparedWithNow();
@@ -447,6 +448,16 @@ void ChangesPageTest::versionsThatTheNodeMissesAreNamed()
     proxy.setAddedHeader({});
     fixture.rest().put("/app/mail", applicationBody("mail"));
     QTRY_VERIFY(!fixture.page->findChild<QLabel *>(u"summary"_s)->text().contains(u"missing"_s));
+}
+
+void ChangesPageTest::anEmergencyIsMarked()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    QCOMPARE(fixture.rest().put("/policies/prod", R"({"name": "prod", "covers": "/app/shop"})").status, 201);
+    const QByteArray headers = "Nesoi-Emergency: true\r\nNesoi-Reason: db3 is down\r\n";
+    QCOMPARE(fixture.rest().put("/app/shop", applicationBody("shop", "77"), headers).status, 200);
+    QTRY_COMPARE(fixture.cell(0, VersionModel::What), u"changed (emergency)"_s);
 }
 
 void ChangesPageTest::aKeyIsFoundByAuthorAndTime()

@@ -84,6 +84,8 @@ QByteArray toJsonLine(const ShownVersion &version)
                        {u"updated_at"_s, QString::fromLatin1(timeOf(version))}};
     if (version.isOverwritten)
         object[u"overwritten"_s] = true;
+    if (version.isEmergency)
+        object[u"emergency"_s] = true;
     if (version.followsGap)
         object[u"follows_gap"_s] = true;
     if (!version.reason.isEmpty())
@@ -95,6 +97,7 @@ QByteArray toTextLine(const ShownVersion &version)
 {
     return timeOf(version) + ' ' + eventName(version.kind).toLatin1() + ' ' + version.path.text() + " by "
         + (version.by.isEmpty() ? "?"_ba : version.by.toUtf8()) + (version.followsGap ? " (after a gap)" : "")
+        + (version.isEmergency ? " (emergency)" : "")
         + (version.reason.isEmpty() ? ""_ba : ": "_ba.append(version.reason.simplified().toUtf8()));
 }
 
