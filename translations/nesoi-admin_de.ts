@@ -4099,6 +4099,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Do not translate “nesoi run”.</extracomment>
         <translation>Wenn „nesoi run“ oder ein anderes Programm diesen Host schreibt, überschreibt der nächste Heartbeat die Änderung.</translation>
     </message>
+    <message>
+        <source>This ends the rollout that is running or waiting for this application.</source>
+        <translation>Damit endet der laufende oder wartende Rollout dieser Anwendung.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>

@@ -4099,6 +4099,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Do not translate “nesoi run”.</extracomment>
         <translation>If “nesoi run” or another program writes this host, its next heartbeat reverts the change.</translation>
     </message>
+    <message>
+        <source>This ends the rollout that is running or waiting for this application.</source>
+        <translation>This ends the rollout that is running or waiting for this application.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>

@@ -4099,6 +4099,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Do not translate “nesoi run”.</extracomment>
         <translation>Si «nesoi run» u otro programa escribe este host, su próximo latido revertirá el cambio.</translation>
     </message>
+    <message>
+        <source>This ends the rollout that is running or waiting for this application.</source>
+        <translation>Esto pone fin al despliegue en curso o en espera de esta aplicación.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>

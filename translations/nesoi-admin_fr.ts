@@ -4099,6 +4099,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Do not translate “nesoi run”.</extracomment>
         <translation>Si «&#xa0;nesoi run&#xa0;» ou un autre programme écrit cet hôte, son prochain heartbeat annulera la modification.</translation>
     </message>
+    <message>
+        <source>This ends the rollout that is running or waiting for this application.</source>
+        <translation>Cela met fin au déploiement en cours ou en attente de cette application.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>

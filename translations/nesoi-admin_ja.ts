@@ -4040,6 +4040,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Do not translate “nesoi run”.</extracomment>
         <translation>「nesoi run」などのプログラムがこのホストを書き込んでいる場合、次のハートビートで変更は元に戻ります。</translation>
     </message>
+    <message>
+        <source>This ends the rollout that is running or waiting for this application.</source>
+        <translation>このアプリケーションの実行中または待機中のロールアウトは終了します。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>

@@ -4099,6 +4099,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Do not translate “nesoi run”.</extracomment>
         <translation>Om ”nesoi run” eller ett annat program skriver den här värden, skrivs ändringen över vid nästa hjärtslag.</translation>
     </message>
+    <message>
+        <source>This ends the rollout that is running or waiting for this application.</source>
+        <translation>Detta avslutar applikationens pågående eller väntande utrullning.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>

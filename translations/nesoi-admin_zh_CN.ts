@@ -4040,6 +4040,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Do not translate “nesoi run”.</extracomment>
         <translation>如果此主机由“nesoi run”或其他程序写入，其下一次心跳会还原此更改。</translation>
     </message>
+    <message>
+        <source>This ends the rollout that is running or waiting for this application.</source>
+        <translation>这会结束此应用正在进行或等待中的灰度发布。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>

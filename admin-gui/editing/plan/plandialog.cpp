@@ -4,6 +4,7 @@
 #include "editing/plan/plandialog.h"
 
 #include "client/catalog/catalog.h"
+#include "client/catalog/statuswatch.h"
 #include "editing/plan/deliveryfields.h"
 #include "editing/plan/planmodel.h"
 #include "editing/plan/planrollout.h"
@@ -189,6 +190,7 @@ void PlanDialog::connectSignals()
     };
     connect(&m_target.catalog, &Catalog::countsChanged, this, updateEffects);
     connect(&m_target.catalog, &Catalog::progressChanged, this, updateEffects);
+    connect(&StatusWatch::of(m_target.client), &StatusWatch::changed, this, updateEffects);
     const auto leave = [this] {
         m_hasLeftCluster = true;
         if (isVisible())

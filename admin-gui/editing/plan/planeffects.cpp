@@ -4,6 +4,7 @@
 #include "editing/plan/planeffects.h"
 
 #include "client/catalog/catalog.h"
+#include "client/catalog/statuswatch.h"
 #include "client/jobs/resourcetexts.h"
 #include "config/configfile.h"
 #include "config/format.h"
@@ -106,6 +107,10 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
     for (const PlanItem &item : items) {
         if (changesApplication(item))
             m_instances.insert(item.path.name().toByteArray(), {});
+    }
+    for (const AttentionEntry &entry : StatusWatch::of(target.client).report().entries) {
+        if (!plan.request && (entry.type == "rollout-running" || entry.type == "rollout-waiting"))
+            m_rollingOut.insert(entry.path);
     }
     const SortedTable<HostRow> &hosts = target.catalog.hosts();
     for (qsizetype row = 0; row < hosts.size() && !m_instances.isEmpty(); ++row) {
@@ -237,6 +242,8 @@ QStringList PlanEffects::warningsOf(const PlanItem &item) const
     QStringList warnings = item.warnings;
     if (item.state != PlanItem::State::Ready)
         return warnings;
+    if (!item.isRollout && m_rollingOut.contains(item.path.text()))
+        warnings << tr("This ends the rollout that is running or waiting for this application.");
     if (hasPatches(item))
         warnings << patchWarnings(item);
     warnings << item.fileWarnings;

@@ -7,6 +7,7 @@
 #include "editing/plan/plan.h"
 
 #include <QCoreApplication>
+#include <QSet>
 
 namespace nesoi
 {
@@ -33,6 +34,7 @@ private:
     [[nodiscard]] QStringList affectedBy(const PlanItem &item) const;
 
     QHash<QByteArray, QList<HostRow>> m_instances; ///< By the name of their application.
+    QSet<QByteArray> m_rollingOut; ///< The paths of the applications whose rollout a plain write would end.
     std::function<bool(const HostRow &)> m_reaches;
     QString m_gap; ///< Why there may be other instances. Empty: all are known.
 };
