@@ -186,6 +186,11 @@ bool VersionList::isComplete() const
 
 QString VersionList::summary() const
 {
+    return (QStringList(countText()) + caveats()).join(u' ');
+}
+
+QString VersionList::countText() const
+{
     const int count = m_versions->rowCount();
     if (!m_failure.isEmpty())
         return tr("The history could not be read. %1").arg(m_failure);

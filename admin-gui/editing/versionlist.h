@@ -58,18 +58,19 @@ public:
     [[nodiscard]] QList<ShownVersion> selectedVersions() const; ///< Returns them in the order of the list.
     [[nodiscard]] bool isComplete() const; ///< Returns whether all versions in the time range were read.
     [[nodiscard]] bool isReading() const { return !isComplete() && m_request.isActive() && !m_isRefreshing; }
-    [[nodiscard]] QString summary() const; ///< Says how many changes are listed, or why they are not all.
+    [[nodiscard]] QString summary() const; ///< Says how many changes are listed, and what is missing.
     [[nodiscard]] QStringList caveats() const; ///< Says what is missing even if all versions were read.
 
 Q_SIGNALS:
     void selectionRead(); ///< The selection has changed, or the resource that is selected.
-    void summaryChanged(); ///< Or caveats().
+    void summaryChanged();
 
 protected:
     void showEvent(QShowEvent *event) override;
     [[nodiscard]] int sizeHintForColumn(int column) const override;
 
 private:
+    [[nodiscard]] QString countText() const;
     [[nodiscard]] bool isInScope(const ShownVersion &version) const;
     [[nodiscard]] bool isWanted(const ShownVersion &version) const;
     [[nodiscard]] bool needsOlder() const;

@@ -213,7 +213,7 @@ QList<ShownVersion> ChangesPage::selectedChanges() const
 
 void ChangesPage::showSummary()
 {
-    m_summary->setText((QStringList(m_versions->summary()) + m_versions->caveats()).join(u' '));
+    m_summary->setText(m_versions->summary());
     m_loadAll->setVisible(!m_versions->isComplete() && !m_versions->isReading());
 }
 
