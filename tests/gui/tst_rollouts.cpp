@@ -55,11 +55,15 @@ struct Fixture : PageWindow {
         showRollout();
         return hasStarted;
     }
-    [[nodiscard]] bool open()
+    void showShop()
     {
         page = new ApplicationsPage(context);
         show(page);
         page->select(u"/app/shop"_s);
+    }
+    [[nodiscard]] bool open()
+    {
+        showShop();
         return waitFor([this] { return editor().base().has_value(); });
     }
     [[nodiscard]] ResourceEditor &editor() const { return page->browser().editor(); }
@@ -121,6 +125,7 @@ private Q_SLOTS:
     void keepsPinsAndRollsOutThoseOfAnEarlierVersion();
     void namesTheInstancesThatNeedAttention();
     void doesNotEndALaterRollout();
+    void warnsThatASaveEndsARollout();
     void refusesWhatARolloutCannotDo();
     void keepsItsOptionsAfterACancelAndALostResponse();
     void countsDownFromTheChangeOfAHostNotFromItsHeartbeat();
@@ -132,6 +137,7 @@ private Q_SLOTS:
     void proposesASaveAndWithdrawsIt();
     void saysWhatTheTokenMayNotRead();
     void saysThatANodeIsTooOld();
+    void showsNoApplicationWithoutItsSchema();
     void proposesSavesAndDeletesASchema();
 };
 
@@ -280,6 +286,20 @@ void RolloutsTest::doesNotEndALaterRollout()
     promotion.child<QPushButton>("send").click();
     QVERIFY(f.waitForText(RolloutView::tr("This rollout has ended.")));
     QVERIFY(!promotion.canSend());
+}
+
+void RolloutsTest::warnsThatASaveEndsARollout()
+{
+    Fixture f;
+    QVERIFY(f.beginWithRollout("max: 30\n"));
+    f.edit("max: 20", "max: 20 # enough");
+    f.editor().save();
+    const PlanReview review(f.window);
+    const auto warns = [&review] { return review.text().contains(u"ends the rollout"_s); };
+    QVERIFY(waitFor(warns));
+    QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
+    QVERIFY(waitFor([&] { return !warns(); }));
+    review.cancel();
 }
 
 void RolloutsTest::refusesWhatARolloutCannotDo()
@@ -524,6 +544,19 @@ void RolloutsTest::saysThatANodeIsTooOld()
     const DocumentEditor &tabs = f.editor().views();
     QVERIFY(!tabs.isTabVisible(tabs.indexOf(f.page->findChild<DocumentEditor *>(u"schema"_s)->parentWidget())));
     QVERIFY(button(*f.page, u"save"_s)->isEnabled() && !button(*f.page, u"rollOut"_s)->isEnabled());
+}
+
+void RolloutsTest::showsNoApplicationWithoutItsSchema()
+{
+    Fixture f;
+    QVERIFY(f.start());
+    f.rest().put("/app/shop/config?format=yaml", "pin: 1234\n");
+    f.rest().put("/app/shop/schema", R"({"properties": {"pin": {"writeOnly": true}}})");
+    const RejectingProxy failing(f.node.port(), {"GET /app/shop/schema"}, "500 Internal Server Error");
+    QVERIFY(f.connectThrough(failing));
+    f.showShop();
+    QVERIFY(f.waitForText(u"could not be read"_s));
+    QVERIFY(!f.editor().base());
 }
 
 void RolloutsTest::proposesSavesAndDeletesASchema()

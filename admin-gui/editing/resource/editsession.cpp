@@ -56,10 +56,11 @@ EditSession::EditSession(PageContext &context, DocumentEditor &document, Propose
     connect(m_watch, &ResourceWatch::read, this,
             [this](const ResourceSnapshot &now) { afterSchema([this, now] { processVersion(now); }); });
     connect(m_watch, &ResourceWatch::gone, this, [this] { afterSchema([this] { resourceGone(); }); });
-    connect(m_watch, &ResourceWatch::failed, this, [this](const QString &reason) {
+    const auto showFailure = [this](const QString &reason) {
         m_state.readFailure = reason; // If the resource is already shown, the window says that it may be out of date.
         update();
-    });
+    };
+    connect(m_watch, &ResourceWatch::failed, this, showFailure);
     connect(m_partnerWatch, &ResourceWatch::read, this, [this](const ResourceSnapshot &now) { setPartner(now.text); });
     connect(m_partnerWatch, &ResourceWatch::gone, this, [this] { setPartner({}); });
     const auto endWaiting = [this] {
@@ -68,7 +69,12 @@ EditSession::EditSession(PageContext &context, DocumentEditor &document, Propose
     };
     connect(m_partnerWatch, &ResourceWatch::read, this, endWaiting);
     connect(m_partnerWatch, &ResourceWatch::gone, this, endWaiting);
-    connect(m_partnerWatch, &ResourceWatch::failed, this, endWaiting);
+    connect(m_partnerWatch, &ResourceWatch::failed, this, [=, this](const QString &reason, int status) {
+        if (status == 401 || status == 403) // This user will never get the schema.
+            endWaiting();
+        else if (m_afterSchema)
+            showFailure(reason);
+    });
     connect(this, &EditSession::read, this, &EditSession::readAuthor);
     connect(&document.json(), &JsonEditor::textChanged, this, &EditSession::textEdited);
     connect(&document, &DocumentEditor::typed, this, [this] {

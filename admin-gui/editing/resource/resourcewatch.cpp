@@ -57,7 +57,7 @@ void ResourceWatch::processResponse(const ApiResponse &response)
     }
     const std::optional<ResourceSnapshot> snapshot = response.ok() ? parseSnapshot(*m_path, response) : std::nullopt;
     if (!snapshot) {
-        Q_EMIT failed(response.reason());
+        Q_EMIT failed(response.reason(), response.status);
         return;
     }
     m_knownEtag = snapshot->etag;

@@ -32,7 +32,7 @@ Q_SIGNALS:
     void read(const nesoi::ResourceSnapshot &snapshot);
     void gone(); ///< Emitted if the resource does not exist (any more).
     /// Emitted if the resource could not be read. It is read again after the next reconnection.
-    void failed(const QString &reason);
+    void failed(const QString &reason, int status); ///< status: of the response, or 0.
 
 private:
     void changed(const ChangeEvent &event);
