@@ -289,12 +289,15 @@ void CompareDialogTest::differencesAreFiltered()
     QVERIFY(fixture.put("/app/mail", applicationBody("mail")));
     QVERIFY(fixture.put("/app/shop", applicationBody("shop")));
     QVERIFY(fixture.put("/srv/shop/web1", hostBody("web1")));
+    QVERIFY(fixture.put("/srv/shop/web1/maintenance", "{}"));
     QVERIFY(fixture.compare());
     QCOMPARE(fixture.rows().size(), 2);
     fixture.dialog->findChild<QCheckBox *>(u"hosts"_s)->click();
-    QCOMPARE(fixture.rows().size(), 3);
+    QCOMPARE(fixture.rows().size(), 4);
     fixture.dialog->findChild<QLineEdit *>(u"filter"_s)->setText(u"Shop"_s);
-    QCOMPARE(fixture.rows(), (QStringList{u"/app/shop: only in Staging"_s, u"/srv/shop/web1: only in Staging"_s}));
+    QCOMPARE(fixture.rows(),
+             (QStringList{u"/app/shop: only in Staging"_s, u"/srv/shop/web1: only in Staging"_s,
+                          u"/srv/shop/web1/maintenance: only in Staging"_s}));
     auto *kinds = fixture.dialog->findChild<QComboBox *>(u"kinds"_s);
     kinds->setCurrentText(u"only in Production"_s);
     QVERIFY(fixture.rows().isEmpty());

@@ -34,6 +34,13 @@ namespace
 
 constexpr int differenceRole = Qt::UserRole; ///< Index in ComparisonJob::differences().
 
+/// Returns whether this is the path of a host, or of the mark that takes one out of service.
+bool isAboutHost(const QByteArray &path)
+{
+    const auto record = ResourcePath::fromKnownRecordText(path);
+    return record && (record->kind() == ResourceKind::Host || record->kind() == ResourceKind::Maintenance);
+}
+
 } // namespace
 
 CompareDialog::CompareDialog(Sides sides, QWidget *parent)
@@ -158,8 +165,7 @@ void CompareDialog::showFailure(size_t side, const QString &reason)
 
 void CompareDialog::filter(const QString &path)
 {
-    const auto record = ResourcePath::fromKnownRecordText(path.toLatin1());
-    if (record && record->kind() == ResourcePath::Kind::Host)
+    if (isAboutHost(path.toLatin1()))
         m_hosts->setChecked(true);
     m_filter->setText(path);
 }
@@ -176,8 +182,7 @@ bool CompareDialog::isShown(const Difference &difference) const
     const auto kind = static_cast<Kind>(m_kinds->currentIndex());
     if (kind != Kind::All && kind != kindOf(difference))
         return false;
-    const auto path = ResourcePath::fromKnownRecordText(difference.path);
-    if (path && path->kind() == ResourcePath::Kind::Host && !m_hosts->isChecked())
+    if (!m_hosts->isChecked() && isAboutHost(difference.path))
         return false;
     return QString::fromUtf8(difference.path).contains(m_filter->text(), Qt::CaseInsensitive);
 }
