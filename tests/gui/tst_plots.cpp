@@ -188,6 +188,10 @@ void PlotsTest::unknownValuesAreGaps()
     QVERIFY(!sampleAt(phi, start + 30 * second).isKnown());
     QVERIFY(!sampleAt(phi, start - 1).isKnown());
     QVERIFY(!sampleAt(phi, start + 66 * second).isKnown()); // The last sample is too old to be valid at this time.
+
+    const QList<Sample> rare{{start, 1}, {start + 30 * second, 2}};
+    QVERIFY(sampleAt(rare, start + 20 * second, 60 * second).isKnown());
+    QVERIFY(!sampleAt(rare, start + 50 * second, 60 * second).isKnown());
 }
 
 void PlotsTest::unknownComparisonsAreGaps()

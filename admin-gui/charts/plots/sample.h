@@ -34,7 +34,8 @@ struct TimeSeries {
 /// If two samples are further apart, there is a gap between them. The console measures once a second.
 inline constexpr qint64 maxSampleGapMs = 5000;
 
-/// Returns the newest sample up to this time. If it is older than maxGapMs, returns a gap.
+/// Returns the newest sample up to this time. If it is older than maxGapMs, returns a gap. The last sample counts
+/// for at most maxSampleGapMs, because no line goes on from it.
 [[nodiscard]] Sample sampleAt(const QList<Sample> &samples, qint64 atMs, qint64 maxGapMs = maxSampleGapMs);
 
 } // namespace nesoi
