@@ -6,11 +6,14 @@
 #include "shell/look/symbol.h"
 #include "shell/look/systemscheme.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
+#include <QComboBox>
 #include <QDBusMessage>
 #include <QDBusVariant>
 #include <QDirIterator>
 #include <QProcess>
+#include <QScrollBar>
 #include <QSettings>
 #include <QSignalSpy>
 #include <QtTest>
@@ -51,6 +54,7 @@ private Q_SLOTS:
     void savesTheChoice();
     void followsTheSystemByDefault();
     void zoomAppliesToLabels();
+    void dropDownListsShowAllChoices();
     void drawsEverySymbol();
     void symbolsFollowTheTheme();
     void followsThePortal();
@@ -185,6 +189,20 @@ void LookTest::zoomAppliesToLabels()
     QCOMPARE(appearance.zoom(), Appearance::minZoom);
     appearance.setZoom(100);
     QTRY_COMPARE(title.sizeHint().height(), before);
+}
+
+void LookTest::dropDownListsShowAllChoices()
+{
+    const SystemScheme system(QDBusConnection(u"none"_s), false);
+    const Appearance appearance(*m_settings, system);
+    QComboBox box;
+    box.addItems({u"Any time"_s, u"Today"_s, u"Yesterday"_s, u"Last 7 days"_s, u"Time range"_s});
+    box.move(200, 200);
+    box.show();
+    box.showPopup();
+    const QAbstractItemView &list = *box.view();
+    QVERIFY(list.visualRect(box.model()->index(box.count() - 1, 0)).bottom() < list.viewport()->height());
+    QCOMPARE(list.verticalScrollBar()->maximum(), 0);
 }
 
 void LookTest::drawsEverySymbol()

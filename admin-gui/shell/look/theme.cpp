@@ -55,6 +55,7 @@ QLineEdit:focus, QPlainTextEdit:focus, QTextEdit:focus, QAbstractSpinBox:focus, 
 QLineEdit:disabled, QPlainTextEdit:disabled, QTextEdit:disabled { color: %disabled; background: %window;
     border-color: %border; }
 QLineEdit[invalid="true"], QPlainTextEdit[invalid="true"] { border-color: %bad; }
+QComboBox { combobox-popup: 0; }
 QComboBox::drop-down, QDateTimeEdit::drop-down { border: none; width: 22px; }
 QComboBox::down-arrow, QDateTimeEdit::down-arrow { image: url(:/shell/icons/chevron-%scheme.svg); width: 12px;
     height: 12px; }
