@@ -13,6 +13,7 @@
 #include "shell/look/label.h"
 
 #include <QClipboard>
+#include <QFontDatabase>
 #include <QGuiApplication>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -131,6 +132,7 @@ void SecretDetail::showValue(const QString &path, const ApiResponse &response)
     dialog->setHeading(path);
     auto *text = new QPlainTextEdit(value, dialog);
     text->setReadOnly(true);
+    text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont)); // Tells l from I.
     text->setAccessibleName(tr("Value"));
     text->setFocus();
     dialog->addContent({text});
