@@ -336,6 +336,8 @@ void TokensPageTest::rotatesWithAndWithoutAnOverlap()
         QVERIFY(dialog);
         takePicture(*dialog, u"token-rotate"_s);
         child<QSpinBox>(*dialog, u"overlap"_s).setValue(minutes);
+        if (minutes == 0)
+            QTest::keyClicks(dialog->focusWidget(), u"ticket 7"_s);
         QVERIFY(click(*dialog, u"send"_s));
         auto *secret = openDialog<QMessageBox>(*page);
         QVERIFY(secret && secret->informativeText().toLatin1() != previous);
@@ -344,7 +346,8 @@ void TokensPageTest::rotatesWithAndWithoutAnOverlap()
         QCOMPARE(statusWith(previous), 200);
         secret->close();
     }
-    QVERIFY(fixture.send({.path = "/tokens/ci/history"}).body.contains("overlap of 3600 s"));
+    const QByteArray history = fixture.send({.path = "/tokens/ci/history"}).body;
+    QVERIFY2(history.contains("overlap of 3600 s") && history.contains("ticket 7"), history.constData());
 }
 
 void TokensPageTest::deletesAToken()

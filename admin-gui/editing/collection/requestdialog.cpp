@@ -48,6 +48,11 @@ void RequestDialog::addField(QWidget *input, const QString &label, const QString
         input->setFocus();
 }
 
+void RequestDialog::focusReason()
+{
+    m_reason->setFocus();
+}
+
 void RequestDialog::showProblem(const QString &problem)
 {
     m_problem->setText(problem);

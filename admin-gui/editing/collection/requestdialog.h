@@ -22,6 +22,7 @@ public:
     RequestDialog(const PageContext &context, const QString &heading, QWidget *parent);
 
     void addField(QWidget *input, const QString &label, const QString &explanation);
+    void focusReason();
     void showProblem(const QString &problem); ///< problem: empty if there is none.
     [[nodiscard]] QString reason() const;
     /// After a success, closes the dialog and calls back.

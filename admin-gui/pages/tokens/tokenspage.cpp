@@ -159,10 +159,10 @@ void TokensPage::rotate()
     auto *overlap = named("overlap", new QSpinBox);
     overlap->setRange(0, 30 * 24 * 60);
     overlap->setValue(60);
-    overlap->selectAll();
     dialog->addField(overlap, tr("Overlap in minutes"),
                      tr("The token gets a new secret. The previous one stays valid for this time, so that its users "
                         "can switch. After a leak, enter 0."));
+    dialog->focusReason(); // The overlap would swallow the letters of a reason, and take its digits.
     QPushButton *send = dialog->addButton(u"send"_s);
     send->setText(tr("Rotate"));
     send->setDefault(true);
