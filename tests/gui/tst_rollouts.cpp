@@ -202,6 +202,7 @@ void RolloutsTest::abortsAndEditsTheChangeAgain()
     const PlanReview abort(f.window);
     abort.setReason(u"too early"_s);
     QVERIFY2(abort.text().contains(u"in batches"_s), qPrintable(abort.text()));
+    QVERIFY2(!abort.text().contains(u"will be changed"_s), qPrintable(abort.text()));
     takePicture(abort.dialog(), u"rollout-abort"_s);
     QVERIFY(abort.send());
     QVERIFY(f.waitForText(u"Aborted in step 1 of 1"_s));

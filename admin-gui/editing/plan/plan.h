@@ -120,7 +120,7 @@ struct Plan {
     QString reason{}; ///< What the field for the reason has at first.
     bool needsReason = false;
     bool isPromotion = false; ///< Its `request` changes the application, so a policy applies.
-    /// What an approval or a rejection does. Such a plan changes no resource, and needs no write permission.
+    /// What an approval, a rejection or an abort does. Such a plan changes no resource, and only the node checks it.
     QString verdict{};
     PlanDelivery delivery{}; ///< The choice with which the review begins. Plans with a `request` have no rollouts.
     /// Returns a request to send instead of PUT or DELETE, or why there is none. It needs its own condition. It is sent

@@ -73,7 +73,7 @@ Plan RolloutPlans::abort(const Rollout &rollout, const QByteArray &candidate, co
     plan.title = tr("Abort the rollout of %1").arg(QString::fromLatin1(rollout.candidate.path.name()));
     plan.button = tr("Abort Rollout");
     plan.reaches = [rollout](const HostRow &host) { return triesCandidate(host, rollout); };
-    plan.notes << tr("Only the instances that are trying the change are rolled back. The application stays as it is.");
+    plan.verdict = tr("Only the instances that are trying the change are rolled back. The application stays as it is.");
     if (rollout.maxUnavailable) // Compat(0.2.0): without it, all instances return at once.
         plan.notes << tr("Healthy instances are rolled back in batches, so that the service stays available.");
     return plan;
