@@ -4006,9 +4006,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
         <translation>Die Änderung wirkt sofort, ohne Rollout und Genehmigungen. Der Verlauf kennzeichnet sie als Notfall.</translation>
     </message>
-    <message>
-        <source>Rollouts among them: %L1.</source>
-        <translation>Davon als Rollout: %L1.</translation>
+    <message numerus="yes">
+        <source>%Ln of them will be rolled out.</source>
+        <translation>
+            <numerusform>%Ln davon wird ausgerollt.</numerusform>
+            <numerusform>%Ln davon werden ausgerollt.</numerusform>
+        </translation>
     </message>
     <message>
         <source>Reason (required)</source>
@@ -4889,7 +4892,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>%1 was created</source>
-        <extracomment>%1: name of a resource.</extracomment>
+        <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 wurde angelegt</translation>
     </message>
     <message>

@@ -4006,9 +4006,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
         <translation>La modification prend effet immédiatement, sans déploiement ni approbations. L’historique la signale comme une urgence.</translation>
     </message>
-    <message>
-        <source>Rollouts among them: %L1.</source>
-        <translation>Dont par déploiement&#xa0;: %L1.</translation>
+    <message numerus="yes">
+        <source>%Ln of them will be rolled out.</source>
+        <translation>
+            <numerusform>%Ln d’entre elles sera déployée.</numerusform>
+            <numerusform>%Ln d’entre elles seront déployées.</numerusform>
+        </translation>
     </message>
     <message>
         <source>Reason (required)</source>
@@ -4889,7 +4892,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>%1 was created</source>
-        <extracomment>%1: name of a resource.</extracomment>
+        <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 a été créé</translation>
     </message>
     <message>

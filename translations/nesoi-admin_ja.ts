@@ -3950,9 +3950,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
         <translation>変更はロールアウトや承認なしで直ちに反映され、履歴に緊急として記録されます。</translation>
     </message>
-    <message>
-        <source>Rollouts among them: %L1.</source>
-        <translation>うちロールアウト: %L1 件。</translation>
+    <message numerus="yes">
+        <source>%Ln of them will be rolled out.</source>
+        <translation>
+            <numerusform>そのうち %Ln 件をロールアウトします。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Reason (required)</source>
@@ -4817,7 +4819,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>%1 was created</source>
-        <extracomment>%1: name of a resource.</extracomment>
+        <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 を作成しました</translation>
     </message>
     <message>

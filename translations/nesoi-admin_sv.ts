@@ -4006,9 +4006,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
         <translation>Ändringen gäller direkt, utan utrullning eller godkännanden. Historiken markerar den som ett nödfall.</translation>
     </message>
-    <message>
-        <source>Rollouts among them: %L1.</source>
-        <translation>Varav genom utrullning: %L1.</translation>
+    <message numerus="yes">
+        <source>%Ln of them will be rolled out.</source>
+        <translation>
+            <numerusform>%Ln av dem rullas ut.</numerusform>
+            <numerusform>%Ln av dem rullas ut.</numerusform>
+        </translation>
     </message>
     <message>
         <source>Reason (required)</source>
@@ -4889,7 +4892,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>%1 was created</source>
-        <extracomment>%1: name of a resource.</extracomment>
+        <extracomment>%1: path of a resource.</extracomment>
         <translation>%1 skapades</translation>
     </message>
     <message>

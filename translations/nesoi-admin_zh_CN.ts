@@ -3950,9 +3950,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change takes effect at once, without a rollout or approvals. The history marks it as an emergency.</source>
         <translation>更改将立即生效，不经灰度发布或批准。历史记录会将其标记为紧急更改。</translation>
     </message>
-    <message>
-        <source>Rollouts among them: %L1.</source>
-        <translation>其中灰度发布：%L1 个。</translation>
+    <message numerus="yes">
+        <source>%Ln of them will be rolled out.</source>
+        <translation>
+            <numerusform>其中 %Ln 个将灰度发布。</numerusform>
+        </translation>
     </message>
     <message>
         <source>Reason (required)</source>
@@ -4817,7 +4819,7 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
     <message>
         <source>%1 was created</source>
-        <extracomment>%1: name of a resource.</extracomment>
+        <extracomment>%1: path of a resource.</extracomment>
         <translation>已创建 %1</translation>
     </message>
     <message>

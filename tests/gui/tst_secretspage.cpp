@@ -98,6 +98,7 @@ void SecretsPageTest::continuesARotationAndGoesBack()
     const PlanReview review(f.window());
     takePicture(review.dialog(), u"secret-review"_s);
     QVERIFY(click(review.dialog(), u"untested"_s) && waitFor([&] { return review.canSend(); }));
+    QVERIFY2(review.text().contains(u"2 of them will be rolled out."_s), qPrintable(review.text()));
     QVERIFY(review.toggle(u"/app/bank"_s) && review.send());
     QTRY_COMPARE(f.column("secretUses", 2), (QStringList{u"older version"_s, u"latest version"_s}));
     QCOMPARE(f.read("/app/shop/config").body, "password: nesoi-secret(db) # kept\n"_ba);

@@ -350,7 +350,7 @@ void TypingTest::textDoesNotCancelACreation()
     type(sentence);
     QVERIFY(dialog && dialog->isVisible());
     f.node(0).signal(SIGCONT);
-    QVERIFY(waitFor([&] { return f.isBannerShown(u"till was created"_s); }));
+    QVERIFY(waitFor([&] { return f.isBannerShown(u"/app/till was created"_s); }));
 }
 
 void TypingTest::textDoesNotDiscardChanges()

@@ -371,7 +371,7 @@ QString PlanDialog::summary() const
     else if (const int deleted = count(isToDelete))
         texts << tr("%Ln of them will be deleted.", nullptr, deleted);
     if (const int rollouts = count(isToRollOut); rollouts > 0 && m_run.items().size() > 1)
-        texts << tr("Rollouts among them: %L1.").arg(rollouts);
+        texts << tr("%Ln of them will be rolled out.", nullptr, rollouts);
     if (const int blocked = count(isBlocked); blocked > 0 && m_run.items().size() > 1)
         texts << tr("%Ln cannot be changed: the list says why.", nullptr, blocked);
     const auto isUnchanged = [this](const PlanItem &item) {

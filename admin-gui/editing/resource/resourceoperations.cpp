@@ -108,8 +108,8 @@ CreateDialog &ResourceOperations::openCreateDialog(const ResourcePath &collectio
     connect(dialog, &CreateDialog::created, this, [this](const ResourcePath &path, const SendOutcome &outcome) {
         const Plan undo = undoPlan({{.path = path, .existed = false, .text = outcome.now.text}});
         reportWarnings(PlanTarget::of(m_context), outcome.warnings);
-        //: %1: name of a resource.
-        offerUndo(PlanTarget::of(m_context), tr("%1 was created").arg(nameOf(path)), undo);
+        //: %1: path of a resource.
+        offerUndo(PlanTarget::of(m_context), tr("%1 was created").arg(QString::fromLatin1(path.text())), undo);
         Q_EMIT created(path);
     });
     dialog->open();
