@@ -864,7 +864,11 @@ void TestGossipNode::aRestoredBackupIsNotTakenForItsFormerProcess()
     cluster.start(1);
     cluster.run(30'000); // Its heartbeat passes that of the former process.
     cluster.isCut = [](size_t, size_t) { return false; };
-    const auto startOf = [&](size_t seenBy) { return cluster.gossip(seenBy).members(cluster.now)[1].startedAtMs; };
+    const auto startOf = [&](size_t seenBy) {
+        const std::vector<Member> members = cluster.gossip(seenBy).members(cluster.now);
+        const auto restored = std::ranges::find(members, idOf(1), &Member::id);
+        return restored == members.end() ? -1 : restored->startedAtMs;
+    };
     QVERIFY(cluster.runUntil(10'000, [&] { return startOf(0) == startOf(1); }));
 }
 
