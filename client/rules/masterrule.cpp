@@ -80,6 +80,8 @@ void MasterRule::observe(const std::vector<Host> &hosts, Time sentAt, Time now)
         }
     }
     if (!isListed) {
+        if (isMaster()) // Otherwise it could register again and win before a busy standby has noticed.
+            holdBack(now);
         resign("Its host was deleted, replaced or taken out of service, or has expired.");
         return;
     }

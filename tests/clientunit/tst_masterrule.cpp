@@ -201,6 +201,18 @@ private Q_SLOTS:
         QCOMPARE(b.state(), State::Standby);
     }
 
+    void masterWhoseHostWasDeletedLeavesTheRoleToOthersForAWhile()
+    {
+        Voter b;
+        b.win();
+        b.rule.observe({}, b.now, b.now);
+        b.see();
+        QCOMPARE(b.state(), State::Standby);
+        b.wait(MasterRule::recoveryTime);
+        b.see();
+        QCOMPARE(b.state(), State::Candidate);
+    }
+
     void masterResignsIfAnotherInstanceHasItsName()
     {
         Voter b;
