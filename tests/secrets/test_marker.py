@@ -143,9 +143,12 @@ class Marker(SecretsTest):
                 ("get", SHOP), ("get", f"{SHOP}/config"), ("get", HOST),
                 ("history", "/app", "--diff", "--show-secrets"), ("render", "template"), ("members",), ("whoami",),
                 ("secret list",), ("secret list", "db"), ("secret list", SHOP), ("secret keys",), ("secret reencrypt",),
-                ("policy list",), ("policy show", "prod"), ("token list",)):
+                ("policy list",), ("policy show", "prod"), ("token list",), ("rollouts",),
+                ("history", "/app", "--key", "url")):
             self.command(name, *arguments)
             self.command(name, *arguments, "--json")
+        for options in (), ("--json",):
+            self.command("status", *options, code=None)  # On a busy machine, a node or a backup can be late.
         for name, *arguments in (
                 ("disable", HOST), ("enable", HOST), ("policy delete", "prod"),
                 ("token create", "ci", "--allow", "/secrets=store"), ("token rotate", "ci"), ("token revoke", "ci"),
@@ -229,7 +232,7 @@ class Marker(SecretsTest):
         """A route counts as used once it has responded with success."""
         names = {"app": "shop", "srv": "shop", "secrets": "db", "tokens": "oncall", "policies": "prod"}
         queries = {"/search": ["?q=postgres", f"?q={MARKER[:8]}"], "/secret-values": [
-            f"?pin=db:{self.node.get('/secrets/db')['latest']}"]}
+            f"?pin=db:{self.node.get('/secrets/db')['latest']}"], "/history": ["", "?keys=true&rollouts=true"]}
         for route in sorted(path for method, path in ROUTES if method == "GET" and path != "/events"):
             path = route.replace("{name}", names.get(route.split("/")[1], "")).format(
                 host="web1", hook="mine", version="{}", path="{}")
@@ -258,8 +261,10 @@ class Marker(SecretsTest):
             self.used_routes.add((method, route))
         return response
 
-    def command(self, name: str, *arguments: object, text: str = "", code: int = 0) -> str:
-        output = self.expect(code, *name.split(), *arguments, text=text)
+    def command(self, name: str, *arguments: object, text: str = "", code: int | None = 0) -> str:
+        """code: with None, each exit code is accepted."""
+        words = *name.split(), *arguments
+        output = self.attempt(*words).stdout if code is None else self.expect(code, *words, text=text)
         self.assertFalse(has_marker(output.encode()), f"{name} {arguments}\n{output}")
         self.used_commands.add(name)
         return output
