@@ -19,6 +19,10 @@ nesoi_tests(console-tests nesoi-console-test-support nesoi-translations)
 target_compile_definitions(console-tests PRIVATE NESOI_ADMIN="$<TARGET_FILE:nesoi-admin>")
 target_compile_definitions(console-tests PRIVATE NESOI_RELEASE_FILES="${CMAKE_CURRENT_SOURCE_DIR}/releases")
 add_dependencies(console-tests nesoi-admin)
+if(NESOI_SANITIZE)
+    # It reads thousands of versions. A node does that with low priority, which takes minutes beside other such tests.
+    set_tests_properties(tst_changespage PROPERTIES RUN_SERIAL ON)
+endif()
 
 # Creates the pictures for scripts/screenshots.
 add_executable(nesoi-screenshots screenshots/democluster.cpp screenshots/main.cpp)
