@@ -65,7 +65,7 @@ bool PlanRollout::isPossible(const Plan &plan, const PlanItem &item)
 
 QString PlanRollout::problemOf(const PlanItem &item, const PlanDelivery &delivery, bool mayHaveInstances)
 {
-    const QString needsEmergency = item.policy && !delivery.isEmergency
+    QString needsEmergency = item.policy && !delivery.isEmergency
         ? tr("The policy “%1” allows this only in an emergency.").arg(QString::fromUtf8(item.policy->name))
         : QString();
     if (!item.isRollout)
