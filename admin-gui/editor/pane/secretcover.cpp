@@ -81,7 +81,8 @@ void SecretCover::coverLine(qsizetype offset, QByteArrayView line, QByteArrayVie
     const auto fill = [&](qsizetype begin, qsizetype end) {
         const auto isSyntax = [](char c) { return QByteArrayView(" \r,{}[]").contains(c); };
         if (!std::ranges::all_of(line.sliced(begin, end - begin), isSyntax))
-            m_pane.SendScintilla(QsciScintillaBase::SCI_INDICATORFILLRANGE, int(offset + begin), int(end - begin));
+            m_pane.SendScintilla(QsciScintillaBase::SCI_INDICATORFILLRANGE, quintptr(offset + begin),
+                                 long(end - begin));
     };
     const QByteArrayView mask(secretMask);
     const QByteArrayList parts = masked.toByteArray().replace(mask, "\n").split('\n');
