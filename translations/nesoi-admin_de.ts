@@ -2444,6 +2444,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>All receivers accept their notifications.</source>
         <translation>Alle Empfänger nehmen ihre Benachrichtigungen an.</translation>
     </message>
+    <message>
+        <source>No web-hook is known to be failing</source>
+        <translation>Es ist kein fehlschlagender Web-Hook bekannt</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>

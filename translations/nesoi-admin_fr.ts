@@ -2444,6 +2444,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>All receivers accept their notifications.</source>
         <translation>Tous les destinataires acceptent leurs notifications.</translation>
     </message>
+    <message>
+        <source>No web-hook is known to be failing</source>
+        <translation>Aucun web-hook en échec n’est connu</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>

@@ -2424,6 +2424,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>All receivers accept their notifications.</source>
         <translation>すべての受信側が通知を受け取っています。</translation>
     </message>
+    <message>
+        <source>No web-hook is known to be failing</source>
+        <translation>失敗している Web フックは確認されていません</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>

@@ -2424,6 +2424,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>All receivers accept their notifications.</source>
         <translation>所有接收方都接收了通知。</translation>
     </message>
+    <message>
+        <source>No web-hook is known to be failing</source>
+        <translation>没有已知失败的网络钩子</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HookModel</name>

@@ -84,6 +84,7 @@ struct Fixture : PageWindow {
     [[nodiscard]] QTreeView &view() const { return page->browser().list().view(); }
     [[nodiscard]] QLineEdit &filter() const { return *page->findChild<QLineEdit *>(u"hookFilter"_s); }
     [[nodiscard]] QString label(const QString &name) const { return page->findChild<QLabel *>(name)->text(); }
+    [[nodiscard]] QString noticeTitle() const { return page->list().findChild<QLabel *>(u"title"_s)->text(); }
     [[nodiscard]] QStringList column(int column) const
     {
         QStringList texts;
@@ -252,7 +253,7 @@ void HooksPageTest::filtersFailingHooks()
     QVERIFY(f.begin({"/app/dm good"}));
     QVERIFY(click(f.window, u"hookFailing"_s));
     QVERIFY(f.names().isEmpty());
-    QVERIFY(f.page->findChild<QLabel *>(u"title"_s));
+    QTRY_COMPARE(f.noticeTitle(), u"No web-hook is failing"_s);
     // There is no web-hook with problems, so there is no need to create one.
     QVERIFY(!button(f.window, u"hookCreateFirst"_s));
     takePicture(f.window, u"hooks-none-in-trouble"_s);
@@ -261,6 +262,14 @@ void HooksPageTest::filtersFailingHooks()
     QVERIFY(waitFor([&] { return f.names() == QStringList{u"bad"_s}; }));
     QTRY_COMPARE(button(f.window, u"hookFailing"_s)->text(), u"Failing (1)"_s);
     takePicture(f.window, u"hooks-in-trouble"_s);
+    // A test is not repeated, so one failure is enough.
+    QVERIFY(f.receiver.answer("/ok/good", 500));
+    f.rest().post("/app/dm/web-hooks/good/test", {});
+    QTRY_COMPARE(f.names(), (QStringList{u"bad"_s, u"good"_s}));
+    QCOMPARE(button(f.window, u"hookFailing"_s)->text(), u"Failing (2)"_s);
+    QVERIFY(f.receiver.answer("/ok/good", 200));
+    f.change("dm");
+    QTRY_COMPARE(f.names(), QStringList{u"bad"_s});
     QTest::mouseClick(button(f.window, u"hookAll"_s), Qt::LeftButton);
     QCOMPARE(f.names(), (QStringList{u"bad"_s, u"good"_s}));
 }
@@ -284,14 +293,18 @@ void HooksPageTest::explainsFailingHooksAtOnce()
         hooks.put(row);
     }
     f.page->select(u"/app/shop/web-hooks/bad"_s);
-    QVERIFY(click(f.window, u"hookFailing"_s));
-    QCOMPARE(f.names(), (QStringList{u"bad"_s, u"worse"_s}));
+    QCOMPARE(f.names(), (QStringList{u"good"_s, u"bad"_s, u"worse"_s}));
     QCOMPARE(f.label(u"deliveriesTitle"_s), u"Failing"_s);
     QVERIFY(f.label(u"deliveriesState"_s).contains(u"could not reach the receiver"_s));
     QVERIFY(f.label(u"deliveriesAdvice"_s).contains(u"port"_s));
     takePicture(f.window, u"hooks-failing"_s);
     QTest::keyClick(&f.view(), Qt::Key_Down);
     QCOMPARE(f.page->browser().editor().path()->text(), "/srv/db/web-hooks/worse"_ba);
+    // Only the status says which web-hooks are failing, and it is outdated.
+    QVERIFY(click(f.window, u"hookFailing"_s));
+    QVERIFY(f.names().isEmpty());
+    QTRY_COMPARE(f.noticeTitle(), u"No web-hook is known to be failing"_s);
+    takePicture(f.window, u"hooks-trouble-unknown"_s);
     QTest::keyClick(button(f.window, u"hookAll"_s), Qt::Key_Space);
     QCOMPARE(f.names().size(), 3);
     f.page->select(u"/app/dm/web-hooks"_s); // Shows all web-hooks of a resource, not only failing ones.

@@ -148,7 +148,6 @@ void Catalog::updateCounts()
         counts.outOfServiceHosts += service.outOfService;
     }
     counts.hooks = hooks().size();
-    counts.failingHooks = std::ranges::count_if(hooks().rows(), &HookRow::needsAttention);
     const CatalogProgress progress{counts.applications + counts.hosts + counts.hooks,
                                    std::ranges::all_of(m_parts, [](const CatalogPart *p) { return p->isComplete(); })};
     if (std::exchange(m_counts, counts) != counts)

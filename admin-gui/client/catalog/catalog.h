@@ -32,7 +32,6 @@ struct CatalogCounts {
     qsizetype hosts = 0;
     qsizetype expiredHosts = 0;
     qsizetype hooks = 0;
-    qsizetype failingHooks = 0; ///< HookRow::needsAttention()
     qsizetype outOfServiceHosts = 0; ///< A review updates its warnings when this changes.
 
     bool operator==(const CatalogCounts &) const = default;

@@ -96,8 +96,6 @@ struct HookRow {
 
     [[nodiscard]] QByteArrayView key() const { return path; }
     [[nodiscard]] ResourcePath resourcePath() const { return *ResourcePath::fromKnownRecordText(path); }
-    /// Returns whether the user has to do something: nodes have given up, or the last three attempts have failed.
-    [[nodiscard]] bool needsAttention() const { return isFailing || failures >= 3; }
     bool operator==(const HookRow &) const = default;
 };
 

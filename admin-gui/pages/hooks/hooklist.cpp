@@ -5,9 +5,11 @@
 
 #include "charts/membertexts.h"
 #include "client/catalog/catalog.h"
+#include "client/catalog/statuswatch.h"
 #include "client/transport/clusterclient.h"
 #include "models/filtermodel.h"
 #include "models/hookmodel.h"
+#include "models/statustexts.h"
 #include "pages/hooks/hookdelegate.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
@@ -18,6 +20,8 @@
 #include <QLocale>
 #include <QToolButton>
 #include <QTreeView>
+
+#include <utility>
 
 namespace nesoi
 {
@@ -51,6 +55,7 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
 HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, HookModel *model, QWidget *parent)
     : ResourceList(client, catalog, *model, symbol(u"webhooks"_s), u"hook"_s, parent)
     , m_catalog(catalog)
+    , m_status(StatusWatch::of(client))
     , m_hooks(*model)
     , m_all(choice("hookAll", this))
     , m_failing(choice("hookFailing", this))
@@ -77,8 +82,9 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     for (QToolButton *button : {m_all, m_failing})
         connect(button, &QToolButton::toggled, this, &HookList::setCondition);
     connect(m_subjectButton, &QToolButton::clicked, this, &HookList::removeSubject);
-    connect(&catalog, &Catalog::countsChanged, this, &HookList::showCounts);
+    connect(&m_status, &StatusWatch::changed, this, &HookList::followStatus);
     keepTranslated(*this, [this] { retranslateFilterButtons(); });
+    followStatus();
     retranslate();
 }
 
@@ -137,18 +143,33 @@ void HookList::setCondition()
         condition = [this, prefix = m_subject ? m_subject->hooks().text() + '/' : QByteArray(),
                      onlyFailing = m_failing->isChecked()](int row) {
             const HookRow &hook = m_catalog.hooks().at(row);
-            return hook.path.startsWith(prefix) && (!onlyFailing || hook.needsAttention());
+            return hook.path.startsWith(prefix) && (!onlyFailing || m_failingPaths.contains(hook.path));
         };
     }
     rows().setCondition(condition);
     showState();
 }
 
+void HookList::followStatus()
+{
+    QSet<QByteArray> paths;
+    for (const AttentionEntry &entry : m_status.report().entries) {
+        if (entry.type == "web-hook-failing")
+            paths.insert(entry.path);
+    }
+    const bool hasChanged = std::exchange(m_failingPaths, paths) != paths;
+    showCounts();
+    if (hasChanged && m_failing->isChecked())
+        setCondition();
+    else
+        showState();
+}
+
 // ---- Texts
 
 void HookList::showCounts()
 {
-    const qsizetype failing = m_catalog.counts().failingHooks;
+    const qsizetype failing = m_failingPaths.size();
     //: Filter: web-hooks whose last deliveries have failed. %1: their number.
     m_failing->setText(failing == 0 ? tr("Failing") : tr("Failing (%1)").arg(QLocale().toString(failing)));
 }
@@ -169,7 +190,9 @@ ResourceList::Texts HookList::texts() const
         .offline = tr("Web-hooks appear as soon as a node can be reached."),
         .scope = "/web-hooks",
     };
-    if (m_failing->isChecked())
+    if (const QString doubt = StatusTexts::caveat(m_status.report()); m_failing->isChecked() && !doubt.isEmpty())
+        texts.noneMatching = {tr("No web-hook is known to be failing"), doubt, false};
+    else if (m_failing->isChecked())
         texts.noneMatching = {tr("No web-hook is failing"), tr("All receivers accept their notifications."), false};
     else if (m_subject)
         texts.noneMatching = {tr("No web-hook watches %1").arg(shown(*m_subject)),

@@ -5,6 +5,8 @@
 
 #include "editing/resource/resourcelist.h"
 
+#include <QSet>
+
 class QToolButton;
 
 namespace nesoi
@@ -12,6 +14,7 @@ namespace nesoi
 
 class Drafts;
 class HookModel;
+class StatusWatch;
 
 /// Lists the web-hooks of all resources, or of one, with their states. It can be limited to those that are failing.
 class HookList : public ResourceList
@@ -40,11 +43,14 @@ private:
     void createFilterButtons();
     void removeSubject();
     void setCondition();
+    void followStatus();
     void showCounts();
     void retranslateFilterButtons();
 
     const Catalog &m_catalog;
+    const StatusWatch &m_status;
     HookModel &m_hooks;
+    QSet<QByteArray> m_failingPaths; ///< As the status names them.
     std::optional<ResourcePath> m_subject;
     QToolButton *m_all;
     QToolButton *m_failing; ///< Shows only web-hooks that are failing.
