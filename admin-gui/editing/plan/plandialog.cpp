@@ -190,7 +190,10 @@ void PlanDialog::connectSignals()
     };
     connect(&m_target.catalog, &Catalog::countsChanged, this, updateEffects);
     connect(&m_target.catalog, &Catalog::progressChanged, this, updateEffects);
-    connect(&StatusWatch::of(m_target.client), &StatusWatch::changed, this, updateEffects);
+    connect(&StatusWatch::of(m_target.client), &StatusWatch::changed, this, [this] {
+        if (m_phase == Phase::Reviewing && isVisible() && m_effects.updateRollouts(m_target, m_run.plan()))
+            updateTexts();
+    });
     const auto leave = [this] {
         m_hasLeftCluster = true;
         if (isVisible())

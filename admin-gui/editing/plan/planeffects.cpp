@@ -18,6 +18,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace nesoi
 {
@@ -108,10 +109,7 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
         if (changesApplication(item))
             m_instances.insert(item.path.name().toByteArray(), {});
     }
-    for (const AttentionEntry &entry : StatusWatch::of(target.client).report().entries) {
-        if (!plan.request && (entry.type == "rollout-running" || entry.type == "rollout-waiting"))
-            m_rollingOut.insert(entry.path);
-    }
+    updateRollouts(target, plan);
     const SortedTable<HostRow> &hosts = target.catalog.hosts();
     for (qsizetype row = 0; row < hosts.size() && !m_instances.isEmpty(); ++row) {
         for (const ApplicationUse &use : hosts.at(row).uses) {
@@ -124,6 +122,16 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
             "Your token does not have permission to read all hosts, so it is not known which instances are affected.");
     else if (!target.catalog.progress().isComplete)
         m_gap = tr("The hosts are still being read, so it is not known yet which instances are affected.");
+}
+
+bool PlanEffects::updateRollouts(const PlanTarget &target, const Plan &plan)
+{
+    const QSet<QByteArray> before = std::exchange(m_rollingOut, {});
+    for (const AttentionEntry &entry : StatusWatch::of(target.client).report().entries) {
+        if (!plan.request && (entry.type == "rollout-running" || entry.type == "rollout-waiting"))
+            m_rollingOut.insert(entry.path);
+    }
+    return m_rollingOut != before;
 }
 
 QByteArrayList PlanEffects::labels() const

@@ -21,6 +21,8 @@ public:
     PlanEffects() = default;
     /// Takes the live hosts that use the applications of these items.
     PlanEffects(const PlanTarget &target, const Plan &plan, const QList<PlanItem> &items);
+    /// Takes the rollouts from the status. Returns whether they have changed.
+    bool updateRollouts(const PlanTarget &target, const Plan &plan);
 
     /// Names the instances whose configuration changes if the chosen items are sent. Empty if these are no
     /// applications.
