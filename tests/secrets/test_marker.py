@@ -114,15 +114,15 @@ class Marker(SecretsTest):
     def use_commands(self) -> None:
         self.command("secret rotate", "db", "--bake", 0, text=f"{MARKER}-2")
         self.await_delivery(2)
-        self.command("secret rotate", "db", text=f"{MARKER}-refuse", code=1)
-        self.command("secret put", "db", text=f"{MARKER}\0", code=1)
+        self.command("secret rotate", "db", text=f"{MARKER}-refuse", codes=(1,))
+        self.command("secret put", "db", text=f"{MARKER}\0", codes=(1,))
         self.command("secret destroy", "db", self.node.get("/secrets/db")["latest"])
         self.command("undo", SHOP, "--show-secrets")
         self.await_delivery(1)
 
         (self.folder / "git").mkdir()
         (self.folder / "git/shop.yaml").write_text(settings(2))
-        self.command("diff", "git", "--show-secrets", code=1)
+        self.command("diff", "git", "--show-secrets", codes=(1,))
         self.command("apply", "git", "--show-secrets")
         self.command("set", SHOP, "pool=3", "--show-secrets")
         self.command("edit", SHOP)
@@ -148,14 +148,14 @@ class Marker(SecretsTest):
             self.command(name, *arguments)
             self.command(name, *arguments, "--json")
         for options in (), ("--json",):
-            self.command("status", *options, code=None)  # On a busy machine, a node or a backup can be late.
+            self.command("status", *options, codes=(0, 1))  # On a busy machine, a node or a backup can be late.
         for name, *arguments in (
                 ("disable", HOST), ("enable", HOST), ("policy delete", "prod"),
                 ("token create", "ci", "--allow", "/secrets=store"), ("token rotate", "ci"), ("token revoke", "ci"),
                 ("context set", "prod", "--node", self.node.url), ("context use", "prod"), ("context list",),
                 ("context delete", "prod"), ("help", "secret"), ("completion", "bash")):
             self.command(name, *arguments)
-        self.command("login", code=2)  # There is no provider.
+        self.command("login", codes=(2,))  # There is no provider.
 
     def write_resources(self) -> None:
         document = self.node.get(SHOP)
@@ -261,10 +261,10 @@ class Marker(SecretsTest):
             self.used_routes.add((method, route))
         return response
 
-    def command(self, name: str, *arguments: object, text: str = "", code: int | None = 0) -> str:
-        """code: with None, each exit code is accepted."""
-        words = *name.split(), *arguments
-        output = self.attempt(*words).stdout if code is None else self.expect(code, *words, text=text)
+    def command(self, name: str, *arguments: object, text: str = "", codes: tuple[int, ...] = (0,)) -> str:
+        result = self.attempt(*name.split(), *arguments, text=text)
+        output = result.stdout
+        self.assertIn(result.returncode, codes, f"{name} {arguments}\n{output}")
         self.assertFalse(has_marker(output.encode()), f"{name} {arguments}\n{output}")
         self.used_commands.add(name)
         return output
