@@ -93,6 +93,7 @@ private Q_SLOTS:
     void followsApplications();
     void followsHosts();
     void hostsExpireAndComeBack();
+    void readsALiveServiceWithOneRequest();
     void trustedMasterIsTheOneThatNodesReturn();
     void readsRefreshesOfTheFocusedService();
     void readsManyNewHosts();
@@ -194,6 +195,29 @@ void CatalogTest::hostsExpireAndComeBack()
     rest.put("/srv/web/dying", hostBody("dying", ", \"ttl\": 0.2"));
     QVERIFY(waitFor([&] { return console.host("web", "dying") && !console.host("web", "dying")->isAlive; }));
     QCOMPARE(console.catalog.services().at(0).expired, 1);
+}
+
+void CatalogTest::readsALiveServiceWithOneRequest()
+{
+    NodeProcess node;
+    QVERIFY(node.start());
+    RestClient rest(node.port());
+    for (const QByteArray service : {"/srv/good", "/srv/mixed"}) {
+        for (const QByteArray name : {"a", "a-1", "a.1", "a1"})
+            rest.put(service + '/' + name, hostBody(name, ", \"ttl\": 1000"));
+    }
+    rest.put("/srv/mixed/dead", hostBody("dead", ", \"ttl\": 0.01"));
+    QVERIFY(waitFor([&] { return namesIn(rest.get("/srv/mixed?alive=true")).size() == 4; }));
+    const RejectingProxy proxy(node.port(), {});
+    const Console console({u"127.0.0.1"_s, proxy.port()});
+    QVERIFY(console.waitUntilComplete());
+
+    QCOMPARE(proxy.requests("GET /srv/good").size(), 1);
+    QCOMPARE(console.catalog.hosts().size(), 9);
+    for (const HostRow &host : console.catalog.hosts().rows()) {
+        QVERIFY(host.isRead);
+        QCOMPARE(host.isAlive, host.name != "dead");
+    }
 }
 
 void CatalogTest::trustedMasterIsTheOneThatNodesReturn()

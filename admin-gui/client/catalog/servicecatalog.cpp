@@ -108,6 +108,7 @@ void ServiceCatalog::reload()
     m_changedMeanwhile.clear();
     m_readQueue.clear();
     m_queued.clear();
+    m_justListed.clear();
     m_readers.clear();
     m_singleReads.clear();
     m_reader.start();
@@ -118,6 +119,7 @@ void ServiceCatalog::clear()
     m_reader.stop();
     m_readQueue.clear();
     m_queued.clear();
+    m_justListed.clear();
     m_readers.clear();
     m_singleReads.clear();
     m_isListed = false;
@@ -158,8 +160,10 @@ void ServiceCatalog::mergeServices(const CollectionPage &page)
     for (const CollectionMember &member : page.members) {
         const QByteArray service = member.name.toByteArray();
         listed.insert(service);
-        if (!m_changedMeanwhile.contains(service))
+        if (!m_changedMeanwhile.contains(service)) {
             mergeNames(service, hostNames(member.text));
+            m_justListed.insert(service);
+        }
     }
     const qsizetype first = page.after.isEmpty() ? 0 : upperBound(m_services, QByteArrayView(page.after));
     const qsizetype end = page.isLast ? m_services.size() : upperBound(m_services, QByteArrayView(page.last()));
@@ -246,7 +250,12 @@ void ServiceCatalog::readNext()
         connect(
             reader.get(), &ServiceReader::finished, this, [this, service] { readerFinished(service); },
             Qt::QueuedConnection);
-        reader->start();
+        QByteArrayList names;
+        if (m_justListed.remove(service)) {
+            for (auto [row, end] = rangeOf(service); row < end; ++row)
+                names << m_hosts.at(row).name;
+        }
+        reader->start(names);
         m_readers.emplace(service, std::move(reader));
     }
 }

@@ -86,6 +86,7 @@ private:
     ChangedMeanwhile m_changedMeanwhile; ///< Services with events since the reading of the list began.
     std::deque<QByteArray> m_readQueue;
     QSet<QByteArray> m_queued; ///< The services in m_readQueue.
+    QSet<QByteArray> m_justListed; ///< Those of them whose hosts are all known by name.
     std::unordered_map<QByteArray, std::unique_ptr<ServiceReader>> m_readers; ///< Keys are the names of the services.
     std::unordered_map<QByteArray, SingleReads> m_singleReads; ///< Keys are the names of the services.
     Reasons m_outOfService;

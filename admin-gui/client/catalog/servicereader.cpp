@@ -6,6 +6,7 @@
 #include "client/catalog/rowparser.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace nesoi
 {
@@ -24,26 +25,46 @@ ServiceReader::ServiceReader(ClusterClient &client, QByteArray service, QObject 
     });
 }
 
-void ServiceReader::start()
+void ServiceReader::start(const QByteArrayList &names)
 {
-    m_reader.start();
+    if (names.isEmpty() || names.size() > CollectionReader::firstLimit) {
+        m_reader.start();
+        return;
+    }
+    const ApiRequest request = ApiRequest::get(*ResourcePath::services().member(m_service),
+                                               {{"alive", "true"}, {"limit", QByteArray::number(names.size())}});
+    m_liveRequest = m_client.send(request, this, [this, names](const ApiResponse &response) {
+        const auto members = response.ok() && !response.hasNext ? parseCollection(response.body) : std::nullopt;
+        if (!members
+            || !std::ranges::equal(*members, names, std::equal_to<QByteArrayView>(), &CollectionMember::name)) {
+            m_reader.start();
+            return;
+        }
+        Q_EMIT hostsRead({}, {}, parseHosts(*members));
+        Q_EMIT finished();
+    });
 }
 
-void ServiceReader::processPage(const CollectionPage &page)
+QList<HostRow> ServiceReader::parseHosts(const QList<CollectionMember> &members) const
 {
-    HostPage hostPage{page.after, page.last(), {}};
-    hostPage.hosts.reserve(page.members.size());
-    for (const CollectionMember &member : page.members) {
+    QList<HostRow> hosts;
+    hosts.reserve(members.size());
+    for (const CollectionMember &member : members) {
         auto row = parseHostRow(m_service, member.text);
         if (!row)
             continue;
         // Most hosts of a service use the same versions. One list for all of them saves memory.
-        if (!hostPage.hosts.isEmpty() && hostPage.hosts.last().uses == row->uses)
-            row->uses = hostPage.hosts.last().uses;
-        hostPage.hosts.append(*std::move(row));
+        if (!hosts.isEmpty() && hosts.last().uses == row->uses)
+            row->uses = hosts.last().uses;
+        hosts.append(*std::move(row));
     }
+    return hosts;
+}
+
+void ServiceReader::processPage(const CollectionPage &page)
+{
     m_isAllRead = page.isLast;
-    m_pages.push_back(std::move(hostPage));
+    m_pages.push_back({page.after, page.last(), parseHosts(page.members)});
     emitPages();
 }
 

@@ -26,7 +26,8 @@ class ServiceReader : public QObject
 public:
     ServiceReader(ClusterClient &client, QByteArray service, QObject *parent = nullptr);
 
-    void start();
+    /// names: of all hosts, if they are known. If all of them are alive, one request is then enough.
+    void start(const QByteArrayList &names);
     [[nodiscard]] const QByteArray &service() const { return m_service; }
     ChangedMeanwhile changedMeanwhile; ///< Hosts with events since the reading began.
 
@@ -41,6 +42,7 @@ private:
         QByteArray last;
         QList<HostRow> hosts;
     };
+    [[nodiscard]] QList<HostRow> parseHosts(const QList<CollectionMember> &members) const;
     void processPage(const CollectionPage &page);
     void requestLiveHosts();
     void emitPages();
