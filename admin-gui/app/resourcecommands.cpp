@@ -8,6 +8,7 @@
 #include "shell/look/symbol.h"
 
 #include <QLocale>
+#include <QStringBuilder>
 
 #include <utility>
 
@@ -78,7 +79,7 @@ ResourceCommands::ResourceCommands(const Catalog &catalog, const ClusterClient &
         QList<Command> list;
         list.reserve(catalog.applications().size());
         for (const ApplicationRow &row : catalog.applications().rows())
-            list << Command{"/app/"_L1 + text(row.name), text(row.name), kind, icon};
+            list << Command{"/app/"_L1 % QLatin1StringView(row.name), text(row.name), kind, icon};
         return list;
     });
     add(catalog.services(), [&catalog, text] {
@@ -87,7 +88,7 @@ ResourceCommands::ResourceCommands(const Catalog &catalog, const ClusterClient &
         QList<Command> list;
         list.reserve(catalog.services().size());
         for (const ServiceRow &row : catalog.services().rows())
-            list << Command{"/srv/"_L1 + text(row.name), text(row.name), kind, icon};
+            list << Command{"/srv/"_L1 % QLatin1StringView(row.name), text(row.name), kind, icon};
         return list;
     });
     add(catalog.hosts(), [&catalog, text] {
@@ -104,7 +105,7 @@ ResourceCommands::ResourceCommands(const Catalog &catalog, const ClusterClient &
                 //: %1 is the name of a service.
                 kind = tr("Host of %1").arg(text(service));
             }
-            list << Command{prefix + text(row.name), text(row.name), kind, icon};
+            list << Command{prefix % QLatin1StringView(row.name), text(row.name), kind, icon};
         }
         return list;
     });

@@ -8,6 +8,7 @@
 #include <QHash>
 
 #include <algorithm>
+#include <utility>
 
 namespace nesoi
 {
@@ -43,13 +44,14 @@ CommandIndex::CommandIndex(const QList<CommandSource *> &sources)
     m_text.reserve(letters);
     for (size_t source = 0; source < m_lists.size(); ++source) {
         for (const Command &command : std::as_const(m_lists[source])) {
-            const qsizetype at = m_text.size();
-            m_text += FuzzyQuery::folded(command.title);
-            m_text += FuzzyQuery::folded(command.subtitle);
-            m_entries.push_back(
-                {&command, static_cast<qsizetype>(source), at, FuzzyQuery::letters(QStringView(m_text).sliced(at))});
+            m_entries.push_back({&command, static_cast<qsizetype>(source), m_text.size(), 0});
+            m_text += command.title;
+            m_text += command.subtitle;
         }
     }
+    m_text = FuzzyQuery::folded(std::move(m_text));
+    for (Entry &entry : m_entries)
+        entry.letters = FuzzyQuery::letters(title(entry)) | FuzzyQuery::letters(subtitle(entry));
 }
 
 QStringView CommandIndex::title(const Entry &entry) const
@@ -74,6 +76,7 @@ QList<CommandIndex::Hit> CommandIndex::find(const QString &query, const QStringL
     const FuzzyQuery wanted(query);
     const QHash<QString, int> bonuses = bonusesFor(recent);
     std::vector<Hit> hits;
+    hits.reserve(m_entries.size());
     for (size_t i = 0; i < m_entries.size(); ++i) {
         const Entry &entry = m_entries[i];
         if ((entry.letters & wanted.letters()) != wanted.letters())

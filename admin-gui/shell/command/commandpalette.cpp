@@ -13,7 +13,6 @@
 
 #include <QAccessible>
 #include <QApplication>
-#include <QGraphicsDropShadowEffect>
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QListView>
@@ -47,14 +46,10 @@ CommandPalette::CommandPalette(QSettings &settings, QWidget *window)
     , m_warning(new Label(Label::Rank::Warning, this))
 {
     setObjectName(u"commandPalette"_s);
+    // A border and no shadow: to draw a graphics effect, Qt lays out all hidden pages of the window.
     setStyleSheet(
-        u"#commandPalette { background: palette(button); border: 1px solid palette(mid); border-radius: 10px; }"
+        u"#commandPalette { background: palette(button); border: 2px solid palette(highlight); border-radius: 10px; }"
         "#commandPalette QListView { border: none; background: transparent; }"_s);
-    auto *shadow = new QGraphicsDropShadowEffect(this);
-    shadow->setBlurRadius(40);
-    shadow->setOffset(0, 10);
-    shadow->setColor(QColor(0, 0, 0, 90));
-    setGraphicsEffect(shadow);
 
     m_query->addAction(symbol(u"search"_s), QLineEdit::LeadingPosition);
     m_query->installEventFilter(this);
