@@ -95,7 +95,10 @@ void ResourceList::createLayout()
     auto *fitting = new QTimer(this);
     fitting->setSingleShot(true);
     disconnect(m_filtered, &QAbstractItemModel::dataChanged, m_view->header(), nullptr);
-    connect(m_filtered, &QAbstractItemModel::dataChanged, fitting, qOverload<>(&QTimer::start));
+    connect(m_filtered, &QAbstractItemModel::dataChanged, fitting, [fitting] {
+        if (!fitting->isActive())
+            fitting->start(100);
+    });
     connect(fitting, &QTimer::timeout, this, [this] { QMetaObject::invokeMethod(m_view->header(), "resizeSections"); });
 
     m_filter->addAction(symbol(u"search"_s), QLineEdit::LeadingPosition);

@@ -41,6 +41,14 @@ namespace
 
 constexpr QLatin1StringView pageKey{"window/page"};
 
+/// Takes the room that is left. Otherwise, each new layout of the window would wrap the labels of all hidden pages.
+class CentreStack : public QStackedWidget
+{
+public:
+    using QStackedWidget::QStackedWidget;
+    [[nodiscard]] bool hasHeightForWidth() const override { return false; }
+};
+
 void openOnce(QDialog *dialog)
 {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -56,7 +64,7 @@ MainWindow::MainWindow(QSettings &settings, Appearance &appearance, LanguageSwit
     , m_sidebar(new Sidebar(m_menus->tokenActions(), this))
     , m_banners(new BannerStack(this))
     , m_toasts(new BannerStack(this))
-    , m_centre(new QStackedWidget(this))
+    , m_centre(new CentreStack(this))
     , m_welcome(new WelcomePage(this))
     , m_waiting(new EmptyState(symbol(u"connection"_s), this))
     , m_signIn(m_waiting->addButton())
