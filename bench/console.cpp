@@ -67,6 +67,7 @@ const std::vector<Row> table{
     {"end", "to the end of the list until it is painted, ms", "100"},
     {"change-median", "a PUT until it is painted, median of 50, ms", "100"},
     {"change-worst", "a PUT until it is painted, the slowest of 50, ms", "100"},
+    {"sort", "the list is sorted by time and painted, ms", "100"},
     {"refilter", "a letter in the filter, sorted by time, the slowest of 8, ms", "100"},
     {"palette", "the palette opens and is painted, ms", "100"},
     {"palette-letter", "a letter in the palette, the slowest of 6, ms", "100"},
@@ -136,7 +137,8 @@ public:
         filter("filter");
         scroll();
         change();
-        m_view->sortByColumn(1, Qt::DescendingOrder);
+        waitUntil([&] { return m_console.catalog().applications().size() == applications; });
+        report("sort", wallMs(m_paint.measure([this] { m_view->sortByColumn(1, Qt::DescendingOrder); })));
         filter("refilter");
         palette();
         report("rss-end", residentMiB());

@@ -20,6 +20,7 @@
 #include "restclient.h"
 
 #include <QApplication>
+#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QMouseEvent>
 #include <QSignalSpy>
@@ -142,8 +143,14 @@ void measureStatus()
     const auto service = [&host](int number) {
         return TestResource{"/srv/s" + QByteArray::number(number) + "/h", host};
     };
-    require(fixture.startNodes(1) && putMany(fixture.node(0).port(), count - 1, service) && fixture.connect(),
+    require(fixture.startNodes(1) && putMany(fixture.node(0).port(), count - 1, service),
             "The node could not be filled.");
+    fixture.console().window().connectTo({{}, {fixture.address(0)}});
+    // waitUntil() would sleep between the requests for 10,000 services.
+    for (const QDeadlineTimer deadline(120'000); !fixture.console().catalog().progress().isComplete;) {
+        require(!deadline.hasExpired(), "The console has not read the services in two minutes.");
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+    }
     const AttentionReport &status = StatusWatch::of(fixture.console().client()).report();
     waitUntil([&] { return status.entries.size() == count - 1; });
     const LoopWatch loop;
