@@ -10,6 +10,7 @@
 #include <QDirIterator>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QPointer>
 #include <QToolTip>
 
 namespace tst_secretspage
@@ -25,6 +26,7 @@ class SecretsPageTest : public QObject
 
 private Q_SLOTS:
     void showsAValueOnlyOnRequest();
+    void keepsATypedValueWhenTheUserSignsInAgain();
     void continuesARotationAndGoesBack();
     void doesNotRotateWhatTheTokenCannotSee();
     void toolTipsShowNoMarkup();
@@ -83,6 +85,27 @@ void SecretsPageTest::showsAValueOnlyOnRequest()
         QFile saved(files.next());
         QVERIFY(saved.open(QFile::ReadOnly) && !saved.readAll().contains("hunter2"));
     }
+}
+
+void SecretsPageTest::keepsATypedValueWhenTheUserSignsInAgain()
+{
+    Fixture f;
+    QVERIFY(f.begin(R"({"/": "read", "/secrets": "store"})"));
+    QPointer<StoreDialog> dialog = f.open(u"Rotate…"_s);
+    QVERIFY(dialog);
+    QTest::keyClicks(QApplication::focusWidget(), u"second"_s);
+    QCOMPARE(RestClient(f.keyed.port()).remove("/tokens/user", adminField(f.key)).status / 100, 2);
+    QVERIFY(enterToken(f.window(), f.key.adminToken()));
+    QVERIFY(waitFor([&] { return f.console().client().isOnline(); }));
+    QVERIFY(dialog && dialog->isVisible() && click(*dialog, u"store"_s));
+    QTRY_COMPARE(f.read("/secrets/db/latest").body, "second"_ba);
+
+    // The value must not reach another cluster.
+    QTRY_VERIFY(!dialog && f.column("secretVersions", 0).size() == 2);
+    dialog = f.open(u"Rotate…"_s);
+    QVERIFY(dialog && f.startNodes(1));
+    QVERIFY(f.connect());
+    QVERIFY(!dialog || !dialog->isVisible());
 }
 
 void SecretsPageTest::continuesARotationAndGoesBack()

@@ -110,6 +110,7 @@ public:
     [[nodiscard]] QDateTime lastContact() const { return m_lastContact; } ///< Returns when status() was received.
     /// Returns whether the event stream is open. If not, the client is offline or uses long polling.
     [[nodiscard]] bool followsEvents() const { return m_feed.isOpen(); }
+    [[nodiscard]] const QList<NodeAddress> &givenNodes() const { return m_givenNodes; } ///< Those of connectTo().
     /// Returns the given addresses and those of the members, in the order in which a search tries them.
     [[nodiscard]] QList<NodeAddress> knownNodes() const;
     [[nodiscard]] const KnownMembers &knownMembers() const { return m_members; }
