@@ -414,6 +414,9 @@ void ConsoleTest::paletteOpensAMember()
     QTest::keyClick(&window, Qt::Key_K, Qt::ControlModifier);
     auto *query = window.findChild<QLineEdit *>(u"query"_s);
     QTRY_VERIFY(query->isVisible());
+    fixture.picture(u"palette"_s);
+    fixture.appearance().choose(Appearance::Choice::Dark);
+    fixture.picture(u"palette-dark"_s);
     QTest::keyClicks(query, QString::number(fixture.node(1).port()));
     QTest::keyClick(query, Qt::Key_Return);
     QCOMPARE(window.currentPage(), QString(pageId::members));
