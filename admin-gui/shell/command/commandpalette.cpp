@@ -48,7 +48,7 @@ CommandPalette::CommandPalette(QSettings &settings, QWidget *window)
     setObjectName(u"commandPalette"_s);
     // A border and no shadow: to draw a graphics effect, Qt lays out all hidden pages of the window.
     setStyleSheet(
-        u"#commandPalette { background: palette(button); border: 2px solid palette(highlight); border-radius: 10px; }"
+        u"#commandPalette { background: palette(button); border: 2px solid palette(link); border-radius: 10px; }"
         "#commandPalette QListView { border: none; background: transparent; }"_s);
 
     m_query->addAction(symbol(u"search"_s), QLineEdit::LeadingPosition);
