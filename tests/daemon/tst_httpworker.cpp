@@ -922,7 +922,9 @@ void TestHttpWorker::thousandsOfThemCostLittle()
         QSKIP("The limit on open files allows too few connections.");
 
     Stage stage;
-    stage.run([] {});
+    // For its first request, Qt 6.8 loads its TLS plugins. Their 6 MB are no cost of a connection.
+    QVERIFY(stage.connect(RawClient::requestBytes("GET", "/first")).readResponse());
+    QVERIFY(stage.log.next("handle"));
     std::vector<int> clients;
     const auto ask = [&](const QByteArray &target) {
         const qint64 before = residentBytes();

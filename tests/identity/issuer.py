@@ -24,6 +24,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.server.issuer.connections += 1
         with contextlib.suppress(OSError):  # The node may refuse the certificate, or stop reading.
             super().handle()
+            # Ends TLS without waiting for the client. Otherwise, a response without a length counts as cut off.
+            if isinstance(self.connection, ssl.SSLSocket):
+                self.connection.setblocking(False)
+                self.connection.unwrap()
 
     def do_GET(self):
         issuer = self.server.issuer
