@@ -31,7 +31,10 @@ QNetworkRequest plainRequest(const QUrl &url, const QByteArray &ca)
 
 void boundReply(QNetworkReply *reply, std::chrono::milliseconds timeout, qint64 maxBytes)
 {
-    reply->setReadBufferSize(maxBytes + 1);
+    const auto limit = [reply, maxBytes] { reply->setReadBufferSize(maxBytes + 1); };
+    limit();
+    // A request with a body starts later, and Qt's thread gets the limit only after that.
+    QMetaObject::invokeMethod(reply, limit, Qt::QueuedConnection);
     QTimer::singleShot(timeout, reply, &QNetworkReply::abort);
     QObject::connect(reply, &QNetworkReply::readyRead, reply, [reply] {
         if (isOutOfBounds(*reply))

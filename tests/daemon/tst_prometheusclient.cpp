@@ -2,11 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "hookreceiver.h"
+#include "hooks/boundedrequest.h"
 #include "reservedport.h"
 #include "rollout/prometheusclient.h"
 
 #include <QFile>
+#include <QNetworkAccessManager>
+#include <QNetworkProxy>
 #include <QProcess>
+#include <QTcpServer>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -131,6 +136,25 @@ private Q_SLOTS:
         QVERIFY(ask(server.url("/ok"), "1").problem.contains("status 200"));
         QVERIFY(ask(server.url("/flood"), "1").problem.contains("1 MiB"));
         QVERIFY(ask(server.url("/hang"), "1", 1000).problem.contains("more than 1 s"));
+    }
+
+    void qtStopsReadingAtTheLimit()
+    {
+        QTcpServer server;
+        QVERIFY(server.listen(QHostAddress::LocalHost));
+        QNetworkAccessManager network;
+        network.setProxy(QNetworkProxy::NoProxy);
+        QNetworkRequest request = plainRequest(QUrl(u"http://127.0.0.1:%1/"_s.arg(server.serverPort())));
+        request.setRawHeader("Content-Type", "text/plain");
+        boundReply(network.post(request, "query"_ba), std::chrono::hours(1), 1024);
+        QTRY_VERIFY(server.hasPendingConnections());
+        QTcpSocket &peer = *server.nextPendingConnection();
+        QByteArray received;
+        QTRY_VERIFY(received.append(peer.readAll()).endsWith("query"));
+        // Without an event loop, nothing aborts the reply. Only Qt's own thread reads.
+        peer.write("HTTP/1.1 200 OK\r\n\r\n" + QByteArray(64 << 20, 'x'));
+        while (peer.waitForBytesWritten(1000)) { }
+        QVERIFY(peer.bytesToWrite() > 0);
     }
 
     void aQueryInFlightDoesNotDelayTheEnd()
