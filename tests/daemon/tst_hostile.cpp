@@ -580,7 +580,7 @@ void TestHostile::takesABodyByteByByte_data()
 void TestHostile::takesABodyByteByByte()
 {
     QFETCH(QByteArray, bytes);
-    QVERIFY(startNode({u"--threads"_s, u"1"_s}));
+    QVERIFY(startNode({u"--threads"_s, u"1"_s, u"--request-timeout"_s, u"900"_s}));
     RawClient witness = client();
     RawClient slow = client();
     for (const char byte : bytes) {
