@@ -60,7 +60,7 @@ private:
     std::string summarize(const ConfigValue &entry);
     int list();
     int search();
-    void print(const ConfigValue &entries, const std::string &json, const std::string &ifEmpty);
+    void printAsText(const ConfigValue &entries, const std::string &ifEmpty);
     void printEntries(const ConfigValue &entries);
     void printDifferences(const ConfigValue &entries);
 
@@ -169,11 +169,9 @@ std::string HistoryCommand::summarize(const ConfigValue &entry)
     return count == keys.size() ? summary : summary + " and " + std::to_string(keys.size() - count) + " more";
 }
 
-void HistoryCommand::print(const ConfigValue &entries, const std::string &json, const std::string &ifEmpty)
+void HistoryCommand::printAsText(const ConfigValue &entries, const std::string &ifEmpty)
 {
-    if (m_common.printsJson)
-        printBody(json);
-    else if (entries.children.empty())
+    if (entries.children.empty())
         log(ifEmpty);
     else if (m_options.showsDifferences)
         printDifferences(entries);
@@ -241,7 +239,10 @@ int HistoryCommand::search()
         = std::string(filter.hidesHosts ? "&hosts=false" : "&hosts=true") + (needsKeys ? "&keys=true" : "");
     if (const int code = forEachHistoryEntry(m_common.nodes, m_options.path, parameters, needsKeys ? "keys" : "", add))
         return code;
-    print(entries, printIndented(entries), "No known change of " + m_options.path + " matches.");
+    if (m_common.printsJson)
+        printBody(printIndented(entries));
+    else
+        printAsText(entries, "No known change of " + m_options.path + " matches.");
     if (unsearched > 0)
         log("Warning: " + std::to_string(unsearched)
             + " of the other changes may have changed this key, too. Their keys are too many, or the version before is "
@@ -261,7 +262,10 @@ int HistoryCommand::list()
         log("The response is not a history. Check --node, and any proxy in front of the node.");
         return Failure;
     }
-    print(entries, response.body, "No change of " + m_options.path + " is known.");
+    if (m_common.printsJson)
+        printBody(response.body);
+    else
+        printAsText(entries, "No change of " + m_options.path + " is known.");
     if (response.lacksHistory)
         log("Warning: some versions are missing, because none of the nodes that responded has them.");
     if (std::cmp_equal(entries.children.size(), m_options.limit)) {
