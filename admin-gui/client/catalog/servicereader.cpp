@@ -31,8 +31,7 @@ void ServiceReader::start(const QByteArrayList &names)
         m_reader.start();
         return;
     }
-    const ApiRequest request = ApiRequest::get(*ResourcePath::services().member(m_service),
-                                               {{"alive", "true"}, {"limit", QByteArray::number(names.size())}});
+    const ApiRequest request = liveHostsRequest({}, names.size());
     m_liveRequest = m_client.send(request, this, [this, names](const ApiResponse &response) {
         const auto members = response.ok() && !response.hasNext ? parseCollection(response.body) : std::nullopt;
         if (!members
@@ -43,6 +42,15 @@ void ServiceReader::start(const QByteArrayList &names)
         Q_EMIT hostsRead({}, {}, parseHosts(*members));
         Q_EMIT finished();
     });
+}
+
+ApiRequest ServiceReader::liveHostsRequest(const QByteArray &after, qsizetype limit) const
+{
+    ApiRequest request = ApiRequest::get(*ResourcePath::services().member(m_service),
+                                         {{"alive", "true"}, {"limit", QByteArray::number(limit)}});
+    if (!after.isEmpty())
+        request.query.append({"after", after});
+    return request;
 }
 
 QList<HostRow> ServiceReader::parseHosts(const QList<CollectionMember> &members) const
@@ -73,10 +81,7 @@ void ServiceReader::processPage(const CollectionPage &page)
 void ServiceReader::requestLiveHosts()
 {
     const HostPage &hostPage = m_pages.front();
-    ApiRequest request = ApiRequest::get(*ResourcePath::services().member(m_service),
-                                         {{"alive", "true"}, {"limit", QByteArray::number(hostPage.hosts.size())}});
-    if (!hostPage.after.isEmpty())
-        request.query.append({"after", hostPage.after});
+    const ApiRequest request = liveHostsRequest(hostPage.after, hostPage.hosts.size());
     m_liveRequest = m_client.send(request, this, [this](const ApiResponse &response) {
         const auto members = response.ok() ? parseCollection(response.body) : std::nullopt;
         HostPage first = std::move(m_pages.front());

@@ -42,6 +42,7 @@ private:
         QByteArray last;
         QList<HostRow> hosts;
     };
+    [[nodiscard]] ApiRequest liveHostsRequest(const QByteArray &after, qsizetype limit) const;
     [[nodiscard]] QList<HostRow> parseHosts(const QList<CollectionMember> &members) const;
     void processPage(const CollectionPage &page);
     void requestLiveHosts();
