@@ -57,6 +57,16 @@ const AttentionEntry *AttentionReport::worstOfGroup(const QByteArray &prefix) co
     return worst == entries.size() ? nullptr : &entries.at(worst);
 }
 
+QSet<QByteArray> AttentionReport::pathsOf(const QByteArrayList &types) const
+{
+    QSet<QByteArray> paths;
+    for (const AttentionEntry &entry : entries) {
+        if (types.contains(entry.type))
+            paths.insert(entry.path);
+    }
+    return paths;
+}
+
 bool AttentionReport::coversResources() const
 {
     const auto isAboutOthers = [this](const Gap &gap) {

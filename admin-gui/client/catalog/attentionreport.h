@@ -6,6 +6,7 @@
 #include <QJsonObject>
 #include <QList>
 #include <QMap>
+#include <QSet>
 #include <QString>
 
 #include <optional>
@@ -63,6 +64,8 @@ struct AttentionReport {
     [[nodiscard]] const AttentionEntry *worstOf(const QByteArray &path) const;
     /// Returns the most severe entry of a group of names, or null. prefix: such as "/app/shop."
     [[nodiscard]] const AttentionEntry *worstOfGroup(const QByteArray &prefix) const;
+    /// Returns the paths that have an entry of one of these types.
+    [[nodiscard]] QSet<QByteArray> pathsOf(const QByteArrayList &types) const;
     /// Returns whether the report has all entries of applications and services.
     [[nodiscard]] bool coversResources() const;
 };

@@ -126,12 +126,11 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
 
 bool PlanEffects::updateRollouts(const PlanTarget &target, const Plan &plan)
 {
-    const QSet<QByteArray> before = std::exchange(m_rollingOut, {});
-    for (const AttentionEntry &entry : StatusWatch::of(target.client).report().entries) {
-        if (!plan.request && (entry.type == "rollout-running" || entry.type == "rollout-waiting"))
-            m_rollingOut.insert(entry.path);
-    }
-    return m_rollingOut != before;
+    if (plan.request)
+        return false;
+    const QSet<QByteArray> paths
+        = StatusWatch::of(target.client).report().pathsOf({"rollout-running", "rollout-waiting"});
+    return std::exchange(m_rollingOut, paths) != paths;
 }
 
 QByteArrayList PlanEffects::labels() const

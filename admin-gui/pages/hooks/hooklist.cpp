@@ -152,11 +152,7 @@ void HookList::setCondition()
 
 void HookList::followStatus()
 {
-    QSet<QByteArray> paths;
-    for (const AttentionEntry &entry : m_status.report().entries) {
-        if (entry.type == "web-hook-failing")
-            paths.insert(entry.path);
-    }
+    const QSet<QByteArray> paths = m_status.report().pathsOf({"web-hook-failing"});
     const bool hasChanged = std::exchange(m_failingPaths, paths) != paths;
     showCounts();
     if (hasChanged && m_failing->isChecked())
