@@ -77,7 +77,7 @@ void ClusterClient::connectTo(const QList<NodeAddress> &addresses, const Credent
                               const KnownMembers &members)
 {
     leaveEntryNode();
-    m_givenNodes = addresses;
+    setGivenNodes(addresses);
     m_members = members;
     m_chosenNode.reset();
     followCredentials(credentials);
@@ -94,6 +94,14 @@ void ClusterClient::connectLike(const ClusterClient &other, Credentials credenti
 {
     credentials.certificates = other.m_credentials.certificates;
     connectTo(other.m_givenNodes, credentials, other.m_members);
+}
+
+void ClusterClient::setGivenNodes(const QList<NodeAddress> &addresses)
+{
+    if (m_givenNodes == addresses)
+        return;
+    m_givenNodes = addresses;
+    Q_EMIT targetChanged();
 }
 
 /// Uses the credentials, and each renewed token of their login. A renewal does not interrupt requests in flight.
@@ -130,7 +138,7 @@ void ClusterClient::setReadOnly(bool isReadOnly)
 void ClusterClient::disconnectFromCluster()
 {
     leaveEntryNode();
-    m_givenNodes.clear();
+    setGivenNodes({});
     m_members = {};
     followCredentials({});
     m_lastContact = {};

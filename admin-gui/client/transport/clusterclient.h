@@ -110,7 +110,6 @@ public:
     [[nodiscard]] QDateTime lastContact() const { return m_lastContact; } ///< Returns when status() was received.
     /// Returns whether the event stream is open. If not, the client is offline or uses long polling.
     [[nodiscard]] bool followsEvents() const { return m_feed.isOpen(); }
-    [[nodiscard]] const QList<NodeAddress> &givenNodes() const { return m_givenNodes; } ///< Those of connectTo().
     /// Returns the given addresses and those of the members, in the order in which a search tries them.
     [[nodiscard]] QList<NodeAddress> knownNodes() const;
     [[nodiscard]] const KnownMembers &knownMembers() const { return m_members; }
@@ -147,6 +146,7 @@ Q_SIGNALS:
     void certificateRefused(const QSslCertificate &certificate, const QString &reason); ///< NodeNetwork
     void rightsChanged(); ///< ownToken(), isReadOnly(), mayWrite() and readable() may have changed.
     void clusterLeft(); ///< All data that was read is invalid: the cluster or the token changes.
+    void targetChanged(); ///< Precedes clusterLeft(), unless the addresses stay, as when the user signs in again.
     void reloadNeeded(); ///< All changes from now on are reported. Everything else must be read again.
     void changed(const nesoi::ChangeEvent &event);
     /// Emitted instead of changed() if there is no event stream: something below this path, such as "/app", has
@@ -159,6 +159,7 @@ private:
         RequestHandle request;
     };
 
+    void setGivenNodes(const QList<NodeAddress> &addresses);
     void followCredentials(const Credentials &credentials);
     void setState(ConnectionState state);
     void search();

@@ -33,10 +33,7 @@ RequestDialog::RequestDialog(const PageContext &context, const QString &heading,
     addContent({m_fields, m_reason, m_problem, freeSpace});
     resize(600, 0);
     onEvents(*this, {QEvent::Show}, [this] { showProblem(m_problem->text()); }); // Makes room for wrapped texts.
-    connect(&m_client, &ClusterClient::clusterLeft, this, [this, nodes = m_client.givenNodes()] {
-        if (m_client.givenNodes() != nodes) // Otherwise, the user has only signed in again.
-            done(Rejected);
-    });
+    connect(&m_client, &ClusterClient::targetChanged, this, [this] { done(Rejected); });
 }
 
 void RequestDialog::addField(QWidget *input, const QString &label, const QString &explanation)
