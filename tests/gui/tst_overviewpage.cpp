@@ -236,7 +236,10 @@ void OverviewPageTest::longListKeepsItsPlace()
     auto &list = shown.part<StatusList>();
     QTRY_COMPARE(list.entries().size(), count);
     QTest::keyClick(&list, Qt::Key_End);
-    const int position = list.verticalScrollBar()->value();
+    // The middle, because the end moves whenever a notice above the list comes or goes.
+    const int position = list.verticalScrollBar()->value() / 2;
+    QVERIFY(position > 0);
+    list.verticalScrollBar()->setValue(position);
     QCOMPARE(RestClient(node.port()).put("/srv/a/h", expiring).status, 201);
     QTRY_COMPARE(list.entries().size(), count + 1);
     QCOMPARE(list.verticalScrollBar()->value(), position);
