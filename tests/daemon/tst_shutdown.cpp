@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "nodeprocess.h"
+#include "prometheustext.h"
 #include "rawclient.h"
 
 #include <QDir>
@@ -163,15 +164,15 @@ void TestShutdown::clientsThatDoNotReadDoNotHoldItUpForever()
 {
     NodeProcess node;
     QVERIFY2(node.start({u"--request-timeout"_s, u"3600"_s}), node.log());
-    RawClient greedy(node.port());
+    RawClient writer(node.port());
     for (int i = 0; i < 12; ++i) { // Together more than the kernel buffers for a client.
         const QByteArray name = "a" + QByteArray::number(i);
         const QByteArray large = R"({"name":")" + name + R"(","config":")" + QByteArray(1'000'000, 'x') + R"("})";
-        QCOMPARE(statusOf(greedy.request("PUT", "/app/" + name, large)), 201);
+        QCOMPARE(statusOf(writer.request("PUT", "/app/" + name, large)), 201);
     }
+    RawClient greedy(node.port(), testPatienceMs, 65'536);
     QVERIFY(greedy.send(RawClient::requestBytes("GET", "/app")));
-    RawClient other(node.port());
-    QTRY_VERIFY(!other.request("GET", "/metrics")->body.contains("\nnesoi_http_output_buffered_bytes 0\n"));
+    QTRY_VERIFY(metric(node, "nesoi_http_output_buffered_bytes") > 2e6); // More than the response to the last PUT.
     QCOMPARE(node.terminate(), 0);
 }
 
