@@ -22,16 +22,15 @@
 #include "shell/language/languageswitch.h"
 #include "shell/look/appearance.h"
 #include "shell/look/systemscheme.h"
+#include "waiting.h"
 
 #include <QApplication>
 #include <QElapsedTimer>
-#include <QEventLoop>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QTemporaryDir>
 #include <QThread>
-#include <QTimer>
 #include <QTreeView>
 #include <QtTest>
 
@@ -42,6 +41,7 @@
 #include <ctime>
 #include <map>
 #include <memory>
+#include <stdexcept>
 #include <vector>
 
 using namespace nesoi;
@@ -162,20 +162,6 @@ public:
 private:
     static void report(const char *key, double number) { std::printf("%s %.3f\n", key, number); }
 
-    /// Runs the event loop as the console does. QTest::qWaitFor() would slow it down, because it sleeps.
-    static void waitUntil(const std::function<bool()> &condition)
-    {
-        QEventLoop waiting;
-        QTimer looking;
-        QObject::connect(&looking, &QTimer::timeout, &waiting, [&] {
-            if (condition())
-                waiting.quit();
-        });
-        QTimer::singleShot(100'000, &waiting, [] { give("The console has not finished in time."); });
-        looking.start(20);
-        waiting.exec();
-    }
-
     /// Returns the time of all threads from opening a review until the catalog has followed all its changes.
     double processorMsOfPlan(const std::function<void()> &openReview)
     {
@@ -198,15 +184,8 @@ private:
         m_paint.measure([] {}, [&] { return rows.rowCount() > 0; });
         report("page", nowMs() - m_beganMs);
         // The last item is not visible, so nothing of it has been painted.
-        QEventLoop waiting;
-        QTimer looking;
-        QObject::connect(&looking, &QTimer::timeout, &waiting, [&] {
-            if (m_console.catalog().progress().isComplete && rows.rowCount() == applications
-                && m_console.catalog().progress().resources == all)
-                waiting.quit();
-        });
-        looking.start(1);
-        waiting.exec();
+        const CatalogProgress &progress = m_console.catalog().progress();
+        waitUntil([&] { return progress.isComplete && rows.rowCount() == applications && progress.resources == all; });
         m_console.window().repaint();
         report("start", nowMs() - m_beganMs);
         report("held", loop.longestMs());
@@ -425,7 +404,7 @@ Column measureMix(const Mix &mix, int rounds)
 } // namespace
 
 int main(int argc, char **argv)
-{
+try {
     const QApplication application(argc, argv);
     if (argc == 6 && qstrcmp(argv[1], "--measure") == 0) {
         Measurement(static_cast<quint16>(std::atoi(argv[2])), std::atof(argv[3]))
@@ -442,4 +421,6 @@ int main(int argc, char **argv)
     const Column created{"10,000 new applications", measureRounds(rounds, [] { return measureImport(false); })};
     const Column replaced{"10,000 replaced", measureRounds(rounds, [] { return measureImport(true); })};
     return printTable(importTable, {created, replaced}) && isFast ? 0 : 1;
+} catch (const std::runtime_error &error) {
+    give(error.what());
 }

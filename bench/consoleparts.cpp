@@ -18,9 +18,9 @@
 #include "rejectingproxy.h"
 #include "residentmemory.h"
 #include "restclient.h"
+#include "waiting.h"
 
 #include <QApplication>
-#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QMouseEvent>
 #include <QSignalSpy>
@@ -53,15 +53,6 @@ void require(bool hasSucceeded, const char *problem)
 {
     if (!hasSucceeded)
         throw std::runtime_error(problem);
-}
-
-/// Processes events until the condition is true. Returns the time that this took, in ms.
-double waitUntil(const std::function<bool()> &condition)
-{
-    QElapsedTimer timer;
-    timer.start();
-    require(QTest::qWaitFor(condition, 120'000), "The console has not reacted for two minutes.");
-    return static_cast<double>(timer.elapsed());
 }
 
 /// A running node.
@@ -146,11 +137,7 @@ void measureStatus()
     require(fixture.startNodes(1) && putMany(fixture.node(0).port(), count - 1, service),
             "The node could not be filled.");
     fixture.console().window().connectTo({{}, {fixture.address(0)}});
-    // waitUntil() would sleep between the requests for 10,000 services.
-    for (const QDeadlineTimer deadline(120'000); !fixture.console().catalog().progress().isComplete;) {
-        require(!deadline.hasExpired(), "The console has not read the services in two minutes.");
-        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-    }
+    waitUntil([&] { return fixture.console().catalog().progress().isComplete; });
     const AttentionReport &status = StatusWatch::of(fixture.console().client()).report();
     waitUntil([&] { return status.entries.size() == count - 1; });
     const LoopWatch loop;
