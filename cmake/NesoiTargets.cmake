@@ -7,6 +7,8 @@ function(nesoi_options name)
     # In a unity build, these two warnings are about the other files of a batch. scripts/lint sees each file alone.
     if(CMAKE_UNITY_BUILD)
         target_compile_options(${name} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Wshadow=local;-Wno-subobject-linkage>")
+        # A batch needs this many KiB anyway. Collecting garbage before that would only cost time.
+        target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1200000>)
     else()
         target_compile_options(${name} PRIVATE -Wshadow)
     endif()
