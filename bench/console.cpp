@@ -268,8 +268,7 @@ private:
         const LoopWatch loop;
         m_console.window().open({pageId::search, u"replicas"_s});
         const auto *replace = m_console.window().findChild<SearchPage *>()->findChild<QPushButton *>(u"replace"_s);
-        if (!QTest::qWaitFor([replace] { return replace->isEnabled(); }, 60'000))
-            give("The search has not ended in time.");
+        waitUntil([replace] { return replace->isEnabled(); }, 60'000);
         report("search", loop.longestMs());
     }
 
