@@ -180,7 +180,7 @@ Setting::Value duration(qint64 Options::*seconds)
 }
 
 template <typename Enum>
-Setting::Value choice(Enum Options::*member, std::vector<std::pair<QString, Enum>> choices)
+Setting::Value choice(Enum Options::*member, const std::vector<std::pair<QString, Enum>> &choices)
 {
     QStringList names;
     for (const auto &[name, value] : choices)

@@ -21,7 +21,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 BUILD = ROOT / "build" / "debug"
-BATCH_SIZE = 32
+BATCH_SIZE = 64
 
 
 @dataclass(frozen=True)
@@ -93,8 +93,11 @@ def is_tidy(batch: Batch) -> bool:
     joined.write_text("".join(texts.values()))
 
     folders = sorted({f"-I{file.parent}" for file in batch.files})  # As #include "..." looks there first.
-    result = run("clang-tidy-16", "--quiet", f"--config-file={ROOT / '.clang-tidy'}", joined,
-                 "--", *batch.target.options, "-Wno-shadow", *folders)
+    # std::stable_sort() of GCC 12 calls a deprecated function. The build finds such calls in our own code.
+    options = [*batch.target.options, "-Wno-shadow", "-Wno-deprecated-declarations", *folders]
+    if any("#include <dtl/" in text for text in texts.values()):  # A function that we do not call is not valid C++.
+        options += ["-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20"]
+    result = run("clang-tidy-22", "--quiet", f"--config-file={ROOT / '.clang-tidy'}", joined, "--", *options)
     output = re.sub(rf"{re.escape(str(joined))}:(\d+):", lambda place: origins[int(place[1]) - 1], result.stdout)
     print(re.sub(r"(?m)^\d+ warnings? .*\n", "", output), end="", flush=True)
     return result.returncode == 0

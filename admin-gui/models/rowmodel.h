@@ -118,7 +118,7 @@ protected:
     }
 
     /// Sets what data() returns for a role that is equal in all columns, such as PathRole.
-    void setRole(int role, Value value) { m_roles.insert(role, std::move(value)); }
+    void setRole(int role, const Value &value) { m_roles.insert(role, value); }
 
     SortedTable<Row> m_rows;
 

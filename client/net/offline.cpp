@@ -81,7 +81,7 @@ std::string resolvedPathOf(const std::string &file)
     return std::filesystem::weakly_canonical(absolutePathOf(file), error);
 }
 
-ConfigFormat guessFormat(const std::string &file, std::string_view text)
+ConfigFormat formatOfLocalFile(const std::string &file, std::string_view text)
 {
     const auto hasKeys = [&](ConfigFormat format) {
         const Result<ConfigValue, SyntaxError> values = parseConfig(format, text);
@@ -214,7 +214,7 @@ std::optional<Configuration> readLastFile(const std::string &file)
     if (!bytes || (bytes->empty() && !recorded)) // Users create an empty file to set its permissions.
         return std::nullopt;
     const std::string text = decodeText(*bytes).text;
-    const ConfigFormat format = recorded ? *recorded : guessFormat(file, text);
+    const ConfigFormat format = recorded ? *recorded : formatOfLocalFile(file, text);
     Result<ParsedSource, SyntaxError> source = parseSource(format, text);
     if (!source)
         return std::nullopt;

@@ -90,6 +90,7 @@ std::optional<CompareRequest> Comparison::next() const
     if (!m_knowsParts) {
         request.groups = m_store.readParts(m_period, [this](const PartIndex &index) {
             std::vector<Fingerprint> groups;
+            groups.reserve(PartIndex::groupCount);
             for (size_t group = 0; group < PartIndex::groupCount; ++group)
                 groups.push_back(index.groupSum(group, m_format));
             return groups;

@@ -58,7 +58,7 @@ void HistoryService::start()
 /// Runs work on the thread, or refuses it if too much is waiting there. waiting: counts the work of its kind.
 template <typename Answer, typename Work>
 void HistoryService::run(std::atomic<int> &waiting, const std::function<void(Answer &&)> &answer, const Answer &refusal,
-                         Work work)
+                         const Work &work)
 {
     const bool isRefused = ++waiting > maxWaitingReaders;
     const auto begin = [&waiting, answer, refusal, work, isRefused] {

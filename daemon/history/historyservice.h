@@ -88,7 +88,8 @@ public:
 
 private:
     template <typename Answer, typename Work>
-    void run(std::atomic<int> &waiting, const std::function<void(Answer &&)> &answer, const Answer &refusal, Work work);
+    void run(std::atomic<int> &waiting, const std::function<void(Answer &&)> &answer, const Answer &refusal,
+             const Work &work);
 
     const Store &m_store;
     std::atomic<bool> m_isCopied{false};

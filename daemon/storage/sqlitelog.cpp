@@ -649,7 +649,7 @@ std::optional<StorageError> SqliteLog::Private::commit(bool written)
 {
     const bool committed = written && commitStatement.run();
     if (!committed) {
-        const StorageError error = database->writeError();
+        StorageError error = database->writeError();
         database->rollBack();
         if (written)
             overwriteTail();
@@ -786,7 +786,7 @@ std::optional<StorageError> SqliteLog::probe()
     Statement put(d->database->handle(), "INSERT OR REPLACE INTO meta(key, value) VALUES('probe', ?1)");
     put.bindZeros(1, int(d->failedBytes) + 4 * schema::pageSize);
     if (!put.run() || !d->database->run("DELETE FROM meta WHERE key = 'probe'")) {
-        const StorageError error = d->database->writeError();
+        StorageError error = d->database->writeError();
         d->database->rollBack();
         return error;
     }

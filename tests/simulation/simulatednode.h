@@ -160,7 +160,7 @@ public:
     template <typename Event>
     [[nodiscard]] auto whileAlive(Event event) const
     {
-        return [this, life = m_life, event = std::move(event)](auto... arguments) mutable {
+        return [this, life = m_life, event = std::move(event)](const auto &...arguments) mutable {
             if (isUp() && m_life == life)
                 event(arguments...);
         };

@@ -114,7 +114,7 @@ bool lacksLastChange(const RecordPointer &current, const HistoryPage &page)
 /// Returns a callback for HistoryService. next: takes the value on the worker's thread, and returns the response or
 /// nothing. An error is sent to the client.
 template <typename Continue>
-auto unlessRefused(const Reply &reply, Continue next)
+auto unlessRefused(const Reply &reply, const Continue &next)
 {
     return reply.then([next](const auto &outcome) -> std::optional<Response> {
         return outcome ? std::optional<Response>(next(*outcome)) : Response::refusal(outcome.error());
