@@ -14,6 +14,8 @@
 #include <algorithm>
 #include <cstdio>
 
+#include <unistd.h>
+
 using namespace Qt::StringLiterals;
 using namespace nesoi::simulation;
 
@@ -54,21 +56,31 @@ int runOne(const Scenario &scenario, bool trace)
                   run(scenario, trace ? [](const QByteArray &line) { print(line + '\n'); } : TraceLog::Listener()));
 }
 
-/// Runs one seed after another, up to the last one or until the (real) time is over. Stops at the first violation.
-int runMany(Scenario scenario, quint64 last, qint64 realMinutes)
+/// Runs one seed after another, up to the last one or until the (real) time is over. Stops at the first violation,
+/// unless keepsGoing is set.
+int runMany(Scenario scenario, quint64 last, qint64 realMinutes, bool keepsGoing)
 {
     QElapsedTimer timer;
     timer.start();
+    const bool showsProgress = isatty(STDOUT_FILENO) != 0;
     const quint64 first = scenario.seed;
+    quint64 failed = 0;
+    QByteArray summary = "0 runs";
     for (; scenario.seed <= last && (realMinutes == 0 || timer.elapsed() < realMinutes * 60'000); ++scenario.seed) {
-        const Verdict verdict = run(scenario);
-        if (verdict.violation)
-            return report(scenario, verdict);
-        print("\rseed " + QByteArray::number(scenario.seed) + ", " + QByteArray::number(scenario.seed - first + 1)
-              + " runs, " + QByteArray::number(timer.elapsed() / 1000) + " s, no violation");
+        if (const Verdict verdict = run(scenario); verdict.violation) {
+            report(scenario, verdict);
+            if (!keepsGoing)
+                return Violated;
+            ++failed;
+        }
+        summary = "seed " + QByteArray::number(scenario.seed) + ", " + QByteArray::number(scenario.seed - first + 1)
+            + " runs, " + QByteArray::number(timer.elapsed() / 1000) + " s, "
+            + (failed == 0 ? QByteArray("no violation") : QByteArray::number(failed) + " failed");
+        if (showsProgress)
+            print('\r' + summary);
     }
-    print("\n");
-    return Fine;
+    print((showsProgress ? "\r" : "") + summary + '\n');
+    return failed == 0 ? Fine : Violated;
 }
 
 int drawCurve(const QString &sizes, quint64 seed, const QString &svgFile)
@@ -135,6 +147,7 @@ int main(int argc, char *argv[])
         {u"seed"_s, u"What all randomness of the run is made from."_s, u"N"_s, u"1"_s},
         {u"seeds"_s, u"Runs all seeds of a range."_s, u"A..B"_s},
         {u"hunt"_s, u"Runs one seed after another for this real time."_s, u"MINUTES"_s},
+        {u"keep-going"_s, u"With --seeds or --hunt: continues after a seed fails, and counts such seeds."_s},
         {u"nodes"_s, u"How many nodes."_s, u"N"_s, u"5"_s},
         {u"minutes"_s, u"How long faults happen, in virtual time."_s, u"N"_s, u"3"_s},
         {u"faults"_s,
@@ -183,12 +196,13 @@ int main(int argc, char *argv[])
     if (parser.isSet(u"soak"_s))
         return soakFor(scenario.nodes, parser.value(u"soak"_s).toInt(), parser.value(u"loss"_s).toDouble(),
                        scenario.seed);
+    const bool keepsGoing = parser.isSet(u"keep-going"_s);
     if (parser.isSet(u"hunt"_s))
-        return runMany(scenario, ~quint64(0), std::max<qint64>(parser.value(u"hunt"_s).toLongLong(), 1));
+        return runMany(scenario, ~quint64(0), std::max<qint64>(parser.value(u"hunt"_s).toLongLong(), 1), keepsGoing);
     if (parser.isSet(u"seeds"_s)) {
         const QStringList range = parser.value(u"seeds"_s).split(u".."_s);
         scenario.seed = range.first().toULongLong();
-        return runMany(scenario, range.last().toULongLong(), 0);
+        return runMany(scenario, range.last().toULongLong(), 0, keepsGoing);
     }
     return runOne(scenario, parser.isSet(u"trace"_s));
 }
