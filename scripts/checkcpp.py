@@ -109,7 +109,8 @@ def main() -> int:
     parser.add_argument("files", type=Path, nargs="*")
     arguments = parser.parse_args()
     check, size = (compiles, 1) if arguments.check == "includes" else (is_tidy, BATCH_SIZE)
-    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+    jobs = int(subprocess.check_output([ROOT / "scripts" / "compilers"]))
+    with ThreadPoolExecutor(jobs) as pool:
         return 0 if all(list(pool.map(check, make_batches(arguments.files, size)))) else 1
 
 
