@@ -40,7 +40,6 @@
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/writeentrance.h"
 #include "rollout/rolloutservice.h"
-#include "secrets/oldinstances.h"
 #include "secrets/secretkeys.h"
 #include "status/statusservice.h"
 #include "storage/writer.h"
@@ -175,7 +174,6 @@ struct Node::Private {
     PeerSecurity security;
     EndpointPolicy hookPolicy;
     CurrentSecretKeys secretKeys;
-    OldInstances oldInstances;
     ClusterClock clock;
     Store store;
     ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
@@ -542,7 +540,6 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .hookPolicy = hookPolicy,
                                                         .tokens = *tokens,
                                                         .secretKeys = secretKeys,
-                                                        .oldInstances = oldInstances,
                                                         .corsOrigins = options.corsOrigins,
                                                         .scheme = scheme(),
                                                         .publicUrl = options.publicUrl,

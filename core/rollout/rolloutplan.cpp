@@ -164,8 +164,7 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
     PatchedChange change(base.body(), candidate.text);
     std::vector<PlannedHost> hosts;
     RolloutPlan plan;
-    for (RecordQueue all = store.allMembers(ResourcePath::services()).first; !all.isEmpty();) {
-        const RecordPointer host = all.takeFirst();
+    for (const RecordPointer &host : store.recordsMentioning(candidate.path, ResourceKind::Host)) {
         const std::optional<HostReport> report = HostReport::parse(*host, candidate.path);
         if (!report)
             continue;

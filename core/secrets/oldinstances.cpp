@@ -13,24 +13,12 @@
 namespace nesoi
 {
 
-std::shared_ptr<const OldInstances::Hosts> OldInstances::oldHosts(const Store &store)
+std::optional<Problem> checkOldInstances(const Store &store, const IsHostAlive &isAlive, const Document &application)
 {
-    const std::lock_guard lock(m_mutex);
-    if (const quint64 changes = store.size().hostChanges; std::exchange(m_hostChanges, changes) != changes) {
-        Hosts hosts;
-        for (const RecordPointer &host : store.liveRecords(ResourceKind::Host)) {
-            if (topLevelMember(host->body(), "nesoi_secrets").isNull() && host->body().contains("\"/app/"))
-                hosts.push_back(host->path());
-        }
-        m_hosts = std::make_shared<const Hosts>(std::move(hosts));
-    }
-    return m_hosts;
-}
-
-std::optional<Problem> OldInstances::check(const Store &store, const IsHostAlive &isAlive, const Document &application)
-{
-    const std::shared_ptr<const Hosts> hosts = oldHosts(store);
-    const auto document = parseStrictJson(hosts->empty() ? "" : asStd(application.text));
+    std::vector<RecordPointer> hosts = store.recordsMentioning(application.path, ResourceKind::Host);
+    std::erase_if(hosts,
+                  [](const RecordPointer &host) { return !topLevelMember(host->body(), "nesoi_secrets").isNull(); });
+    const auto document = parseStrictJson(hosts.empty() ? "" : asStd(application.text));
     if (!document)
         return std::nullopt;
     const SecretPins pins = secretPinsOf(*document);
@@ -40,9 +28,9 @@ std::optional<Problem> OldInstances::check(const Store &store, const IsHostAlive
     const bool isForAll = hasSecret(document->at("config"));
     const auto patchHasSecret = [&](const std::string &name) { return hasSecret(document->at("for").at(name)); };
     SomeNames<10> found;
-    for (const ResourcePath &path : *hosts) {
-        const RecordPointer host = store.find(path);
-        const auto report = host ? HostReport::parse(*host, application.path) : std::nullopt;
+    for (const RecordPointer &host : hosts) {
+        const ResourcePath path = host->path();
+        const auto report = HostReport::parse(*host, application.path);
         if (report && isAlive(path) && WriterCheck().passes(store, *host, path, application.path)
             && (isForAll || std::ranges::any_of(patchNames(report->labels, asStd(path.name())), patchHasSecret)))
             found.add(path.text());

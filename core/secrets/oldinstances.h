@@ -7,33 +7,14 @@
 #include "rollout/hostreport.h"
 #include "store/store.h"
 
-#include <memory>
-#include <mutex>
-#include <vector>
+#include <optional>
 
 namespace nesoi
 {
 
-/// Compat(0.2.0): Finds the instances whose `nesoi run` would give its program a reference in place of a secret.
-///
-/// It reads all hosts only if one has changed, so that writing many applications does not read them many times.
-///
-/// Threads: any.
-class OldInstances
-{
-public:
-    /// Returns the Problem `old-instances` if such an instance is alive and would get a pinned reference.
-    [[nodiscard]] std::optional<Problem> check(const Store &store, const IsHostAlive &isAlive,
-                                               const Document &application);
-
-private:
-    using Hosts = std::vector<ResourcePath>;
-
-    [[nodiscard]] std::shared_ptr<const Hosts> oldHosts(const Store &store);
-
-    std::mutex m_mutex; ///< Guards what follows.
-    quint64 m_hostChanges = 0;
-    std::shared_ptr<const Hosts> m_hosts = std::make_shared<const Hosts>();
-};
+/// Compat(0.2.0): Returns the Problem `old-instances` if the `nesoi run` of a live instance would give its program a
+/// reference in place of a pinned secret.
+[[nodiscard]] std::optional<Problem> checkOldInstances(const Store &store, const IsHostAlive &isAlive,
+                                                       const Document &application);
 
 } // namespace nesoi

@@ -11,6 +11,7 @@
 #include "secrets/secretversion.h"
 
 #include <algorithm>
+#include <array>
 
 namespace nesoi
 {
@@ -117,6 +118,23 @@ Result<Document, Problem> withPins(const Document &application, const SecretPins
     return pinned;
 }
 
+constexpr std::array kindsWithPins{ResourceKind::Application, ResourceKind::Rollout, ResourceKind::Proposal};
+
+/// Returns the pins of a record that count as a SecretUse.
+SecretPins pinsInUse(const Record &record)
+{
+    if (record.pathKind() == ResourceKind::Application)
+        return secretPinsIn(record.body());
+    if (record.pathKind() == ResourceKind::Rollout) {
+        const bool hasEnded = rolloutStateOf(record.body()) > RolloutState::Promoting;
+        const auto rollout = hasEnded ? std::nullopt : Rollout::parse(record);
+        return rollout ? secretPinsIn(rollout->candidate.text) : SecretPins();
+    }
+    const bool waits = proposalStateOf(record.body()) == ProposalState::Waiting;
+    const auto proposal = waits ? RolloutProposal::parse(record) : std::nullopt;
+    return proposal ? secretPinsIn(proposal->candidate.text) : SecretPins();
+}
+
 } // namespace
 
 bool mentionsSecrets(QByteArrayView text)
@@ -190,21 +208,24 @@ bool hasUnpinnedReference(QByteArrayView text)
 std::map<std::string, std::vector<SecretUse>> usesOfSecrets(const Store &store)
 {
     std::map<std::string, std::vector<SecretUse>> uses;
-    const auto add = [&uses](const Record &record, QByteArrayView application) {
-        for (const auto &[name, id] : secretPinsIn(application))
-            uses[name].push_back({record.path(), id});
-    };
-    for (const RecordPointer &record : store.liveRecords(ResourceKind::Application))
-        add(*record, record->body());
-    for (const RecordPointer &record : store.liveRecords(ResourceKind::Rollout)) {
-        const bool hasEnded = rolloutStateOf(record->body()) > RolloutState::Promoting;
-        if (const auto rollout = hasEnded ? std::nullopt : Rollout::parse(*record))
-            add(*record, rollout->candidate.text);
+    for (const ResourceKind kind : kindsWithPins) {
+        for (const RecordPointer &record : store.liveRecords(kind)) {
+            for (const auto &[name, id] : pinsInUse(*record))
+                uses[name].push_back({record->path(), id});
+        }
     }
-    for (const RecordPointer &record : store.liveRecords(ResourceKind::Proposal)) {
-        const bool waits = proposalStateOf(record->body()) == ProposalState::Waiting;
-        if (const auto proposal = waits ? RolloutProposal::parse(*record) : std::nullopt)
-            add(*record, proposal->candidate.text);
+    return uses;
+}
+
+std::vector<SecretUse> usesOfSecret(const Store &store, const ResourcePath &secret)
+{
+    const std::string name(asStd(secret.name()));
+    std::vector<SecretUse> uses;
+    for (const ResourceKind kind : kindsWithPins) {
+        for (const RecordPointer &record : store.recordsMentioning(secret, kind)) {
+            if (const SecretPins pins = pinsInUse(*record); pins.contains(name))
+                uses.push_back({record->path(), pins.at(name)});
+        }
     }
     return uses;
 }

@@ -49,5 +49,7 @@ struct SecretUse {
 
 /// Returns them by the names of the secrets.
 [[nodiscard]] std::map<std::string, std::vector<SecretUse>> usesOfSecrets(const Store &store);
+/// Returns the uses of one secret, without reading the applications that have no pin of it.
+[[nodiscard]] std::vector<SecretUse> usesOfSecret(const Store &store, const ResourcePath &secret);
 
 } // namespace nesoi

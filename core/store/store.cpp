@@ -306,6 +306,20 @@ std::vector<RecordPointer> Store::liveRecords(ResourceKind kind) const
     return records;
 }
 
+std::vector<RecordPointer> Store::recordsMentioning(const ResourcePath &mentioned, ResourceKind kind) const
+{
+    std::vector<RecordPointer> records;
+    {
+        const std::shared_lock lock(m_mutex);
+        for (const ResourcePath &path : m_mentions.find(kind, mentioned))
+            records.push_back(findLive(path));
+    }
+    std::ranges::sort(records, {}, [](const RecordPointer &record) {
+        return std::pair(asStd(collectionText(record->pathText())), asStd(record->pathText()));
+    });
+    return records;
+}
+
 void Store::drop(std::span<const RecordPointer> records)
 {
     const std::unique_lock lock(m_mutex);
@@ -414,8 +428,7 @@ void Store::addToCollections(const RecordPointer &record, const RecordPointer &r
         m_allMaintenance.insert(record, replaced);
     if (kind == Kind::Host && !replaced)
         m_servicesHash.add(path);
-    if (kind == Kind::Host && (!replaced || replaced->changedAt != record->changedAt))
-        ++m_size.hostChanges;
+    m_mentions.replace(replaced.data(), record.data());
     if (replaced)
         count(*replaced, -1);
     count(*record, +1);
@@ -425,6 +438,7 @@ void Store::removeFromCollections(const RecordPointer &record)
 {
     const Kind kind = record->pathKind();
     count(*record, -1);
+    m_mentions.replace(record.data(), nullptr);
     Collections &collections = m_collections[size_t(kind)];
     const auto found = collections.find(collectionText(record->pathText()));
     found->second.erase(*record);

@@ -5,6 +5,7 @@
 
 #include "store/accounts.h"
 #include "store/entitytag.h"
+#include "store/mentionindex.h"
 #include "store/partindex.h"
 #include "store/policyindex.h"
 #include "store/record.h"
@@ -160,6 +161,8 @@ public:
     [[nodiscard]] std::vector<RecordPointer> tombstones() const;
     /// Returns the live records of a kind. This is for those that no collection shows.
     [[nodiscard]] std::vector<RecordPointer> liveRecords(ResourceKind kind) const;
+    /// Returns those of liveRecords() that may mention an application or a secret (MentionIndex), in the same order.
+    [[nodiscard]] std::vector<RecordPointer> recordsMentioning(const ResourcePath &mentioned, ResourceKind kind) const;
     /// Removes records without a trace.
     void drop(std::span<const RecordPointer> records);
 
@@ -196,7 +199,6 @@ public:
         qsizetype services = 0, tombstones = 0;
         qsizetype revocations = 0; ///< They do not count as tombstones.
         qsizetype unknown = 0; ///< Live records of later versions.
-        quint64 hostChanges = 0; ///< Grows with each write of a host that is no refresh and no deletion.
         qint64 bytes = 0; ///< Total size of the live bodies.
         qint64 stored = 0; ///< Sum of storedSizeOf() over all records, including tombstones.
     };
@@ -243,6 +245,7 @@ private:
     Size m_size;
     Accounts m_accounts;
     PolicyIndex m_policies;
+    MentionIndex m_mentions;
 };
 
 } // namespace nesoi

@@ -42,7 +42,6 @@ class HookService;
 template <typename Value>
 class HostTables;
 class JwtVerifier;
-class OldInstances;
 class PeerSecurity;
 struct PrometheusHost;
 class RepresentationCache;
@@ -91,7 +90,6 @@ struct NodeContext {
     const EndpointPolicy &hookPolicy; ///< Decides whether a web-hook may be registered with an address.
     const TokenIndex &tokens;
     const CurrentSecretKeys &secretKeys;
-    OldInstances &oldInstances;
     const QByteArrayList &corsOrigins; ///< Options::corsOrigins.
     QByteArray scheme; ///< "http", or "https" if the node has a certificate.
     const QByteArray &publicUrl; ///< Options::publicUrl.

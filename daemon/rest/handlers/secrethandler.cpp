@@ -67,8 +67,7 @@ Result<std::vector<QByteArray>, Problem> readSecrets(const ApiCall &call, const 
 std::optional<Problem> checkUnused(const ApiCall &call, const ResourcePath &version)
 {
     const ResourcePath secret = version.collection();
-    auto uses = usesOfSecrets(call.node.store);
-    for (const SecretUse &use : uses[std::string(asStd(secret.name()))]) {
+    for (const SecretUse &use : usesOfSecret(call.node.store, secret)) {
         if (use.version == asStd(version.name()))
             return Problem{409, "secret-in-use",
                            (mayRead(call.access, use.path.text()) ? use.path.text() : "An application")

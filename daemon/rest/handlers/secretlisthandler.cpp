@@ -90,7 +90,7 @@ std::optional<Response> getSecrets(const ApiCall &call)
 std::optional<Response> getSecret(const ApiCall &call)
 {
     const std::string name(asStd(call.resource->name()));
-    const auto secret = describeSecret(call, name, usesOfSecrets(call.node.store)[name]);
+    const auto secret = describeSecret(call, name, usesOfSecret(call.node.store, *call.resource));
     return secret ? Response{.body = toText(*secret)} : Response::of(noSecret(name));
 }
 

@@ -76,7 +76,7 @@ Result<RecordPointer, Problem> RestoredSecrets::visitApplication(const RecordPoi
     const bool changes = !current || !haveSameContent(record->path(), current->body(), text);
     if (changes && !pass.isWriting() && !pass.isEmergency()) {
         const auto isAlive = [this](const ResourcePath &host) { return m_node.liveness.isAlive(host); };
-        if (auto problem = m_node.oldInstances.check(m_node.store, isAlive, {record->path(), text}))
+        if (auto problem = checkOldInstances(m_node.store, isAlive, {record->path(), text}))
             return *std::move(problem);
     }
     return text == record->body() ? record : RecordPointer(record->copy(text));

@@ -54,7 +54,7 @@ Result<Document, Problem> pinApplication(const NodeContext &node, Document appli
     auto problem = keepsPins ? std::nullopt : checkSecretsLevel(node, "A reference to a secret");
     const auto isAlive = [&node](const ResourcePath &host) { return node.liveness.isAlive(host); };
     if (!problem && !choice.ignoresOldInstances)
-        problem = node.oldInstances.check(node.store, isAlive, *pinned);
+        problem = checkOldInstances(node.store, isAlive, *pinned);
     if (problem)
         return *std::move(problem);
     return pinned;
