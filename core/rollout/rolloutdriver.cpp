@@ -3,11 +3,11 @@
 
 #include "rollout/rolloutdriver.h"
 
-#include "config/format.h"
 #include "rollout/recordmembers.h"
 #include "store/recordfields.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace nesoi
@@ -58,6 +58,10 @@ std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit)
             = kind == ResourceKind::Rollout || kind == ResourceKind::Proposal || kind == ResourceKind::Review;
         if (change.after->isTombstone() ? kind == ResourceKind::Application : isNews)
             paths.push_back(change.after->path().part(ResourceKind::Rollout));
+        else if (kind == ResourceKind::Report)
+            paths.push_back(change.after->path());
+        else if (kind == ResourceKind::Host && change.after->isTombstone())
+            paths.push_back(change.after->path().part(ResourceKind::Report));
     }
     return paths;
 }
@@ -66,13 +70,14 @@ RolloutDriver::RolloutDriver(const Store &store, IsHostAlive isAlive, AskMetric 
     : m_store(store)
     , m_isAlive(std::move(isAlive))
     , m_askMetric(std::move(askMetric))
+    , m_reports(store, [this](const ResourcePath &rollout) { return m_watches.contains(rollout); })
 {
 }
 
-void RolloutDriver::notice(const ResourcePath &rollout)
+void RolloutDriver::notice(const ResourcePath &path)
 {
     if (m_leads)
-        m_noticed.insert(rollout);
+        m_noticed.insert(path);
 }
 
 RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
@@ -90,32 +95,41 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
             m_proposals.clear();
         }
         m_noticed.clear();
+        m_reports.clear();
         const Store::Size size = m_store.size();
-        return {.isBusy = situation.leads && size.of(ResourceKind::Rollout) + size.of(ResourceKind::Proposal) > 0};
+        const qsizetype records
+            = size.of(ResourceKind::Rollout) + size.of(ResourceKind::Proposal) + size.of(ResourceKind::Report);
+        return {.isBusy = situation.leads && records > 0};
     }
     if (!hasLed)
         beginToLead(now);
-    for (const ResourcePath &path : std::exchange(m_noticed, {})) {
-        m_watches.try_emplace(path, Watch{.since = now});
-        m_proposals.try_emplace(path, m_store, m_isAlive, m_askMetric, path.subject()).first->second.notice();
-    }
 
     Progress progress;
-    for (auto watch = m_watches.begin(); watch != m_watches.end();)
-        watch = follow(watch->first, watch->second, situation, progress) ? std::next(watch) : m_watches.erase(watch);
-    followProposals(situation, progress);
-    progress.isBusy = !m_watches.empty() || !m_proposals.empty();
-    qint64 hosts = 0;
-    for (const auto &[path, watch] : m_watches)
-        hosts += watch.rollout ? qint64(watch.rollout->hostCount()) : 0;
-    if (!progress.needsHorizon)
-        progress.pause = m_watches.empty() ? maxInterval : std::clamp(hosts * intervalPerHost, interval, maxInterval);
+    const bool isPassDue = now >= m_nextPassAt;
+    for (const ResourcePath &path : std::exchange(m_noticed, {})) {
+        if (path.kind() == ResourceKind::Report) {
+            m_reports.notice(path, now);
+            continue;
+        }
+        const auto watch = m_watches.try_emplace(path, Watch{.since = now}).first;
+        const auto proposal = m_proposals.try_emplace(path, m_store, m_isAlive, m_askMetric, path.subject()).first;
+        proposal->second.notice();
+        if (!isPassDue) {
+            followRollout(watch, situation, progress);
+            followProposal(proposal, situation, progress);
+        }
+    }
+    if (isPassDue)
+        followAll(situation, progress);
+    else
+        progress.pause = m_nextPassAt - now;
+    progress.isBusy = !m_watches.empty() || !m_proposals.empty() || m_reports.isBusy();
     return progress;
 }
 
 void RolloutDriver::beginToLead(qint64 now)
 {
-    m_leadsSince = now;
+    m_leadsSince = m_nextPassAt = now;
     for (auto &[path, watch] : m_watches)
         watch = {.since = now,
                  .record = watch.record,
@@ -127,21 +141,48 @@ void RolloutDriver::beginToLead(qint64 now)
         for (const RecordPointer &record : m_store.liveRecords(kind))
             m_noticed.insert(record->path().part(ResourceKind::Rollout));
     }
+    for (const RecordPointer &report : m_store.liveRecords(ResourceKind::Report))
+        m_reports.notice(report->path(), now);
 }
 
-void RolloutDriver::followProposals(const Situation &situation, Progress &progress)
+void RolloutDriver::followAll(const Situation &situation, Progress &progress)
+{
+    m_nextPassAt = situation.steadyNow + interval;
+    for (auto watch = m_watches.begin(); watch != m_watches.end();)
+        followRollout(watch++, situation, progress);
+    for (auto watch = m_proposals.begin(); watch != m_proposals.end();)
+        followProposal(watch++, situation, progress);
+    ReportCleaner::Step step = m_reports.advance(situation.steadyNow, situation.horizon.majorityUs);
+    std::ranges::move(step.deletions, std::back_inserter(progress.writes));
+    progress.needsHorizon = progress.needsHorizon || step.needsHorizon;
+
+    qint64 hosts = 0;
+    for (const auto &[path, watch] : m_watches)
+        hosts += watch.rollout ? qint64(watch.rollout->hostCount()) : 0;
+    if (!progress.needsHorizon)
+        progress.pause = m_watches.empty() ? maxInterval : std::clamp(hosts * intervalPerHost, interval, maxInterval);
+}
+
+/// Erases the watch if it is over.
+void RolloutDriver::followRollout(Watches::iterator watch, const Situation &situation, Progress &progress)
+{
+    if (!follow(watch->first, watch->second, situation, progress))
+        m_reports.noticeEnd(m_watches.extract(watch).key(), situation.steadyNow);
+}
+
+/// Erases the watch if it is over.
+void RolloutDriver::followProposal(Proposals::iterator watch, const Situation &situation, Progress &progress)
 {
     const ProposalWatch::Moment moment{.now = situation.steadyNow,
                                        .clusterNow = situation.clusterNow,
                                        .heardMajorityAt = situation.horizon.majorityUs,
                                        .hasCaughtUp = situation.steadyNow >= m_leadsSince + catchUp};
-    for (auto watch = m_proposals.begin(); watch != m_proposals.end();) {
-        ProposalWatch::Step step = watch->second.advance(moment);
-        progress.needsHorizon = progress.needsHorizon || step.needsHorizon;
-        if (step.move)
-            progress.writes.push_back(*std::move(step.move));
-        watch = step.isOver ? m_proposals.erase(watch) : std::next(watch);
-    }
+    ProposalWatch::Step step = watch->second.advance(moment);
+    progress.needsHorizon = progress.needsHorizon || step.needsHorizon;
+    if (step.move)
+        progress.writes.push_back(*std::move(step.move));
+    if (step.isOver)
+        m_proposals.erase(watch);
 }
 
 /// Returns whether the rollout must be watched further.
@@ -249,7 +290,7 @@ RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &appli
             if (const ResourcePath part = path.part(kind); m_store.holds(part))
                 move.writes.push_back(deletionAt(part));
         }
-        deleteReports(move);
+        m_reports.deleteReportsOf(path, move);
         return move;
     }
     Rollout &rollout = *move.to;
@@ -257,7 +298,7 @@ RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &appli
         move.toTurns = watch.verdict.turns;
         move.writes.push_back({.document = printTurns(rollout.path(), *move.toTurns), .client = "nesoi"});
         if (move.toTurns->hasReturned(asStd(rollout.version())))
-            deleteReports(move);
+            m_reports.deleteReportsOf(path, move);
         return move;
     }
     if (rollout.state == RolloutState::Promoted) { // Only this half of a promotion has arrived.
@@ -284,7 +325,7 @@ RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &appli
     }
     move.writes.push_back({.document = rollout.print(), .client = "nesoi"});
     if (rollout.hasEnded() && !rollout.isRolledBack())
-        deleteReports(move);
+        m_reports.deleteReportsOf(path, move);
     return move;
 }
 
@@ -312,24 +353,6 @@ void RolloutDriver::beginNextStep(Rollout &rollout) const
     }
     // The promotion is a move of its own. So a leader that follows usually knows of it, and does not take it back.
     rollout.state = RolloutState::Promoting;
-}
-
-/// The move settles its rollout. So this deletes the reports that name no other rollout which is still watched.
-void RolloutDriver::deleteReports(RolloutMove &move) const
-{
-    const ResourcePath settled = move.from->path();
-    const auto isWatched = [&](const ConfigValue &entry) {
-        const auto application = ResourcePath::parse(QByteArrayView(entry.key));
-        return application && application->kind() == ResourceKind::Application && *application != settled.subject()
-            && m_watches.contains(application->part(ResourceKind::Rollout));
-    };
-    for (const RecordPointer &record : m_store.liveRecords(ResourceKind::Report)) {
-        const auto report = parseStrictJson(asStd(record->body()));
-        if (!report
-            || (std::ranges::none_of(report->at(host_attribute::refused).children, isWatched)
-                && std::ranges::none_of(report->at(host_attribute::stopped).children, isWatched)))
-            move.writes.push_back(deletionAt(record->path()));
-    }
 }
 
 } // namespace nesoi

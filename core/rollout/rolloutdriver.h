@@ -6,6 +6,7 @@
 #include "gossip/expiryhorizon.h"
 #include "rollout/leaderwrites.h"
 #include "rollout/proposalwatch.h"
+#include "rollout/reportcleaner.h"
 #include "rollout/returnwatch.h"
 #include "rollout/rollout.h"
 #include "rollout/stepwatch.h"
@@ -27,7 +28,7 @@ struct RolloutMove : LeaderWrites {
     std::optional<RolloutTurns> toTurns{}; ///< If it is set, only the turns change.
 };
 
-/// Returns the rollouts for RolloutDriver::notice(). For most commits there are none. Any thread may call it.
+/// Returns the rollouts and reports for RolloutDriver::notice(). Most commits have none. Any thread may call it.
 [[nodiscard]] std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit);
 
 /// Starts proposed rollouts and moves rollouts on, while its node leads a majority (docs/internals/rollouts.md).
@@ -37,9 +38,9 @@ struct RolloutMove : LeaderWrites {
 class RolloutDriver
 {
 public:
-    static constexpr qint64 interval = 100'000; ///< The shortest Progress::pause.
-    static constexpr qint64 maxInterval = 1'000'000; ///< The longest one.
-    static constexpr qint64 intervalPerHost = 50; ///< Each call reads all hosts, so large rollouts get fewer calls.
+    static constexpr qint64 interval = 100'000; ///< The shortest time between two passes over all rollouts.
+    static constexpr qint64 maxInterval = 1'000'000; ///< The longest Progress::pause.
+    static constexpr qint64 intervalPerHost = 50; ///< Each pass reads all hosts, so large rollouts get fewer passes.
     static constexpr qint64 maxPause = 2'000'000; ///< After a longer one, another node may have led meanwhile.
     static constexpr qint64 recovery = 5'000'000; ///< The time to receive what has happened in such a pause.
     static constexpr qint64 catchUp = 2'000'000; ///< A new leader promotes no earlier: it may still lack a write.
@@ -53,19 +54,20 @@ public:
     };
     struct Progress {
         std::vector<RolloutMove> moves{};
-        std::vector<LeaderWrites> writes{}; ///< Of proposals, and of the readings of metrics.
+        std::vector<LeaderWrites> writes{}; ///< Of proposals, of reports, and of the readings of metrics.
         bool needsHorizon = false; ///< Call GossipNode::advanceHorizon().
         bool isBusy = false; ///< Call advance() again after the pause.
         qint64 pause = interval; ///< Counted from Situation::steadyNow.
     };
 
     RolloutDriver(const Store &store, IsHostAlive isAlive, AskMetric askMetric);
+    Q_DISABLE_COPY_MOVE(RolloutDriver)
 
-    /// Makes the next advance() read this rollout and its proposal.
-    void notice(const ResourcePath &rollout);
+    /// Makes the next advance() read this rollout and its proposal, or this report.
+    void notice(const ResourcePath &path);
     /// Call it after notice() and after the answer to a query, while it isBusy, and when Situation::leads may have
     /// changed. It reads all rollouts when the node begins to lead, and from then on only those that run or were
-    /// noticed.
+    /// noticed. Between two passes it reads only the noticed ones, so a write costs the same however many are running.
     [[nodiscard]] Progress advance(const Situation &situation);
 
 private:
@@ -84,15 +86,18 @@ private:
         qint64 foundAt = 0;
         qint64 nextMoveAt = 0;
     };
+    using Watches = std::map<ResourcePath, Watch>;
+    using Proposals = std::map<ResourcePath, ProposalWatch>;
 
     void beginToLead(qint64 now);
-    void followProposals(const Situation &situation, Progress &progress);
+    void followAll(const Situation &situation, Progress &progress);
+    void followRollout(Watches::iterator watch, const Situation &situation, Progress &progress);
+    void followProposal(Proposals::iterator watch, const Situation &situation, Progress &progress);
     [[nodiscard]] bool follow(const ResourcePath &path, Watch &watch, const Situation &situation, Progress &progress);
     void read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now) const;
     [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, const Situation &situation) const;
     [[nodiscard]] RolloutMove decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const;
     void beginNextStep(Rollout &rollout) const;
-    void deleteReports(RolloutMove &move) const;
 
     const Store &m_store;
     const IsHostAlive m_isAlive;
@@ -100,10 +105,12 @@ private:
     bool m_leads = false;
     qint64 m_leadsSince = 0;
     qint64 m_lastCall = 0;
+    qint64 m_nextPassAt = 0; ///< The earliest time for the next followAll().
     qint64 m_recoversAt = 0;
     std::set<ResourcePath> m_noticed;
-    std::map<ResourcePath, Watch> m_watches; ///< The rollouts that may still need a move.
-    std::map<ResourcePath, ProposalWatch> m_proposals; ///< The same, by the paths of their rollouts.
+    Watches m_watches; ///< The rollouts that may still need a move.
+    Proposals m_proposals; ///< The same, by the paths of their rollouts.
+    ReportCleaner m_reports;
 };
 
 } // namespace nesoi

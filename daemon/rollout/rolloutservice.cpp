@@ -70,7 +70,8 @@ void logEmergency(const Record &record)
 
 RolloutService::RolloutService(const Store &store, Writer &writer, GossipService &gossip, Liveness &liveness,
                                const QByteArray &prometheusUrl)
-    : m_writer(writer)
+    : m_store(store)
+    , m_writer(writer)
     , m_gossip(gossip)
     , m_liveness(liveness)
     , m_driver(
@@ -114,8 +115,10 @@ void RolloutService::committed(const Commit &commit)
         else if (kind == ResourceKind::Application && isEmergency(record->fields()))
             post([record] { logEmergency(*record); });
     }
-    for (const ResourcePath &path : rolloutsChangedBy(commit))
-        post([this, path] { m_driver.notice(path); });
+    for (const ResourcePath &path : rolloutsChangedBy(commit)) {
+        if (path.kind() != ResourceKind::Report || m_store.holds(path)) // Most hosts that are deleted have no report.
+            post([this, path] { m_driver.notice(path); });
+    }
 }
 
 RolloutService::Statistics RolloutService::statistics() const

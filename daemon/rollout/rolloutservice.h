@@ -26,7 +26,7 @@ class GossipService;
 class PrometheusClient;
 
 /// The thread "rollout". It runs the RolloutDriver, and logs what this node writes of rollouts, of proposals and in
-/// emergencies. It sleeps unless this node leads and a rollout runs or is proposed.
+/// emergencies. It sleeps unless this node leads, and a rollout runs or is proposed, or a report may be obsolete.
 ///
 /// Threads: created, started and destroyed on the main thread; everything else can be called from any thread. The
 /// Writer must have stopped before this is destroyed.
@@ -57,6 +57,7 @@ private:
     void run(const std::stop_token &stop);
     [[nodiscard]] std::optional<qint64> advance();
 
+    const Store &m_store;
     Writer &m_writer;
     GossipService &m_gossip;
     Liveness &m_liveness;

@@ -244,11 +244,25 @@ class OneNode(RoutesTest):
         self.assertEqual(self.send(self.node, 200, "POST", f"{ROLLOUT}/abort?now=true").json(), aborted)
         self.assertEqual(self.node.get(TURNS)["phase"], "returned")
 
+    def test_reports_outlast_neither_an_immediate_abort_nor_a_reaped_host(self) -> None:
+        self.prepare(self.node)
+        self.start_with_turns(self.node)
+        self.node.put("/srv/shop/gone/report", {"stopped": {"/app/shop": self.node.get(ROLLOUT)["version"]}})
+        self.send(self.node, 200, "POST", f"{ROLLOUT}/abort?now=true")
+        pod = {"name": "pod", "endpoints": {}, "ttl": 600}
+        self.node.put("/srv/web/pod", pod)
+        self.node.put("/srv/web/pod/maintenance", {"reason": "drain"})
+        self.node.put("/srv/web/pod/report", {})
+        self.node.put("/srv/web/pod", pod | {"ttl": 0.1, "reap": 0.1})
+        eventually("both reports are gone",
+                   lambda: b'nesoi_store_resources{kind="host_report"} 0\n' in self.node.request("GET", "/metrics")[1])
+        self.send(self.node, 200, "GET", "/srv/web/pod/maintenance")
+
     def test_no_list_shows_turns_or_reports(self) -> None:
         self.prepare(self.node)
         self.start_with_turns(self.node)
         for path in REPORT, "/srv/gone/one/report":
-            self.node.put(path, {"stopped": {"/app/other": "secret"}})
+            self.node.put(path, {"stopped": {"/app/other": "secret", "/app/shop": ""}})
         for target in ("/app", "/app/shop", "/srv", "/srv/shop", "/srv/shop/web1", "/srv/shop/web1/history", "/export",
                        "/history", "/history?path=/srv/", f"{ROLLOUT}/history", "/search?q=trying", "/search?q=secret",
                        "/v1/catalog/services", "/discovery/prometheus"):

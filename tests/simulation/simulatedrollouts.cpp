@@ -145,10 +145,12 @@ void SimulatedRollouts::apply(SimulatedNode &node, RolloutMove &&move)
 
 void SimulatedRollouts::apply(SimulatedNode &node, LeaderWrites &&writes)
 {
-    m_hooks.mutate(node, writes);
+    if (m_hooks.mutate)
+        m_hooks.mutate(node, writes);
     writeAsLeader(node, [this, &node, pending = std::move(writes)](Batch &batch) mutable {
         std::vector<RecordPointer> records = pending.apply(batch);
-        m_hooks.written(records);
+        if (m_hooks.written)
+            m_hooks.written(records);
         for (const RecordPointer &record : records) {
             if (record->pathKind() == ResourceKind::Application) // No instance could try it.
                 force(RolloutChecker::numberIn(record->body()));

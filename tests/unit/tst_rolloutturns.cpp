@@ -73,6 +73,7 @@ struct Fleet : Node {
         serve("abcd", 1);
     }
 
+    [[nodiscard]] bool hasReport(char name) const { return store.holds(host(name).part(ResourceKind::Report)); }
     /// Returns a text such as "trying 3".
     [[nodiscard]] QByteArray turns() const
     {
@@ -332,6 +333,82 @@ private Q_SLOTS:
             QCOMPARE(fleet.turns(), hasBegun ? "returned" : "trying 4");
             QVERIFY(!fleet.advance().isBusy);
         }
+    }
+
+    // ---- The deletion of reports
+
+    void aReportOutlastsItsHostUntilTheRolloutEndsInAnyWay()
+    {
+        for (const QByteArray end : {"abort now", "abort twice", "write", "abort and write", "delete"}) {
+            Fleet fleet("abcd", {.bake = "600"});
+            fleet.stop('d');
+            fleet.serve("a", 12);
+            if (end == "abort twice" || end == "abort and write")
+                fleet.abort();
+            fleet.run(1);
+            QVERIFY2(fleet.hasReport('d'), end);
+            if (end == "delete")
+                fleet.remove(shop);
+            else if (end.endsWith("write"))
+                fleet.write({.document = application("3")});
+            else
+                fleet.write(abortRolloutNow(fleet.store, shop, {}, fleet.caller()));
+            fleet.run(0.5);
+            QVERIFY2(!fleet.hasReport('d') && !fleet.advance().isBusy, end);
+        }
+    }
+
+    void aReportThatArrivesAfterTheEndIsDeletedByThisLeaderOrTheNext()
+    {
+        for (const bool leads : {true, false}) {
+            Fleet fleet("ab");
+            fleet.write(abortRolloutNow(fleet.store, shop, {}, fleet.caller()));
+            fleet.leads = leads;
+            fleet.run(1);
+            fleet.refuse('a', "exit");
+            fleet.leads = true;
+            fleet.run(9);
+            QVERIFY(fleet.hasReport('a') && fleet.advance().isBusy);
+            fleet.run(2);
+            QVERIFY(!fleet.hasReport('a'));
+        }
+    }
+
+    void aReportForAnUnknownRolloutStaysAsLongAsItsHost()
+    {
+        Fleet fleet("ab");
+        fleet.report('b', "stopped", "'2999-01-01 00:00:00.000000'");
+        fleet.write(abortRolloutNow(fleet.store, shop, {}, fleet.caller()));
+        fleet.run(11);
+        QVERIFY(fleet.hasReport('b') && !fleet.advance().isBusy);
+        fleet.remove(Fleet::host('b'));
+        fleet.run(11);
+        QVERIFY(!fleet.hasReport('b'));
+    }
+
+    void aLeaderDeletesAReportOnlyAfterItHasHeardFromAMajority()
+    {
+        Fleet fleet("ab");
+        fleet.stop('b');
+        fleet.write(abortRolloutNow(fleet.store, shop, {}, fleet.caller()));
+        fleet.horizon.majorityUs = fleet.steady;
+        fleet.run(11);
+        QVERIFY(fleet.hasReport('b') && fleet.advance().needsHorizon);
+        fleet.horizon.majorityUs = fleet.steady;
+        fleet.run(0.1);
+        QVERIFY(!fleet.hasReport('b'));
+    }
+
+    void betweenTwoPassesTheLeaderReadsOnlyNoticedRollouts()
+    {
+        Fleet fleet("ab");
+        fleet.refuse('a', "exit");
+        const RolloutDriver::Situation soon{.leads = true, .steadyNow = fleet.steady + 1, .clusterNow = fleet.now()};
+        const RolloutDriver::Progress progress = fleet.driver.advance(soon);
+        QVERIFY(progress.moves.empty() && progress.isBusy);
+        QCOMPARE(progress.pause, RolloutDriver::interval - 1);
+        fleet.driver.notice(fleet.rollout().path());
+        QCOMPARE(fleet.driver.advance(soon).moves.size(), size_t(1));
     }
 };
 
