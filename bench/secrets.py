@@ -8,7 +8,6 @@ The instances are real processes of the nesoi that was built with nesoid: ../cli
 """
 
 import json
-import subprocess
 import sys
 import tempfile
 from contextlib import nullcontext
@@ -27,10 +26,9 @@ MAX_RATIO = 2
 
 def make_cluster(build: Build, work: Path) -> Cluster:
     cluster = Cluster(build, Path(tempfile.mkdtemp(dir=work), "nesoi"))
-    key_file = cluster.folder / "secrets.key"
-    subprocess.run([build.nesoid, "--new-secrets-key", key_file], check=True, capture_output=True)
+    cluster.add_secrets_key()
     for node in cluster.nodes:
-        node.options += ["--secrets-key-file", str(key_file), "--audit-log", str(node.folder / "audit.log")]
+        node.options += ["--audit-log", str(node.folder / "audit.log")]
     return cluster
 
 
@@ -73,9 +71,7 @@ def compare_starts(build: Build, work: Path, state: str, size: int, rounds: int)
 
 
 def run(nesoid: str, work: Path, is_quick: bool) -> bool:
-    build = Build(Path(nesoid).parents[1], is_baseline=False)
-    if build.nesoid != nesoid or not Path(build.nesoi).is_file():
-        raise BenchError(f"There must be {build.nesoid} and {build.nesoi}.")
+    build = Build.of(nesoid)
     size, rounds = (50, 1) if is_quick else (1000, 3)
     print(f"| Machine | {size:,} instances without references | with {len(VALUES)} each | Ratio | Must |")
     print("|---|---:|---:|---:|---|")

@@ -41,6 +41,13 @@ class Build:
     folder: Path
     is_baseline: bool  # Its clients are those of 0.2.0.
 
+    @classmethod
+    def of(cls, nesoid: str) -> Self:
+        build = cls(Path(nesoid).parents[1], is_baseline=False)
+        if build.nesoid != nesoid or not Path(build.nesoi).is_file():
+            raise BenchError(f"There must be {build.nesoid} and {build.nesoi}.")
+        return build
+
     @property
     def nesoid(self) -> str:
         return str(self.folder / "daemon" / "nesoid")
@@ -98,6 +105,13 @@ class Cluster:
         self.nodes[0].options += ["--dns-port", str(self.dns_port)]
         self._clients: list[subprocess.Popen[bytes]] = []
         self._instances: list[subprocess.Popen[bytes]] = []
+
+    def add_secrets_key(self) -> None:
+        """Call it before the nodes start."""
+        key_file = self.folder / "secrets.key"
+        subprocess.run([self.build.nesoid, "--new-secrets-key", key_file], check=True, capture_output=True)
+        for node in self.nodes:
+            node.options += ["--secrets-key-file", str(key_file)]
 
     def leader(self) -> Node:
         for node in self.nodes:
