@@ -97,6 +97,8 @@ private Q_SLOTS:
     void credentialsAndMarksOfConnectionsAreKept_data();
     void credentialsAndMarksOfConnectionsAreKept();
     void membersTabsAndRecentCommandsAreKept();
+    void aLoginIsKept();
+    void draftsAreKept_data();
     void draftsAreKept();
     void lookAndLayoutAreKept_data() { addReleases(); }
     void lookAndLayoutAreKept();
@@ -121,7 +123,7 @@ void ReleasesTest::connectionsAreKept()
 void ReleasesTest::credentialsAndMarksOfConnectionsAreKept_data()
 {
     QTest::addColumn<QString>("release");
-    for (const char *release : {"bc0fe3e", "245f6b3"})
+    for (const char *release : {"bc0fe3e", "245f6b3", "b94ce4c"})
         QTest::newRow(release) << QString::fromLatin1(release);
 }
 
@@ -169,10 +171,34 @@ void ReleasesTest::membersTabsAndRecentCommandsAreKept()
     QCOMPARE(window.currentPage(), u"members"_s);
 }
 
-void ReleasesTest::draftsAreKept()
+void ReleasesTest::aLoginIsKept()
 {
     const QTemporaryDir folder;
-    QSettings settings(copySettings(u"245f6b3"_s, folder), QSettings::IniFormat);
+    QSettings settings(copySettings(u"b94ce4c"_s, folder), QSettings::IniFormat);
+    const Connection connection = savedConnections(settings).value(1);
+    CredentialStore store(settings);
+    QCOMPARE(store.lastProvider(connection).clientId, u"console"_s);
+    Credentials credentials;
+    store.read(connection, [&](const Credentials &read) { credentials = read; });
+    QVERIFY(waitFor([&] { return credentials.login != nullptr; }));
+    QCOMPARE(credentials.login->token(), "id-token-of-a-test"_ba);
+    QVERIFY(credentials.login->canRenew());
+}
+
+void ReleasesTest::draftsAreKept_data()
+{
+    QTest::addColumn<QString>("release");
+    QTest::addColumn<QString>("reason");
+    QTest::newRow("245f6b3") << u"245f6b3"_s << QString();
+    QTest::newRow("b94ce4c") << u"b94ce4c"_s << u"a new owner"_s;
+}
+
+void ReleasesTest::draftsAreKept()
+{
+    QFETCH(QString, release);
+    QFETCH(QString, reason);
+    const QTemporaryDir folder;
+    QSettings settings(copySettings(release, folder), QSettings::IniFormat);
     Drafts drafts;
     DraftStore store(drafts, folder.filePath(u"drafts"_s));
     QVERIFY(store.setCluster(savedConnections(settings).value(0).addresses.join(u' ')));
@@ -186,6 +212,7 @@ void ReleasesTest::draftsAreKept()
     QCOMPARE(legacy.base.etag, "\"01a2b3c369cb1ae2-efe58de54ac29183\"");
     QCOMPARE(legacy.text, QByteArray(legacy.base.text).replace("null", "{\"unfinished"));
     const Draft &till = *drafts.find(paths[1]);
+    QCOMPARE(till.reason, reason);
     QCOMPARE(till.text, QByteArray(till.base.text).replace("\"name\"", "\"owner\": \"Jürg\",\n  \"name\""));
 }
 
