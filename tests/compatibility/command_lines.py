@@ -15,6 +15,10 @@ from workload import application, host
 RUN = "run --app shop={folder}/run.json --srv run/one --endpoint http=http://:80/"
 WRITE = "--reason why --copies 1"
 STEPS = "--bake 600 --timeout 600"
+LIMITS = "--max-unavailable 1 --tolerate 1 --metric up --metric-limit 1 --metric-name errors"
+UNTESTED = f"--steps 1 --label canary {STEPS} {LIMITS} --allow-untested"  # for an application without instances
+EMERGENCY = "--emergency --reason why"
+ISSUER = "--issuer https://127.0.0.1:1 --issuer-ca {folder}/ca.pem"
 # Exit codes and arguments, in the order of their use. A release skips the lines with a command or option that it lacks.
 LINES = [
     (0, "--help"), (0, "-h"), (0, "--help-all"), (0, "--version"), (0, "get --help"),
@@ -48,24 +52,68 @@ LINES = [
     (0, "export /app /srv"), (0, "import {folder}/export.json --dry-run"),
     (0, f"import {{folder}}/export.json {WRITE}"), (0, "import {folder}/consul.json --partial --replace"),
     (0, "restore {folder}/backup.db /app/shop --dry-run"), (0, f"restore {{folder}}/backup.db --prune --yes {WRITE}"),
-    (0, "delete /app/shop"), (1, "delete /app/shop"), (0, f"delete /srv/web/one {WRITE}"), (2, "watch")]
+    (0, "delete /app/shop"), (1, "delete /app/shop"), (0, f"delete /srv/web/one {WRITE}"), (2, "watch"),
+    (0, "help get"), (0, "completion bash"), (0, "whoami"), (0, "status /tokens"), (0, "rollouts --limit 5"),
+    (0, "members --ids"), (1, "members --remove 0000000000000001"),
+    (0, "context set prod --node {node} --token-file {token}"), (0, "context use prod"), (0, "context list"),
+    (0, "--context prod members"), (1, f"login --context prod {ISSUER} --client-id nesoi --scope openid"),
+    (0, "context use --none"), (0, "context delete prod"),
+    (0, f"put /app/shop {{folder}}/shop.json {EMERGENCY}"), (0, f"set /app/shop count=3 {EMERGENCY}"),
+    (0, f"edit /app/shop {EMERGENCY}"), (0, f"undo /app/shop {EMERGENCY}"),
+    (0, "run --app shop={folder}/run.json --srv run/one --on-change HUP --check-command true --check-proves-reload "
+        "--fallback 5 --spread --verify-in-place true -- true"),
+    (0, "render {folder}/template --show-secrets"),
+    (0, "history /app/shop --key count --by admin --since 1h --until 2100-01-01 --no-hosts"),
+    (0, f"set /app/shop count=4 --rollout {UNTESTED}"), (0, f"edit /app/shop --rollout {UNTESTED}"),
+    (0, f"undo /app/shop --rollout {UNTESTED}"),
+    (0, f"restore {{folder}}/backup.db /app/shop --yes --show-secrets --rollout {UNTESTED}"),
+    (0, f"restore {{folder}}/backup.db /app/shop --yes --ignore-lost-secrets {EMERGENCY}"),
+    (0, f"rollout /app/shop {{folder}}/config/mail.yaml --format yaml {UNTESTED}"),
+    (0, f"apply {{folder}}/config --prefix prod- --strict {EMERGENCY}"),
+    (0, f"apply {{folder}}/config --prefix prod- --rollout {UNTESTED}"),
+    (0, "diff {folder}/config --prefix prod- --strict"), (0, "diff {folder}/config --print mail"),
+    (0, f"import {{folder}}/export.json {EMERGENCY}"), (0, f"delete /app/new {EMERGENCY}"),
+    (0, f"secret put db {WRITE}"), (0, "secret get db"), (0, "secret list db"), (0, "secret keys"),
+    (0, f"secret rotate db {UNTESTED} --no-wait {WRITE}"), (0, f"secret rotate db --to latest {EMERGENCY}"),
+    (0, "secret reencrypt --copies 1"), (1, f"secret destroy db 0123456789abcdef --force {WRITE}"),
+    (0, "token create web --preset instance --app shop --srv shop/one --elect --discover db --expires 90d --quota 10M "
+        f"{WRITE}"),
+    (0, f"token create ops --allow /=write {ISSUER} --audience nesoi --claim a=b --subject-claim email --dry-run"),
+    (0, "token create ops --allow /=write --issuer https://127.0.0.1:1 --claim a=b --jwks {folder}/jwks --dry-run"),
+    (0, "token list"), (0, f"token rotate web --overlap 60 {WRITE}"), (0, f"token revoke web --yes {WRITE}"),
+    (0, "rollout /app/tried {folder}/shop.json --format json --tolerate 0 --no-wait"),
+    (0, "rollout /app/tried --abort --now --no-wait"),
+    (0, f"rollout /app/shop {{folder}}/shop.json --format json {EMERGENCY} --copies 1"),
+    (0, "policy set prod --covers /app/tried --approvals 1 --min-bake 1 --max-first-step 1 --max-unavailable 1 "
+        f"--max-tolerate 1 --metric up --metric-limit 1 --metric-name errors --approver admin --emergency-by admin "
+        f"{WRITE}"),
+    (0, "policy list"), (0, "policy show prod"),
+    (0, "rollout /app/tried {folder}/shop.json --format json --tolerate 0 --no-wait"),
+    (1, f"approve /app/tried --yes --proposal 0123456789abcdef --show-secrets {WRITE}"),
+    (0, f"reject /app/tried {WRITE}"), (0, f"policy delete prod {WRITE}"),
+    (2, "secret"), (2, "policy"), (2, "token"), (2, "context")]
 FILES = {"shop.json": json.dumps(application("shop", 2)), "config/mail.yaml": "count: 2\n",
          "template": "{{app/shop/count}}",
+         "jwks": json.dumps({"keys": [{"kty": "RSA", "e": "AQAB", "n": "_" * 341 + "w"}]}),
          "export.json": json.dumps({"nesoi_export": 1, "resources": {"/app/new": application("new", 1)}}),
          "consul.json": json.dumps([{"key": "consul/count", "flags": 0, "value": "MQ=="}])}
 
 
-def list_options(release: Build) -> dict[str, set[str]]:
-    """Returns the options in the help of each command. Those of all commands have the key ""."""
-    commands = re.findall(r"^  ([a-z]+)  ", run(release.nesoi, "--help").stdout, re.MULTILINE)
-    return {command: set(re.findall(r"^  (?:-\w, )?(--[\w-]+)", run(release.nesoi, *command.split(), "--help").stdout,
-                                    re.MULTILINE)) for command in ("", *commands)}
+def list_options(release: Build, command: str = "") -> dict[str, set[str]]:
+    """Returns the options in the help of a command and of those below it. Those of all commands have the key ""."""
+    text = run(release.nesoi, *command.split(), "--help").stdout
+    options = {command: set(re.findall(r"^  (?:-\w, )?(--[\w-]+)", text, re.MULTILINE))}
+    if not command or "\nCommands:\n" in text:
+        for name in re.findall(r"^  ([a-z]+)  ", text, re.MULTILINE):
+            options |= list_options(release, f"{command} {name}".strip())
+    return options
 
 
 def split_line(line: str) -> tuple[str, set[str]]:
     """Returns the command, or "" if the line begins with an option, and the options."""
     line = line.split(" -- ")[0]
-    return re.match(r"[a-z]*(?= |$)|", line)[0], set(re.findall(r"--(?!no-such)[a-z][\w-]*", line))
+    command = re.match(r"((context|policy|secret|token) )?[a-z]*(?= |$)|", line)[0]
+    return command, set(re.findall(r"--(?!no-such)[a-z][\w-]*", line))
 
 
 class CommandLines(ReleaseTest):
@@ -96,18 +144,19 @@ class CommandLines(ReleaseTest):
         return lines
 
     def _run_lines(self, release: Build, client: Build, nodes: Build) -> None:
-        with self.cluster(nodes, 1, has_key=True) as cluster:
+        with self.cluster(nodes, 1, has_key=True, has_secrets=release.has_secrets) as cluster:
             [node] = cluster.nodes
             self._prepare(nodes, node)
             values = {"folder": self.folder, "node": f"http://{LOOPBACK}:{PORT}", "token": self.folder / "token"}
             variables = {"NESOI_TOKEN_FILE": str(values["token"]), "EDITOR": "sed -i s/count/amount/",
-                         "TMPDIR": str(self.folder)}
+                         "TMPDIR": str(self.folder), "XDG_CONFIG_HOME": str(self.folder)}
             if release.level >= 1:
                 values["draft"] = self._keep_draft(release, node, variables)
             for exit_code, line in self._choose_lines(release):
                 arguments = [word.format(**values) for word in shlex.split(line)]
-                result = run(*node.host.command(str(client.nesoi), *arguments), variables=variables)
-                self.assertEqual(result.returncode, exit_code, f"nesoi {line}: {result.stderr}")
+                result = run(*node.host.command(str(client.nesoi), *arguments), text="a secret", variables=variables)
+                with self.subTest(line):
+                    self.assertEqual(result.returncode, exit_code, f"nesoi {line}: {result.stderr}")
 
     def _keep_draft(self, release: Build, node: Node, variables: dict[str, str]) -> str:
         """Returns the file in which `nesoi edit` of the release has kept a text, because a schema refused it."""

@@ -185,7 +185,8 @@ class DataFiles(ReleaseTest):
             node = cluster.nodes[0]
             members = node.members().keys()
             with closing(sqlite3.connect(f"{node.data_file.as_uri()}?mode=ro", uri=True, timeout=PATIENCE)) as file:
-                eventually("the roster is saved", lambda: len(file.execute("SELECT id FROM roster").fetchall()) == 2)
+                others = "SELECT id FROM roster WHERE id != 0"  # The row 0 has the node's own first address.
+                eventually("the roster is saved", lambda: len(file.execute(others).fetchall()) == 2)
             for one in cluster.nodes:
                 one.kill()
 

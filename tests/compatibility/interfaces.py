@@ -8,9 +8,10 @@ import json
 import re
 from collections.abc import Iterator
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 
-from contents import CHAT, SCHEMA, SLOW_ROLLOUT, Contents, await_rollout, report
+from contents import CHAT, SCHEMA, SLOW_ROLLOUT, Contents, await_rollout, instance, report
 from network import inside
 from node import LOOPBACK, PORT, Answer, Node
 from patience import PATIENCE, eventually
@@ -25,9 +26,11 @@ PLACEHOLDERS = {"/app/NAME": "/app/shop", "/srv/NAME": "/srv/web", "HOST": "time
                 "TEXT": "count", "TIME": "2100-01-01T00:00:00Z", "FORMAT": "yaml"}
 OPENAPI_PLACEHOLDERS = {"/app/{name}": "/app/NAME", "/srv/{name}": "/srv/NAME", "/tokens/{name}": "/tokens/NAME",
                         "{host}": "HOST", "{hook}": "HOOK", "{version}": "previous", "{id}": "0000000000000001",
-                        "{path}": "status/leader"}
-# _write_level_1() writes to these paths.
-WRITTEN_AT_LEVEL_1 = re.compile(r"/(config|schema|check|rollout|maintenance|batch|restore|v1)\b")
+                        "{path}": "status/leader", "/policies/{name}": "/policies/NAME",
+                        "/secrets/{name}": "/secrets/NAME"}
+# _write_level_1() and _use_level_2() write to these paths.
+WRITTEN_APART = re.compile(r"/(config|schema|check|rollout|maintenance|batch|restore|v1"
+                           r"|keep-alive|policies|reencrypt|report|rotate|secrets)\b")
 READS_AT_LEVEL_1 = ["/app/file.yaml", "/app/file.ini/config", "/app/taken-back/rollout", "/app/running/rollout",
                     "/app/promoted/rollout/history", "/srv/web/repaired/maintenance", "/v1/agent/self", CHAT]
 CONSUL_READS = ["catalog/services", "catalog/service/web", "catalog/nodes", "catalog/datacenters", "health/service/web",
@@ -98,19 +101,21 @@ class Settings(ReleaseTest):
         for name, kind, text in re.findall(r"^  --([\w-]+) ([A-Z:]+)(.*\n(?:   .*\n)*)", release.help, re.MULTILINE):
             if default := re.search(r"Default: (\S+)\.$", text, re.MULTILINE):
                 settings[name] = default[1]
-            elif name not in ("config", "new-cluster-key"):  # These are no settings.
+            elif name not in ("config", "new-cluster-key", "new-secrets-key"):  # These are no settings.
                 settings[name] = str(self.folder / name) if kind == "FILE" else samples[kind]
         if release.has_keys and not Path(settings["cluster-key-file"]).exists():
             run(self.present.nesoid, "--new-cluster-key", settings["cluster-key-file"]).check_returncode()
             run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
                 "-subj", "/CN=nesoi", "-keyout", settings["tls-key"], "-out", settings["tls-cert"]).check_returncode()
+        if release.has_secrets:
+            run(release.nesoid, "--new-secrets-key", settings["secrets-key-file"]).check_returncode()
         return settings
 
 
 class Api(ReleaseTest):
     @for_each_release()
     def test_each_route_member_field_and_metric_is_still_there(self, release: Build):
-        with self.cluster(release, 2, release.has_keys) as cluster:
+        with self.cluster(release, 2, release.has_keys, release.has_secrets) as cluster:
             node = cluster.nodes[0]
             contents = Contents(self, cluster).fill()
             contents.check_secrets(node)  # Now there are deliveries.
@@ -163,13 +168,16 @@ class Api(ReleaseTest):
                 # The routes below /cluster end the node, or are for other nodes.
                 if target.startswith("/cluster/") or (method, target) == ("GET", "/events"):
                     continue
-                if method in ("GET", "HEAD", "OPTIONS") or not (method == "PATCH" or WRITTEN_AT_LEVEL_1.search(target)):
+                if method in ("GET", "HEAD", "OPTIONS") or not (method == "PATCH" or WRITTEN_APART.search(target)):
                     yield from self._use(node, method, target)
         if self._level >= 1:
             for target in READS_AT_LEVEL_1:
                 yield from self._use(node, "GET", target)
             for number, answer in enumerate(self._write_level_1(node)):
                 yield from describe(f"write {number} of level 1", answer)
+        if self._level >= 2:
+            for number, answer in enumerate(self._use_level_2(node)):
+                yield from describe(f"request {number} of level 2", answer)
         for number, request in enumerate(FAULTY_REQUESTS):
             answer = node.ask(*request)
             yield from describe(f"{request[:2]} {number}", answer)
@@ -202,13 +210,14 @@ class Api(ReleaseTest):
             eventually(what, is_answered)
             yield from describe(what, answer)
 
+    def _ask(self, node: Node, status: int, *request) -> Answer:
+        answer = node.ask(*request)
+        self.assertEqual(answer.status, status, f"{request}: {answer.body}")
+        return answer
+
     def _write_level_1(self, node: Node) -> Iterator[Answer]:
         """Uses each write that level 1 has added, with and without success."""
-        def ask(status: int, *request) -> Answer:
-            answer = node.ask(*request)
-            self.assertEqual(answer.status, status, f"{request}: {answer.body}")
-            return answer
-
+        ask = partial(self._ask, node)
         path, maintenance = "/app/scratch", "/srv/scratch/one/maintenance"
         yield ask(201, "PUT", f"{path}/schema", SCHEMA)
         yield ask(400, "PUT", f"{path}/schema", {"type": 1})
@@ -239,6 +248,37 @@ class Api(ReleaseTest):
         yield ask(400, "PUT", "/v1/kv/app/scratch", b"1")
         yield ask(409, "DELETE", f"/cluster/members/{next(iter(node.members().keys() - {node.id}))}")
 
+    def _use_level_2(self, node: Node) -> Iterator[Answer]:
+        """Uses secrets, keep-alives, reports, policies, proposals and the rotation of a token."""
+        ask = partial(self._ask, node)
+        path, own, policy = "/app/guarded", "/srv/guarded/one", "/policies/scratch"
+        yield (stored := ask(201, "PUT", "/secrets/db", b"hunter2"))
+        version = json.loads(stored.body)["version"]
+        yield ask(409, "PUT", f"{path}/config", b'"nesoi-secret(none)"')
+        yield ask(201, "PUT", f"{path}/config", b'"nesoi-secret(db)"')
+        yield ask(409, "DELETE", f"/secrets/db/{version}")
+        yield ask(200, "POST", "/secret-keys/reencrypt")
+        heartbeat = instance("guarded", get_json(node, path)["updated_at"]) | {"ttl": 600, "nesoi_secrets": 1}
+        node.put(own, heartbeat)
+        yield (beat := ask(200, "PUT", own, heartbeat, {"Prefer": "keep-alive"}))
+        yield ask(204, "POST", f"{own}/keep-alive", None, {"If-Match": beat.fields["ETag"]})
+        node.put("/srv/running/one/report", {"stopped": {}})
+        yield ask(200, "PUT", "/srv/running/one/report", {"stopped": {"/app/running": ""}})
+        yield ask(201, "PUT", policy, {"name": "scratch", "covers": path, "approvals": 1})
+        yield ask(409, "PUT", f"{path}/config", b"1")
+        yield (proposed := ask(202, "POST", f"{path}/rollout", b"2"))
+        for target in ("/secrets", "/secrets/db", "/secrets/db/latest", f"/secret-values?pin=db:{version}", "/policies",
+                       policy, f"{path}/secrets", f"{path}/policy", f"{path}/rollout/proposal",
+                       "/srv/running/one/report"):
+            yield ask(200, "GET", target)
+        query = f"?proposal={json.loads(proposed.body)['id']}"
+        yield ask(403, "POST", f"{path}/rollout/approve{query}")
+        yield ask(200, "POST", f"{path}/rollout/reject{query}", None, {"Nesoi-Reason": "why"})
+        node.put("/tokens/scratch", self._make_document("/tokens/scratch"))
+        yield ask(200, "POST", "/tokens/scratch/rotate", {"overlap": 60})
+        for target in "/tokens/scratch", policy, own, path, f"/secrets/db/{version}?force=true":
+            yield ask(204, "DELETE", target)
+
     def _make_document(self, path: str) -> dict:
         if "/web-hooks/" in path:
             return {"name": "scratch", "endpoint": self.receiver.url("scratch"), "secret": "s" * 32}
@@ -249,7 +289,7 @@ class Api(ReleaseTest):
 
 def find_routes(release: Build, node: Node) -> dict[str, list[str]]:
     """Returns the methods of each target. The manual of the release names targets; its node says what they allow."""
-    manual = (release.sources / "docs/rest-api.md").read_text("utf-8")
+    manual = next(release.sources.glob("docs/**/rest-api.md")).read_text("utf-8")
     targets = set(get_json(node, "/")["resources"])
     named = re.findall(r"`(?:GET|HEAD|PUT|POST|DELETE) ([/…][^` ]*)`", manual)
     if release.level >= 1:
@@ -278,6 +318,10 @@ def describe(what: str, answer: Answer) -> Iterator[tuple]:
     for value in map(json.loads, answer.body.splitlines() if is_lines else [answer.body]):
         if what == "GET /openapi.json":  # Its texts and the names of its components may change.
             value = {path: dict.fromkeys(operations) for path, operations in value["paths"].items()}
+        if what == "GET /status":  # Only the entries of these rollouts are there at each moment.
+            value |= {"incomplete": [], "entries": [entry for entry in value["entries"]
+                                                    if entry["path"] in ("/app/running", "/app/taken-back")
+                                                    and entry["type"].startswith("rollout-")]}
         if is_lines and "phase" in value:  # A quick import reports no progress.
             continue
         yield from ((what, *member) for member in describe_json(value))

@@ -5,8 +5,10 @@
 
 import json
 
+from contents import SLOW_ROLLOUT, await_rollout, report
+from node import LOOPBACK, ask_from
 from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, run
+from releases import Build, ReleaseTest, for_each_release, get_json, run
 
 REFERENCE = b'"nesoi-secret(db)"'
 
@@ -27,3 +29,24 @@ class MixedSecrets(ReleaseTest):
             self.restart(self.present, old, NESOI_SECRETS_KEY_FILE=key)
             eventually("the secret is accepted", lambda: new.ask("PUT", "/secrets/db", b"hunter2").status == 201)
             self.assertNotIn("nesoi_secrets", json.loads(new.put("/app/shop/config", REFERENCE)))
+
+    @for_each_release(lambda release: release.has_secrets)
+    def test_both_releases_share_secrets_and_approve_the_proposals_of_each_other(self, release: Build):
+        with self.cluster(release, 2, has_key=True, has_secrets=True) as cluster:
+            old, new = cluster.nodes
+            token = json.loads(old.put("/tokens/bob?copies=2", {"name": "bob", "allow": {"/": "write"}}))["token"]
+            self.restart(self.present, new)
+            cluster.await_meeting()
+            for name, author, other in ("old", old, new), ("new", new, old):
+                path = f"/app/{name}"
+                author.put("/secrets/db", name.encode())
+                report(author, name, json.loads(author.put(f"{path}/config", b"1"))["updated_at"], nesoi_secrets=1)
+                author.put(f"/policies/{name}", {"name": name, "covers": path, "approvals": 1})
+                proposal = json.loads(author.ask("POST", f"{path}/rollout{SLOW_ROLLOUT}", REFERENCE).body)["id"]
+                self.await_equal("both nodes know the versions and the uses", lambda: get_json(other, "/secrets/db"),
+                                 get_json(author, "/secrets/db"))
+                self.assertEqual(other.get("/secrets/db/latest"), name.encode())
+                approval = f"{path}/rollout/approve?proposal={proposal}"
+                self.assertEqual(ask_from(other.host, LOOPBACK, "POST", approval, token=token).status, 200)
+                for node in cluster.nodes:
+                    self.assertEqual(await_rollout(node, name, "running")["approved_by"], ["bob"])

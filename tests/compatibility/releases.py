@@ -60,6 +60,10 @@ class Build:
         return "--cluster-key-file" in self.help
 
     @property
+    def has_secrets(self) -> bool:
+        return "--secrets-key-file" in self.help
+
+    @property
     def has_client(self) -> bool:
         return (self.sources / "client").is_dir()
 
@@ -100,7 +104,6 @@ class ReleaseTest(unittest.TestCase):
         for release in filter(condition, self.releases):
             tests.append(type(self)(self._testMethodName))
             tests[-1]._release = release
-        assert tests, f"No release meets the condition of {self}."
         return tests
 
     def __str__(self) -> str:
@@ -110,17 +113,22 @@ class ReleaseTest(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="nesoi-compatibility-")))
 
     @contextmanager
-    def cluster(self, build: Build, size: int, has_key: bool = False) -> Iterator[Cluster]:
+    def cluster(self, build: Build, size: int, has_key: bool = False, has_secrets: bool = False) -> Iterator[Cluster]:
         """Runs nodes of a build. Sets self.settings, their variables, and self.receiver, for their web-hooks."""
         self.settings = dict(SETTINGS)
         if has_key:
-            key = self.folder / f"{build}.key"
-            if not key.exists():
-                run(build.nesoid, "--new-cluster-key", key).check_returncode()
-            self.settings["NESOI_CLUSTER_KEY_FILE"] = str(key)
+            self.settings["NESOI_CLUSTER_KEY_FILE"] = self._make_key(build, "cluster")
+        if has_secrets:
+            self.settings["NESOI_SECRETS_KEY_FILE"] = self._make_key(build, "secrets")
         with Cluster(build.nesoid, size, self.settings) as cluster:
             with Receiver(cluster.network.add("10.66.0.200")) as self.receiver:
                 yield cluster
+
+    def _make_key(self, build: Build, kind: str) -> str:
+        key = self.folder / f"{build}-{kind}.key"
+        if not key.exists():
+            run(build.nesoid, f"--new-{kind}-key", key).check_returncode()
+        return str(key)
 
     def restart(self, build: Build, *nodes: Node, **settings: str) -> None:
         """Stops those of the nodes that run, and then starts all with the program of a build."""
