@@ -72,7 +72,7 @@ void SimulatedNode::start()
 void SimulatedNode::checkStoredTokens()
 {
     std::vector<RecordPointer> versions;
-    for (const Row &row : m_file) {
+    for (const Row &row : std::span(m_file).first(m_synced)) {
         if (row.written && row.written->pathKind() == ResourceKind::Token)
             versions.push_back(row.written);
     }

@@ -42,6 +42,16 @@ bool endsSecret(const Record &version, const Record &withSecret, QByteArrayView 
     return ends && (isSibling || supersedes(version, withSecret));
 }
 
+/// Returns a version as its author has written it, because it may arrive without its fields first. A write that the
+/// disk has refused may have had the same time and author.
+const Record &findOriginal(const Record &stored, std::span<const RecordPointer> writes)
+{
+    const auto original = std::ranges::find_if(writes, [&stored](const RecordPointer &write) {
+        return write->version() == stored.version() && write->body() == stored.body();
+    });
+    return original == writes.end() ? stored : **original;
+}
+
 /// Returns the version with which the node has once stopped to accept a secret, or to accept it for ever if it does so
 /// now. It uses no revocation. isMixed: only deletions count, because the node may have been old when a late edit won
 /// for a while.
@@ -50,15 +60,23 @@ RecordPointer findEndOfSecret(const SimulatedNode &node, std::span<const RecordP
 {
     const Hold present = holdOf(token, hash);
     bool wasValid = false;
+    QByteArrayList newerSecrets; // Of the rows after the last one that shows the secret.
     for (const Row &row : std::span(node.dataFile()).first(node.synced())) {
         if (!row.written || row.written->pathText() != token.pathText())
             continue;
-        // A version may arrive without its fields first.
-        const auto original = std::ranges::find(writes, row.written->version(), &Record::version);
-        const Hold hold = holdOf(original == writes.end() ? *row.written : **original, hash);
-        wasValid = wasValid || hold != Hold::None;
-        // A revocation that the overlap disregards may arrive before the rotation.
-        const bool isPause = present == Hold::Previous && row.written->client() == "nesoi";
+        const Record &original = findOriginal(*row.written, writes);
+        const Hold hold = holdOf(original, hash);
+        // A revocation that the overlap disregards may arrive before the rotation. And a node that has a rotation
+        // without its fields cannot tell whether a version that keeps the new secret also keeps the overlap.
+        const auto isKept = [&original](const QByteArray &newer) { return holdOf(original, newer) != Hold::None; };
+        const bool isPause = present == Hold::Previous
+            && (row.written->client() == "nesoi" || std::ranges::any_of(newerSecrets, isKept));
+        if (holdOf(*row.written, hash) != Hold::None) {
+            wasValid = true;
+            newerSecrets.clear();
+        } else if (const QByteArrayView newer = secretHashIn(original.body()); !newer.isEmpty()) {
+            newerSecrets.append(newer.toByteArray());
+        }
         if (wasValid && hold < present && !isPause && (row.written->isTombstone() || !isMixed))
             return row.written;
     }
