@@ -8,6 +8,7 @@
 #include "gossip/wirecodec.h"
 #include "store/expiryindex.h"
 #include "store/revocation.h"
+#include "store/rotation.h"
 #include "store/store.h"
 
 #include <algorithm>
@@ -99,6 +100,9 @@ void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordP
         DatagramPacker packer({.header = header(MessageKind::Push, format), .isSentToAll = isSentToAll}, cluster,
                               settings.mtu, maxDatagrams);
         for (const RecordPointer &record : what) {
+            // The level of the member may merely be unknown yet, and without the fields it would end an overlap.
+            if (format == WireFormat::V2 && !previousSecretsOf(*record).empty())
+                continue;
             if (!packer.add(record))
                 break;
         }
@@ -168,10 +172,9 @@ bool GossipNode::Private::isNew(const RecordPointer &record, std::vector<RecordP
         if (current->isTombstone() && current->version() > record->version()
             && store.grace().oldFrom(*current) <= period)
             replies.push_back(withoutFields(*current));
-        // An outdated version of a token may show that a secret was deleted.
+        // An outdated token or revocation may show that a secret was deleted.
         // Compat(0.1.0): Tests run nodes of level 0, which derive no revocations.
-        if (record->pathKind() != ResourceKind::Token || self.level == 0
-            || deriveRevocations(store, {&record, 1}).empty())
+        if (!record->traits().needsClusterKey || self.level == 0 || deriveRevocations(store, {&record, 1}).empty())
             return false;
     }
     if (current && repeatSameRefresh(*record, *current)) // It does not wait for the disk.

@@ -184,7 +184,7 @@ bool Batch::appendIfNewer(const RecordPointer &record)
     if (!isAccepted)
         return false;
     if (before && !supersedes(*record, *before)) {
-        if (record->pathKind() == ResourceKind::Token)
+        if (record->traits().needsClusterKey)
             m_seenBelowTokens.push_back(record);
         return false;
     }

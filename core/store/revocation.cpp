@@ -11,6 +11,8 @@
 #include <limits>
 #include <map>
 #include <optional>
+#include <ranges>
+#include <set>
 
 namespace nesoi
 {
@@ -21,6 +23,12 @@ namespace
 QByteArrayView secretHashOf(const Record &record)
 {
     return record.pathKind() == ResourceKind::Token ? secretHashIn(record.body()) : QByteArrayView();
+}
+
+/// Returns whether a version of a token is neither a deletion nor has a secret, like those of withoutSecret().
+bool lacksSecret(const Record &token)
+{
+    return !token.isTombstone() && secretHashOf(token).isEmpty();
 }
 
 bool hasPreviousSecret(const Record &token, QByteArrayView hash)
@@ -48,6 +56,27 @@ RecordPointer withoutSecret(const Record &token)
                                         withRevokedSecret(token.body()), {}, "nesoi", token.replaces));
 }
 
+/// Returns the versions that are the current one at some time, if these records are stored in their order.
+std::set<RecordVersion> findWinners(const RecordPointer &current, std::span<const RecordPointer> records)
+{
+    std::set<RecordVersion> winners;
+    if (current)
+        winners.insert(current->version());
+    for (const RecordPointer &record : records) {
+        if (winners.empty() || record->version() > *winners.rbegin())
+            winners.insert(record->version());
+    }
+    return winners;
+}
+
+/// Sorts versions, the oldest first. Of several copies of a version, it keeps one that has its fields.
+void sortVersions(std::vector<RecordPointer> &versions)
+{
+    std::ranges::sort(versions, [](const RecordPointer &a, const RecordPointer &b) { return supersedes(*a, *b); });
+    versions.erase(std::ranges::unique(versions, {}, &Record::version).begin(), versions.end());
+    std::ranges::reverse(versions);
+}
+
 /// The state of one call of deriveRevocations().
 class RevocationSearch
 {
@@ -61,16 +90,20 @@ public:
     [[nodiscard]] std::vector<RecordPointer> finish();
 
 private:
-    void compareSuccessors(std::span<const RecordPointer> versions);
+    void addRevocation(const RecordPointer &revocation);
+    void compareSuccessors(std::span<const RecordPointer> versions, const std::set<RecordVersion> &winners);
     void compareSiblings(std::span<const RecordPointer> versions);
     [[nodiscard]] bool isLateEdit(const Record &version, const Record &earlier) const;
     [[nodiscard]] RecordPointer findRevocation(QByteArrayView hash) const;
+    [[nodiscard]] RecordPointer findRevocationAt(const ResourcePath &path) const;
     void revoke(QByteArrayView hash, const Record &deletion);
     void revokePreviousSecrets(const Record &token, const Record &successor);
+    void endOlderOverlaps(const Record &token);
+    void makeFinal(const Record &revocation);
 
     const Store &m_store;
     std::map<ResourcePath, std::vector<RecordPointer>> m_versions; ///< Of the tokens that were seen.
-    std::map<ResourcePath, RecordPointer> m_revocations; ///< Seen or derived ones.
+    std::map<ResourcePath, RecordPointer> m_revocations; ///< Seen or derived ones that the store lacks.
     std::vector<RecordPointer> m_derived;
 };
 
@@ -78,13 +111,19 @@ void RevocationSearch::add(const RecordPointer &record)
 {
     if (record->pathKind() == ResourceKind::Token)
         m_versions[record->path()].push_back(record);
-    if (record->pathKind() != ResourceKind::Revocation)
-        return;
+    if (record->pathKind() == ResourceKind::Revocation)
+        addRevocation(record);
+}
+
+void RevocationSearch::addRevocation(const RecordPointer &revocation)
+{
+    const RecordPointer known = findRevocationAt(revocation->path());
+    const bool isLatest = !known || supersedes(*revocation, *known);
+    if (isLatest)
+        m_revocations[revocation->path()] = revocation;
     // An overlap may disregard the later of two revocations. That must not undo the earlier one.
-    const auto [known, isNew] = m_revocations.emplace(record->path(), record);
-    const RecordPointer earlier = isNew ? m_store.findIncludingTombstone(record->path()) : known->second;
-    if (earlier && earlier->version() < record->version() && record->fields().isEmpty())
-        m_derived.push_back(asFinalRevocation(*record));
+    if (known && known->version() != revocation->version())
+        makeFinal(isLatest ? *revocation : *known);
 }
 
 std::vector<RecordPointer> RevocationSearch::finish()
@@ -95,16 +134,19 @@ std::vector<RecordPointer> RevocationSearch::finish()
         std::erase_if(tokens, [this](const RecordPointer &token) { return m_versions.contains(token->path()); });
     }
     for (auto &[path, versions] : m_versions) {
-        for (const RecordPointer &known : {m_store.findIncludingTombstone(path), m_store.firstWithSameSecret(path)}) {
+        const RecordPointer current = m_store.findIncludingTombstone(path);
+        const std::set<RecordVersion> winners = findWinners(current, versions);
+        for (const RecordPointer &known : {current, m_store.firstWithSameSecret(path)}) {
             if (known)
                 versions.push_back(known);
         }
-        std::ranges::sort(versions, [](const RecordPointer &a, const RecordPointer &b) { return supersedes(*b, *a); });
-        compareSuccessors(versions);
+        sortVersions(versions);
+        compareSuccessors(versions, winners);
         compareSiblings(versions);
         tokens.push_back(versions.back());
     }
     for (const RecordPointer &token : tokens) {
+        endOlderOverlaps(*token);
         if (!findRevocation(secretHashOf(*token)))
             continue;
         const RecordPointer successor = withoutSecret(*token);
@@ -115,18 +157,20 @@ std::vector<RecordPointer> RevocationSearch::finish()
 }
 
 /// Revokes each secret that the next version lacks. versions: of one token, the oldest first.
-void RevocationSearch::compareSuccessors(std::span<const RecordPointer> versions)
+void RevocationSearch::compareSuccessors(std::span<const RecordPointer> versions,
+                                         const std::set<RecordVersion> &winners)
 {
     const Record *earlier = versions.front().data();
     for (const RecordPointer &version : versions.subspan(1)) {
         if (secretHashOf(*version) != secretHashOf(*earlier)) {
-            if (version != versions.back() && isLateEdit(*version, *earlier))
+            if (!winners.contains(version->version()) && isLateEdit(*version, *earlier))
                 continue;
             if (!hasPreviousSecret(*version, secretHashOf(*earlier)))
                 revoke(secretHashOf(*earlier), *version);
         }
         revokePreviousSecrets(*earlier, *version);
-        earlier = version.data();
+        if (!lacksSecret(*version)) // Otherwise the next version decides whether the revocations are final.
+            earlier = version.data();
     }
 }
 
@@ -154,19 +198,26 @@ bool RevocationSearch::isLateEdit(const Record &version, const Record &earlier) 
     return (revocation && revocation->time <= earlier.time) || hasPreviousSecret(earlier, secretHashOf(version));
 }
 
-/// Compat(0.1.0): Any record at the path counts, because a client of such a node can overwrite the tombstone.
 RecordPointer RevocationSearch::findRevocation(QByteArrayView hash) const
 {
     const std::optional<ResourcePath> path = ResourcePath::revocation(hash);
-    if (!path)
-        return {};
-    const auto found = m_revocations.find(*path);
-    return found == m_revocations.end() ? m_store.findIncludingTombstone(*path) : found->second;
+    return path ? findRevocationAt(*path) : RecordPointer();
+}
+
+/// Compat(0.1.0): Any record at the path counts, because a client of such a node can overwrite the tombstone.
+RecordPointer RevocationSearch::findRevocationAt(const ResourcePath &path) const
+{
+    const auto found = m_revocations.find(path);
+    return found == m_revocations.end() ? m_store.findIncludingTombstone(path) : found->second;
 }
 
 void RevocationSearch::revoke(QByteArrayView hash, const Record &deletion)
 {
-    if (const RecordPointer revocation = findRevocation(hash) ? RecordPointer() : revocationOfSecret(hash, deletion)) {
+    if (const RecordPointer known = findRevocation(hash)) {
+        // An overlap may disregard the known one. A version without a secret may be a mere result of that revocation.
+        if (known->version() != deletion.version() && !lacksSecret(deletion))
+            makeFinal(*known);
+    } else if (const RecordPointer revocation = revocationOfSecret(hash, deletion)) {
         m_revocations.emplace(revocation->path(), revocation);
         m_derived.push_back(revocation);
     }
@@ -179,6 +230,29 @@ void RevocationSearch::revokePreviousSecrets(const Record &token, const Record &
         if (!hasPreviousSecret(successor, secret.hash))
             revoke(secret.hash, successor);
     }
+}
+
+/// Makes a disregarded revocation final if a newer previous secret is revoked. The node may have had the rotation
+/// without its fields when a version ended both secrets, and then it has revoked only the newer one.
+void RevocationSearch::endOlderOverlaps(const Record &token)
+{
+    const std::vector<PreviousSecret> secrets = previousSecretsOf(token);
+    bool isNewerRevoked = false;
+    for (const PreviousSecret &secret : secrets | std::views::reverse) {
+        const RecordPointer revocation = findRevocation(secret.hash);
+        if (revocation && !secret.disregards(*revocation))
+            isNewerRevoked = true;
+        else if (revocation && isNewerRevoked)
+            makeFinal(*revocation);
+    }
+}
+
+void RevocationSearch::makeFinal(const Record &revocation)
+{
+    if (!revocation.fields().isEmpty())
+        return;
+    m_derived.push_back(asFinalRevocation(revocation));
+    m_revocations[revocation.path()] = m_derived.back();
 }
 
 } // namespace

@@ -30,7 +30,7 @@ class Store;
 [[nodiscard]] bool isSecretRevoked(const Store &store, const Record &token);
 
 /// Returns the records that the store needs because of the seen ones: revocations, and tokens without their revoked
-/// secret. seen: new or outdated records of any kind, in any order. The store need not have them yet.
+/// secret. seen: new or outdated records of any kind, in the order of their arrival. The store need not have them yet.
 [[nodiscard]] std::vector<RecordPointer> deriveRevocations(const Store &store, std::span<const RecordPointer> seen);
 
 } // namespace nesoi

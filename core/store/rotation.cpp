@@ -32,6 +32,13 @@ void appendNumber(QByteArray &bytes, quint64 number)
 
 } // namespace
 
+/// Compat(0.2.0): Such a node takes a version with the new secret for the end of the old one. So does a node that
+/// receives it in format 2, without its fields.
+bool PreviousSecret::disregards(const Record &revocation) const
+{
+    return revocation.fields().isEmpty() && std::ranges::count(versions, revocation.version()) > 0;
+}
+
 std::vector<PreviousSecret> previousSecretsOf(const Record &token)
 {
     std::vector<PreviousSecret> secrets;
@@ -53,11 +60,8 @@ std::vector<PreviousSecret> unrevokedPreviousSecrets(const Store &store, const R
 {
     std::vector<PreviousSecret> secrets = previousSecretsOf(token);
     std::erase_if(secrets, [&store](const PreviousSecret &secret) {
-        // Compat(0.2.0): Such a node takes a version with the new secret for the end of the old one. So does a node
-        // that receives it in format 2, without its fields.
         const RecordPointer revocation = store.findIncludingTombstone(*ResourcePath::revocation(secret.hash));
-        return revocation
-            && (!revocation->fields().isEmpty() || std::ranges::count(secret.versions, revocation->version()) == 0);
+        return revocation && !secret.disregards(*revocation);
     });
     return secrets;
 }

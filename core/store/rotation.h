@@ -23,9 +23,12 @@ struct PreviousSecret {
     QByteArray hash; ///< In hexadecimal.
     qint64 until = 0; ///< In microseconds since 1970.
     std::vector<RecordVersion> versions{}; ///< The first versions that have it as a previous secret.
+
+    /// Returns whether this revocation of the secret only comes from a node that did not know of the overlap.
+    [[nodiscard]] bool disregards(const Record &revocation) const;
 };
 
-/// Returns the previous secrets that a version of a token names, also those that have ended.
+/// Returns the previous secrets that a version of a token names, also those that have ended. The oldest is first.
 [[nodiscard]] std::vector<PreviousSecret> previousSecretsOf(const Record &token);
 /// Returns those of them that the store does not know to be revoked.
 [[nodiscard]] std::vector<PreviousSecret> unrevokedPreviousSecrets(const Store &store, const Record &token);

@@ -486,9 +486,9 @@ void Store::noteSecret(const RecordPointer &token, const RecordPointer &current)
         if (supersedes(*first, *token))
             first = token;
     } else if (!current || supersedes(*token, *current)) {
-        if (hash.isEmpty())
+        if (token->isTombstone())
             m_firstWithSecret.erase(token->path());
-        else
+        else if (!hash.isEmpty())
             m_firstWithSecret.insert_or_assign(token->path(), token);
     }
 }

@@ -133,7 +133,7 @@ public:
     [[nodiscard]] RecordPointer maintenanceOf(const ResourcePath &host) const;
     /// Returns the policy that covers an application, whether or not that exists. Returns null if there is none.
     [[nodiscard]] PolicyPointer policyOf(const ResourcePath &application) const;
-    /// Returns the earliest known version of a token that has its present secret, or null if it has no secret.
+    /// Returns the earliest known version of a token that has its latest secret, or null if the token is deleted.
     [[nodiscard]] RecordPointer firstWithSameSecret(const ResourcePath &token) const;
 
     /// Returns the members of Applications, a Service, Hooks, AllHooks, AllMaintenance or Tokens.

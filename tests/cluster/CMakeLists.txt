@@ -33,6 +33,8 @@ foreach(scenario
     masters_and_copies_need_a_put
     keep_alives_in_a_partition_do_not_bring_a_deleted_host_back
     an_edit_in_a_partition_does_not_bring_a_secret_back
+    a_rotation_in_a_partition_does_not_resume_an_overlap
+    a_revocation_ends_an_overlap_although_a_later_one_is_disregarded
     clients_can_neither_see_nor_undo_a_revocation
     counters_through_three_nodes_are_exact
     each_race_of_three_nodes_has_one_winner

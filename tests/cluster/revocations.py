@@ -6,13 +6,18 @@
 import hashlib
 import json
 import socket
+import sqlite3
+import struct
 import subprocess
 import tempfile
+import zlib
 from collections.abc import Iterable
+from contextlib import closing
 from pathlib import Path
 
 from network import inside
 from node import LOOPBACK, PORT, Node, ask_from
+from partitions import await_later_time
 from patience import PATIENCE, eventually
 from scenario import Scenario
 
@@ -20,6 +25,13 @@ from scenario import Scenario
 def put_token(node: Node, name: str) -> str | None:
     """Returns the secret, if the node has issued one."""
     return json.loads(node.put(f"/tokens/{name}", {"name": name, "allow": {"/": "read"}})).get("token")
+
+
+def rotate(node: Node, name: str, overlap: int = 3600) -> str:
+    """Returns the new secret."""
+    answer = node.ask("POST", f"/tokens/{name}/rotate", {"overlap": overlap})
+    assert answer.status == 200, answer.body
+    return json.loads(answer.body)["token"]
 
 
 def accepts(node: Node, secret: str) -> bool:
@@ -44,6 +56,16 @@ def await_equal_tokens(nodes: Iterable[Node]) -> None:
 
 def revocation_path(secret: str) -> str:
     return "/tokens/_revoked." + hashlib.sha256(secret.encode()).hexdigest()
+
+
+def _drop_fields(node: Node) -> None:
+    """Changes the tokens of a stopped node to what they would be if they had arrived in format 2."""
+    with closing(sqlite3.connect(node.data_file)) as file, file:
+        rows = file.execute("SELECT seq, time, author, changed_at, replaces, kind, path, client, body FROM log "
+                            "WHERE path LIKE '/tokens/%'").fetchall()
+        for row in rows:
+            checksum = zlib.crc32(struct.pack(">qqqqqB", *row[:6]) + "\0".join(row[6:]).encode())
+            file.execute("UPDATE log SET fields = NULL, checksum = ? WHERE seq = ?", (checksum, row[0]))
 
 
 def _send(node: Node, secret: str, target: str, *fields: str) -> socket.socket:
@@ -109,6 +131,70 @@ class Revocations(Scenario):
             for node in nodes:
                 self.assertEqual([accepts(node, secret) for secret in (*old.values(), first, second, new)],
                                  [False, False, True, False, True, True])
+
+    def test_a_rotation_in_a_partition_does_not_resume_an_overlap(self):
+        with self.cluster(2, self._settings) as cluster:
+            a, b = nodes = cluster.nodes
+            cluster.await_meeting()
+            old = {name: put_token(a, name) for name in ("deleted", "ended", "unaware", "untouched")}
+            await_equal_tokens(nodes)
+            for name in old:
+                await_valid(nodes, rotate(a, name))
+
+            # Without the fields, the node revokes the old secrets. It disregards that when the fields arrive.
+            self.assertEqual(a.stop(), 0)
+            _drop_fields(a)
+            cluster.split([a], [b])
+            a.start(self._settings)
+            self.assertFalse(any(accepts(a, secret) for secret in old.values()))
+            rotate(a, "unaware", overlap=0)
+            await_later_time(b, [a])
+            newest = [rotate(b, "unaware")]
+            cluster.split(nodes)
+            for name in "deleted", "ended", "untouched":
+                await_valid(nodes, old[name])
+
+            cluster.split([a], [b])
+            eventually("each node leads itself", lambda: all(node.leader() == node.id for node in nodes))
+            a.delete("/tokens/deleted")
+            put_token(a, "deleted")
+            rotate(a, "ended", overlap=0)
+            await_later_time(b, [a])
+            newest += [rotate(b, name) for name in ("deleted", "ended", "untouched")]
+            cluster.split(nodes)
+            for secret in newest:
+                await_valid(nodes, secret)
+
+            def valid_on(node: Node) -> list[str]:
+                return [name for name, secret in old.items() if accepts(node, secret)]
+
+            self.assertEqual(valid_on(a), ["untouched"])
+            eventually("the other node agrees", lambda: valid_on(b) == ["untouched"])
+
+    def test_a_revocation_ends_an_overlap_although_a_later_one_is_disregarded(self):
+        with self.cluster(3, self._settings) as cluster:
+            a, b, c = nodes = cluster.nodes
+            cluster.await_meeting()
+            old = put_token(a, "t")
+            await_valid(nodes, old)
+            cluster.split([a, b], [c])
+            c.delete("/tokens/t")
+            put_token(c, "t")
+            await_later_time(a, [c])
+            new = rotate(a, "t")
+            await_valid([a, b], new)
+            self.assertEqual(a.stop(), 0)
+            _drop_fields(a)
+            a.start(self._settings)
+            await_valid([a], old)
+            self.assertEqual(b.stop(), 0)
+
+            # While this node cannot write, it does not find the two revocations itself.
+            with closing(sqlite3.connect(c.data_file, timeout=PATIENCE)) as file:
+                file.execute("BEGIN IMMEDIATE")
+                cluster.split(nodes)
+                eventually("the deleted secret is refused", lambda: not accepts(a, old))
+            self.assertTrue(accepts(a, new))
 
     def test_clients_can_neither_see_nor_undo_a_revocation(self):
         with self.cluster(1, self._settings) as cluster:

@@ -14,16 +14,9 @@ from node import Node
 from partitions import await_later_time
 from patience import PATIENCE, eventually
 from releases import Build, ReleaseTest, for_each_release
-from revocations import accepts, await_equal_tokens, await_revoked, await_valid, put_token, revocation_path
+from revocations import accepts, await_equal_tokens, await_revoked, await_valid, put_token, revocation_path, rotate
 
 ISSUER = "https://127.0.0.1:1"  # No node asks it, because the tokens have its key.
-
-
-def rotate(node: Node, name: str, overlap: int = 3600) -> str:
-    """Returns the new secret."""
-    answer = node.ask("POST", f"/tokens/{name}/rotate", {"overlap": overlap})
-    assert answer.status == 200, answer.body
-    return json.loads(answer.body)["token"]
 
 
 def token_with(name: str, **fields: object) -> dict:

@@ -3,6 +3,7 @@
 
 #include "cluster.h"
 #include "gossip/level.h"
+#include "resource/document.h"
 #include "simulation.h"
 
 #include <QTest>
@@ -117,6 +118,23 @@ private Q_SLOTS:
             QCOMPARE(bool(node->store().find(schema)), node->level() != oldLevel);
         }
         QVERIFY(!cluster.writeChecker().violation());
+    }
+
+    void anOverlapIsNotPushedWithoutItsFields()
+    {
+        Cluster cluster({.nodes = 2, .levels = {currentLevel, oldLevel}});
+        cluster.runFor(5 * second);
+        const ResourcePath token = *ResourcePath::parse("/tokens/t");
+        const auto fetchesRotationTo = [&](const QByteArray &secret, qint64 overlap) {
+            const quint64 before = cluster.node(1).gossip().statistics().recordsFetched;
+            const auto document = parseDocument(token, R"({"name": "t", "allow": {}})", {}, {.newSecret = secret});
+            cluster.node(0).submit({.document = *document, .overlap = overlap});
+            cluster.runFor(10 * second);
+            return cluster.node(1).gossip().statistics().recordsFetched > before;
+        };
+        QVERIFY(!fetchesRotationTo("first", 0));
+        QVERIFY(fetchesRotationTo("second", 60'000'000));
+        QVERIFY(!cluster.difference());
     }
 
     void aCopyThatLostItsFieldsHeals()

@@ -8,10 +8,13 @@
 #include "store/revocation.h"
 #include "store/rotation.h"
 
+#include <QRandomGenerator>
 #include <QTest>
 
 #include <algorithm>
+#include <array>
 #include <limits>
+#include <map>
 #include <numeric>
 #include <utility>
 #include <vector>
@@ -52,6 +55,26 @@ RecordPointer rotated(quint64 time, quint64 replaces)
                                         {}, {replaces}, printPreviousSecrets({old}, {{time}, {time}})));
 }
 
+/// Returns a rotation from "new" to "newest" that follows rotated(20, 10).
+RecordPointer rotatedAgain(quint64 time)
+{
+    const auto previous = previousSecretsAfterRotation(*rotated(20, 10), {time}, 1'000'000);
+    return RecordPointer(Record::create(tokenPath(), {time}, {time}, Record::Kind::Value, documentWith("newest").text,
+                                        {}, {}, {20}, printPreviousSecrets(previous, {{time}, {time}})));
+}
+
+/// Returns the revocation that a node derives from rotated(20, 10) if it does not know of the overlap.
+RecordPointer disregardedRevocation()
+{
+    return revocationOf(*version(10, "old"), *rotated(20, 10));
+}
+
+RecordPointer inFormat2(const RecordPointer &record)
+{
+    return RecordPointer(Record::create(record->path(), record->time, record->author, record->kind, record->body(), {},
+                                        record->client(), record->replaces));
+}
+
 /// A Store that is written like that of a node.
 struct Node {
     /// Returns the derived records.
@@ -83,17 +106,23 @@ struct Node {
 
     Batch begin()
     {
-        return Batch(
-            {.store = store, .clock = clock, .now = 1, .author = {7}, .maxStorage = maxStorage, .acceptsTokens = true});
+        return Batch({.store = store,
+                      .clock = clock,
+                      .now = 1,
+                      .author = author,
+                      .maxStorage = maxStorage,
+                      .acceptsTokens = true});
     }
     void commit(Batch &batch)
     {
         batch.addRevocations();
         for (Record *record : batch.records())
-            store.apply(RecordPointer(record));
+            store.apply(rows.emplace_back(record));
     }
 
     Store store;
+    Records rows; ///< All that it has stored, in order.
+    NodeId author{7};
     HybridClock clock;
     qint64 maxStorage = std::numeric_limits<qint64>::max();
 };
@@ -115,6 +144,110 @@ int ordersThatAccept(const Records &versions, const QByteArray &secret)
     }
     return count;
 }
+
+bool acceptsAfter(const Records &arrivals, const QByteArray &secret)
+{
+    Node node;
+    for (const RecordPointer &record : arrivals)
+        node.merge({record});
+    return node.accepts(secret);
+}
+
+/// Nodes that write one token, and receive each other's records late, twice, without their fields or never.
+class RandomCluster
+{
+public:
+    explicit RandomCluster(quint32 seed)
+        : m_random(seed)
+    {
+        for (size_t i = 0; i < m_nodes.size(); ++i)
+            m_nodes[i].author = {100 * (i + 1)};
+    }
+
+    /// Lets one node write or receive. Returns false if it then accepts a secret that has ended on it before.
+    bool step()
+    {
+        Node &node = anyNode();
+        if (m_random.bounded(3) == 0)
+            write(node);
+        else
+            receive(node);
+        const RecordPointer token = node.store.find(tokenPath());
+        if (!token || isRevokedToken(token->body()))
+            return true;
+        return !hasEnded(node, secretHashIn(token->body()), Hold::Own)
+            && std::ranges::none_of(unrevokedPreviousSecrets(node.store, *token), [&](const PreviousSecret &secret) {
+                   return hasEnded(node, secret.hash, Hold::Previous);
+               });
+    }
+
+private:
+    enum class Hold : quint8 { None, Previous, Own };
+
+    static Hold holdOf(const Record &token, QByteArrayView hash)
+    {
+        if (secretHashIn(token.body()) == hash)
+            return Hold::Own;
+        const auto count = std::ranges::count(previousSecretsOf(token), hash.toByteArray(), &PreviousSecret::hash);
+        return count > 0 ? Hold::Previous : Hold::None;
+    }
+
+    Node &anyNode() { return m_nodes[m_random.generate() % m_nodes.size()]; }
+
+    void write(Node &node)
+    {
+        WriteRequest request{.document = documentWith(QByteArray::number(m_random.generate64()))};
+        const RecordPointer token = node.store.find(tokenPath());
+        const int choice = m_random.bounded(8);
+        if (choice == 0)
+            request = {.operation = WriteRequest::Operation::Delete, .document = {tokenPath(), {}}};
+        else if (choice < 6 && token && previousSecretsOf(*token).size() < maxPreviousSecrets)
+            request.overlap = choice == 1 ? 0 : 1'000'000;
+        if (const RecordPointer record = node.write(request).record)
+            m_writes[record->version()] = record;
+    }
+
+    void receive(Node &node)
+    {
+        Records batch;
+        for (int count = m_random.bounded(1, 5); count > 0; --count) {
+            if (const Records &rows = anyNode().rows; !rows.empty()) {
+                const RecordPointer &row
+                    = rows[rows.size() - 1 - m_random.generate() % std::min<size_t>(rows.size(), 4)];
+                batch.push_back(m_random.bounded(4) == 0 ? inFormat2(row) : row);
+            }
+        }
+        node.merge(batch);
+    }
+
+    /// Returns whether the node has stored the secret, and then a write of a client that has less than this hold of it.
+    /// An overlap that the node does not know of only ends together with the newer secrets.
+    [[nodiscard]] bool hasEnded(const Node &node, QByteArrayView hash, Hold present) const
+    {
+        bool wasValid = false;
+        QByteArrayList newerSecrets;
+        for (const RecordPointer &row : node.rows) {
+            const auto written = m_writes.find(row->version());
+            if (row->pathKind() != ResourceKind::Token || written == m_writes.end())
+                continue;
+            const auto isKept = [&](const QByteArray &newer) { return holdOf(*written->second, newer) != Hold::None; };
+            const bool isPause = present == Hold::Previous && std::ranges::any_of(newerSecrets, isKept);
+            if (holdOf(*row, hash) != Hold::None) {
+                wasValid = true;
+                newerSecrets.clear();
+            } else if (!row->isTombstone()) {
+                newerSecrets.append(secretHashIn(row->body()).toByteArray());
+            }
+            if (wasValid && !isPause && holdOf(*written->second, hash) < present)
+                return true;
+        }
+        return false;
+    }
+
+    QRandomGenerator m_random;
+    std::array<Node, 3> m_nodes;
+    std::map<RecordVersion, RecordPointer> m_writes;
+};
 
 } // namespace
 
@@ -189,6 +322,55 @@ private Q_SLOTS:
                                           revocationOf(*version(10, "old"), *rotated(20, 10)), rotated(20, 10)})
             node.merge({each});
         QVERIFY(!node.accepts("old"));
+    }
+
+    void aDisregardedRevocationDoesNotHideTheEndOfAnOverlap()
+    {
+        QVERIFY(acceptsAfter({rotated(20, 10), disregardedRevocation(), rotatedAgain(40)}, "old"));
+        for (const RecordPointer &end : {version(30, {}, 25), version(30, "other", 20), version(30, "old", 10)})
+            QVERIFY(!acceptsAfter({rotated(20, 10), disregardedRevocation(), end, rotatedAgain(40)}, "old"));
+    }
+
+    void aDisregardedRevocationDoesNotHideADeletionBeforeTheRotation()
+    {
+        QVERIFY(!acceptsAfter({version(12, "old", 10), disregardedRevocation(), version(15, {}, 12), rotated(20, 10)},
+                              "old"));
+    }
+
+    void anOutdatedRevocationEndsAnOverlap()
+    {
+        const RecordPointer outdated = revocationOf(*version(10, "old"), *version(15, {}, 12));
+        QCOMPARE(ordersThatAccept({rotated(20, 10), disregardedRevocation(), outdated}, "old"), 0);
+    }
+
+    void anOverlapThatANodeDidNotKnowOfEndsWithTheNewSecret()
+    {
+        const RecordPointer rotation = inFormat2(rotated(20, 10));
+        QVERIFY(acceptsAfter({version(10, "old"), rotation, rotatedAgain(40)}, "old"));
+        QVERIFY(!acceptsAfter({version(10, "old"), rotation, version(30, "other", 20), rotatedAgain(40)}, "old"));
+    }
+
+    void aLateEditThatWinsOnlyWithinABatchEndsBothSecrets()
+    {
+        Node node;
+        node.merge({rotated(20, 10)});
+        node.merge({version(30, "old", 10), rotated(40, 20)});
+        QVERIFY(!node.accepts("old") && !node.accepts("new"));
+    }
+
+    void aCopyWithoutFieldsSaysNothingAgainstTheCompleteVersion()
+    {
+        QVERIFY(acceptsAfter({rotated(20, 10), disregardedRevocation(), rotated(30, 20), inFormat2(rotated(30, 20))},
+                             "old"));
+    }
+
+    void anEndedSecretNeverReturnsInRandomOrders()
+    {
+        for (quint32 seed = 1; seed <= 300; ++seed) {
+            RandomCluster cluster(seed);
+            for (int step = 0; step < 60; ++step)
+                QVERIFY2(cluster.step(), qPrintable(QString::number(seed)));
+        }
     }
 
     void anEditKeepsAnOverlapAndARotationWithoutOneEndsIt()
