@@ -114,6 +114,7 @@ bool GossipNode::Private::isCutOff() const
 void GossipNode::restore(const Roster &roster, qint64 notedTime, MonotonicMs now, qint64 wallMicroseconds)
 {
     d->setTime(now, wallMicroseconds);
+    d->restoreTime(roster.time);
     d->past = roster.past;
     if (roster.past != Roster::Past::Alone)
         d->firstAddress = roster.firstAddress;
@@ -140,6 +141,7 @@ Roster GossipNode::roster() const
                   .firstAddress = d->past == Roster::Past::Alone ? NetworkAddress() : d->firstAddress};
     const std::set<NodeId> replaced = replacedByOthers(d->members);
     const qint64 step = std::max<qint64>(d->settings.forgetAfterMs / downTimeSteps, 1);
+    roster.time = d->timeToSave(step);
     for (const auto &member : d->members.all()) {
         if (!member->canBeReached() || (countsForMajority(member) && d->isPredecessor(*member)))
             continue;

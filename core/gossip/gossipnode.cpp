@@ -9,7 +9,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <limits>
 #include <utility>
 
 namespace nesoi
@@ -243,36 +242,6 @@ std::vector<NetworkAddress> GossipNode::silentSeeds() const
 NodeId GossipNode::leader() const
 {
     return d->leader;
-}
-
-qint64 GossipNode::clusterOffsetUs() const
-{
-    return d->clusterOffsetUs();
-}
-
-/// Dead members count, too, until they are forgotten: if most nodes stop, a wrong clock must not win.
-qint64 GossipNode::Private::clusterOffsetUs() const
-{
-    const qint64 ownAhead = wallUs - now * 1000;
-    std::vector<qint64> ahead{ownAhead};
-    for (const auto &member : members.all()) {
-        if (const auto offset = member->clock.offsetUs())
-            ahead.push_back(*offset);
-    }
-    const auto middle = ahead.begin() + static_cast<ptrdiff_t>(ahead.size() / 2);
-    std::ranges::nth_element(ahead, middle);
-    return *middle - ownAhead;
-}
-
-MonotonicMs GossipNode::upSince() const
-{
-    MonotonicMs since = d->firstTick.value_or(std::numeric_limits<MonotonicMs>::max());
-    for (const auto &member : d->members.all()) {
-        const auto offset = member->clock.offsetUs();
-        if (offset && member->isLive() && member->details.revision != 0)
-            since = std::min(since, static_cast<MonotonicMs>(member->details.startedAtMs) - *offset / 1000);
-    }
-    return since;
 }
 
 const GossipNode::Statistics &GossipNode::statistics() const

@@ -22,7 +22,8 @@ namespace nesoi
 
 /// The implementation of GossipNode. gossipnode.cpp contains what happens at certain times (rounds, probes, votes),
 /// gossipexchange.cpp what happens when a datagram arrives, gossiprecords.cpp how records spread and reach a new node,
-/// and gossipmajority.cpp what depends on the majority. It carries out what Joining and CutOffHold decide.
+/// gossipmajority.cpp what depends on the majority, and gossiptime.cpp the cluster's time. It carries out what Joining
+/// and CutOffHold decide.
 struct GossipNode::Private {
     Private(GossipIdentity identity, GossipSettings nodeSettings, const Store &nodeStore, Random randomNumbers);
 
@@ -30,7 +31,6 @@ struct GossipNode::Private {
     void setTime(MonotonicMs monotonic, qint64 wallMicroseconds);
     void setTime(MonotonicMs monotonic) { setTime(monotonic, wallUs + (monotonic - now) * 1000); }
     [[nodiscard]] MonotonicMs runningMs() const { return now - firstTick.value_or(now); }
-    [[nodiscard]] qint64 clusterOffsetUs() const;
     void discountPause();
     void beginRound();
     void sendSynTo(const NetworkAddress &address, WireFormat format, bool isUrgent = false);
@@ -46,6 +46,11 @@ struct GossipNode::Private {
     void adoptGenerationAbove(quint64 generation);
     void pushDetails();
     void pushDeaths();
+
+    // ---- The cluster's time
+    [[nodiscard]] qint64 clusterOffsetUs() const;
+    void restoreTime(const Roster::Time &time);
+    [[nodiscard]] Roster::Time timeToSave(qint64 stepMs) const;
 
     // ---- Datagrams
     void process(const NetworkAddress &from, const Message &message);
@@ -151,6 +156,8 @@ struct GossipNode::Private {
 
     MonotonicMs now = 0;
     qint64 wallUs = 0;
+    Roster::Time savedTime; ///< From the data file.
+    std::optional<qint64> expectedAheadUs; ///< The cluster's time minus the steady clock, as savedTime suggests it.
     qint64 period = 0; ///< Period of the cluster's time (TombstoneGrace) at the last tick.
     std::optional<MonotonicMs> firstTick;
     MonotonicMs lastTick = 0;

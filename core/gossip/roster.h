@@ -36,12 +36,23 @@ struct Roster {
         Named = 2,
     };
 
+    /// What the node knew of the cluster's time when it last had another clock to compare with. In seconds.
+    struct Time {
+        static constexpr qint64 max = qint64(1) << 40; ///< Of both numbers, so that they fit as microseconds.
+
+        qint64 offset = 0; ///< How far the cluster's time was ahead of the node's wall clock.
+        qint64 reached = 0; ///< A time since 1970 that had passed; 0 if all members were live.
+
+        bool operator==(const Time &) const = default;
+    };
+
     Past past = Past::Alone;
     std::vector<RosterEntry> members{}; ///< By id, without this node.
     bool hasLoneWrites = false; ///< GossipNode::hasLoneWrites().
     /// The cluster's time in microseconds since which the node has expired no host, as it is cut off; 0: it is not.
     qint64 heldSince = 0;
     NetworkAddress firstAddress{}; ///< Where the node ran when it first met a member. Port 0: not known.
+    Time time{};
 
     /// Returns the time until which the node had expired hosts. notedTime: the latest time in the data file.
     [[nodiscard]] qint64 expiredUntil(qint64 notedTime) const

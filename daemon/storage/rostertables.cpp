@@ -45,10 +45,13 @@ Roster readRoster(Database &database)
                           .version = row.bytes(3).toByteArray(),
                           .hasLeft = row.integer(4) != 0,
                           .downMs = row.integer(5)};
-        if (entry.id == NodeId())
+        if (entry.id == NodeId()) {
             roster.firstAddress = entry.address;
-        else if (isValidEntry(entry))
+            roster.time = {.offset = std::clamp(entry.downMs, -Roster::Time::max, Roster::Time::max),
+                           .reached = std::clamp<qint64>(qint64(entry.generation), 0, Roster::Time::max)};
+        } else if (isValidEntry(entry)) {
             roster.members.push_back(std::move(entry));
+        }
     }
     return roster;
 }
@@ -61,8 +64,11 @@ bool writeRoster(Database &database, const Roster &roster)
     standing.bind(3, roster.heldSince);
     std::vector<RosterEntry> rows = roster.members;
     // Compat(0.2.0): It refuses backups with another table or column, and ignores a row with the id 0.
-    if (roster.firstAddress.port != 0)
-        rows.push_back({.id = NodeId(), .address = roster.firstAddress});
+    if (roster.firstAddress.port != 0 || roster.time != Roster::Time())
+        rows.push_back({.id = NodeId(),
+                        .generation = quint64(roster.time.reached),
+                        .address = roster.firstAddress,
+                        .downMs = roster.time.offset});
     Statement insert(database.handle(), "INSERT INTO roster VALUES(?1, ?2, ?3, ?4, ?5, ?6)");
     return database.run("DELETE FROM standing; DELETE FROM roster") && standing.run()
         && std::ranges::all_of(rows, [&insert](const RosterEntry &entry) {
