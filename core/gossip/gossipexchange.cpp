@@ -17,6 +17,17 @@ constexpr int duplicateSigns = 3; // A single datagram may be a late one of a fo
 constexpr MonotonicMs duplicateMs = 2000;
 constexpr MonotonicMs duplicateLifetime = 60'000;
 
+/// Returns whether the sender of a message hears a node, directly or through others, if the message shows that.
+std::optional<bool> isHeardBySender(NodeId node, const Message &message)
+{
+    if (message.header.isResponse())
+        return true;
+    if (!message.range || !message.range->contains(node))
+        return std::nullopt;
+    const auto entry = std::ranges::find(message.entries, node, &DigestEntry::id);
+    return entry != message.entries.end() && !entry->down;
+}
+
 } // namespace
 
 void GossipNode::Private::process(const NetworkAddress &from, const Message &message)
@@ -28,14 +39,10 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
         seedOwners[from] = head.sender;
     if (head.sender == self.id)
         return; // A seed is this node.
-    KnownMember *sender = members.reportHeartbeat(head.sender, head.generation, head.heartbeat, false, now);
+    const auto [sender, isInContact] = noteSender(from, message);
     if (!sender)
         return;
     past = Roster::Past::Named;
-    sender->heardAt = now;
-    if (head.isResponse())
-        sender->respondedAt = now;
-    members.updateAddress(*sender, from);
     if (head.kind == MessageKind::Ack) {
         const auto answeredAt = static_cast<qint64>(head.sentAtUs);
         sender->clock.add(static_cast<qint64>(head.echoUs), answeredAt - static_cast<qint64>(head.delayUs), answeredAt,
@@ -43,7 +50,9 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     }
     const bool wasLevelKnown = sender->details.revision != 0;
     updateDetails(message);
-    updateEntries(message);
+    updateEntries(message, isInContact);
+    if (message.range == IdRange() && isInContact)
+        sender->majority = majorityOf(message.entries);
     if (sender->generation == 1 && sender->state != MemberState::Left)
         sender->firstRun = {.address = sender->address, .heardAt = now, .startedAtMs = head.startedAtMs};
     // After a restore of its data file, the sender may have reached the heartbeat and the revision of its former
@@ -64,6 +73,35 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     const std::optional<bool> isEqual = joining.hasData() ? compareState(message, *sender) : std::nullopt;
     if (head.kind == MessageKind::Syn || (head.kind == MessageKind::Ack && !message.entries.empty()))
         respond(from, message, isEqual);
+}
+
+/// Records the sender of a datagram. Returns it, or null if it is not added, and whether it is in contact: it also
+/// hears this node. Only then are its heartbeat and those that it passes on signs of life. So both ends of a link that
+/// works in one direction find each other dead, unless other members connect them.
+std::pair<KnownMember *, bool> GossipNode::Private::noteSender(const NetworkAddress &from, const Message &message)
+{
+    const MessageHeader &head = message.header;
+    const std::optional<bool> isHeard = isHeardBySender(self.id, message);
+    KnownMember *sender = members.find(head.sender);
+    // A new process has had no time to hear this node. It is live until that time has passed.
+    if (!sender || head.generation > sender->generation)
+        sender = members.reportHeartbeat(head.sender, head.generation, head.heartbeat, false, now);
+    if (!sender)
+        return {nullptr, false};
+    if (isHeard.has_value())
+        sender->isDeaf = !*isHeard;
+    // Probes and pushes are meant for live members, but all parts of a digest also go to dead ones.
+    if (isHeard.value_or(!message.range && !sender->isDeaf)) {
+        members.reportHeartbeat(head.sender, head.generation, head.heartbeat, false, now);
+        sender->inContactAt = now;
+    }
+    if (isHeard == false && sender->state == MemberState::Dead)
+        sendProbe(from); // If a partition has ended, the response shows it.
+    sender->heardAt = now;
+    if (head.isResponse())
+        sender->respondedAt = now;
+    members.updateAddress(*sender, from);
+    return {sender, !sender->isDeaf && now - sender->inContactAt < settings.intervalMs};
 }
 
 /// Handles a datagram with this node's id from another process. It may be a late one of its own former process, or come
@@ -111,7 +149,7 @@ void GossipNode::Private::updateDetails(const Message &message)
     }
 }
 
-void GossipNode::Private::updateEntries(const Message &message)
+void GossipNode::Private::updateEntries(const Message &message, bool isInContact)
 {
     for (const DigestEntry &entry : message.entries) {
         if (entry.id == self.id) {
@@ -119,7 +157,7 @@ void GossipNode::Private::updateEntries(const Message &message)
                 adoptGenerationAbove(entry.generation);
             continue;
         }
-        if (entry.generation == 0)
+        if (entry.generation == 0 || !isInContact)
             continue;
         KnownMember *member = members.reportHeartbeat(entry.id, entry.generation, entry.heartbeat, entry.down, now);
         if (!member || member->generation != entry.generation || entry.compared == 0

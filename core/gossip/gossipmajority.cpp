@@ -31,13 +31,13 @@ bool countsForMajority(const std::unique_ptr<KnownMember> &member)
     return member->state != MemberState::Left;
 }
 
-/// Returns the latest time since which enough other members for a majority have sent a datagram, or −1.
+/// Returns the latest time since which enough other members for a majority have been in contact, or −1.
 MonotonicMs heardFromMajority(const Membership &members, int majority)
 {
     std::vector<MonotonicMs> heard;
     for (const auto &member : members.all()) {
         if (countsForMajority(member))
-            heard.push_back(member->heardAt);
+            heard.push_back(member->inContactAt);
     }
     const int needed = majority - 1;
     if (needed == 0 || needed > std::ssize(heard))
@@ -107,6 +107,28 @@ int GossipNode::Private::majority() const
 bool GossipNode::Private::isCutOff() const
 {
     return std::ranges::count_if(members.all(), &KnownMember::isLive) + 1 < majority();
+}
+
+/// Returns the majority that the sender of a whole digest needs. The digest does not say which members have left.
+int GossipNode::Private::majorityOf(std::span<const DigestEntry> digest) const
+{
+    const auto counts = [this](const DigestEntry &entry) {
+        const KnownMember *member = entry.down ? members.find(entry.id) : nullptr;
+        return !entry.down || (member && member->state != MemberState::Left);
+    };
+    return static_cast<int>(std::ranges::count_if(digest, counts)) / 2 + 1;
+}
+
+/// Returns whether this node is cut off, while a live member that can lead is not. This happens if the data file lists
+/// dead members that the others have forgotten.
+bool GossipNode::Private::yieldsLead() const
+{
+    const auto live = std::ssize(members.peers()) + 1;
+    const auto hasMajority = [live](const auto &member) {
+        return member->isLive() && member->details.priority > minPriority && member->majority > 0
+            && member->majority <= live;
+    };
+    return !members.lost().empty() && isCutOff() && std::ranges::any_of(members.all(), hasMajority);
 }
 
 // ---- The roster
@@ -256,7 +278,7 @@ void GossipNode::advanceHorizon(MonotonicMs now)
     d->setTime(now);
     const std::vector<NodeId> peers = d->randomPeers(maxConfirmingProbes);
     for (const NodeId peer : peers)
-        d->send(d->members.find(peer)->address, encode({.header = d->header(MessageKind::Syn)}, d->cluster));
+        d->sendProbe(d->members.find(peer)->address);
     d->nextConfirming = now + std::max<MonotonicMs>(minConfirmingPause, std::ssize(peers) * pausePerProbe);
 }
 

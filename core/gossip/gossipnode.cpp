@@ -203,7 +203,8 @@ std::vector<Member> GossipNode::members(MonotonicMs now) const
                                        .level = member->level,
                                        .holdsUntil = needsFormat3 ? member->holdsUntil : member->holdsFormat2Until,
                                        .startedAtMs = member->details.startedAtMs,
-                                       .isLevelKnown = member->isLevelKnown});
+                                       .isLevelKnown = member->isLevelKnown,
+                                       .isDeaf = member->isDeaf});
         if (d->comparison && d->comparison->peer == member->id)
             known.partsToCompare = std::max<qsizetype>(1, d->comparison->comparison.partsLeft());
         if (const auto offset = member->clock.offsetUs())
@@ -297,17 +298,18 @@ void GossipNode::Private::beginRound()
     if (!joining.hasData() || randomBelow(peers.size() + 1) == 0)
         sendSynsToSeeds();
     if (now < probesDuplicateUntil)
-        send(duplicateAddress, encode({.header = header(MessageKind::Syn)}, cluster));
+        sendProbe(duplicateAddress);
 }
 
 void GossipNode::Private::sendSynTo(NodeId peer, bool isUrgent)
 {
     if (const KnownMember *member = members.find(peer); member && member->canBeReached())
-        sendSynTo(member->address, formatFor(peer), isUrgent);
+        sendSynTo(member->address, formatFor(peer), isUrgent, peer);
 }
 
-/// The first datagram also has the fingerprint of all records, unless this node lacks the data.
-void GossipNode::Private::sendSynTo(const NetworkAddress &address, WireFormat format, bool isUrgent)
+/// The first datagram also has the fingerprint of all records, unless this node lacks the data. It is the one with the
+/// entry of the peer, which tells the peer whether the others count (noteSender()).
+void GossipNode::Private::sendSynTo(const NetworkAddress &address, WireFormat format, bool isUrgent, NodeId peer)
 {
     const MessageHeader head = header(MessageKind::Syn, format);
     std::optional<StoreState> state;
@@ -316,6 +318,7 @@ void GossipNode::Private::sendSynTo(const NetworkAddress &address, WireFormat fo
         state = {.period = period, .fingerprint = store.fingerprint(period, format).low, .isUrgent = isUrgent};
     std::vector<DigestPart> parts = splitDigest(digest({}), settings.mtu - encodedSize(head));
     const size_t first = parts.size() > maxDigestDatagrams ? randomBelow(parts.size()) : 0;
+    std::swap(parts[first], *std::ranges::find_if(parts, [peer](const auto &one) { return one.range.contains(peer); }));
     for (size_t i = 0; i < std::min(parts.size(), maxDigestDatagrams); ++i) {
         DigestPart &part = parts[(first + i) % parts.size()];
         send(address,
@@ -362,8 +365,13 @@ void GossipNode::Private::sendProbes()
 {
     for (const KnownMember *member : members.takeDueProbes(now, maxProbes)) {
         if (member->canBeReached())
-            send(member->address, encode({.header = header(MessageKind::Syn)}, cluster));
+            sendProbe(member->address);
     }
+}
+
+void GossipNode::Private::sendProbe(const NetworkAddress &to)
+{
+    send(to, encode({.header = header(MessageKind::Syn)}, cluster));
 }
 
 void GossipNode::Private::vote()

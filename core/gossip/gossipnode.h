@@ -166,7 +166,7 @@ public:
     /// Returns the smallest number that is more than half of the members that have not left. Dead members and this
     /// node are included. At least 2 if this node has seeds and has never met a member.
     [[nodiscard]] int majority() const;
-    /// Returns whether fewer members than majority() are live.
+    /// Returns whether fewer members than majority() are live. A member that does not hear this node is not live.
     [[nodiscard]] bool isCutOff() const;
     [[nodiscard]] ExpiryHorizon expiryHorizon() const;
     [[nodiscard]] Roster roster() const; ///< To be saved when it changes, which is seldom.

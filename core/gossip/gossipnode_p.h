@@ -33,12 +33,13 @@ struct GossipNode::Private {
     [[nodiscard]] MonotonicMs runningMs() const { return now - firstTick.value_or(now); }
     void discountPause();
     void beginRound();
-    void sendSynTo(const NetworkAddress &address, WireFormat format, bool isUrgent = false);
+    void sendSynTo(const NetworkAddress &address, WireFormat format, bool isUrgent = false, NodeId peer = {});
     void sendSynTo(NodeId peer, bool isUrgent = false);
     void sendSynsToSeeds();
     [[nodiscard]] bool isSeedKnown(const NetworkAddress &seed) const;
     [[nodiscard]] bool areSeedsKnown() const;
     void sendProbes();
+    void sendProbe(const NetworkAddress &to);
     void vote();
     [[nodiscard]] bool mayVote(const std::vector<Candidate> &candidates) const;
     void changeDetails();
@@ -54,10 +55,11 @@ struct GossipNode::Private {
 
     // ---- Datagrams
     void process(const NetworkAddress &from, const Message &message);
+    [[nodiscard]] std::pair<KnownMember *, bool> noteSender(const NetworkAddress &from, const Message &message);
     void respondToDuplicate(const NetworkAddress &from, const MessageHeader &header);
     void noteDuplicate(const NetworkAddress &address, quint64 startedAtMs, std::pair<quint64, quint64> progress);
     void updateDetails(const Message &message);
-    void updateEntries(const Message &message);
+    void updateEntries(const Message &message, bool isInContact);
     void respond(const NetworkAddress &to, const Message &message, std::optional<bool> isEqual);
     struct Differences {
         std::vector<DigestEntry> entries{}; ///< By id.
@@ -92,6 +94,8 @@ struct GossipNode::Private {
     // ---- The majority
     [[nodiscard]] int majority() const;
     [[nodiscard]] bool isCutOff() const;
+    [[nodiscard]] int majorityOf(std::span<const DigestEntry> digest) const;
+    [[nodiscard]] bool yieldsLead() const;
     void tellOfDead(const KnownMember &to, const IdRange &range, std::span<const DigestEntry> known);
     void remove(KnownMember &member, MonotonicMs since);
     [[nodiscard]] bool isPredecessor(const KnownMember &member) const;

@@ -201,7 +201,8 @@ std::optional<bool> GossipNode::Private::compareState(const Message &message, co
     const bool isEqual = store.fingerprint(message.state->period, format).low == message.state->fingerprint;
     if (isEqual) {
         noteShared(now, format);
-        noteCompared(heartbeat, format, sender.id);
+        if (sender.isLive()) // Otherwise noteCompared() would not know that it has more than format 2 carries.
+            noteCompared(heartbeat, format, sender.id);
     } else {
         compareWith(sender.id, message.state->isUrgent);
     }
@@ -232,7 +233,8 @@ void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format,
 {
     if (!joining.isComplete())
         return;
-    if (const KnownMember *member = members.find(peer))
+    KnownMember *member = members.find(peer);
+    if (member)
         hold.noteCompared(*member, heartbeatThen);
     // Compat(0.1.0): A comparison in format 2 does not count if another member may have more than it covers.
     if (format == WireFormat::V2 && mayHaveFormat3Peer())

@@ -41,6 +41,7 @@ struct Member {
     qsizetype partsToCompare = 0; ///< Differing parts that this node has yet to fetch from it; at least 1 meanwhile.
     quint64 startedAtMs = 0; ///< Its wall clock at the start of its process; 0: not known.
     bool isLevelKnown = true; ///< False until this node has received details of any of its generations.
+    bool isDeaf = false; ///< Its last datagrams have shown that it does not hear this node.
 
     [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }
 };

@@ -44,6 +44,11 @@ struct KnownMember {
     bool isLevelKnown = false;
     MonotonicMs heardAt = -1; ///< When its last datagram arrived.
     MonotonicMs respondedAt = -1; ///< When it last showed that it receives this node's datagrams.
+    bool isDeaf = false; ///< It has last shown that it does not hear this node, not even through other members.
+    MonotonicMs inContactAt = -1; ///< When the last datagram arrived that it sent while it heard this node.
+    MonotonicMs fetchedUntil = -1; ///< This node has all hosts that the member had at this time.
+    bool hasBeenCompared = false; ///< This node has compared all kinds of records with it.
+    int majority = 0; ///< The majority by its last digest, if that was one datagram; 0: not known.
     MonotonicMs liveSince = 0; ///< When it last joined or came back.
     bool wasSeenDying = false; ///< This process has found it dead.
     DataState data = DataState::Complete; ///< From its details. Also Complete while they are not known.
