@@ -25,6 +25,7 @@ constexpr quint64 newcomerHeartbeats = 120;
 constexpr size_t maxConfirmingProbes = 128;
 constexpr MonotonicMs minConfirmingPause = 100;
 constexpr MonotonicMs pausePerProbe = 5;
+constexpr int steadyIntervals = 20; // A node has a majority for this time before it reaps.
 
 bool countsForMajority(const std::unique_ptr<KnownMember> &member)
 {
@@ -45,6 +46,28 @@ MonotonicMs heardFromMajority(const Membership &members, int majority)
     const auto last = heard.begin() + needed - 1;
     std::ranges::nth_element(heard, last, std::greater());
     return *last;
+}
+
+/// Returns until when this node has all hosts of a majority that has been live since a time, or nothing. Members that
+/// were live before the majority was complete may have been cut off with this node, so their data does not count.
+std::optional<MonotonicMs> fetchedFromMajority(const Membership &members, int majority, MonotonicMs liveSince)
+{
+    std::vector<const KnownMember *> live;
+    for (const auto &member : members.all()) {
+        if (member->isLive())
+            live.push_back(member.get());
+    }
+    if (std::ssize(live) + 1 < majority)
+        return std::nullopt;
+    const auto last = live.begin() + majority - 2;
+    std::ranges::nth_element(live, last, {}, &KnownMember::liveSince);
+    const MonotonicMs completeSince = (*last)->liveSince;
+    MonotonicMs fetched = -1;
+    for (const KnownMember *member : live) {
+        if (member->liveSince >= completeSince)
+            fetched = std::max(fetched, member->fetchedUntil);
+    }
+    return completeSince <= std::min(liveSince, fetched) ? std::optional(fetched) : std::nullopt;
 }
 
 /// Returns the members at whose address a node with a new data file has been heard since their last sign of life. That
@@ -268,7 +291,15 @@ void GossipNode::Private::removeReplaced()
 ExpiryHorizon GossipNode::expiryHorizon() const
 {
     const int needed = majority();
-    return d->hold.horizon(heardFromMajority(d->members, needed), needed == 1, d->now);
+    const MonotonicMs heardAt = heardFromMajority(d->members, needed);
+    ExpiryHorizon horizon = d->hold.horizon(heardAt, needed == 1, d->now);
+    if (needed > 1) {
+        // A cut before this time has been detected. This does not rely on the hold, which can be turned off.
+        const MonotonicMs before = d->now - steadyIntervals * d->settings.intervalMs;
+        const std::optional<MonotonicMs> fetched = fetchedFromMajority(d->members, needed, before);
+        horizon.reapUntilUs = fetched ? std::min(*fetched, std::max(heardAt, before)) * 1000 : ExpiryHorizon::never;
+    }
+    return horizon;
 }
 
 void GossipNode::advanceHorizon(MonotonicMs now)

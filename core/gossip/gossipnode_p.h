@@ -130,6 +130,7 @@ struct GossipNode::Private {
         NodeId peer;
         Comparison comparison;
         quint64 heartbeat; ///< Own heartbeat at its beginning.
+        MonotonicMs begunAt;
         bool isBeingWritten = false; ///< The Writer has not finished the records of the last response.
     };
 

@@ -222,6 +222,7 @@ void GossipNode::Private::handleComparisonStatus(const Message &message, KnownMe
         const auto askedAt = static_cast<MonotonicMs>(message.header.echoUs / 1000);
         noteHeld(sender, std::min(askedAt, now), format);
         noteShared(std::min(askedAt, now), format);
+        sender.fetchedUntil = std::max(sender.fetchedUntil, std::min(askedAt, now));
         noteCompared(heartbeat, format, sender.id);
     } else {
         compareWith(sender.id, false);
@@ -292,8 +293,10 @@ void GossipNode::Private::begin(NodeId peer, const std::set<quint16> &parts)
         if (peer == urgentPeer)
             urgentPeer = {};
     }
-    comparison.emplace(InProgress{
-        .peer = peer, .comparison = Comparison(store, period, parts, formatFor(peer)), .heartbeat = heartbeat});
+    comparison.emplace(InProgress{.peer = peer,
+                                  .comparison = Comparison(store, period, parts, formatFor(peer)),
+                                  .heartbeat = heartbeat,
+                                  .begunAt = now});
     comparisons.push_back({.to = peer, .address = member->address, .request = *comparison->comparison.next()});
 }
 
@@ -353,10 +356,12 @@ void GossipNode::Private::endComparison(bool isFinished)
             const WireFormat format = ended.comparison.format();
             joining.noteCopied();
             noteCompared(ended.heartbeat, format, ended.peer);
-            if (const KnownMember *member = members.find(ended.peer); member && !hasLeft)
+            if (KnownMember *member = members.find(ended.peer); member && !hasLeft) {
+                member->fetchedUntil = std::max(member->fetchedUntil, ended.begunAt);
                 send(member->address,
                      encode({.header = header(MessageKind::Push, format), .holdsUntil = ended.comparison.respondedAt()},
                             cluster));
+            }
         }
     }
     if (urgentPeer != NodeId())

@@ -277,7 +277,7 @@ void Liveness::reap()
         m_hasMoreToReap = false;
         if (m_horizon.isHeld || m_hasMoreToExpire)
             return;
-        due = m_index.toBeReaped(std::min(steadyNow(), m_horizon.untilUs), reapAtOnce);
+        due = m_index.toBeReaped(std::min({steadyNow(), m_horizon.untilUs, m_horizon.reapUntilUs}), reapAtOnce);
         m_hasMoreToReap = due.size() == reapAtOnce;
         std::erase_if(due, [this](const RecordPointer &record) {
             const ResourcePath path = record->path();
