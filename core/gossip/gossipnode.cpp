@@ -171,6 +171,11 @@ bool GossipNode::isReady() const
     return d->isReady;
 }
 
+bool GossipNode::hasCaughtUp() const
+{
+    return hasData() && d->hasCaughtUp;
+}
+
 std::vector<Member> GossipNode::members(MonotonicMs now) const
 {
     const qint64 ownAhead = d->wallUs - d->now * 1000;

@@ -157,6 +157,9 @@ public:
     /// Returns whether this node has compared with a live member since its start, or found none in time. A member
     /// of level 0 counts only if no newer one is alive.
     [[nodiscard]] bool isReady() const;
+    /// Returns whether this node has done what it can to get the changes that it has missed before its start. Readiness
+    /// is not enough: it may come from a member that has just started, too. It never becomes false again.
+    [[nodiscard]] bool hasCaughtUp() const;
     [[nodiscard]] std::vector<Member> members(MonotonicMs now) const; ///< By id, this node included.
     /// Returns the addresses that the data file should keep as additional seeds. They include that of this node, so
     /// that a copy of the file finds the original.

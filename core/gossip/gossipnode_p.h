@@ -176,6 +176,7 @@ struct GossipNode::Private {
     /// storage error.
     std::optional<MonotonicMs> waitsSince;
     bool isReady = false;
+    bool hasCaughtUp = !self.hasData; ///< A node without data has missed nothing when it has copied all of it.
     int failedComparisons = 0; ///< In a row, including those in format 2 that did not count.
     std::optional<InProgress> comparison;
     MonotonicMs nextComparison = 0; ///< The next regular comparison does not begin earlier.

@@ -27,6 +27,7 @@ constexpr size_t maxRecent = 200'000;
 constexpr size_t maxAnnouncing = 64; // Members.
 constexpr size_t maxProposals = 8; // Sent at once. Other members receive the proposal in their rounds.
 constexpr int betweenComparisons = 4; // Intervals.
+constexpr quint64 newHeartbeats = betweenComparisons + 2; // Until then, a member may have compared only once.
 constexpr int recentResponse = 3; // Intervals.
 constexpr int longTtl = 4 * betweenComparisons; // Intervals.
 constexpr int maxFailures = 5; // The node is also ready after this many failed comparisons.
@@ -240,6 +241,10 @@ void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format,
     // Compat(0.1.0): A comparison in format 2 does not count if another member may have more than it covers.
     if (format == WireFormat::V2 && mayHaveFormat3Peer())
         return turnToFormat3(peer);
+    if (member) {
+        member->hasBeenCompared = true;
+        hasCaughtUp = hasCaughtUp || member->heartbeat > newHeartbeats;
+    }
     comparedHeartbeat = heartbeatThen;
     waitsSince.reset();
     failedComparisons = 0;
@@ -377,7 +382,10 @@ void GossipNode::Private::updateReadiness()
     if (joining.hasData() && (hasWaited || isAlone))
         waitsSince.reset();
     isReady = joining.hasData() && isHealthy && firstTick && !waitsSince;
-    const int priority = isReady ? settings.priority : minPriority;
+    const auto isDone
+        = [](const auto &member) { return member->hasBeenCompared || member->state == MemberState::Left; };
+    hasCaughtUp = hasCaughtUp || hasWaited || (isReady && std::ranges::all_of(members.all(), isDone));
+    const int priority = isReady && !yieldsLead() ? settings.priority : minPriority;
     if (own.priority == priority)
         return;
     own.priority = priority;

@@ -21,6 +21,7 @@ struct ClusterView {
     NodeId leader; ///< 0 while the members do not agree.
     bool hasData = true; ///< GossipNode::hasData().
     bool isReady = false; ///< GossipNode::isReady().
+    bool hasCaughtUp = false; ///< GossipNode::hasCaughtUp().
     std::vector<Member> members; ///< By id, this node included.
     bool isOpen = true; ///< This node has no cluster key.
     GossipNode::Statistics gossip;

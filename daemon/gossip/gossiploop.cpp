@@ -365,6 +365,7 @@ void GossipLoop::publish()
     view->leader = m_gossip->leader();
     view->hasData = m_gossip->hasData();
     view->isReady = m_gossip->isReady();
+    view->hasCaughtUp = m_gossip->hasCaughtUp();
     view->members = m_gossip->members(now);
     m_setup.security.noteOldKeys(view->members, m_id, now);
     view->isOpen = m_setup.security.keys()->isEmpty();

@@ -31,6 +31,22 @@ DataGate::Clock::time_point DataGate::endOfWait() const
     return std::max(m_node.startedAt + dataWaitAfterStart, Clock::now() + minDataWait);
 }
 
+bool DataGate::isStarting()
+{
+    m_hasCaughtUp
+        = m_hasCaughtUp || m_node.gossip.view()->hasCaughtUp || Clock::now() >= m_node.startedAt + dataWaitAfterStart;
+    return !isOpen() || !m_hasCaughtUp;
+}
+
+std::optional<DataGate::Clock::time_point> DataGate::endOfCatchingUp(const Request &request, const Route &route) const
+{
+    const bool isUrgent
+        = QByteArrayView(route.pattern).startsWith("/srv/") || request.field("Nesoi-Emergency") == "true";
+    if (route.method == Route::Method::Get || !needsData(route) || isUrgent)
+        return std::nullopt;
+    return m_node.startedAt + dataWaitAfterStart;
+}
+
 bool DataGate::needsData(const Route &route)
 {
     switch (route.access) {

@@ -8,11 +8,13 @@
 #include "rest/routes.h"
 
 #include <chrono>
+#include <optional>
 
 namespace nesoi
 {
 
 /// Keeps requests away from a node that lacks the cluster's data (docs/reference/cluster.md, "A node without data").
+/// After a restart, it also lets changes wait until the node has the policies and schemas that it has missed.
 ///
 /// Threads: one instance per HTTP worker, on its thread.
 class DataGate
@@ -29,6 +31,10 @@ public:
     [[nodiscard]] bool isOpen();
     /// Returns until when a request that arrives now waits for the data.
     [[nodiscard]] Clock::time_point endOfWait() const;
+    /// Returns whether any request may have to wait. Once false, it stays so and costs no lock.
+    [[nodiscard]] bool isStarting();
+    /// Returns until when a request waits for the changes that the node has missed; nothing: not at all.
+    [[nodiscard]] std::optional<Clock::time_point> endOfCatchingUp(const Request &request, const Route &route) const;
 
     /// Returns whether a route reads or changes the data.
     [[nodiscard]] static bool needsData(const Route &route);
@@ -37,6 +43,7 @@ public:
 private:
     const NodeContext &m_node;
     bool m_isOpen = false;
+    bool m_hasCaughtUp = false; ///< Or the time for it is over.
 };
 
 } // namespace nesoi

@@ -137,7 +137,10 @@ bool RestApi::lacksDataFor(const Request &request, const RouteMatch &match)
 
 std::optional<RestApi::Clock::time_point> RestApi::postpone(const Request &request)
 {
-    return lacksDataFor(request, matchRoute(request)) ? std::optional(m_gate.endOfWait()) : std::nullopt;
+    const RouteMatch match = matchRoute(request);
+    if (lacksDataFor(request, match))
+        return m_gate.endOfWait();
+    return request.rule && match.route ? m_gate.endOfCatchingUp(request, *match.route) : std::nullopt;
 }
 
 bool RestApi::prepare(const Request &request)

@@ -32,7 +32,7 @@ public:
     RestApi(const NodeContext &node, HttpWorker &worker);
 
     [[nodiscard]] std::vector<RouteRule> rules() const override { return routeRules(); }
-    [[nodiscard]] bool isStarting() override { return !m_gate.isOpen(); }
+    [[nodiscard]] bool isStarting() override { return m_gate.isStarting(); }
     [[nodiscard]] std::optional<Clock::time_point> postpone(const Request &request) override;
     [[nodiscard]] bool mayPrepare(const RequestHead &head) override { return m_authenticator.mayHaveNewJwt(head); }
     [[nodiscard]] bool prepare(const Request &request) override;
