@@ -14,6 +14,7 @@ add_library(nesoi-simulation STATIC
     instancechecker.cpp
     joinchecker.cpp
     keepalivechecker.cpp
+    linkchecker.cpp
     liveclients.cpp
     longpollclient.cpp
     majoritychecker.cpp

@@ -18,6 +18,7 @@ namespace
 
 constexpr VirtualTime cutOffTolerance = ExpiryChecker::accuracy + 200 * millisecond;
 constexpr VirtualTime cutDetectionTime = 10 * second; // 20 intervals.
+constexpr VirtualTime timeBeforeReaping = 9 * second; // Nearly 20 intervals.
 constexpr qsizetype senderOffset = 8; // In a datagram.
 
 /// Returns a number that changes when a node starts or stops.
@@ -92,11 +93,13 @@ void CutOffChecker::ticked(const SimulatedNode &node)
         state.heldAt = now;
     if (state.isCutOff) {
         state.cutAt = state.cutAt.value_or(now);
+        state.lastCutOff = now;
         state.majority = majority;
         if (now >= state.latest.at + second)
             state.missed
                 = std::exchange(state.latest, {now, hostsOfAllOthers(node, m_running()), livesOf(m_running())});
     }
+    state.needsOthers = state.isCutOff || (state.needsOthers && majority >= state.majority);
     if (horizon.isHeld && now - state.cutAt.value_or(0) > node.world().gossip.holdMs * millisecond + cutOffTolerance)
         m_writeChecker.violated(node.name() + " holds back expiries for too long");
     if (!horizon.isHeld && horizon.untilUs < node.toSteady(now - cutDetectionTime - cutOffTolerance))
@@ -151,8 +154,13 @@ void CutOffChecker::checkConfirmed(const SimulatedNode &node, const Record &host
 
 void CutOffChecker::reaped(const SimulatedNode &node, const Record &host)
 {
-    if (const State &state = stateOf(node); state.isCutOff && mustHold(node, state))
-        m_writeChecker.violated(node.name() + " deletes " + WriteChecker::toText(host) + " while it is cut off");
+    const State &state = stateOf(node);
+    const QByteArray what = node.name() + " deletes " + WriteChecker::toText(host);
+    if (node.gossip().isCutOff())
+        m_writeChecker.violated(what + " while it is cut off");
+    else if (state.needsOthers && node.gossip().majority() >= state.majority
+             && m_timeline.now() - state.lastCutOff < timeBeforeReaping)
+        m_writeChecker.violated(what + " right after a cut");
 }
 
 void CutOffChecker::violated(const SimulatedNode &node, const Record &host, const char *why)

@@ -21,7 +21,8 @@ namespace nesoi::simulation
 class SimulatedNode;
 
 /// Checks that a node expires no host for a silence that a cut may have caused: before it has detected the cut, while
-/// it is cut off, and while it catches up. Also checks that this ends in time.
+/// it is cut off, and while it catches up. Also checks that this ends in time. The same holds for reaping, but without
+/// an end.
 class CutOffChecker
 {
 public:
@@ -50,7 +51,9 @@ private:
         std::optional<VirtualTime> cutAt{}; ///< Until it has caught up.
         bool hasTicked = false;
         bool isCutOff = false;
+        VirtualTime lastCutOff = 0;
         int majority = 0; ///< When it was last cut off.
+        bool needsOthers = false; ///< The majority has not become smaller since then.
         struct Others {
             VirtualTime at = 0;
             std::map<QByteArray, RecordVersion> hosts{}; ///< The versions that all other nodes had at least.

@@ -165,11 +165,28 @@ void FaultInjector::partition()
 
 void FaultInjector::cutOneWay()
 {
-    const int from = static_cast<int>(m_random.below(static_cast<quint64>(m_cluster.size())));
-    const int to = static_cast<int>(m_random.below(static_cast<quint64>(m_cluster.size())));
-    m_cluster.network().cut(from, to);
-    m_cluster.trace().add(from, [&] { return "no longer reaches n" + QByteArray::number(to); });
-    later(m_random.between(second, 15 * second), [this] { m_cluster.network().mend(); });
+    if (m_random.chance(0.7) && m_cluster.network().hasCuts())
+        return; // Otherwise the links would change faster than nodes can find out.
+    const auto anyNumber = [this] { return static_cast<int>(m_random.below(static_cast<quint64>(m_cluster.size()))); };
+    std::set<int> senders{anyNumber()};
+    std::set<int> receivers{anyNumber()};
+    if (m_random.chance(0.6)) {
+        for (int number = 0; number < m_cluster.size(); ++number)
+            (senders.contains(number) || m_random.chance(0.2) ? senders : receivers).insert(number);
+        if (m_random.chance(0.5))
+            std::swap(senders, receivers);
+    }
+    const VirtualTime duration = m_random.between(second, 25 * second);
+    for (const int from : senders) {
+        for (const int to : receivers) {
+            m_cluster.network().cut(from, to);
+            m_cluster.trace().add(from, [&] { return "no longer reaches n" + QByteArray::number(to); });
+        }
+    }
+    later(duration, [this] {
+        m_cluster.network().mend();
+        m_cluster.trace().add(TraceLog::noNode, [] { return QByteArray("all links carry both ways again"); });
+    });
 }
 
 void FaultInjector::crash(SimulatedNode &node, VirtualTime least, VirtualTime most)

@@ -20,7 +20,7 @@ enum class Fault : quint32 {
     Reorder = 1 << 2,
     Delay = 1 << 3, ///< Everything is late by up to 2 s, for a while.
     Partition = 1 << 4, ///< Into two or more parts.
-    OneWay = 1 << 5, ///< A link carries one way only.
+    OneWay = 1 << 5, ///< A link carries one way only, or all links between two sides do.
     Crash = 1 << 6, ///< A node crashes and stays down for a while. Unsynced data may be lost.
     Restart = 1 << 7, ///< A node crashes and restarts at once.
     Backup = 1 << 8, ///< A node comes back with an older state of its data file.

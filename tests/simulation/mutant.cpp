@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 47> mutantNames{{
+const std::array<MutantName, 52> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -29,6 +29,11 @@ const std::array<MutantName, 47> mutantNames{{
     {"expire-cut-off", Mutant::ExpireCutOff},
     {"expire-unconfirmed", Mutant::ExpireUnconfirmed},
     {"expire-at-healing", Mutant::ExpireAtHealing},
+    {"reap-cut-off", Mutant::ReapCutOff},
+    {"reap-at-healing", Mutant::ReapAtHealing},
+    {"ignore-own-death", Mutant::IgnoreOwnDeath},
+    {"trust-the-deaf", Mutant::TrustTheDeaf},
+    {"need-all-links", Mutant::NeedAllLinks},
     {"keep-alive-as-write", Mutant::KeepAliveAsWrite},
     {"trust-stored-times", Mutant::TrustStoredTimes},
     {"forget-deaths", Mutant::ForgetDeaths},

@@ -34,6 +34,11 @@ enum class Mutant : quint8 {
     ExpireCutOff, ///< A node that is cut off expires hosts.
     ExpireUnconfirmed, ///< Expires hosts until it has detected that it is cut off.
     ExpireAtHealing, ///< Expires hosts as soon as it sees a majority again.
+    ReapCutOff, ///< A node that is cut off deletes hosts when its hold is over.
+    ReapAtHealing, ///< Deletes hosts as soon as it sees a majority again.
+    IgnoreOwnDeath, ///< A node overlooks that a majority considers it dead.
+    TrustTheDeaf, ///< A node overlooks that one which is cut off considers it dead.
+    NeedAllLinks, ///< A node with one broken link ignores all others.
     KeepAliveAsWrite, ///< A keep-alive has the time of its request, like a PUT.
     TrustStoredTimes, ///< After a restart, a node forgets that hosts were kept alive.
     ForgetDeaths, ///< Does not store that a host which was kept alive has expired.
@@ -67,7 +72,7 @@ struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 47> mutantNames;
+extern const std::array<MutantName, 52> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

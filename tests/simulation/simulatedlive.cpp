@@ -114,12 +114,14 @@ Liveness::Clocks SimulatedLive::clocks() const
 
 ExpiryHorizon SimulatedLive::horizon() const
 {
-    const ExpiryHorizon horizon = m_node.gossip().expiryHorizon();
+    ExpiryHorizon horizon = m_node.gossip().expiryHorizon();
     const Mutant mutant = m_world.mutant;
+    if (mutant == (m_node.gossip().isCutOff() ? Mutant::ReapCutOff : Mutant::ReapAtHealing))
+        horizon.reapUntilUs = ExpiryHorizon().reapUntilUs;
     const bool isIgnored = (mutant == Mutant::ExpireCutOff && m_node.gossip().isCutOff())
         || (mutant == Mutant::ExpireUnconfirmed && !horizon.isHeld)
         || (mutant == Mutant::ExpireAtHealing && horizon.isHeld && !m_node.gossip().isCutOff());
-    return isIgnored ? ExpiryHorizon() : horizon;
+    return isIgnored ? ExpiryHorizon{.reapUntilUs = horizon.reapUntilUs} : horizon;
 }
 
 Liveness::Reaper SimulatedLive::reaper()

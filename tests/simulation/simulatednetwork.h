@@ -56,6 +56,7 @@ public:
     void rejoin(int node) { m_isolated.erase(node); }
     void cut(int from, int to) { m_cut.insert({from, to}); } ///< One way.
     void mend() { m_cut.clear(); }
+    [[nodiscard]] bool hasCuts() const { return !m_cut.empty(); }
     [[nodiscard]] bool reaches(int from, int to) const;
 
 private:

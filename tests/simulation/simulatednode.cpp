@@ -20,6 +20,16 @@ constexpr qint64 epoch = 1'782'000'000'000'000; // June 2026: wall clocks begin 
 constexpr VirtualTime handOverLimit = 10 * second;
 constexpr size_t rowsInCache = 10; // Records that are not on disk yet, if a mutant does not wait for it.
 
+/// Returns the datagram as if its sender considered a member live.
+QByteArray withLiveEntry(const QByteArray &datagram, NodeId member, quint64 cluster)
+{
+    auto message = decode(datagram, cluster);
+    if (!message)
+        return datagram;
+    const auto entry = std::ranges::find(message->entries, member, &DigestEntry::id);
+    return entry != message->entries.end() && std::exchange(entry->down, false) ? encode(*message, cluster) : datagram;
+}
+
 } // namespace
 
 SimulatedNode::SimulatedNode(World &world, int number, DataFile file, Random random, int level)
@@ -509,15 +519,28 @@ bool SimulatedNode::speaksFormatOf(const QByteArray &message) const
     return static_cast<WireFormat>(message.at(2)) <= bestFormat();
 }
 
+/// Releases up to 0.3.0 do not ask whether the sender of a datagram hears them.
+bool SimulatedNode::overlooksOwnDeathAt(int sender) const
+{
+    if (m_world.mutant != Mutant::IgnoreOwnDeath && m_world.mutant != Mutant::TrustTheDeaf)
+        return m_level == oldLevel;
+    const SimulatedNode *node = m_world.nodeAt(sender);
+    return node && node->gossip().isCutOff() == (m_world.mutant == Mutant::TrustTheDeaf);
+}
+
 void SimulatedNode::receive(int from, const QByteArray &datagram)
 {
     if (isWriteMessage(datagram) && m_level != oldLevel)
         return m_writes->receive(from, datagram);
     if (isWriteMessage(datagram) || !speaksFormatOf(datagram))
         return;
+    if (m_world.mutant == Mutant::NeedAllLinks && !m_world.network.reaches(m_number, 0))
+        return;
     m_world.deaths.cutOffs().received(*this, datagram);
     const quint64 malformed = m_gossip->statistics().refusedMalformed;
-    m_gossip->receive(SimulatedNetwork::addressOf(from), datagram, monotonicNow(), wallMicroseconds());
+    const QByteArray read
+        = overlooksOwnDeathAt(from) ? withLiveEntry(datagram, m_id, clusterHash(m_world.gossip.cluster)) : datagram;
+    m_gossip->receive(SimulatedNetwork::addressOf(from), read, monotonicNow(), wallMicroseconds());
     if (m_gossip->statistics().refusedMalformed > malformed)
         m_world.writeChecker.violated(name() + " cannot read a datagram of n" + QByteArray::number(from) + ": "
                                       + datagram.toHex());

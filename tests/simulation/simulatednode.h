@@ -204,6 +204,7 @@ private:
     // The gossip thread.
     void meetOthers();
     [[nodiscard]] bool speaksFormatOf(const QByteArray &message) const;
+    [[nodiscard]] bool overlooksOwnDeathAt(int sender) const;
     void receive(int from, const QByteArray &datagram);
     void tick();
     void flush();

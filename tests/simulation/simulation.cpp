@@ -7,6 +7,7 @@
 #include "faultinjector.h"
 #include "hostrefreshers.h"
 #include "joinchecker.h"
+#include "linkchecker.h"
 #include "liveclients.h"
 #include "majoritychecker.h"
 #include "protectedrollouts.h"
@@ -134,6 +135,7 @@ private:
             }
         }
         m_majority.check();
+        m_links.check();
         m_cluster.timeline().after(500 * millisecond, [this] { watch(); });
     }
 
@@ -256,6 +258,7 @@ private:
     Cluster m_cluster;
     JoinChecker m_joins{m_cluster};
     MajorityChecker m_majority{m_cluster};
+    LinkChecker m_links{m_cluster};
     FaultInjector m_faults;
     Workload m_workload;
     HostRefreshers m_refreshers;

@@ -10,6 +10,8 @@ namespace tst_mutants
 
 using namespace nesoi::simulation;
 
+constexpr quint64 maxSeeds = 60;
+
 class TestMutants : public QObject
 {
     Q_OBJECT
@@ -52,9 +54,33 @@ private Q_SLOTS:
     {
         QFETCH(const Mutant, mutant);
         QFETCH(const QByteArray, faults);
-        constexpr quint64 maxSeeds = 60;
         for (quint64 seed = 1; seed <= maxSeeds; ++seed) {
             if (run({.seed = seed, .faults = *faultsFromText(faults), .mutant = mutant}).violation)
+                return;
+        }
+        QFAIL("survived");
+    }
+
+    void aWrongViewIsCaughtByItsOwnCheck_data()
+    {
+        QTest::addColumn<Mutant>("mutant");
+        QTest::addColumn<QByteArray>("faults");
+        const auto row = [](const char *violation, Mutant mutant, const char *faults) {
+            QTest::newRow(violation) << mutant << QByteArray(faults);
+        };
+        row("while it is cut off", Mutant::ReapCutOff, "absence");
+        row("right after a cut", Mutant::ReapAtHealing, "absence");
+        row("although no majority hears it", Mutant::IgnoreOwnDeath, "oneway");
+        row("which is cut off", Mutant::TrustTheDeaf, "oneway");
+        row("although it reaches a majority", Mutant::NeedAllLinks, "oneway");
+    }
+    void aWrongViewIsCaughtByItsOwnCheck()
+    {
+        QFETCH(const Mutant, mutant);
+        QFETCH(const QByteArray, faults);
+        for (quint64 seed = 1; seed <= maxSeeds; ++seed) {
+            const Verdict verdict = run({.seed = seed, .faults = *faultsFromText(faults), .mutant = mutant});
+            if (verdict.violation.value_or(QByteArray()).endsWith(QTest::currentDataTag()))
                 return;
         }
         QFAIL("survived");
