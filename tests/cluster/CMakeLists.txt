@@ -27,6 +27,12 @@ foreach(scenario
     a_restored_backup_loses_nothing
     a_node_that_is_cut_off_keeps_its_hosts
     a_node_that_stays_cut_off_expires_hosts_and_warns_when_it_stops
+    a_node_that_returns_from_a_long_cut_has_reaped_no_host
+    a_leader_that_returns_from_a_long_cut_has_reaped_no_host
+    a_node_that_cannot_send_is_cut_off
+    a_leader_that_cannot_receive_is_replaced
+    a_restart_lets_no_wrong_clock_win_while_a_node_is_down
+    a_restarted_node_learns_of_a_policy_before_it_accepts_a_write
     a_dead_member_counts_until_it_is_removed_or_replaced
     keep_alives_need_no_disk_and_a_crash_neither_expires_nor_revives_hosts
     a_host_that_dies_with_all_nodes_expires_and_stays_expired
