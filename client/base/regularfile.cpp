@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/regularfile.h"
+#include "base/temporaryfile.h"
 
 #include <fcntl.h>
 #include <linux/limits.h>
@@ -64,9 +65,7 @@ bool copyPermissions(const std::filesystem::path &from, int to, Ownership owners
 /// Returns errno, or 0.
 int replaceInOneStep(const std::filesystem::path &path, std::string_view bytes, Ownership ownership)
 {
-    // The name is hidden, because programs read all files of folders such as conf.d.
-    std::string temporary = path.parent_path() / ".nesoi-XXXXXX";
-    const int file = mkostemp(temporary.data(), O_CLOEXEC);
+    const auto [temporary, file] = createTemporaryFile(path.parent_path(), TemporaryFile::forReplacing);
     if (file < 0)
         return errno;
     int error = 0;

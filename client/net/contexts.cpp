@@ -4,6 +4,7 @@
 #include "net/contexts.h"
 #include "base/output.h"
 #include "base/regularfile.h"
+#include "base/temporaryfile.h"
 
 #include <fcntl.h>
 #include <sys/file.h>
@@ -86,6 +87,7 @@ std::optional<Error> writeSettings(const std::filesystem::path &path, const Clie
         = jsonObject({{"current", jsonString(settings.current)}, {"contexts", jsonObject(contexts)}});
     std::error_code error;
     const std::filesystem::path target = std::filesystem::canonical(path, error); // It may be a symbolic link.
+    removeAbandonedFiles((error ? path : target).parent_path());
     const Result<std::string, Error> warning = writeRegularFile(error ? path : target, printIndented(json));
     if (!warning)
         return warning.error();

@@ -3,6 +3,7 @@
 
 #include "net/offline.h"
 #include "base/regularfile.h"
+#include "base/temporaryfile.h"
 #include "config/outline.h"
 
 #include <sys/stat.h>
@@ -137,6 +138,12 @@ void CacheEntry::remove() const
 {
     if (isPrivateFolder(cacheFolder()))
         unlink(m_path.c_str());
+}
+
+void removeAbandonedCacheFiles()
+{
+    if (isPrivateFolder(cacheFolder()))
+        removeAbandonedFiles(cacheFolder());
 }
 
 SideFile::SideFile(const std::string &file, const std::string &kind)

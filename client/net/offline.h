@@ -32,6 +32,9 @@ private:
     std::string m_path;
 };
 
+/// Removes what killed processes were writing to the cache.
+void removeAbandonedCacheFiles();
+
 /// A hidden file beside a regular file, or else an entry in the cache. Only this user can read it.
 class SideFile
 {

@@ -3,9 +3,8 @@
 
 #include "run/filetoverify.h"
 #include "base/regularfile.h"
+#include "base/temporaryfile.h"
 
-#include <fcntl.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -21,8 +20,6 @@ namespace nesoi
 namespace
 {
 
-constexpr std::string_view verifiedPrefix = ".nesoi-verify-";
-
 /// Returns the folders in the order in which they are tried. The last one is $TMPDIR.
 std::vector<std::filesystem::path> foldersToVerify(const std::string &original)
 {
@@ -36,30 +33,12 @@ std::vector<std::filesystem::path> foldersToVerify(const std::string &original)
     return {folder, temporary};
 }
 
-void removeIfUnlocked(const std::filesystem::path &path)
-{
-    const int file = open(path.c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
-    if (file < 0)
-        return;
-    // An empty file may be so new that it has no lock yet.
-    if (flock(file, LOCK_EX | LOCK_NB) == 0 && lseek(file, 0, SEEK_END) > 0)
-        unlink(path.c_str());
-    close(file);
-}
-
 } // namespace
 
 FileToVerify::FileToVerify(std::string original)
     : m_original(std::move(original))
 {
-    for (const std::filesystem::path &folder : foldersToVerify(m_original)) {
-        std::error_code error;
-        for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
-             entry.increment(error)) {
-            if (entry->path().filename().string().starts_with(verifiedPrefix))
-                removeIfUnlocked(entry->path());
-        }
-    }
+    std::ranges::for_each(foldersToVerify(m_original), removeAbandonedFiles);
 }
 
 std::optional<Error> FileToVerify::create(std::string_view bytes)
@@ -70,11 +49,10 @@ std::optional<Error> FileToVerify::create(std::string_view bytes)
     const std::vector<std::filesystem::path> folders = foldersToVerify(m_original);
     int error = 0;
     for (const std::filesystem::path &folder : folders) {
-        std::string path = folder / (std::string(verifiedPrefix) + "XXXXXX" + extension);
-        m_descriptor = mkostemps(path.data(), static_cast<int>(extension.size()), O_CLOEXEC);
+        TemporaryFile file = createTemporaryFile(folder, TemporaryFile::forVerifying, extension);
+        m_descriptor = file.descriptor;
         if (m_descriptor >= 0) {
-            m_path = std::move(path);
-            flock(m_descriptor, LOCK_EX | LOCK_NB);
+            m_path = std::move(file.path);
             if (&folder != &folders.back()) // Elsewhere, the folder of the original would not protect it.
                 imitatePermissions(m_original, m_descriptor);
             if (writeToDescriptor(m_descriptor, bytes))

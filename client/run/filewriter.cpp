@@ -4,6 +4,7 @@
 #include "run/filewriter.h"
 #include "base/output.h"
 #include "base/regularfile.h"
+#include "base/temporaryfile.h"
 #include "process/program.h"
 
 #include <fcntl.h>
@@ -84,6 +85,12 @@ FileWriter::FileWriter(EventLoop &loop, std::string path)
             log(problem->text);
     })
 {
+    if (m_path.empty())
+        return;
+    std::error_code error;
+    removeAbandonedFiles(fs::absolute(m_path, error).parent_path()); // A SideFile lies beside the link.
+    if (fs::is_symlink(m_path, error))
+        removeAbandonedFiles(followLinks(m_path).path.parent_path());
 }
 
 FileWriter::~FileWriter()

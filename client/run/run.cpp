@@ -3,6 +3,7 @@
 
 #include "run/run.h"
 #include "base/output.h"
+#include "net/offline.h"
 #include "net/preferrednode.h"
 #include "process/changesignal.h"
 #include "process/jobcontrol.h"
@@ -429,6 +430,7 @@ bool Supervisor::writeFiles(bool isStart)
 int run(Nodes nodes, RunOptions options)
 {
     reserveStandardDescriptors();
+    removeAbandonedCacheFiles();
     if (options.spreads)
         spreadOverNodes(nodes.urls, options.host ? options.host->path() : options.instance.host);
     return Supervisor(std::move(nodes), std::move(options)).exec();
