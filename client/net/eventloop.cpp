@@ -6,6 +6,7 @@
 #include "base/uploadfile.h"
 
 #include <sys/signalfd.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -113,7 +114,7 @@ Timer::~Timer()
 
 HttpTransfer::HttpTransfer(EventLoop &loop)
     : m_loop(loop)
-    , m_idleTimer(loop, [this] { finish(CURLE_OPERATION_TIMEDOUT); })
+    , m_timeout(loop, [this] { finish(CURLE_OPERATION_TIMEDOUT); })
 {
 }
 
@@ -131,8 +132,8 @@ void HttpTransfer::send(HttpRequest request, Done done)
     m_uploadOffset = 0;
     m_sent = 0;
     m_received = 0;
-    if (m_request.progressRestartsTimeout)
-        m_idleTimer.start(m_request.timeout);
+    if (m_request.progressRestartsTimeout || m_request.mustNotBeLate)
+        m_timeout.start(m_request.timeout);
     m_handle = curl_easy_init();
     m_connections = m_loop.connectionsTo(m_request.node);
     setOptions();
@@ -144,11 +145,23 @@ void HttpTransfer::cancel()
     if (m_handle == nullptr)
         return;
     curl_easy_setopt(m_handle, CURLOPT_NOPROGRESS, 1L);
-    m_idleTimer.stop();
-    curl_multi_remove_handle(m_loop.m_transfers, m_handle);
+    m_timeout.stop();
+    m_loop.m_resetsConnections = m_request.mustNotBeLate;
+    curl_multi_remove_handle(m_loop.m_transfers, m_handle); // Closes the connection unless the response is complete.
+    m_loop.m_resetsConnections = false;
     curl_easy_cleanup(std::exchange(m_handle, nullptr));
     curl_slist_free_all(std::exchange(m_fields, nullptr));
     m_connections.reset();
+}
+
+/// libcurl calls this to close a connection, which may have outlived the transfer that has opened it.
+int HttpTransfer::closeSocket(void *loop, curl_socket_t socket)
+{
+    if (static_cast<const EventLoop *>(loop)->m_resetsConnections) {
+        const linger reset{.l_onoff = 1, .l_linger = 0};
+        setsockopt(socket, SOL_SOCKET, SO_LINGER, &reset, sizeof reset);
+    }
+    return close(socket);
 }
 
 void HttpTransfer::setOptions()
@@ -157,6 +170,8 @@ void HttpTransfer::setOptions()
     curl_easy_setopt(m_handle, CURLOPT_PRIVATE, this);
     curl_easy_setopt(m_handle, CURLOPT_SHARE, m_connections.get());
     curl_easy_setopt(m_handle, CURLOPT_ERRORBUFFER, m_errorDetails.data());
+    curl_easy_setopt(m_handle, CURLOPT_CLOSESOCKETFUNCTION, &HttpTransfer::closeSocket);
+    curl_easy_setopt(m_handle, CURLOPT_CLOSESOCKETDATA, &m_loop);
     curl_easy_setopt(m_handle, CURLOPT_NOSIGNAL, 1L);
     curl_easy_setopt(m_handle, CURLOPT_QUICK_EXIT, 1L); // A cancelled request does not wait for a DNS server.
     curl_easy_setopt(m_handle, CURLOPT_PROTOCOLS_STR, "http,https");
@@ -165,7 +180,7 @@ void HttpTransfer::setOptions()
     curl_easy_setopt(m_handle, CURLOPT_PATH_AS_IS, 1L);
     curl_easy_setopt(m_handle, CURLOPT_URL, m_request.url.c_str());
     curl_easy_setopt(m_handle, CURLOPT_CUSTOMREQUEST, m_request.method.c_str());
-    if (!m_request.progressRestartsTimeout)
+    if (!m_timeout.isActive())
         curl_easy_setopt(m_handle, CURLOPT_TIMEOUT_MS, static_cast<long>(m_request.timeout.count()));
     curl_easy_setopt(m_handle, CURLOPT_NOPROGRESS, 0L);
     curl_easy_setopt(m_handle, CURLOPT_XFERINFOFUNCTION, &HttpTransfer::noteProgress);
@@ -242,8 +257,8 @@ int HttpTransfer::noteProgress(void *transfer, curl_off_t, curl_off_t received, 
     const bool hasReceived = received != std::exchange(self->m_received, received);
     if (hasSent && self->m_request.sent)
         self->m_request.sent(static_cast<std::uint64_t>(sent));
-    if ((hasSent || hasReceived) && self->m_idleTimer.isActive())
-        self->m_idleTimer.start(self->m_request.timeout);
+    if ((hasSent || hasReceived) && self->m_request.progressRestartsTimeout)
+        self->m_timeout.start(self->m_request.timeout);
     return 0;
 }
 
@@ -266,8 +281,8 @@ std::size_t HttpTransfer::receive(const char *data, std::size_t size, std::size_
             response.error = "The response is not valid";
         return 0;
     }
-    if (self->m_idleTimer.isActive()) // consume() may have waited for the reader of a pipe.
-        self->m_idleTimer.start(self->m_request.timeout);
+    if (self->m_request.progressRestartsTimeout) // consume() may have waited for the reader of a pipe.
+        self->m_timeout.start(self->m_request.timeout);
     return bytes;
 }
 
@@ -283,6 +298,7 @@ void HttpTransfer::readHead()
     curl_easy_getinfo(m_handle, CURLINFO_RESPONSE_CODE, &m_response.status);
     m_response.contentType = field("Content-Type");
     m_response.etag = field("ETag");
+    m_response.date = field("Date");
     m_response.warning = field("Nesoi-Warning");
     m_response.copies = field("Nesoi-Copies");
     m_response.updatedAt = field("Nesoi-Updated-At");

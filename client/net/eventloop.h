@@ -69,6 +69,7 @@ private:
     std::vector<Timer *> m_timers;
     int m_signals = -1; ///< File descriptor from which signals are read
     SignalHandler m_signalHandler;
+    bool m_resetsConnections = false; ///< Set while a request is being withdrawn
 };
 
 /// Calls a function once after some time, unless it is stopped or started again before.
@@ -125,6 +126,12 @@ struct HttpRequest {
     /// After the first node has failed, the request waits for a random time up to this one. All long polls of a node
     /// break together.
     std::chrono::milliseconds maxFailoverDelay{};
+    /// If the response takes this much longer than usual, the request goes to the node that responds first to a
+    /// probe. Only for requests that can be repeated.
+    std::optional<std::chrono::milliseconds> patience;
+    /// A timeout or a cancellation resets the connection. So the request is not carried out later, when a link is back
+    /// or a frozen node continues.
+    bool mustNotBeLate = false;
 
     [[nodiscard]] bool isCheck() const { return purpose == Purpose::Check || purpose == Purpose::Connect; }
 };
@@ -135,6 +142,7 @@ struct HttpResponse {
     std::string body;
     std::string contentType;
     std::string etag;
+    std::string date;
     std::string warning; ///< The field Nesoi-Warning
     std::string copies; ///< The field Nesoi-Copies
     std::string updatedAt; ///< The field Nesoi-Updated-At
@@ -178,6 +186,7 @@ private:
     static std::size_t readUpload(char *buffer, std::size_t size, std::size_t count, void *transfer);
     static int seekUpload(void *transfer, curl_off_t offset, int origin);
     static int noteProgress(void *transfer, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent);
+    static int closeSocket(void *loop, curl_socket_t socket);
     void setOptions();
     void setBodyOptions();
     void readHead();
@@ -191,7 +200,7 @@ private:
     HttpRequest m_request;
     HttpResponse m_response;
     Done m_done;
-    Timer m_idleTimer;
+    Timer m_timeout; ///< For the requests that libcurl's own timeout does not suit
     std::uint64_t m_uploadOffset = 0; ///< Of the next byte of the request's file
     curl_off_t m_sent = 0;
     curl_off_t m_received = 0;

@@ -23,12 +23,16 @@ void NodeChoice::select(std::size_t node)
     m_isTried[node] = true;
 }
 
-NodeChoice::Step NodeChoice::skip(bool mayCatchUp)
+NodeChoice::Step NodeChoice::skip(bool mayCatchUp, std::size_t preferred)
 {
     if (mayCatchUp && !m_staleNode)
         m_staleNode = m_node;
     if (m_outdated)
         return Step::Search;
+    if (!m_isTried[preferred]) { // Another request has found a node that works.
+        select(preferred);
+        return Step::Try;
+    }
     for (std::size_t step = 1; step < m_isTried.size(); ++step) {
         if (const std::size_t next = (m_node + step) % m_isTried.size(); !m_isTried[next]) {
             select(next);

@@ -43,8 +43,8 @@ public:
     [[nodiscard]] const Outdated &outdated() const { return *m_outdated; }
 
     void select(std::size_t node);
-    /// Leaves node() after a failure. mayCatchUp: it has failed only because it is stale.
-    [[nodiscard]] Step skip(bool mayCatchUp);
+    /// Leaves node() after a failure. mayCatchUp: it has failed only because it is stale. preferred: as for avoid().
+    [[nodiscard]] Step skip(bool mayCatchUp, std::size_t preferred);
     /// Leaves a node that is cut off or stale. preferred: the node that other requests use.
     [[nodiscard]] Step avoid(Outdated outdated, std::size_t preferred, bool maySearch);
     /// Returns to outdated(), and ends the search.

@@ -25,6 +25,8 @@ constexpr std::chrono::milliseconds pollPhaseJitter = 200ms; ///< After a long p
 constexpr std::chrono::seconds reconnectJitter = 1s;
 constexpr std::chrono::milliseconds maxSearchTime = 3s; ///< For a node that is neither cut off nor stale
 constexpr std::chrono::seconds searchPause = 5s; ///< After a search that has found no such node
+constexpr std::chrono::milliseconds headStart = 250ms; ///< Of each node over the next one in a race, as in RFC 8305
+constexpr int maxProbeBudget = 10;
 constexpr std::chrono::seconds maxCatchUpTime = 30s;
 constexpr std::chrono::milliseconds catchUpInterval = 200ms;
 constexpr int maxTokenRetries = 4; ///< For one request
@@ -117,6 +119,8 @@ NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
     , m_nodes(nodes)
     , m_catchUpTimer(loop, [this] { awaitStaleNode(); })
     , m_failoverTimer(loop, [this] { tryNode(); })
+    , m_raceTimer(loop, [this] { extendRace(); })
+    , m_silentNodeProbe(loop)
 {
     while (m_transfers.size() < nodes.urls.size())
         m_transfers.emplace_back(loop);
@@ -144,6 +148,7 @@ void NodeRequest::cancel()
     std::ranges::for_each(m_transfers, &HttpTransfer::cancel);
     m_catchUpTimer.stop();
     m_failoverTimer.stop();
+    stopRace();
 }
 
 bool NodeRequest::isInFlight() const
@@ -216,15 +221,20 @@ void NodeRequest::tryNode()
     });
 }
 
-/// Sends a request that only shows whether a node responds, and whether it is cut off or stale.
-void NodeRequest::probe(std::size_t node, const char *path, std::chrono::milliseconds timeout, HttpTransfer::Done done)
+/// Returns a request that only shows whether a node responds, and whether it is cut off or stale.
+HttpRequest NodeRequest::probeRequest(std::size_t node, const char *path, std::chrono::milliseconds timeout) const
 {
     HttpRequest request;
     request.node = m_nodes.urls[node];
     request.url = request.node + path;
     request.timeout = timeout;
     request.certificates = m_request.certificates;
-    m_transfers[node].send(std::move(request), std::move(done));
+    return request;
+}
+
+void NodeRequest::probe(std::size_t node, const char *path, std::chrono::milliseconds timeout, HttpTransfer::Done done)
+{
+    m_transfers[node].send(probeRequest(node, path, timeout), std::move(done));
 }
 
 void NodeRequest::sendToNode(std::size_t node, HttpTransfer::Done done)
@@ -239,7 +249,69 @@ void NodeRequest::sendToNode(std::size_t node, HttpTransfer::Done done)
 
 void NodeRequest::sendAndReceive()
 {
-    sendToNode(m_choice.node(), [this](HttpResponse response) { receive(std::move(response)); });
+    if (m_request.patience && m_nodes.urls.size() > 1)
+        m_raceTimer.start(*m_request.patience + m_nodes.responseTime);
+    sendToNode(m_choice.node(), [this, sentAt = Clock::now()](HttpResponse response) {
+        stopRace();
+        if (m_request.patience)
+            noteResponseTime(response, Clock::now() - sentAt);
+        receive(std::move(response));
+    });
+}
+
+void NodeRequest::noteResponseTime(const HttpResponse &response, Clock::duration time)
+{
+    if (!hasFailed(response) && time < *m_request.patience + m_nodes.responseTime)
+        m_nodes.probeBudget = std::min(m_nodes.probeBudget + 1, maxProbeBudget);
+    // It rises only slowly, because a node often stalls before it fails.
+    m_nodes.responseTime = std::min(time, m_nodes.responseTime + *m_request.patience / 2);
+}
+
+/// Probes one more node while the response is overdue. The first is the node that has the request: if it wins the race,
+/// it is only waiting for its disk or its leader, and another node would do the same work again.
+void NodeRequest::extendRace()
+{
+    if (m_nodes.probeBudget == 0)
+        return;
+    --m_nodes.probeBudget;
+    const std::size_t node = (m_choice.node() + m_racingNodes) % m_nodes.urls.size();
+    if (++m_racingNodes < m_nodes.urls.size())
+        m_raceTimer.start(headStart);
+    if (node == m_choice.node()) {
+        HttpRequest request = probeRequest(node, "/livez", m_request.timeout);
+        request.node += "/livez"; // A pool of its own, so that the additional connection does not stay open.
+        m_silentNodeProbe.send(std::move(request), [this](const HttpResponse &response) {
+            if (!hasFailed(response) || isFromNode(response))
+                stopRace();
+        });
+    } else if (!m_choice.isTried(node)) {
+        probe(node, "/livez", m_request.timeout, [this, node](const HttpResponse &response) {
+            if (!hasFailed(response) && !response.mayBeOutdated())
+                leaveSilentNode(node);
+        });
+    }
+}
+
+void NodeRequest::stopRace()
+{
+    m_raceTimer.stop();
+    m_racingNodes = 0;
+    m_silentNodeProbe.cancel();
+    for (std::size_t node = 0; node < m_transfers.size(); ++node) {
+        if (node != m_choice.node())
+            m_transfers[node].cancel();
+    }
+}
+
+void NodeRequest::leaveSilentNode(std::size_t next)
+{
+    cancel();
+    log(withoutPassword(m_nodes.urls[m_choice.node()]) + " does not respond, so " + withoutPassword(m_nodes.urls[next])
+        + " is tried.");
+    m_failures.isRepeated = true;
+    ++m_failures.count;
+    m_choice.select(next);
+    sendAndReceive();
 }
 
 void NodeRequest::receive(HttpResponse response)
@@ -301,7 +373,7 @@ void NodeRequest::skipNode(HttpResponse response)
     if (response.status == 401 && !m_failures.refusal)
         m_failures.refusal = std::move(response);
     ++m_failures.count;
-    const NodeChoice::Step step = m_choice.skip(isStale);
+    const NodeChoice::Step step = m_choice.skip(isStale, m_nodes.current);
     if (step == NodeChoice::Step::Try && m_failures.count == 1 && m_request.maxFailoverDelay > 0ms)
         m_failoverTimer.start(randomDelay(m_request.maxFailoverDelay));
     else

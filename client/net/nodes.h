@@ -36,6 +36,11 @@ struct Nodes {
     std::string localAddress; ///< The address of this machine when a node responded last
     Clock::time_point nextSearch; ///< Until then, a node that is cut off or stale is used without a search.
     Freshness freshness = Freshness::Current; ///< Of the last response
+    /// The usual one of requests with HttpRequest::patience. It keeps clients from probing nodes that are only slow.
+    Clock::duration responseTime{};
+    /// Number of probes that such requests may send. Only responses in time add to it, so that a fleet does not keep an
+    /// overloaded cluster busy with new connections.
+    int probeBudget = 5;
 
     [[nodiscard]] std::optional<std::string> currentToken()
     {
@@ -70,6 +75,9 @@ bool hasProblemType(const HttpResponse &response, const std::string &type);
 /// A node that is cut off or stale is used only if no other one is better. A request that cannot be repeated, such as
 /// most writes, waits until GET /livez has shown the state of its node. A request that needs current data, and finds
 /// no node that has it, waits for one that is catching up.
+///
+/// A request with HttpRequest::patience leaves a silent node before its timeout, but only for a node that has
+/// responded.
 class NodeRequest
 {
 public:
@@ -98,9 +106,14 @@ private:
     void prepare(HttpRequest request);
     void proceed(NodeChoice::Step step);
     void tryNode();
+    [[nodiscard]] HttpRequest probeRequest(std::size_t node, const char *path, std::chrono::milliseconds timeout) const;
     void probe(std::size_t node, const char *path, std::chrono::milliseconds timeout, HttpTransfer::Done done);
     void sendToNode(std::size_t node, HttpTransfer::Done done);
     void sendAndReceive();
+    void noteResponseTime(const HttpResponse &response, Clock::duration time);
+    void extendRace();
+    void stopRace();
+    void leaveSilentNode(std::size_t next);
     void receive(HttpResponse response);
     bool retryForToken(const HttpResponse &response);
     void skipNode(HttpResponse response);
@@ -126,6 +139,9 @@ private:
     std::optional<Clock::time_point> m_catchUpEnd; ///< Set once the request has begun to wait for a stale node
     Timer m_catchUpTimer;
     Timer m_failoverTimer;
+    Timer m_raceTimer;
+    std::size_t m_racingNodes = 0; ///< Number of nodes that extendRace() has considered
+    HttpTransfer m_silentNodeProbe; ///< To the node that has the request
 };
 
 /// Sends a request and waits for the response.

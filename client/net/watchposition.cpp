@@ -35,13 +35,6 @@ bool isVersion(std::string_view text)
         && text.find_first_not_of(digits, 17) == std::string_view::npos;
 }
 
-/// Returns an empty string if the ETag names no version. Proxies add text before and after it, and so do web-hooks.
-std::string versionOfTag(const std::string &etag)
-{
-    const std::string version = etag.substr(etag.find('"') + 1, versionSize);
-    return isVersion(version) ? version : std::string();
-}
-
 /// Returns the least version of this time.
 std::string versionAt(std::time_t seconds, std::uint64_t microseconds)
 {
@@ -71,6 +64,13 @@ MemberVersions::const_iterator newestMember(const MemberVersions &members)
 }
 
 } // namespace
+
+std::string versionOfTag(const std::string &etag)
+{
+    // Proxies add text before and after the version, and so do web-hooks.
+    const std::string version = etag.substr(etag.find('"') + 1, versionSize);
+    return isVersion(version) ? version : std::string();
+}
 
 std::string versionOfTime(const std::string &updatedAt)
 {

@@ -16,6 +16,9 @@ namespace nesoi
 /// version is an ETag without quotes, so a later one has a greater text.
 using MemberVersions = std::map<std::string, std::string>;
 
+/// Returns the version that an ETag names, or an empty string.
+std::string versionOfTag(const std::string &etag);
+
 /// Returns the least version that has this `updated_at`, or an empty string if the text is no time.
 std::string versionOfTime(const std::string &updatedAt);
 

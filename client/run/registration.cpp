@@ -5,6 +5,7 @@
 #include "base/output.h"
 #include "config/jsonsyntax.h"
 #include "config/rolloutstate.h"
+#include "net/watchposition.h"
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
@@ -26,7 +27,10 @@ using namespace std::chrono_literals;
 namespace
 {
 
-constexpr std::chrono::seconds maxRemovalTime = 2s;
+constexpr std::chrono::seconds maxRemovalTime = 5s; ///< Enough to find a node, which may then wait for a silent leader
+constexpr std::chrono::seconds removalTimeout = 4s; ///< For one node. The rest is left for one that is cut off.
+constexpr std::chrono::milliseconds removalPatience = 250ms;
+constexpr std::chrono::minutes maxPutDelay = 2min; ///< Later, an equal entry is more likely that of another instance.
 
 bool isLoopback(const std::string &address)
 {
@@ -64,6 +68,13 @@ std::string addressOfFirstInterface()
 ConfigValue entryOf(const HttpResponse &response)
 {
     return response.status / 100 == 2 ? parseResponse(response.body) : ConfigValue();
+}
+
+/// Returns the timestamp in an ETag, which all keep-alives share with their PUT, or an empty string.
+std::string timestampOfTag(const std::string &etag)
+{
+    const std::string version = versionOfTag(etag);
+    return version.substr(0, version.find('-'));
 }
 
 double toDouble(const ConfigValue &number)
@@ -195,13 +206,24 @@ void Registration::processCheck(const std::optional<std::string> &failure)
     m_checkTimer.start(std::max<Clock::duration>(m_checkedAt + interval - Clock::now(), 0s));
 }
 
+/// Returns a request that reads the host. A silent node may have lost the previous heartbeat, so another node must be
+/// found within one interval.
+HttpRequest Registration::makeRequest() const
+{
+    HttpRequest request;
+    request.url = m_path;
+    request.timeout = m_removed ? removalTimeout : std::max(m_interval, 1000ms);
+    request.patience = m_removed ? removalPatience : std::min(m_interval / 5, 1000ms);
+    request.isRepeatable = true;
+    return request;
+}
+
 void Registration::sendHeartbeat()
 {
     m_isHeartbeatDue = m_request.isInFlight();
     if (m_isHeartbeatDue)
         return;
-    HttpRequest request;
-    request.timeout = std::max(m_interval, 1000ms);
+    HttpRequest request = makeRequest();
     if (m_nodes.localAddress.empty()) { // No node has responded yet.
         request.url = "/livez";
         m_request.send(std::move(request), [this](const HttpResponse &response) {
@@ -218,7 +240,6 @@ void Registration::sendHeartbeat()
     }
     if (!m_etag.empty())
         request.fields.push_back("If-Match: " + m_etag);
-    request.isRepeatable = true;
     m_mayBeRegistered = true;
     const std::string text = document();
     if (!m_observer || m_observer->allowsKeepAlive()) {
@@ -227,10 +248,14 @@ void Registration::sendHeartbeat()
         request.fields.emplace_back("Prefer: keep-alive");
     }
     request.method = "PUT";
-    request.url = m_path;
+    request.mustNotBeLate = true; // Unlike a keep-alive, it could undo the deletion of the host.
     request.body = text;
     m_request.send(std::move(request), [this, text, sentAt = Clock::now()](const HttpResponse &response) {
         m_keptText = response.allowsKeepAlives ? text : std::string();
+        if (response.isRepeated) {
+            m_unconfirmedText = text;
+            m_unconfirmedUntil = Clock::now() + maxPutDelay;
+        }
         if (m_observer)
             m_observer->responded(response, sentAt);
         processHeartbeat(response);
@@ -284,10 +309,7 @@ void Registration::processHeartbeat(const HttpResponse &response)
 /// Reads the host, which is not as the last heartbeat has left it.
 void Registration::requestEntry()
 {
-    HttpRequest request;
-    request.url = m_path;
-    request.timeout = std::max(m_interval, 1000ms);
-    m_request.send(std::move(request), [this](const HttpResponse &response) { processEntry(response); });
+    m_request.send(makeRequest(), [this](const HttpResponse &response) { processEntry(response); });
 }
 
 void Registration::processEntry(const HttpResponse &response)
@@ -296,16 +318,28 @@ void Registration::processEntry(const HttpResponse &response)
         deleteIfOwn(response);
     } else if (response.status == 0) {
         logProblem("The host " + m_path + " cannot be registered: " + problemOf(response));
-    } else if (belongsToOtherInstance(entryOf(response))) {
+    } else if (!isOwnHeartbeat(response) && belongsToOtherInstance(entryOf(response))) {
         m_mayBeRegistered = false;
         logProblem("Another instance has registered " + m_path
                    + ". This instance is not listed until the other one exits. Give each instance its own name with "
                      "--srv SERVICE/HOST.");
     } else {
         m_otherWrittenAt.clear();
+        m_unconfirmedUntil = {}; // Otherwise two equal instances would not notice each other.
         m_etag.clear();
         sendHeartbeat();
     }
+}
+
+/// Returns whether a node has the host from a heartbeat of this instance, which it may have applied late.
+bool Registration::isOwnHeartbeat(const HttpResponse &response) const
+{
+    if (const std::string timestamp = timestampOfTag(m_etag);
+        !timestamp.empty() && timestamp == timestampOfTag(response.etag))
+        return true;
+    ConfigValue entry = entryOf(response);
+    entry.remove("updated_at");
+    return Clock::now() < m_unconfirmedUntil && haveSameValues(entry, parseResponse(m_unconfirmedText));
 }
 
 /// Returns whether another instance sends heartbeats for this entry, and remembers the entry for the next call.
@@ -344,11 +378,10 @@ void Registration::remove(std::function<void()> done)
 
 void Registration::sendDeletion()
 {
-    HttpRequest request;
+    HttpRequest request = makeRequest();
     request.method = "DELETE";
-    request.url = m_path;
-    request.timeout = maxRemovalTime;
-    request.isRepeatable = true;
+    // A late deletion could remove the host of a restarted program. But a single node has no other way to get it.
+    request.mustNotBeLate = m_nodes.urls.size() > 1;
     if (!m_etag.empty()) {
         request.fields.push_back("If-Match: " + m_etag);
     } else if (m_writtenAt.empty()) { // No heartbeat has succeeded.
@@ -371,7 +404,7 @@ void Registration::deleteIfOwn(const HttpResponse &response)
     }
     const ConfigValue entry = entryOf(response);
     const bool isNewer = !m_writtenAt.empty() && stringMember(entry, "updated_at") > m_writtenAt;
-    if (isNewer || !haveSameValues(memberOf(entry, "endpoints"), endpoints())) {
+    if (!isOwnHeartbeat(response) && (isNewer || !haveSameValues(memberOf(entry, "endpoints"), endpoints()))) {
         log("The host " + m_path + " is not deleted, because another instance or a user has written it.");
         finishRemoval({});
         return;

@@ -84,18 +84,20 @@ public:
     /// Makes the next check and its heartbeat now, unless the checks are stopped.
     void checkSoon();
 
-    /// Stops the checks, deletes the host and calls the function: after two seconds at the latest, and at once if the
+    /// Stops the checks, deletes the host and calls the function: after five seconds at the latest, and at once if the
     /// host is not registered. The function of an earlier call is not called any more.
     void remove(std::function<void()> done);
 
 private:
     void check();
     void processCheck(const std::optional<std::string> &failure);
+    [[nodiscard]] HttpRequest makeRequest() const;
     void sendHeartbeat();
     void sendKeepAlive(HttpRequest request);
     void processHeartbeat(const HttpResponse &response);
     void requestEntry();
     void processEntry(const HttpResponse &response);
+    [[nodiscard]] bool isOwnHeartbeat(const HttpResponse &response) const;
     [[nodiscard]] bool belongsToOtherInstance(const ConfigValue &entry);
     void sendDeletion();
     void deleteIfOwn(const HttpResponse &response);
@@ -125,6 +127,8 @@ private:
     std::string m_etag; ///< Condition for the next write; empty: it replaces every entry
     std::string m_keptText; ///< The document for which the nodes accept keep-alives; empty: none
     std::string m_writtenAt; ///< `updated_at` of the last heartbeat; empty if its response is missing
+    std::string m_unconfirmedText; ///< Of the last PUT to which a node has not responded
+    Clock::time_point m_unconfirmedUntil; ///< Until then, an entry with m_unconfirmedText counts as that PUT.
     bool m_wasOverwritten = false; ///< The last heartbeat has replaced the entry of another writer.
     std::string m_otherWrittenAt; ///< `updated_at` of the entry while another instance has the host
     Clock::time_point m_otherSeenAt; ///< When m_otherWrittenAt has changed

@@ -130,6 +130,7 @@ void HttpConnection::onEvents(quint32 events)
         if (m_state == State::Handling && m_channel.isHalfClosed())
             m_worker.m_handler->clientHalfClosed(m_id);
     } else {
+        m_wasReset |= (events & EPOLLERR) != 0;
         readInput();
     }
 }
@@ -319,6 +320,12 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
     auto *head = std::get_if<RequestHead>(&parsed);
     if (!head)
         return false;
+    // In this way, nesoi withdraws a heartbeat that could undo the deletion of its host. Other clients may just not
+    // care about the response.
+    if (m_wasReset && rest.first(head->size).contains("\r\nUser-Agent: nesoi/")) {
+        close();
+        return false;
+    }
     if (isInReserve() && !m_isEssential) {
         refuse(connectionLimit(), Refusal::TooManyConnections, rest);
         return false;

@@ -184,6 +184,7 @@ private:
     bool m_wasPostponed = false; ///< A request waits only once.
     bool m_isPrepared = false;
     bool m_isBatched = false;
+    bool m_wasReset = false; ///< The client has reset the connection, but its input can still be read.
     bool m_hasYielded = false; ///< Other connections come first, before the rest of m_input.
     bool m_unfinished = false; ///< A part of a request has arrived, so a deadline applies.
 
