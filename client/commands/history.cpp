@@ -7,6 +7,7 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/historyfilter.h"
+#include "net/clustertime.h"
 #include "net/historypages.h"
 #include "net/nodes.h"
 #include "net/refusal.h"
@@ -307,10 +308,21 @@ Command makeHistoryCommand(CommonOptions &common)
         {"Show the last change in full", "nesoi history /app/shop --diff --limit 1"},
     };
     command.check = [options] {
-        const std::optional<Error> error = options->filter.normalize();
+        const std::optional<Error> error = options->filter.normalize(std::nullopt);
         return error ? error : normalizeResourcePath("history", options->path);
     };
-    command.run = [options, &common] { return HistoryCommand(common, *options).run(); };
+    command.run = [options, &common]() -> int {
+        if (options->filter.hasAge()) {
+            const std::optional<std::time_t> now = requestClusterTime(common.nodes);
+            if (!now)
+                return NoNode;
+            if (const std::optional<Error> error = options->filter.normalize(now)) {
+                log(error->text);
+                return WrongUsage;
+            }
+        }
+        return HistoryCommand(common, *options).run();
+    };
     return command;
 }
 

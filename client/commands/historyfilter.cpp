@@ -25,14 +25,15 @@ std::string printUtcTime(std::time_t time)
     return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S", gmtime_r(&time, &fields))};
 }
 
-std::optional<Error> normalizeTimeOption(const std::string &option, std::string &value)
+std::optional<Error> normalizeTimeOption(const std::string &option, std::string &value, std::optional<std::time_t> now)
 {
     constexpr std::array formats{"%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M", "%Y-%m-%d"};
     if (value.empty())
         return std::nullopt;
     if (const auto age = parseDuration(value)) {
-        const std::time_t time = std::time(nullptr) - std::chrono::ceil<std::chrono::seconds>(*age).count();
-        value = printUtcTime(std::max<std::time_t>(time, 0));
+        if (now)
+            value
+                = printUtcTime(std::max<std::time_t>(*now - std::chrono::ceil<std::chrono::seconds>(*age).count(), 0));
         return std::nullopt;
     }
     std::string text = value.substr(0, value.size() - (value.ends_with('Z') ? 1 : 0));
@@ -65,15 +66,20 @@ std::vector<Option> HistoryFilter::options()
     return all;
 }
 
-std::optional<Error> HistoryFilter::normalize()
+std::optional<Error> HistoryFilter::normalize(std::optional<std::time_t> now)
 {
-    if (auto error = normalizeTimeOption("--since", since))
+    if (auto error = normalizeTimeOption("--since", since, now))
         return error;
-    if (auto error = normalizeTimeOption("--until", until))
+    if (auto error = normalizeTimeOption("--until", until, now))
         return error;
-    if (since.substr(0, until.size()) > until)
+    if (!hasAge() && since.substr(0, until.size()) > until)
         return Error{"--since must not be later than --until."};
     return std::nullopt;
+}
+
+bool HistoryFilter::hasAge() const
+{
+    return parseDuration(since) || parseDuration(until);
 }
 
 bool HistoryFilter::admits(const ConfigValue &entry) const

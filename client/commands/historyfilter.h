@@ -5,6 +5,7 @@
 
 #include "commands/common/command.h"
 
+#include <ctime>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,7 +23,9 @@ struct HistoryFilter {
     bool hidesHosts = false;
 
     [[nodiscard]] std::vector<Option> options();
-    [[nodiscard]] std::optional<Error> normalize();
+    /// now: the cluster's time. Without it, ages such as "2h" stay as they are.
+    [[nodiscard]] std::optional<Error> normalize(std::optional<std::time_t> now);
+    [[nodiscard]] bool hasAge() const;
 
     [[nodiscard]] bool isEmpty() const { return (key + author + since + until).empty() && !hidesHosts; }
     /// Returns whether an entry meets all conditions but `key` and `since`.

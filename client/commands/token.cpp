@@ -7,6 +7,7 @@
 #include "commands/tokendocument.h"
 #include "config/duration.h"
 #include "config/names.h"
+#include "net/clustertime.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 
@@ -90,6 +91,20 @@ int createToken(CommonOptions &common, const ConfigValue &document)
     if (hasProblemType(response, "unknown-member"))
         return reportTokenRefusal(common, response, "For --quota and --issuer, upgrade nesoid on all nodes.");
     return reportTokenRefusal(common, response, hasProblemType(response, "too-few-copies") ? rotation : "");
+}
+
+int createExpiringToken(CommonOptions &common, ConfigValue document, const std::string &expires)
+{
+    const std::optional<std::time_t> now = requestClusterTime(common.nodes);
+    if (!now)
+        return NoNode;
+    const Result<ConfigValue, Error> expiry = makeExpiry(expires, *now);
+    if (!expiry) {
+        log(expiry.error().text);
+        return WrongUsage;
+    }
+    document.set("expires", *expiry);
+    return createToken(common, document);
 }
 
 int rotateToken(CommonOptions &common, const std::string &name, int overlap)
@@ -300,17 +315,22 @@ Command makeTokenCreateCommand(CommonOptions &common)
          "nesoi token create ops --allow /=write --issuer https://id.example.org --claim groups=ops"},
     };
     command.check = [state]() -> std::optional<Error> {
-        Result<ConfigValue, Error> document = makeTokenDocument(state->arguments);
+        // A dry run needs no node. Otherwise only the form of --expires counts until the cluster's time is known.
+        const std::time_t now = state->isDryRun ? std::time(nullptr) : 0;
+        Result<ConfigValue, Error> document = makeTokenDocument(state->arguments, now);
         if (!document)
             return document.error();
         state->document = *std::move(document);
         return std::nullopt;
     };
     command.run = [state, &common]() -> int {
-        if (!state->isDryRun)
-            return createToken(common, state->document);
-        printBody(printIndented(state->document));
-        return Success;
+        if (state->isDryRun) {
+            printBody(printIndented(state->document));
+            return Success;
+        }
+        const std::string &expires = state->arguments.expires;
+        return expires.empty() ? createToken(common, state->document)
+                               : createExpiringToken(common, state->document, expires);
     };
     return command;
 }

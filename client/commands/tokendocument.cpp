@@ -131,23 +131,6 @@ Result<ConfigValue, Error> makeAllow(const TokenArguments &arguments)
     return jsonObject(allow);
 }
 
-/// Returns "YYYY-MM-DD HH:MM:SS" in UTC.
-Result<ConfigValue, Error> makeExpiry(const std::string &text)
-{
-    const std::chrono::milliseconds lifetime = parseDuration(text).value_or(std::chrono::milliseconds());
-    const std::time_t end = std::time(nullptr) + std::chrono::ceil<std::chrono::seconds>(lifetime).count();
-    std::tm fields{};
-    std::array<char, 64> formatted{};
-    std::strftime(formatted.data(), formatted.size(), "%Y-%m-%d %H:%M:%S", gmtime_r(&end, &fields));
-    if (lifetime.count() > 0)
-        return jsonString(formatted.data());
-    const std::string time = text.find(' ') == std::string::npos ? text + " 00:00:00" : text;
-    if (fnmatch("[0-9]*-*-* *:*:*", time.c_str(), 0) != 0 || time <= formatted.data())
-        return wrongValue("--expires needs a duration such as 90d, or a future time in UTC as YYYY-MM-DD [HH:MM:SS]",
-                          text);
-    return jsonString(time);
-}
-
 Result<ConfigValue, Error> makeQuota(const std::string &text)
 {
     const std::size_t unit = std::string_view("KMG").find(static_cast<char>(std::toupper(text.back() & 0x7f)));
@@ -215,11 +198,27 @@ Result<ConfigValue, Error> makeTrust(const TokenArguments &arguments)
 
 } // namespace
 
-Result<ConfigValue, Error> makeTokenDocument(const TokenArguments &arguments)
+Result<ConfigValue, Error> makeExpiry(const std::string &text, std::time_t now)
+{
+    const std::chrono::milliseconds lifetime = parseDuration(text).value_or(std::chrono::milliseconds());
+    const std::time_t end = now + std::chrono::ceil<std::chrono::seconds>(lifetime).count();
+    std::tm fields{};
+    std::array<char, 64> formatted{};
+    std::strftime(formatted.data(), formatted.size(), "%Y-%m-%d %H:%M:%S", gmtime_r(&end, &fields));
+    if (lifetime.count() > 0)
+        return jsonString(formatted.data());
+    const std::string time = text.find(' ') == std::string::npos ? text + " 00:00:00" : text;
+    if (fnmatch("[0-9]*-*-* *:*:*", time.c_str(), 0) != 0 || time <= formatted.data())
+        return wrongValue("--expires needs a duration such as 90d, or a future time in UTC as YYYY-MM-DD [HH:MM:SS]",
+                          text);
+    return jsonString(time);
+}
+
+Result<ConfigValue, Error> makeTokenDocument(const TokenArguments &arguments, std::time_t now)
 {
     std::map<std::string, Result<ConfigValue, Error>> parts{{"allow", makeAllow(arguments)}};
     if (!arguments.expires.empty())
-        parts.emplace("expires", makeExpiry(arguments.expires));
+        parts.emplace("expires", makeExpiry(arguments.expires, now));
     if (!arguments.quota.empty())
         parts.emplace("quota", makeQuota(arguments.quota));
     if (!arguments.issuer.empty())

@@ -5,6 +5,7 @@
 
 #include "base/document.h"
 
+#include <ctime>
 #include <string>
 #include <vector>
 
@@ -32,7 +33,10 @@ struct TokenArguments {
     std::string keys; ///< The path of a file
 };
 
+/// Returns the value of --expires as "YYYY-MM-DD HH:MM:SS" in UTC.
+Result<ConfigValue, Error> makeExpiry(const std::string &text, std::time_t now);
+
 /// Returns the body for PUT /tokens/NAME. The node checks the paths of the rules, and the keys.
-Result<ConfigValue, Error> makeTokenDocument(const TokenArguments &arguments);
+Result<ConfigValue, Error> makeTokenDocument(const TokenArguments &arguments, std::time_t now);
 
 } // namespace nesoi

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "net/clustertime.h"
+#include "base/document.h"
+#include "net/refusal.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <vector>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns by how many seconds the cluster is ahead of the node that has responded to GET /cluster.
+std::time_t medianClockOffset(const ConfigValue &cluster)
+{
+    constexpr double maxOffsetMs = 1e13;
+    std::vector<double> offsets;
+    for (const ConfigValue &node : memberOf(cluster, "members").children) {
+        if (const ConfigValue &offset = memberOf(node, "clock_offset_ms"); offset.type == ConfigValue::Type::Number)
+            offsets.push_back(std::clamp(std::strtod(offset.text.c_str(), nullptr), -maxOffsetMs, maxOffsetMs));
+    }
+    std::ranges::sort(offsets);
+    return offsets.empty() ? 0 : std::lround(offsets[offsets.size() / 2] / 1000);
+}
+
+} // namespace
+
+std::optional<std::time_t> requestClusterTime(Nodes &nodes)
+{
+    EventLoop loop;
+    const HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", "/cluster"));
+    if (response.status == 0) {
+        logRefusal(response);
+        return std::nullopt;
+    }
+    const std::time_t nodeTime = curl_getdate(response.date.c_str(), nullptr);
+    if (nodeTime < 0) // A proxy has removed the header.
+        return std::time(nullptr);
+    return nodeTime + medianClockOffset(parseResponse(response.body));
+}
+
+} // namespace nesoi
