@@ -54,6 +54,7 @@ foreach(case
     Violations
     Watching
     Writes
+    WrongClocks
     ZshCompletion
 
     # nesoi run
@@ -69,11 +70,14 @@ foreach(case
     FileKinds
     Followers
     Following
+    KilledWriters
+    LateHeartbeats
     ProcessTree
     Registration
     Reports
     SecretDelivery
     SecretFormats
+    SilentNodes
     Supervision
     Templates
     TemplateValues

@@ -23,7 +23,7 @@ from patience import PATIENCE, eventually
 
 LIMIT = PATIENCE
 PROGRAM = Path(__file__).resolve().parent / "program.py"
-# For tests that expect a host to be deleted: nesoi waits two seconds for that, and a busy disk can take longer.
+# For tests that expect a host to be deleted: nesoi waits a few seconds for that, and a busy disk can take longer.
 MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
 
 
