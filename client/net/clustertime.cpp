@@ -17,14 +17,17 @@ namespace
 {
 
 /// Returns by how many seconds the cluster is ahead of the node that has responded to GET /cluster.
-std::time_t medianClockOffset(const ConfigValue &cluster)
+std::time_t clusterClockOffset(const ConfigValue &cluster)
 {
     constexpr double maxOffsetMs = 1e13;
     std::vector<double> offsets;
-    for (const ConfigValue &node : memberOf(cluster, "members").children) {
-        if (const ConfigValue &offset = memberOf(node, "clock_offset_ms"); offset.type == ConfigValue::Type::Number)
+    const auto addOffsetOf = [&](const ConfigValue &object) {
+        if (const ConfigValue &offset = memberOf(object, "clock_offset_ms"); offset.type == ConfigValue::Type::Number)
             offsets.push_back(std::clamp(std::strtod(offset.text.c_str(), nullptr), -maxOffsetMs, maxOffsetMs));
-    }
+    };
+    addOffsetOf(cluster);
+    if (offsets.empty()) // Compat(0.3.0): Such a node lists only the clocks, and follows their median.
+        std::ranges::for_each(memberOf(cluster, "members").children, addOffsetOf);
     std::ranges::sort(offsets);
     return offsets.empty() ? 0 : std::lround(offsets[offsets.size() / 2] / 1000);
 }
@@ -42,7 +45,7 @@ std::optional<std::time_t> requestClusterTime(Nodes &nodes)
     const std::time_t nodeTime = curl_getdate(response.date.c_str(), nullptr);
     if (nodeTime < 0) // A proxy has removed the header.
         return std::time(nullptr);
-    return nodeTime + medianClockOffset(parseResponse(response.body));
+    return nodeTime + clusterClockOffset(parseResponse(response.body));
 }
 
 } // namespace nesoi

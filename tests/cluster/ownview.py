@@ -106,6 +106,7 @@ class OwnView(Scenario):
                 stamp = json.loads(node.put(f"/app/{node.id}/config", b"1"))["updated_at"]
                 error = datetime.fromisoformat(stamp + "+00:00") - datetime.now(timezone.utc)
                 self.assertLess(abs(error.total_seconds()), PATIENCE)
+                self.assertAlmostEqual(node.view()["clock_offset_ms"] / 1000, -YEAR if node is wrong else 0, delta=10)
 
     def test_a_restarted_node_learns_of_a_policy_before_it_accepts_a_write(self):
         with self.cluster(3, FAST_GOSSIP) as cluster, ThreadPoolExecutor() as pool:

@@ -112,6 +112,7 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
     const QByteArray text = textOf(viewOfTwo());
     QCOMPARE(text, QByteArray(R"({
   "backup": null,
+  "clock_offset_ms": 0,
   "cluster": "staging",
   "cut_off": false,
   "leader": "0000000000000001",

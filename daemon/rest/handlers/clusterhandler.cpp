@@ -155,6 +155,7 @@ QByteArray toText(const ClusterView &view, const ChangeCounter &changes,
     const bool isLed = view.leader != NodeId();
     return toText(QJsonObject{
         {u"backup"_s, toJson(backups)},
+        {u"clock_offset_ms"_s, inThousandths(view.clockOffsetMs)},
         {u"cluster"_s, QString::fromLatin1(view.cluster)},
         {u"cut_off"_s, view.isCutOff},
         {u"leader"_s, isLed ? QJsonValue(QString::fromLatin1(view.leader.toHex())) : QJsonValue(QJsonValue::Null)},
