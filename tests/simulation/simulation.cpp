@@ -216,6 +216,8 @@ private:
         }
         // The wrong clocks of dead members count until these are forgotten, and then hosts have different ages.
         waitUntilFine(forgetAfterMs * millisecond + electionTime, [this] { return clockTrouble(); });
+        // Nodes do not drop a tombstone at the same moment. If a wrong clock has dated it, it hides the next write.
+        waitUntilFine(healingTime, [this] { return m_cluster.difference(); });
         if (SimulatedNode *node = m_cluster.anyLive())
             m_refreshers.refreshAll(*node);
         m_cluster.runFor(second);
