@@ -89,8 +89,13 @@ Notifier::Notifier(NodeId author, const Store &store, DeadHosts deadHosts, Notif
 
 void Notifier::receive(const Checkpoint &checkpoint, MonotonicMs now)
 {
-    if (m_checkpoints.merge(checkpoint) && m_isLeading)
-        m_settling.emplace_back(now + settlingMs, checkpoint.hook);
+    if (!m_checkpoints.merge(checkpoint) || !m_isLeading)
+        return;
+    m_settling.emplace_back(now + settlingMs, checkpoint.hook);
+    // A retry may be accepted before that time, although the receiver ignores its known id.
+    const auto queued = m_queue.state(checkpoint.hook);
+    if (const RecordPointer hook = m_store.find(checkpoint.hook); hook && queued && queued->nextTry)
+        notifyIfDue(ParsedHook(*hook), now);
 }
 
 void Notifier::forgetDeleted()

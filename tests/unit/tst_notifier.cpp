@@ -651,23 +651,35 @@ private Q_SLOTS:
     }
 
     /// The receiver may have got the first attempt, and then ignores the repetition.
-    void aNewNotificationFollowsARepetitionAfterAnotherLeader()
+    void aNewNotificationReplacesARepetitionAfterAnotherLeader_data()
     {
+        QTest::addColumn<bool>("isKnown");
+        QTest::newRow("that knew of the first attempt") << true;
+        QTest::newRow("in a partition") << false;
+    }
+    void aNewNotificationReplacesARepetitionAfterAnotherLeader()
+    {
+        QFETCH(const bool, isKnown);
         TestNode leader(ann);
         TestNode other(ben);
         leader.notifier.becomeLeader(leader.now);
         other.apply({leader.write(host), leader.registerHook(serviceHook)});
         leader.die(host);
-        QCOMPARE(leader.deliver(false), 1);
-        other.learnFrom(leader);
+        const HookDelivery first = leader.due().at(0);
+        leader.end(first, false);
+        if (isKnown)
+            other.learnFrom(leader);
+        else
+            other.write(host);
         other.notifier.becomeLeader(other.now);
         QCOMPARE(other.deliver(), 1); // There the host is alive.
         leader.now += 2000;
         for (const Checkpoint &one : other.notifier.checkpoints().since(0))
             leader.notifier.receive(one, leader.now);
-        QCOMPARE(leader.deliver(), 1);
+        const HookDelivery next = leader.due().at(0);
+        QVERIFY(next.id != first.id);
+        leader.end(next, true);
         leader.now += Notifier::settlingMs;
-        QCOMPARE(leader.deliver(), 1);
         QCOMPARE(leader.deliver(), 0);
     }
 
