@@ -126,9 +126,10 @@ void ClusterLogger::noteState(const Member &member)
         break;
     case MemberState::Dead:
         qCWarning(lcGossip, "Node %s is considered dead.%s", nameOf(member).constData(),
-                  member.isDeaf ? " Its datagrams have arrived, but it receives none of this node: check the firewalls "
-                                  "and routes in that direction."
-                                : "");
+                  member.isDeaf
+                      ? " Its datagrams have arrived, but it receives none from this node: check the firewalls "
+                        "and routes in that direction."
+                      : "");
         break;
     case MemberState::Left:
         qCInfo(lcGossip, "Node %s has left.", nameOf(member).constData());

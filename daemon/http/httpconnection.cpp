@@ -7,6 +7,7 @@
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <poll.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 #include <sys/uio.h>
@@ -56,6 +57,13 @@ Refusal refusalOf(const Problem &problem)
     default:
         return Refusal::BadRequest;
     }
+}
+
+/// Returns whether the client has closed its side, even if some of its input has not been read yet.
+bool hasHungUp(int socket)
+{
+    pollfd watched{.fd = socket, .events = POLLRDHUP, .revents = 0};
+    return poll(&watched, 1, 0) > 0;
 }
 
 Problem overloaded(QByteArray detail)
@@ -332,6 +340,12 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
     }
     if (m_needsTls && !m_channel.isEncrypted() && !allowance(*head).isPlainHttp) {
         refuse({400, "https-required", "This node needs HTTPS: begin its address with https://."}, Refusal::Tls, rest);
+        return false;
+    }
+    // If the client has given up a change that was waiting for the node's start, it could replace a later one.
+    if (m_wasPostponed && !m_isPrepared && !head->isReading() && hasHungUp(m_channel.descriptor())) {
+        refuse(overloaded("The connection was closed while this node was starting: send the request again."),
+               Refusal::Timeout, rest);
         return false;
     }
     if (postpone(*head))

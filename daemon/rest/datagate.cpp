@@ -18,6 +18,15 @@ constexpr auto dataWaitAfterStart = std::chrono::seconds(7);
 /// Later the node may lack the data for long, and the client is better off with another one.
 constexpr auto minDataWait = std::chrono::seconds(1);
 
+/// Returns whether a policy or a schema may forbid a request. None forbids an abort, which is often urgent.
+bool mayChangeApplication(const Route &route)
+{
+    const QByteArrayView pattern(route.pattern);
+    if (route.method == Route::Method::Get || route.access == Access::Reading || pattern.endsWith("/abort"))
+        return false;
+    return pattern.startsWith("/app/") || pattern == "/batch" || route.maxBody == Route::upload;
+}
+
 } // namespace
 
 bool DataGate::isOpen()
@@ -40,9 +49,7 @@ bool DataGate::isStarting()
 
 std::optional<DataGate::Clock::time_point> DataGate::endOfCatchingUp(const Request &request, const Route &route) const
 {
-    const bool isUrgent
-        = QByteArrayView(route.pattern).startsWith("/srv/") || request.field("Nesoi-Emergency") == "true";
-    if (route.method == Route::Method::Get || !needsData(route) || isUrgent)
+    if (!mayChangeApplication(route) || request.field("Nesoi-Emergency") == "true")
         return std::nullopt;
     return m_node.startedAt + dataWaitAfterStart;
 }

@@ -4,6 +4,7 @@
 """Nodes whose own view is wrong: after a long cut, behind a link that works in one direction, and after a restart."""
 
 import json
+import socket
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
@@ -11,6 +12,8 @@ from datetime import datetime, timezone
 
 from clocks import clock_ahead
 from cutoff import CUT_OFF, FAST_GOSSIP, TTL, _alive
+from network import inside
+from node import LOOPBACK, PORT
 from patience import PATIENCE, eventually
 from rollouts import _report
 from scenario import Scenario
@@ -59,7 +62,7 @@ class OwnView(Scenario):
             second.host.drop({mute.host.address}, 0)
             cluster.await_meeting([mute])
             cluster.await_meeting([first, second])
-            self.assertIn("it receives none of this node", mute.log())
+            self.assertIn("it receives none from this node", mute.log())
             self.assertEqual(mute.ask("PUT", "/app/shop/config?copies=majority", b"1").status, 503)
             first.put("/srv/clock/one", {"name": "one", "endpoints": {}, "ttl": TTL})
             eventually("it has kept the host for a ttl", lambda: self.assertEqual(
@@ -121,6 +124,7 @@ class OwnView(Scenario):
                       for request in (("PUT", "/app/shop/config", b"2"), ("DELETE", "/app/shop"))]
             node.put("/srv/shop/web", {"name": "web", "endpoints": {}, "ttl": TTL})
             self.assertEqual(node.ask("PUT", "/app/urgent/config", b"1", EMERGENCY).status, 201)
+            self.assertEqual(node.ask("POST", "/app/shop/check", b"2").status // 100, 2)
             cluster.await_rounds(1)
             self.assertEqual(node.get("/app/shop/config"), b"1")
             cluster.network.heal()
@@ -130,7 +134,14 @@ class OwnView(Scenario):
             for one in cluster.nodes:
                 one.kill()
             _launch(node)
-            self.assertEqual(node.ask("PUT", "/app/alone/config", b"1").status, 201)
+            with inside(node.host.namespace):
+                impatient = socket.create_connection((LOOPBACK, PORT), timeout=PATIENCE)
+            with impatient:
+                impatient.sendall(b"PUT /app/given-up/config HTTP/1.1\r\nHost: node\r\nContent-Length: 1\r\n\r\n1")
+                impatient.shutdown(socket.SHUT_WR)
+                self.assertEqual(node.ask("PUT", "/app/alone/config", b"1").status, 201)
+                self.assertIn(b" 503 ", impatient.recv(100))
+            self.assertIsNone(node.get("/app/given-up"))
 
 
 @contextmanager
