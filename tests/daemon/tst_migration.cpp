@@ -55,7 +55,7 @@ bool writeBytes(const QString &name, const QByteArray &bytes)
 /// Returns a file that released/write-files has made.
 QString released(int format, const QString &suffix)
 {
-    return QFINDTESTDATA("released") + u"/format%1%2"_s.arg(format).arg(suffix);
+    return QFileInfo(QFINDTESTDATA("released/write-files")).path() + u"/format%1%2"_s.arg(format).arg(suffix);
 }
 
 /// Copies a released data file with its write-ahead log. node: "a", "b" or "pruned".
