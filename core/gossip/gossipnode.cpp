@@ -302,8 +302,8 @@ void GossipNode::Private::beginRound()
         sendSynTo(lost[randomBelow(lost.size())]);
     if (!joining.hasData() || randomBelow(peers.size() + 1) == 0)
         sendSynsToSeeds();
-    if (now < probesDuplicateUntil)
-        sendProbe(duplicateAddress);
+    if (now < probesDuplicateUntil) // It may have a new id by now, and would take a probe as a sign of being heard.
+        sendSynTo(duplicateAddress, WireFormat::V2);
 }
 
 void GossipNode::Private::sendSynTo(NodeId peer, bool isUrgent)
