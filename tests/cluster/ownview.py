@@ -124,7 +124,7 @@ class OwnView(Scenario):
                       for request in (("PUT", "/app/shop/config", b"2"), ("DELETE", "/app/shop"))]
             node.put("/srv/shop/web", {"name": "web", "endpoints": {}, "ttl": TTL})
             self.assertEqual(node.ask("PUT", "/app/urgent/config", b"1", EMERGENCY).status, 201)
-            self.assertEqual(node.ask("POST", "/app/shop/check", b"2").status // 100, 2)
+            self.assertEqual(node.ask("POST", "/app/shop/check", {"name": "shop", "config": 2}).status, 200)
             cluster.await_rounds(1)
             self.assertEqual(node.get("/app/shop/config"), b"1")
             cluster.network.heal()
