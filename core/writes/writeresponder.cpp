@@ -114,10 +114,12 @@ void WriteResponder::begin(const CallPointer &work)
         });
     }
     store(work);
-    if (work->caller() != 0 && work->isDraft())
-        m_turns.take(path, work->caller(), m_environment.now());
-    else if (work->caller() != 0)
+    if (work->caller() == 0)
+        return;
+    if (!work->isDraft())
         m_turns.end(path, work->caller());
+    else if (m_environment.now() < work->receivedAt + WriteTurns::duration) // A caller that still waits repeats it.
+        m_turns.take(path, work->caller(), m_environment.now());
 }
 
 void WriteResponder::store(const CallPointer &work)

@@ -441,6 +441,23 @@ private Q_SLOTS:
         QCOMPARE(resultOf(outcome), "200 leader");
     }
 
+    void aCallerThatHasFallenSilentGetsNoTurn()
+    {
+        Trio trio;
+        trio.nodes[0].write(put("second"));
+        trio.nodes[1].isDeaf = true; // It repeats its call, and so keeps the turn.
+        trio.nodes[1].write(patch("a"));
+        trio.nodes[2].write(patch("b"));
+        trio.run();
+        trio.nodes[2].isMute = true;
+        const auto outcome = trio.nodes[0].write(patch("c"));
+        trio.run(1000);
+        QCOMPARE(resultOf(outcome), "waits");
+        trio.nodes[1].isMute = true;
+        trio.run(WriteTurns::duration + 10);
+        QCOMPARE(resultOf(outcome), "200 leader");
+    }
+
     void patchesDoNotWaitOneAfterTheOtherForALeaderWithAFullDisk()
     {
         Trio trio;
