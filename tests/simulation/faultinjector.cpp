@@ -400,7 +400,7 @@ void FaultInjector::watchContacts()
             const auto &network = m_cluster.network();
             const bool touch = m_cluster.node(left).isUp() && m_cluster.node(left).isHealthy()
                 && m_cluster.node(right).isUp() && m_cluster.node(right).isHealthy() && network.reaches(left, right)
-                && network.reaches(right, left);
+                && network.reaches(right, left) && network.canAnswerInTime();
             Contact &contact = m_contacts[{right, left}];
             if (!touch)
                 contact.since = -1;

@@ -58,6 +58,11 @@ bool SimulatedNetwork::reaches(int from, int to) const
         && !m_cut.contains({from, to});
 }
 
+bool SimulatedNetwork::canAnswerInTime() const
+{
+    return 2 * m_conditions.extraDelay < requestTimeout;
+}
+
 VirtualTime SimulatedNetwork::delay()
 {
     return leastDelay + static_cast<VirtualTime>(m_random.exponential(meanExtraDelay)) + m_conditions.extraDelay;

@@ -58,6 +58,8 @@ public:
     void mend() { m_cut.clear(); }
     [[nodiscard]] bool hasCuts() const { return !m_cut.empty(); }
     [[nodiscard]] bool reaches(int from, int to) const;
+    /// Returns whether a round trip is short enough for any request over TCP to succeed.
+    [[nodiscard]] bool canAnswerInTime() const;
 
 private:
     [[nodiscard]] VirtualTime delay();
