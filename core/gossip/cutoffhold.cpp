@@ -11,7 +11,6 @@ namespace nesoi
 namespace
 {
 
-constexpr int detectionIntervals = 20; // A node that is cut off knows it after this time.
 constexpr int catchUpIntervals = 10; // The parts of a network do not all come back at the same moment.
 
 } // namespace

@@ -24,6 +24,8 @@ namespace nesoi
 class CutOffHold
 {
 public:
+    static constexpr int detectionIntervals = 20; ///< A node that is cut off knows it after this time.
+
     struct Settings {
         int intervalMs = 500;
         qint64 holdMs = 600'000; ///< GossipSettings::holdMs.

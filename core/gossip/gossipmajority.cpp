@@ -25,7 +25,6 @@ constexpr quint64 newcomerHeartbeats = 120;
 constexpr size_t maxConfirmingProbes = 128;
 constexpr MonotonicMs minConfirmingPause = 100;
 constexpr MonotonicMs pausePerProbe = 5;
-constexpr int steadyIntervals = 20; // A node has a majority for this time before it reaps.
 
 bool countsForMajority(const std::unique_ptr<KnownMember> &member)
 {
@@ -295,7 +294,7 @@ ExpiryHorizon GossipNode::expiryHorizon() const
     ExpiryHorizon horizon = d->hold.horizon(heardAt, needed == 1, d->now);
     if (needed > 1) {
         // A cut before this time has been detected. This does not rely on the hold, which can be turned off.
-        const MonotonicMs before = d->now - steadyIntervals * d->settings.intervalMs;
+        const MonotonicMs before = d->now - CutOffHold::detectionIntervals * d->settings.intervalMs;
         const std::optional<MonotonicMs> fetched = fetchedFromMajority(d->members, needed, before);
         horizon.reapUntilUs = fetched ? std::min(*fetched, std::max(heardAt, before)) * 1000 : ExpiryHorizon::never;
     }
