@@ -7,6 +7,7 @@
 #include <netinet/in.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
+#include <poll.h>
 #include <sys/socket.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -128,6 +129,12 @@ bool Channel::isHalfClosed() const
     size_t size = 0;
     const int result = SSL_peek_ex(m_tls.get(), &byte, 1, &size);
     return result != 1 && SSL_get_error(m_tls.get(), result) == SSL_ERROR_ZERO_RETURN;
+}
+
+bool Channel::hasHungUp() const
+{
+    pollfd watched{.fd = m_descriptor, .events = POLLRDHUP, .revents = 0};
+    return poll(&watched, 1, 0) > 0;
 }
 
 bool Channel::hasBuffered() const

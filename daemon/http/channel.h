@@ -46,6 +46,8 @@ public:
     [[nodiscard]] ssize_t send(std::span<const iovec> parts); ///< sendmsg()
     /// Returns whether receive() would return 0.
     [[nodiscard]] bool isHalfClosed() const;
+    /// Returns whether the client has closed its side, even if some of its input has not been read yet.
+    [[nodiscard]] bool hasHungUp() const;
     /// Returns whether there is received data that epoll does not report, because it was already read from the kernel.
     [[nodiscard]] bool hasBuffered() const;
     void finishSending(); ///< shutdown(SHUT_WR)

@@ -7,7 +7,6 @@
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
-#include <poll.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 #include <sys/uio.h>
@@ -57,13 +56,6 @@ Refusal refusalOf(const Problem &problem)
     default:
         return Refusal::BadRequest;
     }
-}
-
-/// Returns whether the client has closed its side, even if some of its input has not been read yet.
-bool hasHungUp(int socket)
-{
-    pollfd watched{.fd = socket, .events = POLLRDHUP, .revents = 0};
-    return poll(&watched, 1, 0) > 0;
 }
 
 Problem overloaded(QByteArray detail)
@@ -343,7 +335,7 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
         return false;
     }
     // If the client has given up a change that was waiting for the node's start, it could replace a later one.
-    if (m_wasPostponed && !m_isPrepared && !head->isReading() && hasHungUp(m_channel.descriptor())) {
+    if (m_wasPostponed && !m_isPrepared && !head->isReading() && m_channel.hasHungUp()) {
         refuse(overloaded("The connection was closed while this node was starting: send the request again."),
                Refusal::Timeout, rest);
         return false;
