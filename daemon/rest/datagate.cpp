@@ -4,6 +4,7 @@
 #include "rest/datagate.h"
 
 #include "gossip/gossipservice.h"
+#include "rest/access/requestnote.h"
 
 #include <algorithm>
 
@@ -49,7 +50,7 @@ bool DataGate::isStarting()
 
 std::optional<DataGate::Clock::time_point> DataGate::endOfCatchingUp(const Request &request, const Route &route) const
 {
-    if (!mayChangeApplication(route) || request.field("Nesoi-Emergency") == "true")
+    if (!mayChangeApplication(route) || claimsEmergency(request))
         return std::nullopt;
     return m_node.startedAt + dataWaitAfterStart;
 }

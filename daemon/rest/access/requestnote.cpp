@@ -59,7 +59,7 @@ RequestNote::RequestNote(AuditLog *audit, const Request &request, QByteArray cli
     , m_address(request.client)
     , m_client(std::move(client))
     , m_kind(kind)
-    , m_isEmergency(audit && request.field("nesoi-emergency") == "true")
+    , m_isEmergency(audit && claimsEmergency(request))
 {
 }
 

@@ -17,6 +17,12 @@ namespace nesoi
     return status == 401 || status == 403 || status == 421;
 }
 
+/// Returns whether a request claims an emergency. parseRecordFields() refuses a claim that is not valid.
+[[nodiscard]] inline bool claimsEmergency(const Request &request)
+{
+    return request.field("Nesoi-Emergency") == "true";
+}
+
 /// What the logs say about a request, once its response is known: a refusal goes to the node's log and the AuditLog, a
 /// write or a bulk read only to the latter. A write whose client has left without a response is logged at the end.
 ///

@@ -5,6 +5,7 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "rest/access/requestnote.h"
 #include "secrets/oldinstances.h"
 #include "secrets/secretkeys.h"
 
@@ -23,7 +24,7 @@ bool hasSecrets(const NodeContext &node)
 
 Result<PinChoice, Problem> parsePinChoice(const ApiCall &call)
 {
-    PinChoice choice{.ignoresOldInstances = call.request.field("Nesoi-Emergency") == "true"};
+    PinChoice choice{.ignoresOldInstances = claimsEmergency(call.request)};
     for (const auto &[parameter, value] : call.target.query) {
         if (parameter != "pin")
             continue;
