@@ -47,7 +47,7 @@ WriteRequest promotionOf(const Rollout &rollout)
 
 } // namespace
 
-std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit)
+std::vector<ResourcePath> pathsToNotice(const Commit &commit)
 {
     std::vector<ResourcePath> paths;
     for (const Change &change : commit.changes) {

@@ -29,7 +29,7 @@ struct RolloutMove : LeaderWrites {
 };
 
 /// Returns the rollouts and reports for RolloutDriver::notice(). Most commits have none. Any thread may call it.
-[[nodiscard]] std::vector<ResourcePath> rolloutsChangedBy(const Commit &commit);
+[[nodiscard]] std::vector<ResourcePath> pathsToNotice(const Commit &commit);
 
 /// Starts proposed rollouts and moves rollouts on, while its node leads a majority (docs/internals/rollouts.md).
 ///

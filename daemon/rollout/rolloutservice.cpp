@@ -115,7 +115,7 @@ void RolloutService::committed(const Commit &commit)
         else if (kind == ResourceKind::Application && isEmergency(record->fields()))
             post([record] { logEmergency(*record); });
     }
-    for (const ResourcePath &path : rolloutsChangedBy(commit)) {
+    for (const ResourcePath &path : pathsToNotice(commit)) {
         if (path.kind() != ResourceKind::Report || m_store.holds(path)) // Most hosts that are deleted have no report.
             post([this, path] { m_driver.notice(path); });
     }

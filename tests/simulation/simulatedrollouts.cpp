@@ -68,7 +68,7 @@ SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy, double ol
             m_hooks.committed(node, commit);
         m_checker.committed(node, commit);
         m_instanceChecker.committed(node, commit);
-        for (const ResourcePath &rollout : rolloutsChangedBy(commit))
+        for (const ResourcePath &rollout : pathsToNotice(commit))
             driverOf(node).notice(rollout);
     };
     drive();

@@ -76,7 +76,7 @@ struct Node {
         Commit commit;
         for (Record *record : batch.records())
             commit.changes.push_back(store.apply(RecordPointer(record)));
-        for (const ResourcePath &path : rolloutsChangedBy(commit))
+        for (const ResourcePath &path : pathsToNotice(commit))
             driver.notice(path);
     }
     WriteOutcome write(WriteRequest request)
