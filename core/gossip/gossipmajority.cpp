@@ -89,7 +89,7 @@ std::set<NodeId> replacedByOthers(const Membership &members)
         const KnownMember &successor = *found->second;
         if (successor.firstRun.heardAt > member->heardAt
             && successor.firstRun.startedAtMs >= member->firstRun.startedAtMs
-            && std::min(successor.firstRun.heardAt, successor.liveSince) >= member->liveSince)
+            && successor.knownSince >= member->liveSince)
             replaced.insert(member->id);
     }
     return replaced;

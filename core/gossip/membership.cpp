@@ -262,6 +262,7 @@ KnownMember &Membership::add(NodeId id, MonotonicMs now)
     auto member = std::make_unique<KnownMember>(KnownMember{.id = id, .detector = PhiDetector(m_phiSettings, now)});
     KnownMember &added = **m_members.insert(m_members.begin() + place, std::move(member));
     added.since = now;
+    added.knownSince = now;
     schedule(added, now);
     return added;
 }
@@ -307,6 +308,7 @@ void Membership::resetForGeneration(KnownMember &member, quint64 generation, Mon
     another.isLevelKnown = member.isLevelKnown;
     another.mayBePredecessor = member.mayBePredecessor;
     another.firstRun = member.firstRun;
+    another.knownSince = member.knownSince;
     another.since = now;
     another.liveSince = now;
     another.nextCheck = member.nextCheck;

@@ -49,6 +49,7 @@ struct KnownMember {
     MonotonicMs fetchedUntil = -1; ///< This node has all hosts that the member had at this time.
     bool hasBeenCompared = false; ///< This node has compared all kinds of records with it.
     int majority = 0; ///< The majority by its last digest, if that was one datagram; 0: not known.
+    MonotonicMs knownSince = 0; ///< When this process first heard of it.
     MonotonicMs liveSince = 0; ///< When it last joined or came back.
     bool wasSeenDying = false; ///< This process has found it dead.
     DataState data = DataState::Complete; ///< From its details. Also Complete while they are not known.

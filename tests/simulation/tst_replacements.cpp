@@ -136,6 +136,25 @@ private Q_SLOTS:
         }
     }
 
+    void lateDatagramsDoNotReverseAReplacement()
+    {
+        for (quint64 seed = 1; seed <= 10; ++seed) {
+            Cluster cluster({.seed = seed, .nodes = 3});
+            cluster.runFor(settling);
+            const NodeId predecessor = cluster.node(2).id();
+            cluster.network().setConditions({.extraDelay = 2 * moment});
+            cluster.runFor(moment);
+            cluster.network().setConditions({});
+            cluster.node(2).setClockOffset(-minute); // The new node reports the earlier start.
+            replace(cluster, 2, moment);
+            crash(cluster, {2});
+            cluster.runFor(settling);
+            QCOMPARE(cluster.node(0).remove(predecessor), GossipNode::Removal::Done);
+            cluster.runFor(settling);
+            QCOMPARE(counted(cluster), 3);
+        }
+    }
+
     void aNodeThatMovesReplacesNoMember()
     {
         Cluster cluster({.nodes = 4});
