@@ -395,11 +395,13 @@ void FaultInjector::leave(SimulatedNode &node)
 void FaultInjector::watchContacts()
 {
     const VirtualTime now = m_cluster.timeline().now();
+    // Nodes that lack the cluster's data do not copy from each other.
+    const auto compares
+        = [this](int node) { return m_cluster.node(node).isServing() && m_cluster.node(node).isHealthy(); };
     for (int left = 0; left < m_cluster.size(); ++left) {
         for (int right = 0; right < left; ++right) {
             const auto &network = m_cluster.network();
-            const bool touch = m_cluster.node(left).isUp() && m_cluster.node(left).isHealthy()
-                && m_cluster.node(right).isUp() && m_cluster.node(right).isHealthy() && network.reaches(left, right)
+            const bool touch = compares(left) && compares(right) && network.reaches(left, right)
                 && network.reaches(right, left) && network.canAnswerInTime();
             Contact &contact = m_contacts[{right, left}];
             if (!touch)
