@@ -7,6 +7,8 @@
 #include "store/keepalive.h"
 #include "store/version.h"
 
+#include <algorithm>
+
 namespace nesoi::simulation
 {
 
@@ -35,8 +37,12 @@ void KeepAliveChecker::accepted(const Record &keepAlive, const RecordPointer &pu
 
 void KeepAliveChecker::committed(const SimulatedNode &node, const Commit &commit)
 {
-    for (const Change &change : commit.changes)
+    for (const Change &change : commit.changes) {
         checkChange(node, change);
+        // The tombstone replaces the record of the expiry. WriteChecker decides what may return when it is dropped.
+        if (change.kind == Change::Kind::Deleted)
+            m_deaths[node.number()].erase(change.after->path());
+    }
     // If a keep-alive overtakes the record of an expiry, that is not stored.
     for (const RecordPointer &host : commit.revived) {
         auto &deaths = m_deaths[node.number()];
@@ -48,6 +54,16 @@ void KeepAliveChecker::committed(const SimulatedNode &node, const Commit &commit
         if (isKeptAlive(*host) && node.level() != oldLevel)
             m_deaths[node.number()][host->path()] = {.host = host, .at = m_timeline.now(), .life = node.life()};
     }
+}
+
+VirtualTime KeepAliveChecker::lastDeathAt() const
+{
+    VirtualTime last = 0;
+    for (const auto &[node, deaths] : m_deaths) {
+        for (const auto &[path, death] : deaths)
+            last = std::max(last, death.at);
+    }
+    return last;
 }
 
 void KeepAliveChecker::checkChange(const SimulatedNode &node, const Change &change)

@@ -29,6 +29,7 @@ public:
     void accepted(const Record &keepAlive, const RecordPointer &put);
     void committed(const SimulatedNode &node, const Commit &commit);
     void check(const SimulatedNode &node); ///< Call it often for each running node.
+    [[nodiscard]] VirtualTime lastDeathAt() const; ///< Returns when a node last had to store the expiry of a host.
 
 private:
     struct Death {

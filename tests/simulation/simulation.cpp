@@ -156,7 +156,7 @@ private:
         m_cluster.receivers().heal();
         const VirtualTime begun = m_cluster.timeline().now();
         waitUntilFine(joiningTime, [this] { return m_cluster.dataTrouble(); });
-        waitUntilFine(healingTime, [this] { return m_cluster.difference(); });
+        waitUntilEqual();
         m_healing = m_cluster.timeline().now() - begun;
         waitUntilFine(electionTime, [this] { return m_cluster.leaderTrouble(); });
         waitUntilFine(electionTime, [this] { return memberTrouble(); });
@@ -180,9 +180,20 @@ private:
         return {};
     }
 
-    /// trouble: returns what is wrong.
+    /// Each node stores the expiry of a host by itself. That is a write, which gets the same time to spread.
+    void waitUntilEqual()
+    {
+        const auto difference = [this] { return m_cluster.difference(); };
+        const VirtualTime begun = m_cluster.timeline().now();
+        if (!troubleAfter(healingTime, difference))
+            return;
+        if (const auto found = troubleAfter(m_cluster.deaths().keepAlives().lastDeathAt() - begun, difference))
+            m_cluster.writeChecker().violated(QByteArray::number(healingTime / second) + " s later: " + *found);
+    }
+
+    /// Runs until nothing is wrong, or returns what is still wrong after a time. trouble: returns what is wrong.
     template <typename Trouble>
-    void waitUntilFine(VirtualTime max, Trouble trouble)
+    std::optional<QByteArray> troubleAfter(VirtualTime max, Trouble trouble)
     {
         const VirtualTime end = m_cluster.timeline().now() + max;
         std::optional<QByteArray> found = trouble();
@@ -190,7 +201,13 @@ private:
             m_cluster.runFor(200 * millisecond);
             found = trouble();
         }
-        if (found)
+        return found;
+    }
+
+    template <typename Trouble>
+    void waitUntilFine(VirtualTime max, Trouble trouble)
+    {
+        if (const auto found = troubleAfter(max, trouble))
             m_cluster.writeChecker().violated(QByteArray::number(max / second) + " s later: " + *found);
     }
 
@@ -217,7 +234,7 @@ private:
         // The wrong clocks of dead members count until these are forgotten, and then hosts have different ages.
         waitUntilFine(forgetAfterMs * millisecond + electionTime, [this] { return clockTrouble(); });
         // Nodes do not drop a tombstone at the same moment. If a wrong clock has dated it, it hides the next write.
-        waitUntilFine(healingTime, [this] { return m_cluster.difference(); });
+        waitUntilEqual();
         if (SimulatedNode *node = m_cluster.anyLive())
             m_refreshers.refreshAll(*node);
         m_cluster.runFor(second);
