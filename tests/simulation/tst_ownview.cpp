@@ -89,6 +89,27 @@ private Q_SLOTS:
         QVERIFY(agreeOnOwnLeader(all, false));
     }
 
+    void aCopiedDataFileHidesNoLinkInOneDirection_data()
+    {
+        QTest::addColumn<int>("mute");
+        QTest::newRow("the original cannot send") << 0;
+        QTest::newRow("the copy cannot send") << 3;
+    }
+    void aCopiedDataFileHidesNoLinkInOneDirection()
+    {
+        QFETCH(const int, mute);
+        Cluster cluster({.nodes = 3});
+        cluster.runFor(settling);
+        cluster.addNode(cluster.node(0).dataFile());
+        cluster.runFor(settling);
+        QVERIFY(cluster.node(3).id() != cluster.node(0).id());
+        QVERIFY(isNoneCutOff(cluster));
+        for (int other = 0; other < cluster.size(); ++other)
+            cluster.network().cut(mute, other);
+        cluster.runFor(9 * second);
+        QVERIFY(holdsFor(cluster, minute, [&] { return cluster.node(mute).gossip().isCutOff(); }));
+    }
+
     void oneBrokenLinkCutsNoNodeOff_data()
     {
         QTest::addColumn<int>("level");
