@@ -10,16 +10,19 @@ It uses the nesoi that was built with nesoid: ../client/nesoi from its folder.
 import sys
 import tempfile
 from collections.abc import Callable
+from contextlib import nullcontext
 from pathlib import Path
 from statistics import median
 
 from api import Request
 from commandline import main
 from fleet.cluster import Build, Cluster, require
+from measure import busy_cores
 from servers import BenchError
 
 MAX_RATIO = 2  # of the time for one item of a job
 READS = 500
+SIZES = 500, 5000
 
 
 def make_config(secret: str) -> dict[str, str]:
@@ -88,20 +91,24 @@ def measure_jobs(build: Build, work: Path, size: int) -> dict[str, tuple[int, fl
                 "proposals": jobs.measure(jobs.propose)}
 
 
-def run(nesoid: str, work: Path, is_quick: bool) -> bool:
-    build = Build.of(nesoid)
-    sizes = 500, 5000
-    rounds = [[measure_jobs(build, work, size) for size in sizes] for _ in range(1 if is_quick else 3)]
-    print(f"| Job | With {sizes[0]:,} applications | With {sizes[1]:,} | Ratio for one item | Must |")
-    print("|---|---:|---:|---:|---|")
+def show_rows(build: Build, work: Path, count: int, state: str) -> bool:
+    with busy_cores() if state == "busy" else nullcontext():
+        rounds = [[measure_jobs(build, work, size) for size in SIZES] for _ in range(count)]
     ratios: list[float] = []
     for job in rounds[0][0]:
         (few, small), (many, large) = ((results[0][job][0], median(result[job][1] for result in results))
                                        for results in zip(*rounds))
         ratios.append(large / many / (small / few))
-        print(f"| {job} | {few:,} in {small:.2f} s | {many:,} in {large:.2f} s | {ratios[-1]:.1f} | "
-              f"≤ {MAX_RATIO}{'' if ratios[-1] <= MAX_RATIO else ': MISSED'} |")
+        print(f"| {job} | {state} | {few:,} in {small:.2f} s | {many:,} in {large:.2f} s | {ratios[-1]:.1f} | "
+              f"≤ {MAX_RATIO}{'' if ratios[-1] <= MAX_RATIO else ': MISSED'} |", flush=True)
     return max(ratios) <= MAX_RATIO
+
+
+def run(nesoid: str, work: Path, is_quick: bool) -> bool:
+    print(f"| Job | Machine | With {SIZES[0]:,} applications | With {SIZES[1]:,} | Ratio for one item | Must |")
+    print("|---|---|---:|---:|---:|---|")
+    results = [show_rows(Build.of(nesoid), work, 1 if is_quick else 3, state) for state in ("idle", "busy")]
+    return all(results)
 
 
 if __name__ == "__main__":
