@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "editor/text/linemerge.h"
 
 #include <QByteArray>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/format.h"
-#include "config/warnings.h"
+#include "config/advice/warnings.h"
+#include "config/formats/format.h"
 #include "resource/problem.h"
 
 #include <QList>

@@ -3,7 +3,7 @@
 
 #include "models/hookmodel.h"
 
-#include "config/secrets.h"
+#include "config/masking/secrets.h"
 
 #include <QLocale>
 

@@ -3,7 +3,7 @@
 
 #include "models/hostmodel.h"
 
-#include "config/secrets.h"
+#include "config/masking/secrets.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

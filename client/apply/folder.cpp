@@ -5,9 +5,9 @@
 #include "base/differences.h"
 #include "base/output.h"
 #include "base/progress.h"
-#include "config/editing.h"
-#include "config/encoding.h"
-#include "config/names.h"
+#include "config/editing/editing.h"
+#include "config/text/encoding.h"
+#include "config/text/names.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/configfile.h"
-#include "config/format.h"
-#include "config/value.h"
+#include "config/formats/configfile.h"
+#include "config/formats/format.h"
+#include "config/values/value.h"
 
 #include <map>
 #include <string>

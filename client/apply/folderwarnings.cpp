@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "apply/folderwarnings.h"
-#include "config/outline.h"
-#include "config/warnings.h"
+#include "config/advice/warnings.h"
+#include "config/formats/outline.h"
 
 #include <utility>
 

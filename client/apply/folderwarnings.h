@@ -4,7 +4,7 @@
 #pragma once
 
 #include "apply/folder.h"
-#include "config/value.h"
+#include "config/values/value.h"
 
 #include <set>
 #include <string>

@@ -10,9 +10,9 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "base/progress.h"
-#include "config/configfile.h"
-#include "config/names.h"
-#include "config/warnings.h"
+#include "config/advice/warnings.h"
+#include "config/formats/configfile.h"
+#include "config/text/names.h"
 #include "net/refusal.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 
 #include "apply/folder.h"
 #include "base/exitcode.h"
-#include "config/secretreferences.h"
+#include "config/values/secretreferences.h"
 #include "net/nodes.h"
 
 #include <cstdint>

@@ -3,8 +3,8 @@
 
 #include "base/configuration.h"
 
-#include "config/names.h"
-#include "config/outline.h"
+#include "config/formats/outline.h"
+#include "config/text/names.h"
 
 #include <algorithm>
 #include <utility>

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/configfile.h"
-#include "config/secretreferences.h"
-#include "config/secretvalues.h"
+#include "config/editing/secretvalues.h"
+#include "config/formats/configfile.h"
+#include "config/values/secretreferences.h"
 
 #include <optional>
 #include <string>

@@ -5,11 +5,11 @@
 #include "base/output.h"
 #include "base/pins.h"
 
-#include "config/configfile.h"
-#include "config/difference.h"
-#include "config/encoding.h"
-#include "config/filecomparison.h"
-#include "config/secrets.h"
+#include "config/differences/difference.h"
+#include "config/differences/filecomparison.h"
+#include "config/formats/configfile.h"
+#include "config/masking/secrets.h"
+#include "config/text/encoding.h"
 
 #include <algorithm>
 #include <iterator>

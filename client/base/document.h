@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/format.h"
-#include "config/value.h"
+#include "config/formats/format.h"
+#include "config/values/value.h"
 #include "result.h"
 
 #include <cstddef>

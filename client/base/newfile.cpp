@@ -3,9 +3,9 @@
 
 #include "base/newfile.h"
 
-#include "config/configfile.h"
-#include "config/encoding.h"
-#include "config/guessformat.h"
+#include "config/advice/guessformat.h"
+#include "config/formats/configfile.h"
+#include "config/text/encoding.h"
 
 namespace nesoi
 {

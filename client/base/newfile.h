@@ -4,8 +4,8 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/format.h"
-#include "config/value.h"
+#include "config/formats/format.h"
+#include "config/values/value.h"
 
 #include <optional>
 #include <string>

@@ -3,8 +3,8 @@
 
 #include "base/output.h"
 
-#include "config/encoding.h"
-#include "config/warnings.h"
+#include "config/advice/warnings.h"
+#include "config/text/encoding.h"
 
 #include <termios.h>
 #include <unistd.h>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/secretreferences.h"
-#include "config/value.h"
+#include "config/values/secretreferences.h"
+#include "config/values/value.h"
 
 #include <string>
 #include <string_view>

@@ -4,7 +4,7 @@
 #include "base/uploadfile.h"
 
 #include "base/progress.h"
-#include "config/encoding.h"
+#include "config/text/encoding.h"
 
 #include <fcntl.h>
 #include <sys/stat.h>

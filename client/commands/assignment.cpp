@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "commands/assignment.h"
-#include "config/difference.h"
-#include "config/encoding.h"
+#include "config/differences/difference.h"
+#include "config/text/encoding.h"
 
 #include <algorithm>
 #include <functional>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/document.h"
-#include "config/format.h"
+#include "config/formats/format.h"
 
 #include <filesystem>
 

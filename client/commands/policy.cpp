@@ -5,7 +5,7 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/policydocument.h"
-#include "config/names.h"
+#include "config/text/names.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"

@@ -4,8 +4,8 @@
 #include "commands/secretparts.h"
 #include "base/hiddenline.h"
 #include "base/output.h"
-#include "config/names.h"
-#include "config/secretreferences.h"
+#include "config/text/names.h"
+#include "config/values/secretreferences.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 

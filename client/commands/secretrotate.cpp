@@ -6,7 +6,7 @@
 #include "base/pins.h"
 #include "commands/common/options.h"
 #include "commands/secretparts.h"
-#include "config/configfile.h"
+#include "config/formats/configfile.h"
 #include "net/refusal.h"
 #include "rollout/proposalrecord.h"
 #include "rollout/rolloutrecord.h"

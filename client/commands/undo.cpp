@@ -7,7 +7,7 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "commands/common/options.h"
-#include "config/configfile.h"
+#include "config/formats/configfile.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"

@@ -5,7 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
-#include "config/rolloutstate.h"
+#include "config/rollout/rolloutstate.h"
 #include "net/hosts.h"
 
 #include <algorithm>

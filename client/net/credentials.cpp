@@ -3,8 +3,8 @@
 
 #include "net/credentials.h"
 
-#include "config/encoding.h"
-#include "config/names.h"
+#include "config/text/encoding.h"
+#include "config/text/names.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -4,7 +4,7 @@
 #include "net/hosts.h"
 #include "base/apipath.h"
 #include "base/document.h"
-#include "config/rolloutstate.h"
+#include "config/rollout/rolloutstate.h"
 
 #include <fnmatch.h>
 

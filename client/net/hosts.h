@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/offer.h"
-#include "config/value.h"
+#include "config/values/value.h"
 
 #include <map>
 #include <string>

@@ -6,7 +6,7 @@
 #include "base/document.h"
 #include "base/output.h"
 #include "base/pins.h"
-#include "config/filecomparison.h"
+#include "config/differences/filecomparison.h"
 
 #include <algorithm>
 #include <map>

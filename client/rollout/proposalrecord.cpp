@@ -3,7 +3,7 @@
 
 #include "rollout/proposalrecord.h"
 #include "base/document.h"
-#include "config/names.h"
+#include "config/text/names.h"
 
 #include <algorithm>
 #include <array>

@@ -8,7 +8,7 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "base/proxy.h"
-#include "config/configfile.h"
+#include "config/formats/configfile.h"
 #include "net/refusal.h"
 #include "rollout/origin.h"
 #include "rollout/proposalfollower.h"

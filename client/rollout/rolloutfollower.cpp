@@ -6,7 +6,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
-#include "config/rolloutstate.h"
+#include "config/rollout/rolloutstate.h"
 #include "net/hosts.h"
 #include "net/refusal.h"
 

@@ -5,7 +5,7 @@
 
 #include "base/document.h"
 #include "base/progress.h"
-#include "config/rolloutturns.h"
+#include "config/rollout/rolloutturns.h"
 #include "net/nodes.h"
 #include "rollout/proposalrecord.h"
 #include "rollout/readings.h"

@@ -4,8 +4,8 @@
 #include "rollout/rolloutrecord.h"
 #include "base/apipath.h"
 #include "base/document.h"
-#include "config/names.h"
-#include "config/rolloutturns.h"
+#include "config/rollout/rolloutturns.h"
+#include "config/text/names.h"
 
 #include <algorithm>
 #include <cmath>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rolloutstate.h"
+#include "config/rollout/rolloutstate.h"
 
 #include <chrono>
 #include <cstddef>

@@ -9,7 +9,7 @@
 #include "base/newfile.h"
 #include "base/output.h"
 #include "base/pins.h"
-#include "config/configfile.h"
+#include "config/formats/configfile.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"

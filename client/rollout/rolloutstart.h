@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "config/format.h"
-#include "config/secretreferences.h"
-#include "config/value.h"
+#include "config/formats/format.h"
+#include "config/values/secretreferences.h"
+#include "config/values/value.h"
 #include "net/nodes.h"
 #include "rollout/rollout.h"
 

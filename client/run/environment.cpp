@@ -3,7 +3,7 @@
 
 #include "run/environment.h"
 #include "base/output.h"
-#include "config/encoding.h"
+#include "config/text/encoding.h"
 
 #include <unistd.h>
 

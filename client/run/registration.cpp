@@ -3,8 +3,8 @@
 
 #include "run/registration.h"
 #include "base/output.h"
-#include "config/jsonsyntax.h"
-#include "config/rolloutstate.h"
+#include "config/rollout/rolloutstate.h"
+#include "config/values/jsonsyntax.h"
 #include "net/watchposition.h"
 
 #include <arpa/inet.h>

@@ -3,7 +3,7 @@
 
 #include "run/rolloutreporter.h"
 #include "base/output.h"
-#include "config/rolloutstate.h"
+#include "config/rollout/rolloutstate.h"
 #include "run/registration.h"
 
 #include <chrono>

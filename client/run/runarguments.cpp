@@ -3,8 +3,8 @@
 
 #include "run/runarguments.h"
 #include "base/proxy.h"
-#include "config/names.h"
-#include "config/rolloutstate.h"
+#include "config/rollout/rolloutstate.h"
+#include "config/text/names.h"
 #include "run/verifycommand.h"
 
 #include <unistd.h>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/secretreferences.h"
-#include "config/secretvalues.h"
+#include "config/editing/secretvalues.h"
+#include "config/values/secretreferences.h"
 #include "net/nodes.h"
 
 #include <cstddef>

@@ -3,7 +3,7 @@
 
 #include "run/verifycommand.h"
 
-#include "config/names.h"
+#include "config/text/names.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #include "template/template.h"
 
-#include "config/names.h"
+#include "config/text/names.h"
 
 #include <kainjow/mustache.hpp>
 

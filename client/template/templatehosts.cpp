@@ -3,7 +3,7 @@
 
 #include "template/templatehosts.h"
 
-#include "config/names.h"
+#include "config/text/names.h"
 
 #include <arpa/inet.h>
 #include <strings.h>

@@ -4,7 +4,7 @@
 #include "template/templatesource.h"
 #include "base/exitcode.h"
 #include "base/output.h"
-#include "config/names.h"
+#include "config/text/names.h"
 
 #include <algorithm>
 #include <chrono>

@@ -4,7 +4,7 @@
 #include "transfer/consulexport.h"
 #include "base/base64.h"
 #include "base/document.h"
-#include "config/encoding.h"
+#include "config/text/encoding.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "transfer/consulmapping.h"
-#include "config/configfile.h"
-#include "config/consulwalk.h"
-#include "config/guessformat.h"
-#include "config/names.h"
+#include "config/advice/guessformat.h"
+#include "config/formats/configfile.h"
+#include "config/text/names.h"
+#include "config/values/consulwalk.h"
 
 #include <algorithm>
 #include <functional>

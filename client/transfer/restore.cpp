@@ -8,7 +8,7 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "base/uploadfile.h"
-#include "config/configfile.h"
+#include "config/formats/configfile.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 #include "rollout/rolloutstart.h"

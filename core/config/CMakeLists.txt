@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # The formats of configuration files, and the rules that the client shares with the nodes. So this library has no Qt.
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 add_library(nesoi-config STATIC ${sources})
 set_target_properties(nesoi-config PROPERTIES AUTOMOC OFF)
 nesoi_options(nesoi-config)

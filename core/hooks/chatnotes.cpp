@@ -3,9 +3,9 @@
 
 #include "hooks/chatnotes.h"
 
-#include "config/difference.h"
-#include "config/filecomparison.h"
-#include "config/format.h"
+#include "config/differences/difference.h"
+#include "config/differences/filecomparison.h"
+#include "config/formats/format.h"
 #include "rollout/proposal.h"
 #include "rollout/rollout.h"
 #include "store/hash128.h"

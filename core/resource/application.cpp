@@ -3,8 +3,8 @@
 
 #include "resource/application.h"
 
-#include "config/jsonsyntax.h"
-#include "config/warnings.h"
+#include "config/advice/warnings.h"
+#include "config/values/jsonsyntax.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/configfile.h"
-#include "config/outline.h"
+#include "config/formats/configfile.h"
+#include "config/formats/outline.h"
 #include "resource/document.h"
 
 #include <memory>

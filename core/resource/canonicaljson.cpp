@@ -3,9 +3,9 @@
 
 #include "resource/canonicaljson.h"
 
-#include "config/encoding.h"
-#include "config/jsonscanner.h"
-#include "config/jsonsyntax.h"
+#include "config/text/encoding.h"
+#include "config/values/jsonscanner.h"
+#include "config/values/jsonsyntax.h"
 
 #include <algorithm>
 #include <optional>

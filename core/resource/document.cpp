@@ -3,8 +3,8 @@
 
 #include "resource/document.h"
 
-#include "config/encoding.h"
-#include "config/jsonsyntax.h"
+#include "config/text/encoding.h"
+#include "config/values/jsonsyntax.h"
 #include "resource/hookregistration.h"
 
 #include <QUrl>

@@ -3,8 +3,8 @@
 
 #include "resource/mergepatch.h"
 
-#include "config/configfile.h"
-#include "config/editing.h"
+#include "config/editing/editing.h"
+#include "config/formats/configfile.h"
 #include "resource/application.h"
 
 #include <string>

@@ -3,7 +3,7 @@
 
 #include "resource/policy.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "resource/token.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rolloutturns.h"
+#include "config/rollout/rolloutturns.h"
 #include "resource/document.h"
 #include "resource/metricgate.h"
 

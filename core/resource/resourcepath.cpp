@@ -3,7 +3,7 @@
 
 #include "resource/resourcepath.h"
 
-#include "config/names.h"
+#include "config/text/names.h"
 
 #include <algorithm>
 

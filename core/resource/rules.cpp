@@ -3,7 +3,7 @@
 
 #include "resource/rules.h"
 
-#include "config/names.h"
+#include "config/text/names.h"
 #include "resource/resourcepath.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "resource/schemadocument.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 
 namespace nesoi
 {

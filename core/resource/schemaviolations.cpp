@@ -3,10 +3,10 @@
 
 #include "resource/schemaviolations.h"
 
-#include "config/configfile.h"
-#include "config/encoding.h"
-#include "config/outline.h"
-#include "config/schemalinks.h"
+#include "config/formats/configfile.h"
+#include "config/formats/outline.h"
+#include "config/schemas/schemalinks.h"
+#include "config/text/encoding.h"
 #include "resource/canonicaljson.h"
 
 #include <QByteArrayList>

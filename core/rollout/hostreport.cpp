@@ -3,7 +3,7 @@
 
 #include "rollout/hostreport.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "resource/token.h"
 
 #include <QString>

@@ -3,7 +3,7 @@
 
 #include "rollout/metricwatch.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "rollout/recordmembers.h"
 
 #include <algorithm>

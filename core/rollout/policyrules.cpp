@@ -3,7 +3,7 @@
 
 #include "rollout/policyrules.h"
 
-#include "config/secretreferences.h"
+#include "config/values/secretreferences.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
 #include "store/schemacheck.h"

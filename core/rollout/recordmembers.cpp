@@ -3,8 +3,8 @@
 
 #include "rollout/recordmembers.h"
 
-#include "config/format.h"
-#include "config/jsonsyntax.h"
+#include "config/formats/format.h"
+#include "config/values/jsonsyntax.h"
 #include "rollout/rollout.h"
 
 #include <QDate>

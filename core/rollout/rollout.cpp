@@ -3,7 +3,7 @@
 
 #include "rollout/rollout.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "resource/policy.h"
 #include "rollout/recordmembers.h"
 #include "store/entitytag.h"

@@ -3,8 +3,8 @@
 
 #pragma once
 
-#include "config/rolloutstate.h"
-#include "config/rolloutturns.h"
+#include "config/rollout/rolloutstate.h"
+#include "config/rollout/rolloutturns.h"
 #include "resource/document.h"
 #include "resource/metricgate.h"
 #include "store/record.h"

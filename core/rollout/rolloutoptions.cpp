@@ -3,7 +3,7 @@
 
 #include "rollout/rolloutoptions.h"
 
-#include "config/encoding.h"
+#include "config/text/encoding.h"
 #include "rollout/rollout.h"
 
 #include <QList>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rolloutturns.h"
+#include "config/rollout/rolloutturns.h"
 #include "resource/metricgate.h"
 #include "resource/problem.h"
 #include "result.h"

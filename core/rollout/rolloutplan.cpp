@@ -3,9 +3,9 @@
 
 #include "rollout/rolloutplan.h"
 
-#include "config/format.h"
-#include "config/names.h"
-#include "config/secretreferences.h"
+#include "config/formats/format.h"
+#include "config/text/names.h"
+#include "config/values/secretreferences.h"
 #include "resource/somenames.h"
 
 #include <algorithm>

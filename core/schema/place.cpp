@@ -3,8 +3,8 @@
 
 #include "schema/place.h"
 
-#include "config/encoding.h"
-#include "config/jsonsyntax.h"
+#include "config/text/encoding.h"
+#include "config/values/jsonsyntax.h"
 
 namespace nesoi::json_schema
 {

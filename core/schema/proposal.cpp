@@ -3,8 +3,8 @@
 
 #include "schema/proposal.h"
 
-#include "config/jsonsyntax.h"
-#include "config/secrets.h"
+#include "config/masking/secrets.h"
+#include "config/values/jsonsyntax.h"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/schemadialect.h"
+#include "config/schemas/schemadialect.h"
 #include "schema/jsonschema.h"
 #include "schema/place.h"
 

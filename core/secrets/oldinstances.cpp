@@ -3,8 +3,8 @@
 
 #include "secrets/oldinstances.h"
 
-#include "config/format.h"
-#include "config/names.h"
+#include "config/formats/format.h"
+#include "config/text/names.h"
 #include "resource/somenames.h"
 #include "secrets/pins.h"
 

@@ -3,8 +3,8 @@
 
 #include "secrets/pins.h"
 
-#include "config/format.h"
-#include "config/secretvalues.h"
+#include "config/editing/secretvalues.h"
+#include "config/formats/format.h"
 #include "rollout/proposal.h"
 #include "rollout/recordmembers.h"
 #include "rollout/rollout.h"

@@ -3,7 +3,7 @@
 
 #include "secrets/secretversion.h"
 
-#include "config/encoding.h"
+#include "config/text/encoding.h"
 #include "rollout/recordmembers.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "discovery/consulservice.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "resource/canonicaljson.h"
 
 #include <algorithm>

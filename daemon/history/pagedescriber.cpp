@@ -3,9 +3,9 @@
 
 #include "history/pagedescriber.h"
 
-#include "config/changedkeys.h"
-#include "config/configfile.h"
-#include "config/format.h"
+#include "config/differences/changedkeys.h"
+#include "config/formats/configfile.h"
+#include "config/formats/format.h"
 #include "history/historyaccess.h"
 #include "resource/canonicaljson.h"
 #include "store/entitytag.h"

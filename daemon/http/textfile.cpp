@@ -3,7 +3,7 @@
 
 #include "http/textfile.h"
 
-#include "config/encoding.h"
+#include "config/text/encoding.h"
 
 #include <QFile>
 #include <QFileInfo>

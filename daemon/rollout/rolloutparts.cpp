@@ -3,7 +3,7 @@
 
 #include "rollout/rolloutparts.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "rollout/rollout.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rolloutpart.h"
+#include "config/rollout/rolloutpart.h"
 #include "resource/resourcepath.h"
 #include "store/store.h"
 

@@ -3,7 +3,7 @@
 
 #include "status/instanceindex.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "rollout/hostreport.h"
 #include "rollout/recordmembers.h"
 

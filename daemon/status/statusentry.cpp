@@ -3,7 +3,7 @@
 
 #include "status/statusentry.h"
 
-#include "config/jsonsyntax.h"
+#include "config/values/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "resource/resourcepath.h"
 #include "rollout/recordmembers.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/document.h"
-#include "config/candidaterule.h"
+#include "config/rollout/candidaterule.h"
 
 #include <QTest>
 

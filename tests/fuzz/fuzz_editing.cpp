@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "../unit/randomedits.h"
-#include "config/editing.h"
+#include "config/editing/editing.h"
 #include "fuzzing.h"
 
 #include <functional>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/editing.h"
+#include "config/editing/editing.h"
 #include "editor/text/changeset.h"
 #include "editor/text/jsontext.h"
 #include "editor/text/masking.h"

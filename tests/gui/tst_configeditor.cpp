@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
-#include "config/encoding.h"
+#include "config/text/encoding.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"

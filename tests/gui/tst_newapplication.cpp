@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/guessformat.h"
+#include "config/advice/guessformat.h"
 #include "consolefixture.h"
 #include "editing/form/configeditor.h"
 #include "editing/places.h"

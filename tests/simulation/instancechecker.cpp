@@ -3,7 +3,7 @@
 
 #include "instancechecker.h"
 
-#include "config/candidaterule.h"
+#include "config/rollout/candidaterule.h"
 
 #include <algorithm>
 #include <chrono>

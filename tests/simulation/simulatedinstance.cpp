@@ -3,7 +3,7 @@
 
 #include "simulatedinstance.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 
 #include <QByteArrayList>
 

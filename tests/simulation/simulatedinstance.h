@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/candidaterule.h"
+#include "config/rollout/candidaterule.h"
 #include "instancechecker.h"
 
 #include <optional>

@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "config/encoding.h"
-#include "config/format.h"
-#include "config/value.h"
+#include "config/formats/format.h"
+#include "config/text/encoding.h"
+#include "config/values/value.h"
 
 #include <algorithm>
 #include <array>

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/filecomparison.h"
-#include "config/format.h"
-#include "config/outline.h"
-#include "config/secrets.h"
+#include "config/differences/filecomparison.h"
+#include "config/formats/format.h"
+#include "config/formats/outline.h"
+#include "config/masking/secrets.h"
 
 #include <QTest>
 

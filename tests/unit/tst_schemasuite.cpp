@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "schema/jsonschema.h"
 
 #include <QDir>

@@ -4,7 +4,7 @@
 #include "client/catalog/rowparser.h"
 
 #include "client/transport/timeparser.h"
-#include "config/rolloutstate.h"
+#include "config/rollout/rolloutstate.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

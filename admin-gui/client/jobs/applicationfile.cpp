@@ -3,7 +3,7 @@
 
 #include "client/jobs/applicationfile.h"
 
-#include "config/jsonsyntax.h"
+#include "config/values/jsonsyntax.h"
 #include "resource/application.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"

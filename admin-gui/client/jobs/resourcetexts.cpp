@@ -3,8 +3,8 @@
 
 #include "client/jobs/resourcetexts.h"
 
-#include "config/format.h"
-#include "config/secretreferences.h"
+#include "config/formats/format.h"
+#include "config/values/secretreferences.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/configfile.h"
+#include "config/formats/configfile.h"
 
 #include <QByteArray>
 #include <QWidget>

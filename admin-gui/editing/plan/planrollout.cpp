@@ -3,7 +3,7 @@
 
 #include "editing/plan/planrollout.h"
 
-#include "config/secretreferences.h"
+#include "config/values/secretreferences.h"
 #include "editing/plan/planeffects.h"
 #include "resource/application.h"
 #include "resource/policy.h"

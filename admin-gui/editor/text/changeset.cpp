@@ -3,8 +3,8 @@
 
 #include "editor/text/changeset.h"
 
-#include "config/difference.h"
-#include "config/secretreferences.h"
+#include "config/differences/difference.h"
+#include "config/values/secretreferences.h"
 #include "editor/text/filechanges.h"
 #include "editor/text/jsontext.h"
 #include "resource/document.h"

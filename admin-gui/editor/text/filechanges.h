@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/editing.h"
+#include "config/editing/editing.h"
 #include "editor/text/changeset.h"
 #include "editor/text/versionpair.h"
 

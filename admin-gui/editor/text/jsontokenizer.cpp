@@ -3,8 +3,8 @@
 
 #include "editor/text/jsontokenizer.h"
 
-#include "config/encoding.h"
-#include "config/jsonscanner.h"
+#include "config/text/encoding.h"
+#include "config/values/jsonscanner.h"
 
 #include <algorithm>
 #include <cctype>

@@ -3,10 +3,10 @@
 
 #pragma once
 
-#include "config/configfile.h"
-#include "config/difference.h"
-#include "config/outline.h"
-#include "config/secrets.h"
+#include "config/differences/difference.h"
+#include "config/formats/configfile.h"
+#include "config/formats/outline.h"
+#include "config/masking/secrets.h"
 #include "resource/resourcepath.h"
 
 #include <QByteArray>

@@ -4,7 +4,7 @@
 #include "pages/applications/applicationspage.h"
 
 #include "client/transport/clusterclient.h"
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/fileintake.h"

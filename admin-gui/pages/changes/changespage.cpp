@@ -3,7 +3,7 @@
 
 #include "pages/changes/changespage.h"
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/fileexchange.h"

@@ -3,7 +3,7 @@
 
 #include "commands/common/clusterpaths.h"
 #include "base/membersplitter.h"
-#include "config/names.h"
+#include "config/text/names.h"
 
 #include <algorithm>
 #include <map>

@@ -8,8 +8,8 @@
 #include "buildversion.h"
 #include "commands/common/nodeoptions.h"
 #include "commands/common/options.h"
-#include "config/duration.h"
-#include "config/spelling.h"
+#include "config/text/duration.h"
+#include "config/text/spelling.h"
 
 #include <CLI/CLI.hpp>
 

@@ -4,10 +4,10 @@
 #include "commands/common/options.h"
 #include "base/apipath.h"
 #include "base/output.h"
-#include "config/encoding.h"
-#include "config/format.h"
-#include "config/names.h"
-#include "config/rolloutturns.h"
+#include "config/formats/format.h"
+#include "config/rollout/rolloutturns.h"
+#include "config/text/encoding.h"
+#include "config/text/names.h"
 #include "net/copies.h"
 
 #include <algorithm>

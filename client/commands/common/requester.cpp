@@ -5,7 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
-#include "config/encoding.h"
+#include "config/text/encoding.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 

@@ -3,7 +3,7 @@
 
 #include "rest/handlers/applicationhandler.h"
 
-#include "config/jsonsyntax.h"
+#include "config/values/jsonsyntax.h"
 #include "http/requestbody.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"

@@ -3,8 +3,8 @@
 
 #include "rest/handlers/batchhandler.h"
 
-#include "config/format.h"
-#include "config/warnings.h"
+#include "config/advice/warnings.h"
+#include "config/formats/format.h"
 #include "http/httpworker.h"
 #include "resource/canonicaljson.h"
 #include "rest/access/accesscontrol.h"

@@ -3,7 +3,7 @@
 
 #include "rest/handlers/checkhandler.h"
 
-#include "config/warnings.h"
+#include "config/advice/warnings.h"
 #include "resource/application.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/handlers/applicationhandler.h"

@@ -3,7 +3,7 @@
 
 #include "rest/handlers/patchhandler.h"
 
-#include "config/encoding.h"
+#include "config/text/encoding.h"
 #include "resource/application.h"
 #include "resource/mergepatch.h"
 #include "rest/writes/httpwrite.h"

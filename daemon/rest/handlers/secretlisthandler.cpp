@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/format.h"
+#include "config/formats/format.h"
 #include "rest/handlers/handlers.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/jsontext.h"

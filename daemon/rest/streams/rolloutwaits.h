@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/rolloutturns.h"
+#include "config/rollout/rolloutturns.h"
 #include "resource/resourcepath.h"
 #include "rest/read.h"
 #include "store/record.h"

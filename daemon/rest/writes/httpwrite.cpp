@@ -3,7 +3,7 @@
 
 #include "rest/writes/httpwrite.h"
 
-#include "config/warnings.h"
+#include "config/advice/warnings.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "resource/application.h"
