@@ -59,11 +59,19 @@ def recipe(page: str, heading: str, containing: str = "", replace: Mapping[str, 
     tests/manual looks for the calls of this function, so the first three arguments must be literals.
     replace: the addresses and paths of the test, in place of those of the example. Each must occur in the block.
     """
-    text = find_block(page, heading, containing).text
+    return adapt(find_block(page, heading, containing).text, f'The block below "{heading}" in {page}', replace)
+
+
+def example(path: str, replace: Mapping[str, object]) -> str:
+    """Returns the program docs/examples/PATH, with replacements as in recipe()."""
+    return adapt((ROOT / "docs/examples" / path).read_text("utf-8"), path, replace)
+
+
+def adapt(text: str, origin: str, replace: Mapping[str, object] | None) -> str:
     if not replace:
         return text
     for old in replace:
-        assert old in text, f'The block below "{heading}" in {page} does not contain "{old}".'
+        assert old in text, f'{origin} does not contain "{old}".'
     return re.sub("|".join(map(re.escape, sorted(replace, key=len, reverse=True))),
                   lambda match: str(replace[match[0]]), text)
 

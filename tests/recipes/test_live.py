@@ -8,7 +8,7 @@ import json
 import signal
 import subprocess
 
-from common import program, recipe
+from common import example, program, recipe
 from patience import eventually
 from processes import LIMIT, Node
 from situations import SituationTest, local_addresses
@@ -49,10 +49,8 @@ class Live(SituationTest):
 
     def test_long_polls_follow_an_application_from_node_to_node(self):
         nodes = self.start_cluster()
-        shell = self.start_script(
-            "follow.sh", recipe("guides/live.md", "Long polling", "#!/bin/sh", local_addresses(nodes)))
-        python = self.start_script(
-            "follow.py", recipe("guides/live.md", "Long polling", "python3", local_addresses(nodes)))
+        shell = self.start_script("follow.sh", example("live/follow.sh", local_addresses(nodes)))
+        python = self.start_script("follow.py", example("live/follow.py", local_addresses(nodes)))
         for live, hosts in self.situations(nodes):
             config = {"hosts": len(hosts)}
             live[0].put("/app/shop", {"config": config})
@@ -64,9 +62,8 @@ class Live(SituationTest):
 
     def test_event_streams_follow_a_service_from_node_to_node(self):
         nodes = self.start_cluster()
-        self.start_script("hosts.sh", recipe("guides/live.md", "Event stream", "#!/bin/bash", local_addresses(nodes)))
-        python = self.start_script(
-            "hosts.py", recipe("guides/live.md", "Event stream", "python3", local_addresses(nodes)))
+        self.start_script("hosts.sh", example("live/hosts.sh", local_addresses(nodes)))
+        python = self.start_script("hosts.py", example("live/hosts.py", local_addresses(nodes)))
 
         def await_hosts(hosts: list[str]) -> None:
             eventually("the shell has them", lambda: (found := self.read_json("hosts.json")) is not None
@@ -101,9 +98,8 @@ class Live(SituationTest):
     def test_instances_register_send_heartbeats_and_deregister(self):
         nodes = self.start_cluster()
         names = ["python", "shell"]  # In place of the name of this machine.
-        shell = recipe("guides/live.md", "Heartbeats", "#!/bin/bash", local_addresses(nodes) | {"$(hostname)": "shell"})
-        python = recipe("guides/live.md", "Heartbeats", "python3",
-                        local_addresses(nodes) | {"socket.gethostname()": '"python"'})
+        shell = example("live/register.sh", local_addresses(nodes) | {"$(hostname)": "shell"})
+        python = example("live/register.py", local_addresses(nodes) | {"socket.gethostname()": '"python"'})
         for live, hosts in self.situations(nodes):
             processes = [self.start_script("register.sh", shell, "sleep", "3600"),
                          self.start_script("register.py", python)]
