@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 void Options::addTo(QCommandLineParser &parser)
 {
     parser.setApplicationDescription(
-        QCoreApplication::translate("main", "Console of Nesoi, the coordination and configuration manager."));
+        QCoreApplication::translate("main", "Console of Nesoi, the configuration and service discovery server."));
     parser.addHelpOption();
     parser.addVersionOption();
     parser.addOption(

@@ -367,7 +367,7 @@ Result<Options, QString> Options::parse(const QStringList &arguments, const QPro
 QString Options::helpText()
 {
     QString text = u"Usage: nesoid --address IP --port PORT --data-file FILE [OPTION]...\n"
-                   u"Runs a node of Nesoi, the coordination and configuration manager.\n"_s;
+                   u"Runs a node of Nesoi, the configuration and service discovery server.\n"_s;
     QLatin1StringView group;
     for (const Setting &setting : settings()) {
         if (setting.group != std::exchange(group, setting.group))

@@ -37,7 +37,7 @@ function(nesoi_manual package)
     endforeach()
 endfunction()
 
-nesoi_command(nesoid nesoid 8 "node of Nesoi, the coordination and configuration manager")
+nesoi_command(nesoid nesoid 8 "node of Nesoi, the configuration and service discovery server")
 install(FILES completions/nesoid DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT nesoid)
 nesoi_manual(nesoid reference/configuration.md)
 install(FILES prometheus/nesoi.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/nesoi/prometheus COMPONENT nesoid)
@@ -52,7 +52,7 @@ install(CODE "
     endif()
 " COMPONENT nesoid)
 
-nesoi_command(nesoi nesoi-client 1 "client of Nesoi, the coordination and configuration manager" --help-option=--help-all)
+nesoi_command(nesoi nesoi-client 1 "client of Nesoi, the configuration and service discovery server" --help-option=--help-all)
 nesoi_manual(nesoi-client reference/client.md guides/run.md guides/files.md guides/apply.md)
 
 add_custom_target(nesoi-completions ALL)
@@ -132,7 +132,7 @@ endif()
 set(CPACK_DEBIAN_NESOI-ADMIN_PACKAGE_RECOMMENDS qt6-translations-l10n)
 
 include(CPack)
-cpack_add_component(nesoid DESCRIPTION "Coordination and configuration manager
+cpack_add_component(nesoid DESCRIPTION "Configuration and service discovery server
 nesoid keeps the configuration of applications and the addresses of services.
 It answers over a REST API and sends web-hooks when something changes. Several
 nodes form a cluster: each one accepts writes and holds all data.")

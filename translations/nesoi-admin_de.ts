@@ -393,8 +393,8 @@
 <context>
     <name>main</name>
     <message>
-        <source>Console of Nesoi, the coordination and configuration manager.</source>
-        <translation>Konsole von Nesoi, dem Koordinations- und Konfigurationsmanager.</translation>
+        <source>Console of Nesoi, the configuration and service discovery server.</source>
+        <translation>Konsole von Nesoi, dem Server für Konfiguration und Service-Discovery.</translation>
     </message>
     <message>
         <source>Connects to the cluster that these nodes belong to; one is enough.</source>

@@ -393,8 +393,8 @@
 <context>
     <name>main</name>
     <message>
-        <source>Console of Nesoi, the coordination and configuration manager.</source>
-        <translation>Consola de Nesoi, el gestor de coordinación y configuración.</translation>
+        <source>Console of Nesoi, the configuration and service discovery server.</source>
+        <translation>Consola de Nesoi, el servidor de configuración y descubrimiento de servicios.</translation>
     </message>
     <message>
         <source>Connects to the cluster that these nodes belong to; one is enough.</source>

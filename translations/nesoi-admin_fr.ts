@@ -393,8 +393,8 @@
 <context>
     <name>main</name>
     <message>
-        <source>Console of Nesoi, the coordination and configuration manager.</source>
-        <translation>Console de Nesoi, le gestionnaire de coordination et de configuration.</translation>
+        <source>Console of Nesoi, the configuration and service discovery server.</source>
+        <translation>Console de Nesoi, le serveur de configuration et de découverte de services.</translation>
     </message>
     <message>
         <source>Connects to the cluster that these nodes belong to; one is enough.</source>

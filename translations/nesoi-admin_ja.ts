@@ -392,8 +392,8 @@
 <context>
     <name>main</name>
     <message>
-        <source>Console of Nesoi, the coordination and configuration manager.</source>
-        <translation>調整・構成マネージャー Nesoi のコンソール。</translation>
+        <source>Console of Nesoi, the configuration and service discovery server.</source>
+        <translation>構成管理とサービスディスカバリーのサーバー Nesoi のコンソール。</translation>
     </message>
     <message>
         <source>Connects to the cluster that these nodes belong to; one is enough.</source>

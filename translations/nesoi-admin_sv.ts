@@ -393,8 +393,8 @@
 <context>
     <name>main</name>
     <message>
-        <source>Console of Nesoi, the coordination and configuration manager.</source>
-        <translation>Konsol för Nesoi, som håller reda på samordning och konfiguration.</translation>
+        <source>Console of Nesoi, the configuration and service discovery server.</source>
+        <translation>Konsol för Nesoi, servern för konfiguration och tjänsteupptäckt.</translation>
     </message>
     <message>
         <source>Connects to the cluster that these nodes belong to; one is enough.</source>

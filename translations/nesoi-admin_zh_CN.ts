@@ -392,8 +392,8 @@
 <context>
     <name>main</name>
     <message>
-        <source>Console of Nesoi, the coordination and configuration manager.</source>
-        <translation>Nesoi（协调与配置管理器）的控制台。</translation>
+        <source>Console of Nesoi, the configuration and service discovery server.</source>
+        <translation>Nesoi（配置与服务发现服务器）的控制台。</translation>
     </message>
     <message>
         <source>Connects to the cluster that these nodes belong to; one is enough.</source>

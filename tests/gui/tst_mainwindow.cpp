@@ -414,7 +414,7 @@ void MainWindowTest::hasSpaceForLongTexts()
 void MainWindowTest::languageSwitchAlsoTranslatesQt()
 {
     const auto description = [] {
-        return QCoreApplication::translate("main", "Console of Nesoi, the coordination and configuration manager.");
+        return QCoreApplication::translate("main", "Console of Nesoi, the configuration and service discovery server.");
     };
     const QString english = description();
     QStringList seen{english};

@@ -237,7 +237,7 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
         words.erase(dashes, words.end());
     }
     const std::vector<Option> general = generalOptions(m_common);
-    CLI::App app("Client of Nesoi, the coordination and configuration manager", "nesoi");
+    CLI::App app("Client of Nesoi, the configuration and service discovery server", "nesoi");
     app.formatter(std::make_shared<HelpFormatter>(*this));
     app.set_help_flag("-h,--help", "Shows this help; after a command, that of the command");
     app.set_help_all_flag("--help-all", "Shows the help of all commands");
