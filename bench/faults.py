@@ -13,7 +13,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-RUNNER = Path(__file__).resolve().parent.parent / "tests/cluster/run"
+TESTS = Path(__file__).resolve().parent.parent / "tests"
 # Seconds, by scenario and by the event in its lines "EVENT after SECONDS s"
 LIMITS: dict[str, dict[str, float]] = {
     "a_killed_leader_is_replaced": {"dead for all": 3, "another leader": 3},
@@ -37,8 +37,9 @@ def main() -> int:
     status = 0
     print("| Scenario | Event | Longest time | must | Result |\n|---|---|--:|--:|---|")
     for scenario, limits in LIMITS.items():
-        result = subprocess.run([sys.executable, RUNNER, "--nesoid", nesoid, scenario],
-                                stdout=subprocess.PIPE, text=True, check=False)
+        result = subprocess.run(
+            [sys.executable, TESTS / "run", TESTS / "cluster", "--nesoid", nesoid, "--only", scenario],
+            stdout=subprocess.PIPE, text=True, check=False)
         for event, limit in limits.items():
             times = [float(text) for text in re.findall(rf" {event} after ([\d.]+) s", result.stdout)]
             if result.returncode != 0 or not times:

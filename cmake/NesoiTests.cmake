@@ -34,3 +34,14 @@ function(nesoi_tests program)
     set_tests_properties(${tests} PROPERTIES LABELS ${program} TIMEOUT 900 ENVIRONMENT
         "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=850000")
 endfunction()
+
+# nesoi_python_test(NAME PATH ARGUMENT...): a ctest entry that calls tests/run with a path below this folder.
+# Its label is the folder of the tests, such as tests/api/secrets.
+function(nesoi_python_test name path)
+    get_filename_component(path ${path} ABSOLUTE)
+    add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/tests/run
+        --nesoid $<TARGET_FILE:nesoid> --nesoi $<TARGET_FILE:nesoi> ${path} ${ARGN})
+    file(RELATIVE_PATH label ${PROJECT_SOURCE_DIR} ${path})
+    string(REGEX REPLACE "/[^/]*\\.py$" "" label ${label})
+    set_tests_properties(${name} PROPERTIES LABELS ${label} SKIP_RETURN_CODE 77 TIMEOUT 600)
+endfunction()

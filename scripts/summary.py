@@ -13,7 +13,7 @@ from xml.etree import ElementTree
 SKIP_LINES = (
     r"^SKIP +: (?:\w+::)*(.*)$",  # Qt Test
     r"^(?:(.*) \.\.\. )?skipped ['\"](.*)['\"]$",  # Python's unittest
-    r"^Skipped: (.*)$",  # tests/cluster/run
+    r"^Skipped: (.*)$",  # tests/run
 )
 
 

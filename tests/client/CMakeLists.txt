@@ -85,7 +85,5 @@ foreach(case
     Verifying
 )
     string(TOLOWER client_${case} name)
-    add_test(NAME ${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run
-        --nesoid $<TARGET_FILE:nesoid> --nesoi $<TARGET_FILE:nesoi> ${case})
-    set_tests_properties(${name} PROPERTIES TIMEOUT 600)
+    nesoi_python_test(${name} . --only ${case})
 endforeach()

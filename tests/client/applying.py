@@ -11,9 +11,10 @@ import subprocess
 import threading
 from collections.abc import Callable
 
-from bare_files import OldNode
-from patience import eventually
-from processes import LIMIT, ClientTest
+from support.patience import eventually
+from support.processes import LIMIT, ClientTest
+
+from .bare_files import OldNode
 
 SHOP = "/app/shop"
 SCHEMA = "/app/shop/schema"

@@ -10,7 +10,7 @@ import subprocess
 import threading
 import tty
 
-from processes import LIMIT, ClientTest, clean_environment
+from support.processes import LIMIT, ClientTest, clean_environment
 
 SHOP = "/app/shop"
 CONFIG = "/app/shop/config"

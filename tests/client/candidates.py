@@ -13,9 +13,10 @@ import os
 import signal
 import threading
 
-from patience import eventually
-from processes import LIMIT, MEMORY, Node, free_port
-from running import SHOP, RunTest, needs_mounts, put_file
+from support.patience import eventually
+from support.processes import LIMIT, MEMORY, Node, free_port
+
+from .running import SHOP, RunTest, needs_mounts, put_file
 
 HOST = "/srv/shop/web1"
 ROLLOUT = f"{SHOP}/rollout"

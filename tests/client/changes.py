@@ -12,11 +12,12 @@ import sqlite3
 import subprocess
 import threading
 
-from node_choice import Proxy, naming
-from patience import eventually
-from processes import LIMIT, ClientTest, Node
-from running import put_file
-from screen import Screen
+from support.patience import eventually
+from support.processes import LIMIT, ClientTest, Node
+
+from .node_choice import Proxy, naming
+from .running import put_file
+from .screen import Screen
 
 SHOP = "/app/shop"
 CONFIG = "/app/shop/config"

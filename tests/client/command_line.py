@@ -5,8 +5,8 @@
 
 import re
 
-from patience import eventually
-from processes import LIMIT, ClientTest
+from support.patience import eventually
+from support.processes import LIMIT, ClientTest
 
 
 class CommandLine(ClientTest):

@@ -6,8 +6,8 @@
 import json
 import subprocess
 
-from patience import eventually
-from processes import LIMIT, ClientTest, clean_environment
+from support.patience import eventually
+from support.processes import LIMIT, ClientTest, clean_environment
 
 SHOP = "/app/shop"
 DOCUMENT = {"name": "shop", "config": {"currency": "EUR"}}

@@ -12,9 +12,10 @@ import subprocess
 import threading
 from collections.abc import Callable
 
-from patience import eventually
-from processes import LIMIT, ClientTest, Node, free_port
-from screen import Screen
+from support.patience import eventually
+from support.processes import LIMIT, ClientTest, Node, free_port
+
+from .screen import Screen
 
 
 class CompletionTest(ClientTest):
@@ -144,7 +145,7 @@ class Offers(CompletionTest):
                     ["words", "/app/ab"])
 
 
-class ShellCompletion(CompletionTest):
+class ShellCompletion:
     """Types into an interactive shell that finds the script as it finds that of the package."""
 
     shell: list[str]
@@ -205,7 +206,7 @@ class ShellCompletion(CompletionTest):
         self.assertNotIn("nesoi:", self.screen.text())
 
 
-class BashCompletion(ShellCompletion):
+class BashCompletion(ShellCompletion, CompletionTest):
     shell = ["bash", "--norc"]
     script = "bash-completion/completions/nesoi"
     setup = """source /usr/share/bash-completion/bash_completion
@@ -213,7 +214,7 @@ class BashCompletion(ShellCompletion):
         """
 
 
-class ZshCompletion(ShellCompletion):
+class ZshCompletion(ShellCompletion, CompletionTest):
     shell = ["zsh", "--no-rcs"]
     script = "functions/_nesoi"
     setup = """fpath=(~/functions $fpath); autoload compinit; compinit -u -D
@@ -222,7 +223,7 @@ class ZshCompletion(ShellCompletion):
         """
 
 
-class FishCompletion(ShellCompletion):
+class FishCompletion(ShellCompletion, CompletionTest):
     shell = ["fish", "--private"]
     script = "fish/completions/nesoi.fish"
     setup = """set fish_autosuggestion_enabled 0

@@ -10,8 +10,8 @@ import stat
 import subprocess
 import threading
 
-from patience import eventually
-from processes import LIMIT, MEMORY, ClientTest
+from support.patience import eventually
+from support.processes import LIMIT, MEMORY, ClientTest
 
 SHOP = "/app/shop"
 

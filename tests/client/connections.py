@@ -6,8 +6,9 @@
 import os
 import subprocess
 
-from processes import LIMIT, ClientTest, clean_environment, free_port
-from running import needs_mounts
+from support.processes import LIMIT, ClientTest, clean_environment, free_port
+
+from .running import needs_mounts
 
 
 class Connections(ClientTest):

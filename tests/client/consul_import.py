@@ -10,7 +10,7 @@ import subprocess
 from collections.abc import Mapping
 from urllib.parse import quote
 
-from processes import ClientTest, clean_environment
+from support.processes import ClientTest, clean_environment
 
 YAML = b"server:\r\n  port: 8080 # behind the proxy\r\n"
 BINARY = bytes(range(256))

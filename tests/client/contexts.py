@@ -7,7 +7,7 @@ import json
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
-from tokens import SHOP, JsonHandler, TokenTest
+from .tokens import SHOP, JsonHandler, TokenTest
 
 
 class ContextTest(TokenTest):

@@ -6,9 +6,10 @@
 import contextlib
 import http.client
 
-from patience import eventually
-from processes import LIMIT, free_port
-from running import SHOP, RunTest, needs, put_file
+from support.patience import eventually
+from support.processes import LIMIT, free_port
+
+from .running import SHOP, RunTest, needs, put_file
 
 # Each has the value 1.10 for the variable S_DB_V.
 FILES = {

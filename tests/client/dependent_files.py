@@ -5,9 +5,10 @@
 
 import signal
 
-from fragile import PATIENT, FragileTest
-from patience import eventually
-from running import SHOP, needs, put_file
+from support.patience import eventually
+
+from .fragile import PATIENT, FragileTest
+from .running import SHOP, needs, put_file
 
 MAIN = "/app/main"
 PAIR = "--app shop=part --app main=main"

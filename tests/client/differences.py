@@ -17,9 +17,10 @@ from collections.abc import Callable
 
 import yaml
 
-from applying import FolderTest
-from processes import LIMIT, Node
-from restoring import RestoreTest
+from support.processes import LIMIT, Node
+
+from .applying import FolderTest
+from .restoring import RestoreTest
 
 SHOP = "/app/shop"
 SCHEMA = "/app/shop/schema"

@@ -7,7 +7,7 @@ import shlex
 import signal
 from pathlib import Path
 
-from processes import ClientTest
+from support.processes import ClientTest
 
 SHOP = "/app/shop"
 CONFIG = "/app/shop/config"

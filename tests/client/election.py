@@ -9,8 +9,8 @@ import shutil
 import signal
 import subprocess
 
-from patience import eventually
-from processes import MEMORY, Client, ClientTest, Node, free_port
+from support.patience import eventually
+from support.processes import MEMORY, Client, ClientTest, Node, free_port
 
 SHORT_TTL = 4  # For a master that must expire
 LONG_TTL = 3600  # For a master that must not expire, also on a busy machine

@@ -7,9 +7,10 @@ import json
 import os
 import signal
 
-from fragile import FILE, HASTY, PATIENT, FragileTest
-from patience import eventually
-from running import SHOP, await_end, needs_mounts
+from support.patience import eventually
+
+from .fragile import FILE, HASTY, PATIENT, FragileTest
+from .running import SHOP, await_end, needs_mounts
 
 RESTARTED = "--on-change restart --fallback 1h"
 RELOADED = "--on-change HUP --fallback 1h"

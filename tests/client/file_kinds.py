@@ -8,7 +8,7 @@ import socket
 import stat
 import struct
 
-from running import AS_USER, GROUP, SHOP, USER, RunTest, needs_mounts, needs_root
+from .running import AS_USER, GROUP, SHOP, USER, RunTest, needs_mounts, needs_root
 
 WRITE = "nesoi run --app shop=file -- cat file"
 

@@ -12,9 +12,10 @@ import re
 import subprocess
 import urllib.parse
 
-from patience import eventually
-from processes import LIMIT
-from running import SHOP, RunTest
+from support.patience import eventually
+from support.processes import LIMIT
+
+from .running import SHOP, RunTest
 
 CONFIG = f"{SHOP}/config"
 OCTAL = "Line 2 (min): Nesoi reads 10 (YAML 1.2), but YAML 1.1 (PyYAML, Spring) gives 8."

@@ -11,10 +11,11 @@ import signal
 import subprocess
 import threading
 
-from node_choice import ChoiceTest, Versions, naming
-from patience import eventually
-from processes import LIMIT, MEMORY, Client, Node, clean_environment
-from templates import NAMES, add_host
+from support.patience import eventually
+from support.processes import LIMIT, MEMORY, Client, Node, clean_environment
+
+from .node_choice import ChoiceTest, Versions, naming
+from .templates import NAMES, add_host
 
 ALIVE = "/srv/shop?alive=true"
 

@@ -5,10 +5,11 @@
 
 import json
 
-from candidates import CandidateTest
-from patience import eventually
-from processes import Client
-from running import SHOP
+from support.patience import eventually
+from support.processes import Client
+
+from .candidates import CandidateTest
+from .running import SHOP
 
 # Appends each configuration to the file "loaded", at its start and after SIGHUP. It exits if that has the word "crash",
 # and is unhealthy if it has "sick". Files with these names have the same effect on every configuration.

@@ -5,11 +5,12 @@
 
 import json
 
-from candidates import HOST, ROLLOUT
-from fragile import FILE, HASTY, PATIENT, FragileTest
-from patience import eventually
-from processes import free_port
-from running import SHOP, await_end
+from support.patience import eventually
+from support.processes import free_port
+
+from .candidates import HOST, ROLLOUT
+from .fragile import FILE, HASTY, PATIENT, FragileTest
+from .running import SHOP, await_end
 
 
 class CheckCommand(FragileTest):

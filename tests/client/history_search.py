@@ -6,13 +6,14 @@
 import json
 import re
 
-from changes import SCHEMA, SHOP, ChangeTest
-from node_choice import Proxy, naming
-from patience import eventually
-from processes import LIMIT
-from protecting import PolicyTest
-from rolling_out import NEVER
-from screen import Screen
+from support.patience import eventually
+from support.processes import LIMIT
+
+from .changes import SCHEMA, SHOP, ChangeTest
+from .node_choice import Proxy, naming
+from .protecting import PolicyTest
+from .rolling_out import NEVER
+from .screen import Screen
 
 
 class OldNode(Proxy):

@@ -8,8 +8,9 @@ import os
 import signal
 from pathlib import Path
 
-from processes import Client
-from running import RunTest, await_state
+from support.processes import Client
+
+from .running import RunTest, await_state
 
 
 class KilledWriters(RunTest):

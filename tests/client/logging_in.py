@@ -12,11 +12,12 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from contexts import ContextTest
-from patience import eventually
-from processes import LIMIT, Client, clean_environment, free_port
-from provider import confirm_code, provider_command
-from tokens import SHOP, JsonHandler
+from support.patience import eventually
+from support.processes import LIMIT, Client, clean_environment, free_port
+from support.programs.provider import confirm_code, provider_command
+
+from .contexts import ContextTest
+from .tokens import SHOP, JsonHandler
 
 
 class LoggingIn(ContextTest):

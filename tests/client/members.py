@@ -7,8 +7,8 @@ import os
 import signal
 import subprocess
 
-from patience import eventually
-from processes import LIMIT, ClientTest, Node, clean_environment, free_port
+from support.patience import eventually
+from support.processes import LIMIT, ClientTest, Node, clean_environment, free_port
 
 
 class Members(ClientTest):

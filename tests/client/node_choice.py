@@ -13,9 +13,9 @@ import subprocess
 import threading
 from pathlib import Path
 
-from clocks import clock_ahead
-from patience import eventually
-from processes import LIMIT, Client, ClientTest, Node, free_port
+from support.clocks import clock_ahead
+from support.patience import eventually
+from support.processes import LIMIT, Client, ClientTest, Node, free_port
 
 SHOP = "/app/shop"
 CONFIG = "/app/shop/config"

@@ -7,8 +7,9 @@ import os
 import signal
 import sys
 
-from processes import is_running
-from running import AS_USER, SHOP, RunTest, await_end, await_state, needs, needs_root, process_status
+from support.processes import is_running
+
+from .running import AS_USER, SHOP, RunTest, await_end, await_state, needs, needs_root, process_status
 
 
 class ProcessTree(RunTest):

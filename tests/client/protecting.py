@@ -12,12 +12,13 @@ import subprocess
 import urllib.request
 from pathlib import Path
 
-from changes import CONFIG, SHOP
-from node_choice import Proxy, naming
-from patience import eventually
-from processes import LIMIT, Client, Node, free_port
-from rolling_out import DIFFERENCE, NEVER, NEW, OLD, ROLLOUT, RolloutTest
-from screen import Screen
+from support.patience import eventually
+from support.processes import LIMIT, Client, Node, free_port
+
+from .changes import CONFIG, SHOP
+from .node_choice import Proxy, naming
+from .rolling_out import DIFFERENCE, NEVER, NEW, OLD, ROLLOUT, RolloutTest
+from .screen import Screen
 
 PROPOSAL = ROLLOUT + "/proposal"
 WAITING = f"Waiting for 1 approval: nesoi approve {SHOP}"

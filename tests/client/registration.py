@@ -7,8 +7,8 @@ import os
 import signal
 import socket
 
-from patience import eventually
-from processes import LIMIT, MEMORY, ClientTest, free_port
+from support.patience import eventually
+from support.processes import LIMIT, MEMORY, ClientTest, free_port
 
 HOST = "/srv/shop/web1"
 

@@ -10,10 +10,11 @@ import sqlite3
 import subprocess
 from pathlib import Path
 
-from patience import eventually
-from processes import LIMIT, MEMORY, Node
-from screen import Screen
-from transfers import TransferTest
+from support.patience import eventually
+from support.processes import LIMIT, MEMORY, Node
+
+from .screen import Screen
+from .transfers import TransferTest
 
 SHOP = "/app/shop"
 QUESTION = "Restore this? [y/N]"

@@ -7,12 +7,13 @@
 import json
 import signal
 
-from changes import CONFIG, SHOP, ChangeTest
-from node_choice import Proxy, naming
-from patience import eventually
-from processes import LIMIT, Client, Node
-from running import put_file
-from screen import Screen
+from support.patience import eventually
+from support.processes import LIMIT, Client, Node
+
+from .changes import CONFIG, SHOP, ChangeTest
+from .node_choice import Proxy, naming
+from .running import put_file
+from .screen import Screen
 
 ROLLOUT = "/app/shop/rollout"
 OLD = b"pool:\n  max: 20\n"

@@ -13,8 +13,8 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from patience import eventually
-from processes import LIMIT, Client, ClientTest, Node, clean_environment, is_running
+from support.patience import eventually
+from support.processes import LIMIT, Client, ClientTest, Node, clean_environment, is_running
 
 SHOP = "/app/shop"
 USER = 54321

@@ -9,13 +9,14 @@ import shlex
 import signal
 import time
 
-from changes import CONFIG, SCHEMA, SHOP
-from node_choice import Proxy, naming
-from patience import eventually
-from processes import LIMIT, Client, free_port
-from rolling_out import DIFFERENCE, NEVER, NEW, OLD, ROLLOUT, RolloutTest
-from running import put_file
-from screen import Screen
+from support.patience import eventually
+from support.processes import LIMIT, Client, free_port
+
+from .changes import CONFIG, SCHEMA, SHOP
+from .node_choice import Proxy, naming
+from .rolling_out import DIFFERENCE, NEVER, NEW, OLD, ROLLOUT, RolloutTest
+from .running import put_file
+from .screen import Screen
 
 
 class TurnTest(RolloutTest):

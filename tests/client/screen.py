@@ -8,8 +8,8 @@ import subprocess
 import termios
 import unittest
 
-from patience import eventually
-from processes import LIMIT, clean_environment
+from support.patience import eventually
+from support.processes import LIMIT, clean_environment
 
 
 class Screen:

@@ -10,13 +10,14 @@ import sqlite3
 import subprocess
 import termios
 
-from changes import CONFIG, SHOP
-from node_choice import Proxy, naming
-from patience import eventually
-from processes import LIMIT, Client, Node
-from protecting import EMERGENCY, PROMOTED, PolicyTest
-from rolling_out import NEVER, ROLLOUT
-from screen import Screen
+from support.patience import eventually
+from support.processes import LIMIT, Client, Node
+
+from .changes import CONFIG, SHOP
+from .node_choice import Proxy, naming
+from .protecting import EMERGENCY, PROMOTED, PolicyTest
+from .rolling_out import NEVER, ROLLOUT
+from .screen import Screen
 
 MAIL = "/app/mail"
 FILE = "url: postgres://shop:nesoi-secret(db)@db/shop\npool: 5\n"

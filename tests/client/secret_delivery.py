@@ -14,11 +14,12 @@ import tomllib
 
 import yaml
 
-from candidates import ROLLOUT, CandidateTest
-from differences import JAVA_READER, read_ini
-from patience import eventually
-from processes import LIMIT, Node
-from running import SHOP
+from support.patience import eventually
+from support.processes import LIMIT, Node
+
+from .candidates import ROLLOUT, CandidateTest
+from .differences import JAVA_READER, read_ini
+from .running import SHOP
 
 FIRST, SECOND = "first 'marker' #1", "second $marker"
 REFERENCE = "nesoi-secret(db)"

@@ -5,9 +5,9 @@
 
 import json
 
-from changes import CONFIG, SCHEMA, SHOP, ChangeTest
-from node_choice import Proxy
-from running import put_file
+from .changes import CONFIG, SCHEMA, SHOP, ChangeTest
+from .node_choice import Proxy
+from .running import put_file
 
 SPRING = """# The shop
 spring:

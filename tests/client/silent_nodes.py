@@ -10,10 +10,11 @@ import signal
 import threading
 import time
 
-from election import ElectionTest
-from node_choice import Proxy, naming
-from patience import eventually
-from processes import LIMIT, Client, Node
+from support.patience import eventually
+from support.processes import LIMIT, Client, Node
+
+from .election import ElectionTest
+from .node_choice import Proxy, naming
 
 HOST = "/srv/shop/web1"
 DEFAULT_TTL = 10

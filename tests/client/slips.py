@@ -6,10 +6,11 @@
 import json
 import subprocess
 
-from patience import eventually
-from processes import clean_environment
-from running import SHOP, RunTest, put_file
-from templates import add_host
+from support.patience import eventually
+from support.processes import clean_environment
+
+from .running import SHOP, RunTest, put_file
+from .templates import add_host
 
 CONFIG = f"{SHOP}/config"
 WRITES = (f"put {CONFIG}", f"rollout {SHOP} --allow-untested")

@@ -11,9 +11,10 @@ import signal
 import sqlite3
 from pathlib import Path
 
-from node_choice import CONFIG, SHOP, ChoiceTest, naming
-from patience import eventually
-from processes import LIMIT, Client, Node
+from support.patience import eventually
+from support.processes import LIMIT, Client, Node
+
+from .node_choice import CONFIG, SHOP, ChoiceTest, naming
 
 STALE = "Nesoi-Stale"
 

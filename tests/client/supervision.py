@@ -10,8 +10,8 @@ import sys
 import unittest
 from pathlib import Path
 
-from patience import eventually
-from processes import LIMIT, ClientTest, clean_environment, is_running
+from support.patience import eventually
+from support.processes import LIMIT, ClientTest, clean_environment, is_running
 
 
 def can_create_pid_namespace() -> bool:

@@ -5,10 +5,11 @@
 
 import json
 
-from fragile import PATIENT, FragileTest
-from patience import eventually
-from running import SHOP, await_end
-from templates import add_host
+from support.patience import eventually
+
+from .fragile import PATIENT, FragileTest
+from .running import SHOP, await_end
+from .templates import add_host
 
 TEMPLATE = '[{{app/shop}}{{#srv/web}}, "{{name}}"{{/srv/web}}]\n'
 RENDERED = f"--template in=shop.json {PATIENT} --on-change HUP"

@@ -7,9 +7,10 @@ import json
 import subprocess
 from pathlib import Path
 
-from node_choice import ChoiceTest, Versions, naming
-from patience import eventually
-from processes import LIMIT, MEMORY, Client, Node, clean_environment
+from support.patience import eventually
+from support.processes import LIMIT, MEMORY, Client, Node, clean_environment
+
+from .node_choice import ChoiceTest, Versions, naming
 
 SHOP = "/app/shop"
 NAMES = "[{{#srv/shop}}\"{{name}}\"{{^last}},{{/last}}{{/srv/shop}}]"

@@ -9,9 +9,10 @@ import subprocess
 import time
 from pathlib import Path
 
-from patience import eventually
-from processes import LIMIT
-from tokens import SHOP, JsonHandler, TokenTest
+from support.patience import eventually
+from support.processes import LIMIT
+
+from .tokens import SHOP, JsonHandler, TokenTest
 
 INSTANCE = ("--preset", "instance", "--app", "shop", "--srv", "shop/web1", "--elect")
 

@@ -10,9 +10,10 @@ import subprocess
 import threading
 from pathlib import Path
 
-from patience import eventually
-from processes import LIMIT, ClientTest, Node
-from screen import Screen
+from support.patience import eventually
+from support.processes import LIMIT, ClientTest, Node
+
+from .screen import Screen
 
 SHOP = "/app/shop"
 HOOK = {"endpoint": "http://127.0.0.1:9/"}

@@ -11,8 +11,9 @@ import signal
 import subprocess
 import threading
 
-from processes import LIMIT, ClientTest, clean_environment, free_port
-from screen import Screen
+from support.processes import LIMIT, ClientTest, clean_environment, free_port
+
+from .screen import Screen
 
 LINES = "application/x-ndjson"
 REPEAT = "Repeat the command"

@@ -8,9 +8,10 @@ import os
 import signal
 from pathlib import Path
 
-from patience import eventually
-from processes import LIMIT, MEMORY, is_running
-from running import SHOP, RunTest, await_end, needs, put_file
+from support.patience import eventually
+from support.processes import LIMIT, MEMORY, is_running
+
+from .running import SHOP, RunTest, await_end, needs, put_file
 
 HOST = "/srv/shop/web1"
 NGINX = "daemon off; pid nginx.pid; include events.conf; # {}\n"

@@ -8,8 +8,8 @@ import signal
 import subprocess
 from pathlib import Path
 
-from patience import eventually
-from processes import LIMIT, Client, ClientTest, clean_environment
+from support.patience import eventually
+from support.processes import LIMIT, Client, ClientTest, clean_environment
 
 SHOP = "/app/shop"
 CONFIG = "/app/shop/config"

@@ -10,10 +10,11 @@ import signal
 import time
 import unittest.mock
 
-from clocks import clock_ahead
-from patience import eventually
-from processes import LIMIT, Node, is_running
-from tokens import SHOP, TokenTest
+from support.clocks import clock_ahead
+from support.patience import eventually
+from support.processes import LIMIT, Node, is_running
+
+from .tokens import SHOP, TokenTest
 
 YEAR = 365 * 86400
 

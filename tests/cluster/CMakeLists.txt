@@ -70,8 +70,5 @@ foreach(scenario
     each_side_of_a_partition_tells_its_hooks_and_both_are_told_in_the_end
     a_hook_that_is_owed_something_is_told_after_all_nodes_were_down
 )
-    add_test(NAME cluster_${scenario}
-             COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run --nesoid $<TARGET_FILE:nesoid>
-                     --nesoi $<TARGET_FILE:nesoi> ${scenario})
-    set_tests_properties(cluster_${scenario} PROPERTIES LABELS cluster SKIP_RETURN_CODE 77 TIMEOUT 600)
+    nesoi_python_test(cluster_${scenario} . --only ${scenario})
 endforeach()

@@ -19,12 +19,12 @@ from dataclasses import dataclass
 from itertools import count, permutations
 from pathlib import Path
 
-from cluster import Cluster
-from node import Answer, Client, Node
-from partitions import SLOW_GOSSIP
-from patience import PATIENCE, eventually
-from scenario import Scenario
-from security import Recorder
+from support.namespaces.cluster import SLOW_GOSSIP, Cluster
+from support.namespaces.node import Answer, Client, Node
+from support.namespaces.scenario import Scenario
+from support.patience import PATIENCE, eventually
+
+from .security import Recorder
 
 DECIDED_BY = "Nesoi-Decided-By"
 LOSS = 10  # percent

@@ -10,12 +10,11 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from itertools import count
 
-from cluster import Cluster
-from node import Answer, Node
-from partitions import SLOW_GOSSIP
-from patience import eventually
-from scenario import Scenario
-from workload import application, fill, host
+from support.namespaces.cluster import SLOW_GOSSIP, Cluster
+from support.namespaces.node import Answer, Node
+from support.namespaces.scenario import Scenario
+from support.namespaces.workload import application, fill, host
+from support.patience import eventually
 
 COPIES = "Nesoi-Copies"
 OF_THREE = {"2": 2, "3": 3, "majority": 2}  # Number of disks by the value of the parameter

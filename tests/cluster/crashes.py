@@ -8,11 +8,12 @@ import sys
 import time
 from contextlib import ExitStack
 
-from cluster import Cluster
-from patience import eventually
-from proxy import Proxy
-from scenario import Scenario
-from workload import Refusal, Writer
+from support.namespaces.cluster import Cluster
+from support.namespaces.scenario import Scenario
+from support.namespaces.workload import Refusal, Writer
+from support.patience import eventually
+
+from .proxy import Proxy
 
 
 class Crashes(Scenario):

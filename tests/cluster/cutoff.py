@@ -9,12 +9,12 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from network import inside
-from node import LOOPBACK, PORT, Node
-from patience import PATIENCE, eventually
-from receiver import Receiver
-from scenario import Scenario
-from workload import application
+from support.namespaces.network import inside
+from support.namespaces.node import LOOPBACK, PORT, Node
+from support.namespaces.receiver import Receiver
+from support.namespaces.scenario import Scenario
+from support.namespaces.workload import application
+from support.patience import PATIENCE, eventually
 
 FAST_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "200"}  # milliseconds
 TTL = 4  # seconds; a stall of the machine must not look like a death

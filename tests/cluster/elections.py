@@ -6,18 +6,15 @@
 import json
 import subprocess
 import time
-from pathlib import Path
 
-from cluster import Cluster
-from network import Host
-from node import PORT, Node
-from patience import eventually
-from scenario import Scenario
+from support.namespaces.cluster import Cluster
+from support.namespaces.network import Host
+from support.namespaces.node import PORT, Node
+from support.namespaces.scenario import Scenario
+from support.patience import eventually
 
 
 class Elections(Scenario):
-    client: Path
-
     def test_one_of_the_two_masters_of_a_partition_stays(self):
         with self.cluster(3) as cluster:
             alone, *majority = cluster.nodes

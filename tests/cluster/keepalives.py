@@ -6,11 +6,10 @@
 import json
 import subprocess
 
-from cluster import Cluster
-from elections import Elections
-from node import PORT, Node
-from patience import eventually
-from scenario import Scenario
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import PORT, Node
+from support.namespaces.scenario import Scenario
+from support.patience import eventually
 
 FAST_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "200"}  # milliseconds
 TTL = 4  # seconds; a stall of the machine must not look like a death
@@ -90,7 +89,7 @@ class KeepAlives(Scenario):
 
     def _start_instance(self, cluster: Cluster, name: str) -> subprocess.Popen:
         urls = (argument for node in cluster.nodes for argument in ("--node", f"http://{node.host.address}:{PORT}"))
-        command = cluster.nodes[0].host.command("env", "no_proxy=*", str(Elections.client), "run", *urls, "--srv",
+        command = cluster.nodes[0].host.command("env", "no_proxy=*", str(self.client), "run", *urls, "--srv",
                                                 f"shop/{name}", "--ttl", str(TTL), "--", "sleep", "3600")
         process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
         self.addCleanup(process.wait)

@@ -8,12 +8,12 @@ import sqlite3
 import time
 from contextlib import closing
 
-from clocks import clock_ahead
-from cluster import Cluster
-from node import Node
-from patience import PATIENCE, eventually
-from scenario import Scenario
-from workload import application, fill
+from support.clocks import clock_ahead
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import Node
+from support.namespaces.scenario import Scenario
+from support.namespaces.workload import application, fill
+from support.patience import PATIENCE, eventually
 
 HOUR = 3600  # seconds
 OFFSET_TOLERANCE_MS = 1000

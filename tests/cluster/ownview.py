@@ -10,13 +10,14 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from datetime import datetime, timezone
 
-from clocks import clock_ahead
-from cutoff import CUT_OFF, FAST_GOSSIP, TTL, _alive
-from network import inside
-from node import LOOPBACK, PORT
-from patience import PATIENCE, eventually
-from rollouts import _report
-from scenario import Scenario
+from support.clocks import clock_ahead
+from support.namespaces.network import inside
+from support.namespaces.node import LOOPBACK, PORT
+from support.namespaces.scenario import Scenario
+from support.patience import PATIENCE, eventually
+
+from .cutoff import CUT_OFF, FAST_GOSSIP, TTL, _alive
+from .rollouts import _report
 
 YEAR = 365 * 24 * 3600
 EMERGENCY = {"Nesoi-Emergency": "true", "Nesoi-Reason": "outage"}

@@ -6,14 +6,13 @@
 import json
 from contextlib import ExitStack
 
-from cluster import Cluster
-from node import Node
-from patience import eventually
-from scenario import Scenario
-from workload import Writer, application, host
+from support.namespaces.cluster import SLOW_GOSSIP, Cluster
+from support.namespaces.node import Node
+from support.namespaces.scenario import Scenario
+from support.namespaces.workload import Writer, application, await_later_time, host
+from support.patience import eventually
 
 LOSS = 5  # percent
-SLOW_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "1500"}  # milliseconds: a stall of the machine must not look like a death
 
 
 class Partitions(Scenario):
@@ -108,15 +107,6 @@ class Partitions(Scenario):
         for side, nodes in (("left", left), ("right", right)):
             for index in range(len(nodes)):
                 self.assertEqual(names[f"{side}-{index}-39"]["config"]["count"], number)
-
-
-def await_later_time(node: Node, others: list[Node]) -> None:
-    """Waits until the node's writes win against those that the others have made. Nodes only estimate the time."""
-    def time_of(one: Node) -> str:
-        return json.loads(one.put("/app/clock", application("clock", 0)))["updated_at"]
-
-    latest = max(map(time_of, others))
-    eventually(f"the time of {node} is after {latest}", lambda: time_of(node) > latest)
 
 
 def _write_own(node: Node, prefix: str, number: int) -> None:

@@ -9,11 +9,11 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from itertools import count
 
-from cluster import Cluster
-from conditions import DECIDED_BY
-from node import Node
-from partitions import SLOW_GOSSIP
-from scenario import Scenario
+from support.namespaces.cluster import SLOW_GOSSIP, Cluster
+from support.namespaces.node import Node
+from support.namespaces.scenario import Scenario
+
+from .conditions import DECIDED_BY
 
 CLIENTS_PER_NODE = 4
 

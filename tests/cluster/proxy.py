@@ -7,9 +7,9 @@ import shutil
 import subprocess
 import unittest
 
-from cluster import Cluster
-from node import PORT, Answer, ask_from
-from patience import eventually
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import PORT, Answer, ask_from
+from support.patience import eventually
 
 ADDRESS = "10.66.0.200"
 CONFIGURATION = """

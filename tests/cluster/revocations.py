@@ -3,7 +3,6 @@
 
 """Tokens that are deleted on one node and changed on another one."""
 
-import hashlib
 import json
 import socket
 import sqlite3
@@ -11,51 +10,16 @@ import struct
 import subprocess
 import tempfile
 import zlib
-from collections.abc import Iterable
 from contextlib import closing
 from pathlib import Path
 
-from network import inside
-from node import LOOPBACK, PORT, Node, ask_from
-from partitions import await_later_time
-from patience import PATIENCE, eventually
-from scenario import Scenario
-
-
-def put_token(node: Node, name: str) -> str | None:
-    """Returns the secret, if the node has issued one."""
-    return json.loads(node.put(f"/tokens/{name}", {"name": name, "allow": {"/": "read"}})).get("token")
-
-
-def rotate(node: Node, name: str, overlap: int = 3600) -> str:
-    """Returns the new secret."""
-    answer = node.ask("POST", f"/tokens/{name}/rotate", {"overlap": overlap})
-    assert answer.status == 200, answer.body
-    return json.loads(answer.body)["token"]
-
-
-def accepts(node: Node, secret: str) -> bool:
-    status = ask_from(node.host, LOOPBACK, "GET", "/app", token=secret).status
-    assert status in (200, 401), f"{node} responds with {status}."
-    return status == 200
-
-
-def await_valid(nodes: Iterable[Node], secret: str) -> None:
-    eventually("all nodes accept the secret", lambda: all(accepts(node, secret) for node in nodes))
-
-
-def await_revoked(nodes: Iterable[Node], name: str) -> None:
-    eventually(f"all nodes show that {name} is revoked",
-               lambda: all(json.loads(node.get("/tokens")).get(name, {}).get("revoked") for node in nodes))
-
-
-def await_equal_tokens(nodes: Iterable[Node]) -> None:
-    eventually("all nodes have the same tokens",
-               lambda: len({node.ask("GET", "/tokens").fields["ETag"] for node in nodes}) == 1)
-
-
-def revocation_path(secret: str) -> str:
-    return "/tokens/_revoked." + hashlib.sha256(secret.encode()).hexdigest()
+from support.namespaces.network import inside
+from support.namespaces.node import LOOPBACK, PORT, Node
+from support.namespaces.scenario import Scenario
+from support.namespaces.tokens import (accepts, await_equal_tokens, await_revoked, await_valid, put_token,
+                                       revocation_path, rotate)
+from support.namespaces.workload import await_later_time
+from support.patience import PATIENCE, eventually
 
 
 def _drop_fields(node: Node) -> None:

@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Rollouts during a partition. tests/rollouts has the other cases."""
+"""Rollouts during a partition. tests/api and tests/endtoend have the other cases."""
 
 import json
 
-from node import Node
-from patience import PATIENCE, eventually
-from scenario import Scenario
+from support.namespaces.node import Node
+from support.namespaces.scenario import Scenario
+from support.patience import PATIENCE, eventually
 
 FAST_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "200"}  # milliseconds
 ABORTED, WRITTEN = APPLICATIONS = "/app/aborted", "/app/written"  # What happens to them on the side without a majority.

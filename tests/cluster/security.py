@@ -15,12 +15,12 @@ from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from cluster import Cluster
-from network import inside
-from node import PORT
-from patience import PATIENCE, eventually
-from scenario import Scenario
-from workload import Writer, application
+from support.namespaces.cluster import Cluster
+from support.namespaces.network import inside
+from support.namespaces.node import PORT
+from support.namespaces.scenario import Scenario
+from support.namespaces.workload import Writer, application
+from support.patience import PATIENCE, eventually
 
 SECRET = "Hildegard"
 ALL_PROTOCOLS = 3  # ETH_P_ALL

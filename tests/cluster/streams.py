@@ -7,11 +7,11 @@ import re
 import socket
 import time
 
-from network import inside
-from node import PORT, Node
-from patience import PATIENCE, eventually
-from scenario import Scenario
-from workload import application
+from support.namespaces.network import inside
+from support.namespaces.node import PORT, Node
+from support.namespaces.scenario import Scenario
+from support.namespaces.workload import application
+from support.patience import PATIENCE, eventually
 
 SILENCE = 5  # seconds that a client may take nothing for
 

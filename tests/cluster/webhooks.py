@@ -9,12 +9,12 @@ import sqlite3
 import time
 from contextlib import closing
 
-from cluster import Cluster
-from node import Node
-from patience import PATIENCE, eventually
-from receiver import Receiver
-from scenario import Scenario
-from workload import application
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import Node
+from support.namespaces.receiver import Receiver
+from support.namespaces.scenario import Scenario
+from support.namespaces.workload import application
+from support.patience import PATIENCE, eventually
 
 QUICK_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "100"}  # milliseconds: leaders are replaced five times as fast as usual
 SETTLING_ROUNDS = 5  # of gossip: longer than Notifier::settlingMs, whose end no event shows

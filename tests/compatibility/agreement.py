@@ -7,11 +7,12 @@ import itertools
 import json
 import time
 
-from node import Answer, Node
-from partitions import SLOW_GOSSIP
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release
-from workload import application
+from support.namespaces.cluster import SLOW_GOSSIP
+from support.namespaces.node import Answer, Node
+from support.namespaces.workload import application
+from support.patience import eventually
+
+from .releases import Build, ReleaseTest, for_each_release
 
 
 def _create(node: Node, name: str, query: str = "", fields: dict[str, str] | None = None) -> Answer:

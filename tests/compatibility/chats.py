@@ -5,9 +5,10 @@
 
 import json
 
-from patience import eventually
-from receiver import Receiver
-from releases import Build, ReleaseTest, for_each_release, get_json
+from support.namespaces.receiver import Receiver
+from support.patience import eventually
+
+from .releases import Build, ReleaseTest, for_each_release, get_json
 
 HOOK = "/app/shop/web-hooks/team"
 HIDDEN = "hooks/Zq7hidden"

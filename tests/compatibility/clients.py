@@ -6,11 +6,12 @@
 import json
 import re
 
-from contents import SCHEMA, SECRETS, Contents, start_rollout, without
-from node import PORT, Node
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json, run
-from workload import application
+from support.namespaces.node import PORT, Node
+from support.namespaces.workload import application
+from support.patience import eventually
+
+from .contents import SCHEMA, SECRETS, Contents, start_rollout, without
+from .releases import Build, ReleaseTest, for_each_release, get_json, run
 
 
 class Clients(ReleaseTest):

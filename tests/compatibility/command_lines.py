@@ -7,10 +7,11 @@ import json
 import re
 import shlex
 
-from contents import instance
-from node import LOOPBACK, PORT, Node
-from releases import Build, ReleaseTest, for_each_release, run
-from workload import application, host
+from support.namespaces.node import LOOPBACK, PORT, Node
+from support.namespaces.workload import application, host
+
+from .contents import instance
+from .releases import Build, ReleaseTest, for_each_release, run
 
 RUN = "run --app shop={folder}/run.json --srv run/one --endpoint http=http://:80/"
 WRITE = "--reason why --copies 1"

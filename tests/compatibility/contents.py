@@ -6,12 +6,13 @@
 import json
 from dataclasses import dataclass
 
-from cluster import Cluster
-from node import LOOPBACK, Node, ask_from
-from patience import eventually
-from receiver import Receiver
-from releases import ReleaseTest, get_json, read_level
-from workload import application, host
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import LOOPBACK, Node, ask_from
+from support.namespaces.receiver import Receiver
+from support.namespaces.workload import application, host
+from support.patience import eventually
+
+from .releases import ReleaseTest, get_json, read_level
 
 SECRETS = {"/app/shop/web-hooks/signed": "the secret of the shop", "/srv/web/web-hooks/signed": "another long secret"}
 FILES = {"/app/yaml/config?format=yaml": "port: 8080 # behind the proxy\r\ncity: Zürich\r\n".encode(),

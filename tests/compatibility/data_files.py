@@ -10,11 +10,12 @@ import time
 from contextlib import closing
 from pathlib import Path
 
-from contents import Contents, list_paths, without
-from node import Node
-from patience import PATIENCE, eventually
-from releases import Build, ReleaseTest, for_each_release, get_json, read_format
-from workload import application
+from support.namespaces.node import Node
+from support.namespaces.workload import application
+from support.patience import PATIENCE, eventually
+
+from .contents import Contents, list_paths, without
+from .releases import Build, ReleaseTest, for_each_release, get_json, read_format
 
 KILL_DELAYS = (0, 0.002, 0.005, 0.01, 0.02, 0.05)  # seconds after the first file of the migration has appeared
 

@@ -8,12 +8,13 @@ import shutil
 from datetime import UTC, datetime
 from pathlib import Path
 
-from cluster import Cluster
-from contents import Contents, Moment, list_paths, read_history, read_version
-from data_files import remove_files
-from node import Node
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import Node
+from support.patience import eventually
+
+from .contents import Contents, Moment, list_paths, read_history, read_version
+from .data_files import remove_files
+from .releases import Build, ReleaseTest, for_each_release, get_json
 
 
 class Drill(ReleaseTest):

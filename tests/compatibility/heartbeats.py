@@ -3,9 +3,10 @@
 
 """Keep-alives beside releases that know only heartbeats by PUT."""
 
-from node import Node
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json
+from support.namespaces.node import Node
+from support.patience import eventually
+
+from .releases import Build, ReleaseTest, for_each_release, get_json
 
 HOST = "/srv/shop/web"
 INSTANCE = ("run", "--srv", "shop/web", "--ttl", "3", "--", "sleep", "infinity")

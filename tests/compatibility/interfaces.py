@@ -11,12 +11,13 @@ from contextlib import closing
 from functools import partial
 from pathlib import Path
 
-from contents import CHAT, SCHEMA, SLOW_ROLLOUT, Contents, await_rollout, instance, report
-from network import inside
-from node import LOOPBACK, PORT, Answer, Node
-from patience import PATIENCE, eventually
-from releases import Build, ReleaseTest, for_each_release, get_json, run
-from workload import application, host
+from support.namespaces.network import inside
+from support.namespaces.node import LOOPBACK, PORT, Answer, Node
+from support.namespaces.workload import application, host
+from support.patience import PATIENCE, eventually
+
+from .contents import CHAT, SCHEMA, SLOW_ROLLOUT, Contents, await_rollout, instance, report
+from .releases import Build, ReleaseTest, for_each_release, get_json, run
 
 LEAVE = "/cluster/leave"
 SEEN_ONLY_BY_CHANCE = {"status", "version"}  # labels of metrics whose values are not compared

@@ -5,10 +5,11 @@
 
 import json
 
-from contents import SLOW_ROLLOUT, await_rollout, report
-from node import LOOPBACK, ask_from
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json, run
+from support.namespaces.node import LOOPBACK, ask_from
+from support.patience import eventually
+
+from .contents import SLOW_ROLLOUT, await_rollout, report
+from .releases import Build, ReleaseTest, for_each_release, get_json, run
 
 REFERENCE = b'"nesoi-secret(db)"'
 

@@ -3,8 +3,9 @@
 
 """The status beside a node that has none."""
 
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json
+from support.patience import eventually
+
+from .releases import Build, ReleaseTest, for_each_release, get_json
 
 
 class MixedStatus(ReleaseTest):

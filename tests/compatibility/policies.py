@@ -5,11 +5,12 @@
 
 import json
 
-from contents import SLOW_ROLLOUT, instance
-from data_files import go_back
-from node import Node
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json, run
+from support.namespaces.node import Node
+from support.patience import eventually
+
+from .contents import SLOW_ROLLOUT, instance
+from .data_files import go_back
+from .releases import Build, ReleaseTest, for_each_release, get_json, run
 
 POLICY = "/policies/prod"
 ROLLOUT = "/app/shop/rollout"

@@ -15,10 +15,10 @@ from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
-from cluster import Cluster
-from node import Node
-from patience import PATIENCE, eventually
-from receiver import Receiver
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import Node
+from support.namespaces.receiver import Receiver
+from support.patience import PATIENCE, eventually
 
 OLDEST_SPOKEN_WIRE_FORMAT = 2
 QUIET_ROUNDS = 25  # of gossip: longer than the two seconds between the comparisons of a node
@@ -107,7 +107,8 @@ class ReleaseTest(unittest.TestCase):
         return tests
 
     def __str__(self) -> str:
-        return f"{self.id()} ({self._release})" if self._release else self.id()
+        name = self.id().removeprefix("compatibility.")
+        return f"{name} ({self._release})" if self._release else name
 
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="nesoi-compatibility-")))

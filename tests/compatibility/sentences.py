@@ -11,11 +11,12 @@ import secrets
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from contents import SCHEMA, await_rollout, report, start_rollout
-from node import Node
-from patience import eventually
-from releases import ReleaseTest, get_json
-from workload import application, host
+from support.namespaces.node import Node
+from support.namespaces.workload import application, host
+from support.patience import eventually
+
+from .contents import SCHEMA, await_rollout, report, start_rollout
+from .releases import ReleaseTest, get_json
 
 
 @dataclass(frozen=True)

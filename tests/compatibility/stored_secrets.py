@@ -8,10 +8,11 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from data_files import go_back
-from node import Node
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json, run
+from support.namespaces.node import Node
+from support.patience import eventually
+
+from .data_files import go_back
+from .releases import Build, ReleaseTest, for_each_release, get_json, run
 
 
 def is_on_disk(node: Node, text: bytes) -> bool:

@@ -8,13 +8,15 @@ import sqlite3
 import time
 from contextlib import closing
 
-from cluster import Cluster
-from jwts import Key
-from node import Node
-from partitions import await_later_time
-from patience import PATIENCE, eventually
-from releases import Build, ReleaseTest, for_each_release
-from revocations import accepts, await_equal_tokens, await_revoked, await_valid, put_token, revocation_path, rotate
+from support.jwts import Key
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import Node
+from support.namespaces.tokens import (accepts, await_equal_tokens, await_revoked, await_valid, put_token,
+                                       revocation_path, rotate)
+from support.namespaces.workload import await_later_time
+from support.patience import PATIENCE, eventually
+
+from .releases import Build, ReleaseTest, for_each_release
 
 ISSUER = "https://127.0.0.1:1"  # No node asks it, because the tokens have its key.
 

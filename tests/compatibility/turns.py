@@ -6,11 +6,12 @@
 import json
 from contextlib import ExitStack
 
-from contents import SLOW_ROLLOUT, await_rollout, instance, start_rollout
-from data_files import go_back
-from node import Node
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json, run
+from support.namespaces.node import Node
+from support.patience import eventually
+
+from .contents import SLOW_ROLLOUT, await_rollout, instance, start_rollout
+from .data_files import go_back
+from .releases import Build, ReleaseTest, for_each_release, get_json, run
 
 ROLLOUT = "/app/shop/rollout"
 TURNS = f"{ROLLOUT}/turns"

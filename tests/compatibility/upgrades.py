@@ -8,13 +8,14 @@ import random
 from contextlib import ExitStack
 from pathlib import Path
 
-from cluster import Cluster
-from contents import SECRETS, Contents, Moment, await_rollout, start_rollout
-from data_files import go_back
-from node import PORT, Node
-from patience import eventually
-from releases import Build, ReleaseTest, for_each_release, get_json
-from workload import Writer, application
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import PORT, Node
+from support.namespaces.workload import Writer, application
+from support.patience import eventually
+
+from .contents import SECRETS, Contents, Moment, await_rollout, start_rollout
+from .data_files import go_back
+from .releases import Build, ReleaseTest, for_each_release, get_json
 
 HOOK = "/app/shop/web-hooks/signed"
 

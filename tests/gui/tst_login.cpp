@@ -32,7 +32,7 @@ private Q_SLOTS:
 namespace
 {
 
-const QString script = QStringLiteral(NESOI_RELEASE_FILES "/../../client/provider.py");
+const QString script = QStringLiteral(NESOI_RELEASE_FILES "/../../support/programs/provider.py");
 const QString alice = u"ops/alice@example.org"_s;
 
 /// A node that trusts the group "ops" of a provider, whose ID tokens last eight seconds.

@@ -7,10 +7,12 @@ import re
 import unittest
 from pathlib import Path
 
+from support.markdown import parse_anchors, parse_links, read_prose
+
 ROOT = Path(__file__).resolve().parents[2]
 README = ROOT / "README.md"
 INDEX = ROOT / "docs/README.md"
-PAGES = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("bench/*.md")])
+PAGES = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("bench/*.md"), ROOT / "tests/README.md"])
 READERS_OF_OLD_RELEASES = [ROOT / "tests/compatibility/interfaces.py"]  # They name pages by the paths of that release.
 
 
@@ -19,22 +21,6 @@ def list_project_files() -> list[Path]:
     folders = [path for path in ROOT.iterdir() if path.is_dir() and not path.name.startswith((".", "build"))]
     paths = [*ROOT.iterdir(), *ROOT.glob(".ci/*"), *(path for folder in folders for path in folder.rglob("*"))]
     return [path for path in paths if path.is_file() and path not in PAGES and path.suffix != ".pyc"]
-
-
-def read_prose(page: Path) -> str:
-    """Returns the text without blocks of code."""
-    return re.sub(r"^ *```.*?^ *```", "", page.read_text("utf-8"), flags=re.MULTILINE | re.DOTALL)
-
-
-def parse_links(page: Path) -> list[tuple[Path, str]]:
-    """Returns the file and the anchor of each relative link and picture."""
-    links = re.findall(r"\]\((?!\w+:)([^)#]*)#?([^)]*)\)", re.sub(r"`[^`]*`", "", read_prose(page)))
-    return [((page.parent / file).resolve() if file else page, anchor) for file, anchor in links]
-
-
-def parse_anchors(page: Path) -> list[str]:
-    headings = re.findall(r"^#+ (.*)", read_prose(page), re.MULTILINE)
-    return [re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings]
 
 
 class Pages(unittest.TestCase):

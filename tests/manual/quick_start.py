@@ -6,9 +6,10 @@
 import re
 import subprocess
 
-from pages import README, ROOT
-from patience import eventually
-from processes import LIMIT, Client, ClientTest, clean_environment
+from support.patience import eventually
+from support.processes import LIMIT, Client, ClientTest, clean_environment
+
+from .pages import README, ROOT
 
 
 def parse_steps() -> list[tuple[str, str]]:

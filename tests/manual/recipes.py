@@ -6,7 +6,7 @@
 import ast
 import unittest
 
-from common import ROOT, Block, find_block, parse_blocks
+from support.recipes import ROOT, Block, find_block, parse_blocks
 
 NO_RECIPES = ("console", "json", "http", "text")  # The languages of sessions, data and output.
 FOLLOWED_PAGES = ("operating/production.md",)  # tests/production uses each of their blocks.
@@ -15,7 +15,7 @@ FOLLOWED_PAGES = ("operating/production.md",)  # tests/production uses each of t
 def find_tested_blocks() -> set[Block]:
     """Returns the blocks that the calls of recipe() name with literals."""
     blocks = set()
-    for file in ROOT.glob("tests/recipes/*.py"):
+    for file in ROOT.glob("tests/**/*.py"):
         for call in ast.walk(ast.parse(file.read_text("utf-8"))):
             if isinstance(call, ast.Call) and ast.unparse(call.func) == "recipe":
                 arguments = call.args[:3] + [one.value for one in call.keywords if one.arg == "containing"]

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
@@ -10,22 +9,18 @@ file."""
 
 import json
 import re
-import sys
 import unittest
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-TESTS = Path(__file__).resolve().parent.parent
-sys.dont_write_bytecode = True
-sys.path += [str(TESTS / name) for name in ("client", "cluster", "manual", "recipes")]
+from support.markdown import parse_links
+from support.patience import eventually
+from support.situations import parse_session, to_pattern
 
-from machines import Machine, boot  # noqa: E402
-from pages import parse_links  # noqa: E402
-from patience import eventually  # noqa: E402
-from situations import parse_session, to_pattern  # noqa: E402
+from .machines import Machine, boot
 
-PAGE = TESTS.parent / "docs/operating/production.md"
+PAGE = Path(__file__).resolve().parents[2] / "docs/operating/production.md"
 EACH = "on each machine"
 
 
@@ -111,6 +106,3 @@ class Checklist(unittest.TestCase):
                 self.assertTrue((folder / f"{name}.md").is_file(), f"{package} lacks {name}.md.")
             links = {file for page in folder.rglob("*.md") for file, _ in parse_links(page.resolve())}
             self.assertEqual({file for file in links if not file.exists()}, set())
-
-
-unittest.main()

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-from patience import PATIENCE, eventually
+from support.patience import PATIENCE, eventually
 
 CGROUPS = Path("/sys/fs/cgroup")
 NEW_NAMESPACES = 0x00020000 | 0x02000000 | 0x40000000  # CLONE_NEWNS, CLONE_NEWCGROUP, CLONE_NEWNET

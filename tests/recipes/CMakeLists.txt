@@ -6,7 +6,5 @@ file(GLOB files CONFIGURE_DEPENDS test_*.py)
 foreach(file ${files})
     cmake_path(GET file STEM module)
     string(REGEX REPLACE ^test_ recipes_ name ${module})
-    add_test(NAME ${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run
-        --nesoid $<TARGET_FILE:nesoid> --nesoi $<TARGET_FILE:nesoi> ${module})
-    set_tests_properties(${name} PROPERTIES TIMEOUT 600)
+    nesoi_python_test(${name} ${file})
 endforeach()

@@ -11,7 +11,7 @@ import threading
 import time
 from collections.abc import Callable
 
-from common import LOOPBACK
+from support.recipes import LOOPBACK
 
 HIDDEN = "Zq7hidden"
 

@@ -9,9 +9,9 @@ import socket
 import subprocess
 from dataclasses import dataclass
 
-from common import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, listens, program, recipe
-from patience import eventually
-from processes import LIMIT, Node, free_port
+from support.patience import eventually
+from support.processes import LIMIT, Node, free_port
+from support.recipes import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, listens, program, recipe
 
 NGINX = """
 daemon off;

@@ -23,10 +23,10 @@ import unittest
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-import network
-from common import ROOT, RecipeTest, program
-from patience import PATIENCE, eventually
-from processes import clean_environment
+from support.namespaces import network
+from support.patience import PATIENCE, eventually
+from support.processes import clean_environment
+from support.recipes import ROOT, RecipeTest, program
 
 Objects = Mapping[tuple[str, str], dict]  # Objects of Kubernetes, by kind and name
 

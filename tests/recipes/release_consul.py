@@ -9,11 +9,12 @@ import json
 import subprocess
 from pathlib import Path
 
-import test_consul
-from common import HOST_COUNTS, LOOPBACK, fetch, program, recipe
-from discovery import address_of
-from patience import eventually
-from processes import LIMIT, Node, clean_environment, free_port
+from support.patience import eventually
+from support.processes import LIMIT, Node, clean_environment, free_port
+from support.recipes import HOST_COUNTS, LOOPBACK, fetch, program, recipe
+
+from . import test_consul
+from .discovery import address_of
 
 
 class PortHandler(http.server.BaseHTTPRequestHandler):

@@ -8,9 +8,9 @@ import json
 import os
 import subprocess
 
-from common import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, program, recipe
-from patience import eventually
-from processes import LIMIT, clean_environment, free_port
+from support.patience import eventually
+from support.processes import LIMIT, clean_environment, free_port
+from support.recipes import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, program, recipe
 
 
 class ConsulImport(RecipeTest):

@@ -3,7 +3,7 @@
 
 """The recipe for HAProxy in docs/guides/discovery.md, while all nodes are down. A fault would show only after 30 s."""
 
-from discovery import DiscoveryTest, hosts_at
+from .discovery import DiscoveryTest, hosts_at
 
 
 class HAProxy(DiscoveryTest):

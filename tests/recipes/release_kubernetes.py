@@ -12,10 +12,11 @@ import os
 import subprocess
 import time
 
-from common import HOST_COUNTS, ROOT, program, recipe
-from kubelet import Pod, PodTest, by_kind_and_name
-from patience import PATIENCE, eventually
-from processes import clean_environment
+from support.patience import PATIENCE, eventually
+from support.processes import clean_environment
+from support.recipes import HOST_COUNTS, ROOT, program, recipe
+
+from .kubelet import Pod, PodTest, by_kind_and_name
 
 UPGRADE = recipe("operating/kubernetes.md", "Upgrade", "kubectl")
 SET_CERTIFICATE = recipe("operating/kubernetes.md", "HTTPS", "kubectl")

@@ -10,10 +10,10 @@ import subprocess
 import urllib.parse
 from typing import NamedTuple
 
-from common import LOOPBACK, ROOT, fetch, program, recipe
-from patience import eventually
-from processes import LIMIT, Node, free_port
-from situations import SituationTest, addresses
+from support.patience import eventually
+from support.processes import LIMIT, Node, free_port
+from support.recipes import LOOPBACK, ROOT, fetch, program, recipe
+from support.situations import SituationTest, addresses
 
 RULES = ROOT / "packaging/prometheus/nesoi.rules.yml"
 MINUTES = 70  # Of each series, and longer than each rule waits.

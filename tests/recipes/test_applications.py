@@ -7,10 +7,10 @@ import json
 import shlex
 import signal
 
-from common import HOST_COUNTS, LOOPBACK, fetch, recipe
-from patience import eventually
-from processes import LIMIT, free_port
-from situations import NGINX, SituationTest, local_addresses, parse_session
+from support.patience import eventually
+from support.processes import LIMIT, free_port
+from support.recipes import HOST_COUNTS, LOOPBACK, fetch, recipe
+from support.situations import NGINX, SituationTest, local_addresses, parse_session
 
 
 class Applications(SituationTest):

@@ -7,10 +7,11 @@ import json
 import re
 import subprocess
 
-from chatserver import HIDDEN, SERVICES, ChatServer
-from common import RecipeTest, recipe
-from patience import eventually
-from processes import Node, clean_environment, free_port
+from support.patience import eventually
+from support.processes import Node, clean_environment, free_port
+from support.recipes import RecipeTest, recipe
+
+from .chatserver import HIDDEN, SERVICES, ChatServer
 
 SHOP = "/app/shop"
 HOOK = "/app/shop/web-hooks/slack"

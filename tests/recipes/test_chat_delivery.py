@@ -10,10 +10,11 @@ import subprocess
 import threading
 import time
 
-from chatserver import HIDDEN, ChatServer
-from common import LOOPBACK, RecipeTest
-from patience import eventually
-from processes import free_port, is_running
+from support.patience import eventually
+from support.processes import free_port, is_running
+from support.recipes import LOOPBACK, RecipeTest
+
+from .chatserver import HIDDEN, ChatServer
 
 
 class ChatDelivery(RecipeTest):

@@ -5,10 +5,10 @@
 
 import json
 
-from common import recipe
-from patience import eventually
-from processes import LIMIT, free_port
-from situations import SituationTest, addresses, local_addresses, parse_session
+from support.patience import eventually
+from support.processes import LIMIT, free_port
+from support.recipes import recipe
+from support.situations import SituationTest, addresses, local_addresses, parse_session
 
 
 class Commands(SituationTest):

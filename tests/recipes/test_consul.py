@@ -11,9 +11,9 @@ import re
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
-from common import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, program, recipe
-from patience import eventually
-from processes import LIMIT, Node, clean_environment, free_port
+from support.patience import eventually
+from support.processes import LIMIT, Node, clean_environment, free_port
+from support.recipes import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, program, recipe
 
 DEBIAN_PYTHON = "/usr/bin/python3"  # It has the module consul.
 

@@ -8,10 +8,10 @@ import sqlite3
 from contextlib import closing
 from datetime import UTC, datetime
 
-from common import HOST_COUNTS, LOOPBACK, recipe
-from patience import eventually
-from processes import Node, free_port
-from situations import SituationTest, local_addresses
+from support.patience import eventually
+from support.processes import Node, free_port
+from support.recipes import HOST_COUNTS, LOOPBACK, recipe
+from support.situations import SituationTest, local_addresses
 
 
 def without_times(node: Node) -> dict:

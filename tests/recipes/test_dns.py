@@ -10,10 +10,11 @@ import struct
 import subprocess
 import unittest
 
-from common import HOST_COUNTS, LOOPBACK, listens, program, recipe
-from discovery import DiscoveryTest, address_of, dig, has_ipv6, hosts_at
-from patience import eventually
-from processes import LIMIT, clean_environment, free_port
+from support.patience import eventually
+from support.processes import LIMIT, clean_environment, free_port
+from support.recipes import HOST_COUNTS, LOOPBACK, listens, program, recipe
+
+from .discovery import DiscoveryTest, address_of, dig, has_ipv6, hosts_at
 
 # Unbound has its own root zone, and can send only from loopback. So it asks no other server than the nodes.
 UNBOUND = """

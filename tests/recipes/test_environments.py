@@ -3,10 +3,10 @@
 
 """Runs the environments of apply.md from a git repository, with real instances."""
 
-from common import recipe
-from patience import eventually
-from processes import LIMIT
-from situations import SituationTest, parse_session
+from support.patience import eventually
+from support.processes import LIMIT
+from support.recipes import recipe
+from support.situations import SituationTest, parse_session
 
 FILES = {"base/mailer.env": "# Outgoing mail\nexport SMTP_HOST=localhost\nSMTP_PORT=25\nDRY_RUN=true\n",
          "production/mailer.env": "SMTP_HOST=mail1\nDRY_RUN\n", "staging/shop.yaml": "server:\n  port: 9090\n"}

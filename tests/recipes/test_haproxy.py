@@ -3,8 +3,9 @@
 
 """The recipe for HAProxy in docs/guides/discovery.md."""
 
-from common import HOST_COUNTS
-from discovery import DiscoveryTest, hosts_at
+from support.recipes import HOST_COUNTS
+
+from .discovery import DiscoveryTest, hosts_at
 
 
 class HAProxy(DiscoveryTest):

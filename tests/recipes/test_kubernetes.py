@@ -11,10 +11,11 @@ import os
 import subprocess
 from pathlib import Path
 
-from common import HOST_COUNTS, ROOT
-from kubelet import Pod, PodTest, by_kind_and_name, service_links
-from patience import eventually
-from processes import clean_environment
+from support.patience import eventually
+from support.processes import clean_environment
+from support.recipes import HOST_COUNTS, ROOT
+
+from .kubelet import Pod, PodTest, by_kind_and_name, service_links
 
 
 def read_manifests() -> dict:

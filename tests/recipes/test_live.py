@@ -8,10 +8,10 @@ import json
 import signal
 import subprocess
 
-from common import example, program, recipe
-from patience import eventually
-from processes import LIMIT, Node
-from situations import SituationTest, local_addresses
+from support.patience import eventually
+from support.processes import LIMIT, Node
+from support.recipes import example, program, recipe
+from support.situations import SituationTest, local_addresses
 
 # What a browser and the page would provide. Debian's EventSource for Node.js takes the place of the browser's.
 PAGE = """

@@ -7,9 +7,9 @@ import json
 import re
 import subprocess
 
-from common import HOST_COUNTS, fetch, recipe
-from patience import eventually
-from situations import SituationTest, parse_session
+from support.patience import eventually
+from support.recipes import HOST_COUNTS, fetch, recipe
+from support.situations import SituationTest, parse_session
 
 HEADING = "Take a host out of service"
 WEB1 = "/srv/shop/web1"

@@ -13,9 +13,9 @@ import subprocess
 import threading
 from collections.abc import Callable, Iterator
 
-from common import LOOPBACK, RecipeTest
-from patience import eventually
-from processes import LIMIT, Node, clean_environment, free_port
+from support.patience import eventually
+from support.processes import LIMIT, Node, clean_environment, free_port
+from support.recipes import LOOPBACK, RecipeTest
 
 PROBES = ("/livez", "/readyz", "/metrics")
 CROWD = "127.0.0.2"  # The address of ordinary clients.

@@ -8,10 +8,11 @@ import re
 import subprocess
 import urllib.parse
 
-from common import LOOPBACK, fetch, program, recipe
-from discovery import DiscoveryTest, address_of, has_ipv6, hosts_at
-from patience import eventually
-from processes import free_port
+from support.patience import eventually
+from support.processes import free_port
+from support.recipes import LOOPBACK, fetch, program, recipe
+
+from .discovery import DiscoveryTest, address_of, has_ipv6, hosts_at
 
 # Prometheus must request these as they are. The first ones need only its usual labels.
 PLAIN = ["/", "/stats", "/v1/sys/metrics?format=prometheus", "/a%20b", "/100%25", "/%C3%A4", "//a/../b/", "/a:b;c=d",

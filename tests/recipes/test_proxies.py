@@ -9,10 +9,10 @@ import http.client
 import json
 import ssl
 
-from common import LOOPBACK, listens, program, recipe
-from patience import eventually
-from processes import LIMIT, Node, free_port
-from situations import NGINX, SituationTest, addresses
+from support.patience import eventually
+from support.processes import LIMIT, Node, free_port
+from support.recipes import LOOPBACK, listens, program, recipe
+from support.situations import NGINX, SituationTest, addresses
 
 
 class ProxyTests:

@@ -6,10 +6,10 @@
 import json
 import re
 
-from common import LOOPBACK, fetch, recipe
-from patience import eventually
-from processes import free_port
-from situations import SituationTest, addresses, parse_session
+from support.patience import eventually
+from support.processes import free_port
+from support.recipes import LOOPBACK, fetch, recipe
+from support.situations import SituationTest, addresses, parse_session
 
 
 def read_cluster(port: int) -> dict:

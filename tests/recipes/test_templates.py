@@ -8,9 +8,9 @@ import os
 import re
 import socket
 
-from common import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, program, recipe
-from patience import eventually
-from processes import LIMIT, free_port
+from support.patience import eventually
+from support.processes import LIMIT, free_port
+from support.recipes import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, program, recipe
 
 NO_SERVER = ["127.0.0.1:1 down"]
 

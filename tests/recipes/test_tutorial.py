@@ -6,9 +6,9 @@
 import re
 import shutil
 
-from common import ROOT, parse_blocks
-from processes import LIMIT, free_port
-from situations import SituationTest, parse_session, to_pattern
+from support.processes import LIMIT, free_port
+from support.recipes import ROOT, parse_blocks
+from support.situations import SituationTest, parse_session, to_pattern
 
 # Where the reader waits, the test waits for the condition.
 AWAIT_NODE = "until nesoi members &>/dev/null; do ((SECONDS < 60)); sleep 0.1; done"

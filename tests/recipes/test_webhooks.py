@@ -8,9 +8,9 @@ import shlex
 import subprocess
 import sys
 
-from common import HOST_COUNTS, RecipeTest, listens, recipe
-from patience import eventually
-from processes import clean_environment, free_port
+from support.patience import eventually
+from support.processes import clean_environment, free_port
+from support.recipes import HOST_COUNTS, RecipeTest, listens, recipe
 
 HOOK = "/srv/shop/web-hooks/mine"
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""What the tests of this folder share."""
+"""A node with tokens, and an application for a policy to protect."""
 
 import contextlib
 import json
@@ -9,11 +9,10 @@ import sqlite3
 import subprocess
 import time
 
-from common import ROLLOUT, Answer
-from jwts import Key
-from patience import eventually
-from processes import LIMIT, Node, clean_environment
-from routes import NEW, SLOW, RoutesTest
+from .jwts import Key
+from .patience import eventually
+from .processes import LIMIT, Node, clean_environment
+from .rollouts import NEW, ROLLOUT, SLOW, Answer, RoutesTest
 
 POLICY = "/policies/prod"
 PROPOSAL = f"{ROLLOUT}/proposal"

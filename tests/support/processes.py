@@ -19,10 +19,10 @@ import unittest
 from collections.abc import Mapping
 from pathlib import Path
 
-from patience import PATIENCE, eventually
+from .patience import PATIENCE, eventually
 
 LIMIT = PATIENCE
-PROGRAM = Path(__file__).resolve().parent / "program.py"
+PROGRAM = Path(__file__).resolve().parent / "programs/program.py"
 # For tests that expect a host to be deleted: nesoi waits a few seconds for that, and a busy disk can take longer.
 MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
 
@@ -160,7 +160,7 @@ class Client:
 
 
 class ClientTest(unittest.TestCase):
-    """A test with its own folder. `run` sets the attributes."""
+    """A test with its own folder. The runner sets the attributes."""
 
     nesoid: Path
     nesoi: Path

@@ -19,8 +19,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from patience import eventually
-from processes import LIMIT, ClientTest, Node, clean_environment, free_port
+from .patience import eventually
+from .processes import LIMIT, ClientTest, Node, clean_environment, free_port
 
 ROOT = Path(__file__).resolve().parents[2]
 LOOPBACK = "127.0.0.1"

@@ -9,8 +9,8 @@ import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
-from common import HOST_COUNTS, LOOPBACK, RecipeTest, program
-from processes import LIMIT, Node, clean_environment, free_port
+from .processes import LIMIT, Node, clean_environment, free_port
+from .recipes import HOST_COUNTS, LOOPBACK, RecipeTest, program
 
 # The rest of a configuration, so that nginx runs without its usual folders.
 NGINX = """pid nginx.pid; error_log stderr; events {}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""What the tests of this folder share."""
+"""Requests with large bodies, and exports that fill a node."""
 
 import http.client
 import json
@@ -9,7 +9,7 @@ import subprocess
 from dataclasses import dataclass
 from email.message import Message
 
-from processes import LIMIT, ClientTest, Node, clean_environment
+from .processes import LIMIT, ClientTest, Node, clean_environment
 
 
 @dataclass

@@ -13,11 +13,13 @@ import re
 import sqlite3
 import subprocess
 import threading
+import unittest
 from collections.abc import Iterator
 
-from description import Description, Response, parse_events
-from patience import eventually
-from processes import LIMIT, ClientTest, Node, clean_environment, free_port
+from support.patience import eventually
+from support.processes import LIMIT, ClientTest, Node, clean_environment, free_port
+
+from .description import Description, Response, parse_events
 
 APPLICATION = {"name": "shop", "config": {"currency": "EUR"}}
 HOST = {"name": "web1", "endpoints": {"metrics": "http://127.0.0.1:9100/stats"}, "master": True, "ttl": 600, "reap": 60}
@@ -651,3 +653,11 @@ class NodeWithKey(ApiTest):
     def test_message_with_another_key_gets_a_refusal(self) -> None:
         for path in PEER_PATHS:
             self.assertEqual(self.send(403, "POST", path, envelope(kind=17)).body[:2], b"NE")
+
+
+class WholeDescription(unittest.TestCase):
+    """Needs all other tests of this file before it. Classes run in the order of their names."""
+
+    def test_each_parameter_and_response_was_exercised(self) -> None:
+        unused = ApiTest.description.unused()
+        self.assertFalse(unused, "\n".join(["No test of this file has exercised:", *unused]))

@@ -5,7 +5,7 @@
 
 import json
 
-from protection import EMERGENCY, POLICY, REASON, PolicyTest
+from support.policies import EMERGENCY, POLICY, REASON, PolicyTest
 
 METRIC = {"name": "error ratio", "query": 'rate(errors{host=~"{{candidates}}"}[{{elapsed}}])', "limit": 0.01}
 COMPLETE = {"name": "prod", "covers": "/app/shop*", "approvals": 10, "min_bake": 0.5, "max_first_step": "10%",

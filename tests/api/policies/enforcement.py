@@ -5,10 +5,9 @@
 
 import json
 
-from common import ROLLOUT, ask
-from patience import eventually
-from protection import EMERGENCY, REASON, PolicyTest, export_of
-from routes import NEW, OLD, SLOW
+from support.patience import eventually
+from support.policies import EMERGENCY, REASON, PolicyTest, export_of
+from support.rollouts import NEW, OLD, ROLLOUT, SLOW, ask
 
 FILE = "/app/shop/config"
 DOCUMENT = {"name": "shop", "config": {"pool": 1}}

@@ -5,10 +5,9 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
-from common import ROLLOUT
-from patience import eventually
-from protection import EMERGENCY, POLICY, PROPOSAL, REASON, PolicyTest
-from routes import NEW, OLD, SLOW
+from support.patience import eventually
+from support.policies import EMERGENCY, POLICY, PROPOSAL, REASON, PolicyTest
+from support.rollouts import NEW, OLD, ROLLOUT, SLOW
 
 OTHER = b"pool: 40\n"
 UNTESTED = f"{SLOW}&allow_untested=true"

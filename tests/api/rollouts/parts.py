@@ -8,10 +8,9 @@ import http.client
 import json
 from pathlib import Path
 
-from common import ROLLOUT, ROLLOUT_LIMIT, Answer
-from patience import eventually
-from processes import LIMIT, Client, Node
-from routes import NEW, RoutesTest
+from support.patience import eventually
+from support.processes import LIMIT, Client, Node
+from support.rollouts import NEW, ROLLOUT, ROLLOUT_LIMIT, Answer, RoutesTest
 
 TAG = "Nesoi-Rollout-Tag"
 

@@ -8,10 +8,9 @@ import json
 import subprocess
 from collections.abc import Iterator
 
-from common import ROLLOUT, ROLLOUT_LIMIT
-from patience import eventually
-from processes import LIMIT, clean_environment
-from routes import REPORT, SLOW, RoutesTest
+from support.patience import eventually
+from support.processes import LIMIT, clean_environment
+from support.rollouts import REPORT, ROLLOUT, ROLLOUT_LIMIT, SLOW, RoutesTest
 
 INSTANCE = {"/app/shop": "read", "/srv": "write"}
 STRANGER = {"/srv": "write"}

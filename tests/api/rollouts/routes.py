@@ -13,68 +13,9 @@ import subprocess
 import threading
 import urllib.parse
 
-from common import ROLLOUT, ROLLOUT_LIMIT, RolloutTest, ask
-from patience import eventually
-from processes import LIMIT, Node, clean_environment
-
-OLD = b"pool: 20\n"
-NEW = b"pool: 30 # candidate\n"
-SLOW = "?bake=600&timeout=600"  # Such a rollout stays in its first step.
-TURNS = f"{ROLLOUT}/turns"
-REPORT = "/srv/shop/web1/report"
-
-
-class RoutesTest(RolloutTest):
-    def prepare(self, node: Node, hosts: int = 4, copies: int = 1) -> None:
-        stored = self.send(node, 201, "PUT", f"/app/shop/config?format=yaml&copies={copies}", OLD)
-        self.base, self.base_tag = stored.json()["updated_at"], stored.fields["ETag"]
-        for number in range(1, hosts + 1):
-            self.register(node, f"/srv/shop/web{number}?copies={copies}", self.base)
-
-    def register(self, node: Node, target: str, version: str, **attributes) -> None:
-        """Writes a host. It lacks the attributes that are None."""
-        host = {"name": target.partition("?")[0].rpartition("/")[2], "endpoints": {}, "ttl": 600, "nesoi_rollout": 1,
-                "using": {"/app/shop": version}} | attributes
-        status, body = node.request("PUT", target, {key: value for key, value in host.items() if value is not None})
-        self.assertIn(status, (200, 201), body)
-
-    def start(self, node: Node, query: str = SLOW, fields: dict | None = None) -> dict:
-        return self.send(node, 201, "POST", ROLLOUT + query, NEW, fields).json()
-
-    def assert_refused(self, node: Node, status: int, kind: str, target: str, body: bytes | None = NEW,
-                       fields: dict | None = None) -> str:
-        problem = self.send(node, status, "POST", target, body, fields).json()
-        self.assertEqual(problem["type"], f"urn:nesoi:problem:{kind}")
-        return problem["detail"]
-
-    def await_end(self, node: Node, state: str, follows: bool = False) -> dict:
-        """follows: meanwhile the hosts of the steps so far send heartbeats with the candidate."""
-        def has_ended() -> bool:
-            status, body = node.request("GET", ROLLOUT)
-            rollout = json.loads(body)
-            if follows and status == 200:
-                for host in sum(rollout["steps"][:rollout["step"]], []):
-                    self.register(node, host, rollout["version"])
-            return "ended_at" in rollout
-
-        eventually("the rollout ends", has_ended, ROLLOUT_LIMIT)
-        rollout = node.get(ROLLOUT)
-        self.assertEqual(rollout["state"], state, rollout)
-        return rollout
-
-    def await_turns(self, node: Node, **expected: object) -> None:
-        eventually(f"the turns are {expected}",
-                   lambda: expected.items() <= json.loads(node.request("GET", TURNS)[1]).items(), ROLLOUT_LIMIT)
-
-    def start_with_turns(self, node: Node, query: str = "") -> dict:
-        """Starts a rollout in which web1 is the canary and takes turns. Returns when it has its turn."""
-        self.register(node, "/srv/shop/web1", self.base, nesoi_turns=1)
-        rollout = self.start(node, SLOW + query)
-        self.await_turns(node, version=rollout["version"], phase="trying", count=1)
-        return rollout
-
-    def file(self, node: Node) -> bytes:
-        return self.send(node, 200, "GET", "/app/shop/config").body
+from support.patience import eventually
+from support.processes import LIMIT, clean_environment
+from support.rollouts import NEW, OLD, REPORT, ROLLOUT, SLOW, TURNS, RoutesTest, ask
 
 
 class Receiver(http.server.BaseHTTPRequestHandler):

@@ -7,51 +7,11 @@ import json
 import signal
 from concurrent.futures import ThreadPoolExecutor
 
-from patience import eventually
-from processes import LIMIT, Node
-from transfers import Response, TransferTest
+from support.patience import eventually
+from support.processes import LIMIT, Node
+from support.schemas import CHECK, PATCH, SCHEMA, SHOP, SchemaTest, at_most, places, shop
 
-SHOP = "/app/shop"
-SCHEMA = "/app/shop/schema"
-CHECK = "/app/shop/check"
-PATCH = {"Content-Type": "application/merge-patch+json"}
 POOL = {"required": ["pool"], "properties": {"pool": {"type": "integer", "maximum": 100}, "mode": {"enum": ["a", "b"]}}}
-
-
-def at_most(limit: int) -> dict:
-    return {"properties": {"pool": {"maximum": limit}}}
-
-
-def shop(pool: object, **others: object) -> dict:
-    return {"name": "shop", "config": {"pool": pool}} | others
-
-
-def places(response: Response) -> list[str]:
-    return sorted(" ".join(filter(None, (error["pointer"], error["keyword"], error.get("for"))))
-                  for error in response.json()["errors"])
-
-
-class SchemaTest(TransferTest):
-    node: Node
-
-    def ask(self, status: int, method: str, target: str, body: object = None, node: Node | None = None,
-            **named) -> Response:
-        text = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
-        return self.send(status, node or self.node, method, target, text, **named)
-
-    def refused(self, kind: str, status: int, *request, **named) -> Response:
-        """Also asserts that nothing is stored."""
-        before = self.node.get("/history?limit=1")
-        response = self.ask(status, *request, **named)
-        self.assertEqual(response.json()["type"], f"urn:nesoi:problem:{kind}")
-        self.assertEqual(self.node.get("/history?limit=1"), before)
-        return response
-
-    def violates(self, *request, **named) -> Response:
-        return self.refused("schema-violation", 422, *request, **named)
-
-    def token(self, name: str, rules: dict) -> str:
-        return self.node.put(f"/tokens/{name}", {"allow": rules})["token"]
 
 
 class Resource(SchemaTest):

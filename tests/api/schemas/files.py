@@ -6,10 +6,10 @@
 import contextlib
 import sqlite3
 
-from patience import eventually
-from processes import LIMIT
-from schemas import SCHEMA, SHOP, SchemaTest, at_most, places, shop
-from transfers import export_of
+from support.patience import eventually
+from support.processes import LIMIT
+from support.schemas import SCHEMA, SHOP, SchemaTest, at_most, places, shop
+from support.transfers import export_of
 
 
 class FileTest(SchemaTest):

@@ -5,9 +5,9 @@
 
 import json
 
-from patience import eventually
-from schemas import CHECK, PATCH, SCHEMA, SHOP, SchemaTest, at_most, shop
-from transfers import export_of
+from support.patience import eventually
+from support.schemas import CHECK, PATCH, SCHEMA, SHOP, SchemaTest, at_most, shop
+from support.transfers import export_of
 
 ROLLOUT = "/app/shop/rollout"
 SECRET = {"properties": {"pool": {"enum": [1, 2, "HIDDEN"]}, "a": {"properties": {"b": {"type": "integer"}}}}}

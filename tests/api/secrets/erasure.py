@@ -6,9 +6,10 @@
 import signal
 from concurrent.futures import ThreadPoolExecutor
 
-from patience import eventually
-from processes import Node
-from secret_nodes import SecretsTest, ciphertext, is_on_disk, metric, read_only
+from support.patience import eventually
+from support.processes import Node
+
+from .secret_nodes import SecretsTest, ciphertext, is_on_disk, metric, read_only
 
 PENDING = "nesoi_secret_erasure_pending"
 

@@ -6,9 +6,10 @@
 import signal
 import subprocess
 
-from patience import eventually
-from processes import LIMIT, clean_environment
-from secretsetup import SecretTest
+from support.patience import eventually
+from support.processes import LIMIT, clean_environment
+
+from .secretsetup import SecretTest
 
 
 class KeyFiles(SecretTest):

@@ -3,8 +3,9 @@
 
 """The secrets key is rotated while the cluster runs."""
 
-from patience import eventually
-from secret_nodes import SecretsTest, ciphertext, metric
+from support.patience import eventually
+
+from .secret_nodes import SecretsTest, ciphertext, metric
 
 WITHOUT_KEY = "nesoi_secret_versions_without_key"
 UNUSED = "is no longer needed, unless it is the new key"

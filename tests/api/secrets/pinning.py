@@ -6,10 +6,10 @@
 import json
 from collections.abc import Iterator
 
-from common import ROLLOUT, Answer
-from protection import EMERGENCY, PROPOSAL, PolicyTest
-from routes import SLOW
-from secretsetup import NO_VERSION, SecretTest, reference
+from support.policies import EMERGENCY, PROPOSAL, PolicyTest
+from support.rollouts import ROLLOUT, SLOW, Answer
+
+from .secretsetup import NO_VERSION, SecretTest, reference
 
 WAYS = ("document", "file", "patch", "batch", "check", "rollout")
 WAYS_WITH_DOCUMENT = ("document", "patch", "batch", "check")

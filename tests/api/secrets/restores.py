@@ -6,10 +6,11 @@
 import contextlib
 import sqlite3
 
-from patience import eventually
-from processes import Node
-from secret_nodes import SecretsTest, ciphertext, is_on_disk, read_only
-from transfers import Response, export_of
+from support.patience import eventually
+from support.processes import Node
+from support.transfers import Response, export_of
+
+from .secret_nodes import SecretsTest, ciphertext, is_on_disk, read_only
 
 SHOP = "/app/shop"
 REFERENCE = {"config": {"password": "nesoi-secret(db)"}}

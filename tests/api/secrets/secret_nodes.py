@@ -10,9 +10,9 @@ import sqlite3
 import subprocess
 from pathlib import Path
 
-from patience import eventually
-from processes import Node
-from transfers import TransferTest
+from support.patience import eventually
+from support.processes import Node
+from support.transfers import TransferTest
 
 
 def metric(node: Node, name: str) -> float:

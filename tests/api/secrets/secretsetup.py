@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""What the tests of this folder share."""
+"""What the tests of values, pins and key files share."""
 
 from pathlib import Path
 
-from common import Answer
-from processes import Node
-from protection import PolicyTest
+from support.policies import PolicyTest
+from support.processes import Node
+from support.rollouts import Answer
 
 NO_VERSION = "0123456789abcdef"
 

@@ -6,11 +6,12 @@
 import json
 import time
 
-from common import ask
-from jwts import Key
-from patience import eventually
-from protection import REASON
-from secretsetup import NO_VERSION, SecretTest, reference
+from support.jwts import Key
+from support.patience import eventually
+from support.policies import REASON
+from support.rollouts import ask
+
+from .secretsetup import NO_VERSION, SecretTest, reference
 
 
 class Versions(SecretTest):

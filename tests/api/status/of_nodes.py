@@ -7,9 +7,10 @@ import signal
 import socket
 import subprocess
 
-from patience import eventually
-from processes import LIMIT, free_port
-from statussetup import StatusTest, by_type
+from support.patience import eventually
+from support.processes import LIMIT, free_port
+
+from .statussetup import StatusTest, by_type
 
 
 class Nodes(StatusTest):

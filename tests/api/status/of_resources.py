@@ -9,12 +9,12 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from common import ROLLOUT
-from patience import eventually
-from processes import LIMIT
-from protection import EMERGENCY, REASON
-from routes import NEW
-from statussetup import StatusTest, by_type
+from support.patience import eventually
+from support.policies import EMERGENCY, REASON
+from support.processes import LIMIT
+from support.rollouts import NEW, ROLLOUT
+
+from .statussetup import StatusTest, by_type
 
 
 def refusal(version: str, detail: str = "It is broken.") -> dict:
@@ -184,7 +184,7 @@ class Reading(ResourceTest):
                       self.node.request("GET", "/metrics")[1])
 
     def test_the_manual_lists_each_type(self):
-        page = (Path(__file__).parents[2] / "docs/reference/status.md").read_text("utf-8")
+        page = (Path(__file__).parents[3] / "docs/reference/status.md").read_text("utf-8")
         self.assertCountEqual(re.findall(r"(?m)^\| `([a-z-]+)` \| (critical|warning|info) ", page), re.findall(
             r'type="(.*)",severity="(.*)"', self.node.request("GET", "/metrics")[1].decode()))
 

@@ -5,9 +5,9 @@
 
 import subprocess
 
-from patience import eventually
-from processes import LIMIT, Node
-from protection import PolicyTest
+from support.patience import eventually
+from support.policies import PolicyTest
+from support.processes import LIMIT, Node
 
 
 def by_type(status: dict) -> dict[str, dict]:

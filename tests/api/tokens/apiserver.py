@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""For tests/identity: Kubernetes' API server with etcd on 127.0.0.1, and the pods of docs/operating/sign-in.md."""
+"""Kubernetes' API server with etcd on 127.0.0.1, and the pods of docs/operating/sign-in.md."""
 
 import json
 import os
@@ -14,9 +14,9 @@ from pathlib import Path
 
 import yaml
 
-from common import LOOPBACK, ROOT, recipe
-from patience import PATIENCE, eventually
-from processes import clean_environment, free_port
+from support.patience import PATIENCE, eventually
+from support.processes import clean_environment, free_port
+from support.recipes import LOOPBACK, ROOT, recipe
 
 PROGRAMS = ("etcd", "kube-apiserver", "kubectl")
 

@@ -5,8 +5,9 @@
 
 import json
 
-from identities import IssuerTest
-from jwts import without_none
+from support.jwts import without_none
+
+from .identities import IssuerTest
 
 FORBIDDEN = (401, 403)  # A node may refuse the whole JWT, or only the request.
 NO_NAMES = ["*", "web*", "", "/", ".", "..", "../bank", "web1/..", "web1/../web2", "web2/", "web2\0", "web2 ", "web2?",

@@ -8,9 +8,9 @@ import json
 import signal
 import subprocess
 
-from patience import eventually
-from processes import LIMIT
-from transfers import TransferTest, export_of
+from support.patience import eventually
+from support.processes import LIMIT
+from support.transfers import TransferTest, export_of
 
 SHOP = "/app/shop"
 HOST = {"name": "web1", "endpoints": {}, "ttl": 600}

@@ -1,17 +1,18 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""What the tests of this folder share."""
+"""What the tests of JWTs and rotations share."""
 
 import http.client
 import json
 from pathlib import Path
 
-from issuer import Issuer
-from patience import eventually
-from processes import Node
-from situations import SituationTest
-from transfers import Response, TransferTest
+from support.patience import eventually
+from support.processes import Node
+from support.situations import SituationTest
+from support.transfers import Response, TransferTest
+
+from .issuer import Issuer
 
 READ_SHOP = {"/app/shop": "read"}
 

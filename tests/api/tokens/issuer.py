@@ -12,8 +12,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from jwts import Key, openssl
-from processes import free_port
+from support.jwts import Key, openssl
+from support.processes import free_port
 
 DISCOVERY = "/.well-known/openid-configuration"
 KEYS = "/keys"

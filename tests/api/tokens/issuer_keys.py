@@ -6,10 +6,11 @@
 import itertools
 import time
 
-from identities import READ_SHOP, IssuerTest
-from issuer import DISCOVERY, KEYS, Handler, Issuer
-from jwts import Key
-from patience import eventually
+from support.jwts import Key
+from support.patience import eventually
+
+from .identities import READ_SHOP, IssuerTest
+from .issuer import DISCOVERY, KEYS, Handler, Issuer
 
 FETCH_INTERVAL = 10  # seconds
 

@@ -6,8 +6,9 @@
 import http.client
 import time
 
-from identities import READ_SHOP, IssuerTest, replace_file
-from patience import eventually
+from support.patience import eventually
+
+from .identities import READ_SHOP, IssuerTest, replace_file
 
 
 class Lifetimes(IssuerTest):

@@ -9,10 +9,11 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import urlsplit
 
-from common import LOOPBACK, fetch
-from identities import IdentityTest, replace_file
-from patience import eventually
-from processes import Node, free_port
+from support.patience import eventually
+from support.processes import Node, free_port
+from support.recipes import LOOPBACK, fetch
+
+from .identities import IdentityTest, replace_file
 
 HOSTS = [f"web{number:02}" for number in range(12)]
 TTL = 15  # seconds

@@ -7,12 +7,13 @@ import json
 import tempfile
 from pathlib import Path
 
-from apiserver import ApiServer, make_pod
-from common import recipe
-from identities import IdentityTest, replace_file
-from jwts import read_claims
-from patience import eventually
-from processes import Client
+from support.jwts import read_claims
+from support.patience import eventually
+from support.processes import Client
+from support.recipes import recipe
+
+from .apiserver import ApiServer, make_pod
+from .identities import IdentityTest, replace_file
 
 PODS = ("web-1", "web-2")
 

@@ -7,9 +7,10 @@ import hmac
 import json
 import time
 
-from identities import READ_SHOP, IssuerTest
-from issuer import KEYS
-from jwts import ALGORITHMS, Key, encode, openssl, without_none
+from support.jwts import ALGORITHMS, Key, encode, openssl, without_none
+
+from .identities import READ_SHOP, IssuerTest
+from .issuer import KEYS
 
 HOUR = 3600
 

@@ -6,9 +6,9 @@
 import json
 import socket
 
-from patience import eventually
-from processes import LIMIT
-from transfers import TransferTest, applications
+from support.patience import eventually
+from support.processes import LIMIT
+from support.transfers import TransferTest, applications
 
 LARGE = applications(300, "x" * 100_000)  # More than the kernel buffers for a client that does not read.
 

@@ -6,8 +6,8 @@
 import gzip
 import json
 
-from patience import eventually
-from transfers import TransferTest, applications, export_of
+from support.patience import eventually
+from support.transfers import TransferTest, applications, export_of
 
 LINES = {"Accept": "application/x-ndjson"}
 

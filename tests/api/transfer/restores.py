@@ -8,8 +8,8 @@ import json
 import sqlite3
 from datetime import UTC, datetime
 
-from patience import eventually
-from transfers import TransferTest, applications, export_of
+from support.patience import eventually
+from support.transfers import TransferTest, applications, export_of
 
 HOOK = "/app/shop/web-hooks/mine"
 SECRET = "correct horse battery staple"

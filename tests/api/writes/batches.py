@@ -6,9 +6,9 @@
 import json
 from concurrent.futures import ThreadPoolExecutor
 
-from patience import eventually
-from processes import Node
-from schemas import SCHEMA, SHOP, SchemaTest, shop
+from support.patience import eventually
+from support.processes import Node
+from support.schemas import SCHEMA, SHOP, SchemaTest, shop
 
 OTHER_TAG = '"0000000000000001-0000000000000001"'
 HOST = "/srv/shop/web1"

@@ -11,8 +11,8 @@ import subprocess
 import tomllib
 
 import yaml
-from processes import LIMIT
-from transfers import TransferTest
+from support.processes import LIMIT
+from support.transfers import TransferTest
 
 EDITS = int(os.environ.get("NESOI_EDITS", 120))
 PLAIN_PARTS = ["a", "x y", "é", "0", "10", ".", "-", ":", "=", "NO", "on", "null", "~", "1e3", "0x1", "_", "2026-01-02",

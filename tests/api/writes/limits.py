@@ -7,9 +7,9 @@ import itertools
 import json
 import re
 
-from patience import eventually
-from processes import LIMIT, Node
-from transfers import Response, TransferTest, export_of
+from support.patience import eventually
+from support.processes import LIMIT, Node
+from support.transfers import Response, TransferTest, export_of
 
 LONG_REASON = {"Nesoi-Reason": "x" * 1000}
 KEEP_ALIVE = {"Prefer": "keep-alive"}

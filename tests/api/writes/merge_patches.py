@@ -5,7 +5,7 @@
 
 import json
 
-from transfers import TransferTest
+from support.transfers import TransferTest
 
 SHOP = "/app/shop"
 FILE = b"\xef\xbb\xbf# caf\xc3\xa9\r\npool:\r\n  max: 0x14\r\n"

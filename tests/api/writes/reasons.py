@@ -10,9 +10,9 @@ import queue
 import sqlite3
 import threading
 
-from patience import eventually
-from processes import LIMIT, Node
-from transfers import TransferTest, applications, export_of
+from support.patience import eventually
+from support.processes import LIMIT, Node
+from support.transfers import TransferTest, applications, export_of
 
 SHOP = "/app/shop"
 HOST = "/srv/shop/web1"

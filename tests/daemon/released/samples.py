@@ -22,11 +22,11 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 sys.dont_write_bytecode = True
-sys.path += [str(HERE.parents[1] / name) for name in ("client", "cluster", "rollouts")]
+sys.path[0] = str(HERE.parents[1])
 
-from common import ask  # noqa: E402
-from patience import eventually  # noqa: E402
-from processes import ClientTest, is_running  # noqa: E402
+from support.patience import eventually  # noqa: E402
+from support.processes import ClientTest, is_running  # noqa: E402
+from support.rollouts import ask  # noqa: E402
 
 SLOW = "?bake=86400&timeout=86400"
 OVERLAP = timedelta(days=30)

@@ -8,11 +8,12 @@ import re
 import signal
 import time
 
-from common import ROLLOUT
-from fleetsetup import CANARY, NAMES, NEVER, NGINX_BASICS, QUARTER, FleetTest, serving
-from patience import eventually
-from processes import free_port
-from recipes.common import program
+from support.patience import eventually
+from support.processes import free_port
+from support.recipes import program
+from support.rollouts import ROLLOUT
+
+from .fleetsetup import CANARY, NAMES, NEVER, NGINX_BASICS, QUARTER, FleetTest, serving
 
 CRASHES = 'retunr 200 "$name bad";\n'
 UNHEALTHY = serving("bad", 500)

@@ -13,10 +13,10 @@ import threading
 import time
 from collections.abc import Iterable, Iterator
 
-from common import ROLLOUT_LIMIT, RolloutTest, ask
-from patience import eventually
-from processes import Client, clean_environment, free_port
-from recipes.common import fetch, program, recipe
+from support.patience import eventually
+from support.processes import Client, clean_environment, free_port
+from support.recipes import fetch, program, recipe
+from support.rollouts import ROLLOUT_LIMIT, RolloutTest, ask
 
 NAMES = [f"web{number:02}" for number in range(1, 13)]
 CANARY = NAMES[0]

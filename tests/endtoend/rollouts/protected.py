@@ -5,11 +5,12 @@
 
 from datetime import datetime
 
-from common import ROLLOUT
-from fleetsetup import CANARY, NAMES, NEVER, QUARTER, serving
-from patience import eventually
-from processes import Client
-from protectedsetup import ProtectedTest
+from support.patience import eventually
+from support.processes import Client
+from support.rollouts import ROLLOUT
+
+from .fleetsetup import CANARY, NAMES, NEVER, QUARTER, serving
+from .protectedsetup import ProtectedTest
 
 # The request ID is a random hexadecimal number.
 HALF_FAILING = 'if ($is_check) { return 200; } if ($request_id ~ ^[0-7]) { return 500; } ' + serving("bad")

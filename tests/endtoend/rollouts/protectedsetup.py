@@ -10,11 +10,12 @@ import urllib.parse
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-from common import ROLLOUT, ROLLOUT_LIMIT
-from fleetsetup import FleetTest
-from patience import eventually
-from processes import Client, Node, clean_environment, free_port
-from recipes.common import fetch, program, recipe
+from support.patience import eventually
+from support.processes import Client, Node, clean_environment, free_port
+from support.recipes import fetch, program, recipe
+from support.rollouts import ROLLOUT, ROLLOUT_LIMIT
+
+from .fleetsetup import FleetTest
 
 TOKENS = {"instance": ["--preset", "instance", "--app", "shop", "--app", "theme", "--srv", "shop"],
           "ci": ["--preset", "ci", "--app", "shop", "--app", "theme", "--srv", "shop"],

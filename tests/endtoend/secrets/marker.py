@@ -14,10 +14,11 @@ import urllib.parse
 from collections.abc import Iterator
 from pathlib import Path
 
-from common import LOOPBACK, ROOT, program
-from patience import eventually
-from processes import LIMIT
-from secretsetup import SecretsTest, crash, descendants_of
+from support.patience import eventually
+from support.processes import LIMIT
+from support.recipes import LOOPBACK, ROOT, program
+
+from .secretsetup import SecretsTest, crash, descendants_of
 
 MARKER = "Xq7markerOfTheValue4Zk9"
 PATHS = json.loads((ROOT / "docs/openapi.json").read_text("utf-8"))["paths"]

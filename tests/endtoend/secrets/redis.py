@@ -11,10 +11,11 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor, wait
 from pathlib import Path
 
-from common import LOOPBACK, fetch, listens, program
-from patience import eventually
-from processes import Client, free_port
-from secretsetup import SecretsTest, crash
+from support.patience import eventually
+from support.processes import PROGRAM, Client, free_port
+from support.recipes import LOOPBACK, fetch, listens, program
+
+from .secretsetup import SecretsTest, crash
 
 STEM = "opensesame"  # of all passwords
 OLD, NEW, WRONG = (f'{STEM} "{word}" \\ #ü' for word in ("old", "new", "wrong"))  # TOML has to escape them.
@@ -125,7 +126,7 @@ class Redis(SecretsTest):
         self.instances[name] = self.start_client(
             None, "run", "--token-file", self.instance_token, "--app", f"prod-{INSTANCES[name]}={file}",
             "--on-change", "HUP", "--srv", f"{INSTANCES[name]}/{name}", "--check", f"http://{LOOPBACK}:{port}/",
-            "--check-proves-reload", "--", sys.executable, Path(__file__).with_name("shop.py"), file, port,
+            "--check-proves-reload", "--", sys.executable, PROGRAM.with_name("shop.py"), file, port,
             environment=self.environment)
 
     def start_instances(self) -> None:

@@ -9,9 +9,9 @@ import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
-from common import LOOPBACK, RecipeTest
-from patience import eventually
-from processes import Node, clean_environment, free_port, is_running
+from support.patience import eventually
+from support.processes import Node, clean_environment, free_port, is_running
+from support.recipes import LOOPBACK, RecipeTest
 
 PATIENT = 300  # Seconds that a rollout may take on a busy machine
 

@@ -11,13 +11,15 @@ import tempfile
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from network import Network
-from node import Node
-from patience import eventually
+from support.patience import eventually
+
+from .network import Network
+from .node import Node
 
 # Slow disks do not affect measurements here. Data that a killed process has written is still there
 # afterwards, like on any disk: no test cuts the power.
 MEMORY = Path("/dev/shm")
+SLOW_GOSSIP = {"NESOI_GOSSIP_INTERVAL": "1500"}  # milliseconds: a stall of the machine must not look like a death
 PREFIX = "nesoi-test"
 LOG_LINES = 40  # of each node's, when a test has failed
 

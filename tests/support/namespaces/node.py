@@ -13,8 +13,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from network import Host, inside
-from patience import PATIENCE, eventually
+from support.patience import PATIENCE, eventually
+
+from .network import Host, inside
 
 PORT = 6553
 LOOPBACK = "127.0.0.1"  # of the node's own host

@@ -13,7 +13,7 @@ import threading
 import time
 from dataclasses import dataclass
 
-from network import Host, inside
+from .network import Host, inside
 
 PORT = 4322
 LOOK_INTERVAL = 0.05  # seconds between checks whether it should end

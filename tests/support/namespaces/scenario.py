@@ -7,13 +7,14 @@ import unittest
 from collections.abc import Mapping
 from pathlib import Path
 
-from cluster import Cluster
+from .cluster import Cluster
 
 
 class Scenario(unittest.TestCase):
-    """A test that creates clusters. `run` sets the attributes."""
+    """A test that creates clusters. The runner sets the attributes."""
 
     program: Path
+    client: Path
     is_long = False
 
     def cluster(self, size: int, environment: Mapping[str, str] | None = None) -> Cluster:

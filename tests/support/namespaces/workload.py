@@ -10,8 +10,9 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from node import Node
-from patience import eventually
+from support.patience import eventually
+
+from .node import Node
 
 PAUSE = 0.002  # seconds between a client's writes: the nodes need the machine too
 
@@ -111,3 +112,12 @@ class Writer:
             self.writes += 1
         else:
             self.refusals.append(Refusal(node, begin, time.monotonic(), f"{answer.status} {answer.body!r}"))
+
+
+def await_later_time(node: Node, others: list[Node]) -> None:
+    """Waits until the node's writes win against those that the others have made. Nodes only estimate the time."""
+    def time_of(one: Node) -> str:
+        return json.loads(one.put("/app/clock", application("clock", 0)))["updated_at"]
+
+    latest = max(map(time_of, others))
+    eventually(f"the time of {node} is after {latest}", lambda: time_of(node) > latest)
