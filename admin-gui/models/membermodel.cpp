@@ -3,6 +3,8 @@
 
 #include "models/membermodel.h"
 
+#include "models/membertexts.h"
+
 #include <QLocale>
 
 #include <cmath>
@@ -21,7 +23,7 @@ MemberModel::MemberModel(QObject *parent)
     //: Title of a column: whether a member is the leader, and whether the console is connected to it.
     addColumn({QT_TR_NOOP("Role"), roleText, [](const Row &row) { return row.isLeader ? 0 : (row.isEntry ? 1 : 2); }});
     //: Title of a column: whether a member is alive.
-    addColumn({QT_TR_NOOP("State"), [](const Row &row) { return memberStateText(row.state); }, state});
+    addColumn({QT_TR_NOOP("State"), [](const Row &row) { return MemberTexts::state(row.state); }, state});
     //: Title of a column: how likely it is that a member has failed.
     addColumn({.title = QT_TR_NOOP("Suspicion"),
                .text = [](const Row &row) { return QLocale().toString(row.phi, 'f', 1); },
@@ -72,13 +74,7 @@ QString MemberModel::roleText(const MemberRow &row)
 
 QString MemberModel::comparedText(const MemberRow &row)
 {
-    if (row.comparison == Comparison::NotNeeded)
-        return {};
-    if (!row.comparedAgoS)
-        //: In the column "Compared": the time of the last comparison is not known.
-        return tr("unknown");
-    //: In the column "Compared": how long ago the last comparison was. %1 is a number of seconds.
-    return tr("%1 s ago").arg(QLocale().toString(*row.comparedAgoS, 'f', 1));
+    return row.comparison == Comparison::NotNeeded ? QString() : MemberTexts::comparedAgo(row.comparedAgoS);
 }
 
 QString MemberModel::clockText(const MemberRow &row)
@@ -93,25 +89,6 @@ QString MemberModel::clockText(const MemberRow &row)
 bool MemberModel::matches(int row, QByteArrayView folded) const
 {
     return containsFolded(at(row).address.toUtf8(), folded) || containsFolded(at(row).id, folded);
-}
-
-QString memberStateText(MemberStatus::State state)
-{
-    switch (state) {
-    case MemberStatus::State::Alive:
-        //: State of a member of the cluster.
-        return MemberModel::tr("alive");
-    case MemberStatus::State::Suspect:
-        //: State of a member of the cluster: it has sent nothing for longer than usual.
-        return MemberModel::tr("suspect");
-    case MemberStatus::State::Dead:
-        //: State of a member of the cluster.
-        return MemberModel::tr("dead");
-    case MemberStatus::State::Left:
-        //: State of a member of the cluster: it has shut down and left the cluster.
-        return MemberModel::tr("left");
-    }
-    return {};
 }
 
 } // namespace nesoi

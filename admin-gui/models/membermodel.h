@@ -41,7 +41,4 @@ private:
     [[nodiscard]] static QString clockText(const MemberRow &row);
 };
 
-/// Returns "alive", "suspect", …, in the user's language.
-[[nodiscard]] QString memberStateText(MemberStatus::State state);
-
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #include "base/uploadfile.h"
 
 #include "base/progress.h"
+#include "base/regularfile.h"
 #include "config/text/encoding.h"
 
 #include <fcntl.h>
@@ -48,17 +49,6 @@ int createNamelessFile(const std::string &folder)
     if (file >= 0)
         unlink(name.c_str());
     return file;
-}
-
-bool writeBlock(int file, std::string_view bytes)
-{
-    while (!bytes.empty()) {
-        const ssize_t count = write(file, bytes.data(), bytes.size());
-        if (count <= 0)
-            return false;
-        bytes.remove_prefix(static_cast<std::size_t>(count));
-    }
-    return true;
 }
 
 } // namespace
@@ -107,7 +97,7 @@ std::optional<Error> UploadFile::copyRestOfPipe(const std::string &path)
     for (ssize_t count = 0; !problem && (count = ::read(pipe, block.data(), block.size())) != 0;) {
         if (count < 0)
             problem = readProblem(path);
-        else if (!writeBlock(m_rest, {block.data(), static_cast<std::size_t>(count)}))
+        else if (!writeToDescriptor(m_rest, {block.data(), static_cast<std::size_t>(count)}))
             problem = copyProblem();
         else
             m_restSize += static_cast<std::uint64_t>(count);

@@ -5,7 +5,7 @@
 #include "charts/map/clustermap.h"
 #include "charts/map/islandshape.h"
 #include "charts/map/maplayout.h"
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 
 #include <QAccessible>
 #include <QApplication>

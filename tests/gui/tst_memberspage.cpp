@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "charts/map/clustermap.h"
-#include "charts/membertexts.h"
 #include "charts/plots/nodeplots.h"
 #include "charts/plots/timeplot.h"
 #include "consolefixture.h"
 #include "editing/places.h"
 #include "models/membermodel.h"
+#include "models/membertexts.h"
 #include "pages/members/memberdetail.h"
 #include "pages/members/memberspage.h"
 #include "signin.h"

@@ -7,7 +7,7 @@
 #include "charts/map/islandshape.h"
 #include "charts/map/mappainter.h"
 #include "charts/map/membercard.h"
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/controls.h"
 

@@ -4,7 +4,7 @@
 #include "clustermapaccessible.h"
 
 #include "charts/map/clustermap.h"
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 
 #include <QAccessible>
 #include <QAccessibleWidget>

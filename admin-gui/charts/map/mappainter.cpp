@@ -4,7 +4,7 @@
 #include "mappainter.h"
 
 #include "charts/map/islandshape.h"
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 
 #include <QFontMetricsF>
 #include <QPainter>

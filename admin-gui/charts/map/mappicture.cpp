@@ -4,7 +4,7 @@
 #include "mappicture.h"
 
 #include "charts/map/maplayout.h"
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 
 #include <QFontMetricsF>
 

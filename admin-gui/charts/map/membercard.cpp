@@ -4,7 +4,7 @@
 #include "membercard.h"
 
 #include "charts/charttheme.h"
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 #include "shell/look/boxes.h"
 
 #include <QFormLayout>

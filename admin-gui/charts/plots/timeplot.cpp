@@ -3,7 +3,7 @@
 
 #include "timeplot.h"
 
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 #include "shell/look/controls.h"
 
 #include <QDateTime>

@@ -4,9 +4,9 @@
 #include "timeplots.h"
 
 #include "charts/charttheme.h"
-#include "charts/membertexts.h"
 #include "charts/plots/serieslegend.h"
 #include "charts/plots/timeplot.h"
+#include "models/membertexts.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"

@@ -8,8 +8,6 @@
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
 
-#include <cstring>
-
 namespace nesoi
 {
 
@@ -70,17 +68,7 @@ bool hasHiddenSecret(QByteArrayView text)
 
 QByteArray withoutIndent(QByteArrayView memberText)
 {
-    QByteArray text;
-    text.reserve(memberText.size());
-    while (!memberText.isEmpty()) {
-        const void *end = std::memchr(memberText.data(), '\n', static_cast<size_t>(memberText.size()));
-        const qsizetype length = end ? static_cast<const char *>(end) - memberText.data() + 1 : memberText.size();
-        text += memberText.first(length);
-        memberText = memberText.sliced(length);
-        if (memberText.startsWith("  "))
-            memberText = memberText.sliced(2);
-    }
-    return text + '\n';
+    return memberText.toByteArray().replace("\n  ", "\n") + '\n';
 }
 
 } // namespace nesoi

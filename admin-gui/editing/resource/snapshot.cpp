@@ -8,20 +8,10 @@
 #include "client/transport/timeparser.h"
 #include "resource/canonicaljson.h"
 #include "resource/document.h"
+#include "store/entitytag.h"
 
 namespace nesoi
 {
-
-namespace
-{
-
-QByteArray withoutState(const QByteArray &etag)
-{
-    const qsizetype plus = etag.indexOf('+');
-    return plus < 0 ? etag : etag.first(plus) + '"';
-}
-
-} // namespace
 
 std::optional<ResourceSnapshot> parseSnapshot(const ResourcePath &path, const ApiResponse &response)
 {
@@ -41,7 +31,7 @@ std::optional<ResourceSnapshot> parseSnapshot(const ResourcePath &path, const Ap
 
 bool isSameEtag(const QByteArray &one, const QByteArray &other)
 {
-    return withoutState(one) == withoutState(other);
+    return firstPart(one) == firstPart(other);
 }
 
 std::optional<Problem> findProblem(const ResourcePath &path, const QByteArray &text, const ResourceSnapshot *base)

@@ -3,7 +3,7 @@
 
 #include "pages/hooks/hookdelegate.h"
 
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 #include "pages/hooks/hooktexts.h"
 
 namespace nesoi

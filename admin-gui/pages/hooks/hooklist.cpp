@@ -3,12 +3,12 @@
 
 #include "pages/hooks/hooklist.h"
 
-#include "charts/membertexts.h"
 #include "client/catalog/catalog.h"
 #include "client/catalog/statuswatch.h"
 #include "client/transport/clusterclient.h"
 #include "models/filtermodel.h"
 #include "models/hookmodel.h"
+#include "models/membertexts.h"
 #include "models/statustexts.h"
 #include "pages/hooks/hookdelegate.h"
 #include "shell/language/keeptranslated.h"

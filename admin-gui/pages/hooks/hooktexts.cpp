@@ -3,8 +3,8 @@
 
 #include "pages/hooks/hooktexts.h"
 
-#include "charts/membertexts.h"
 #include "models/agetext.h"
+#include "models/membertexts.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 

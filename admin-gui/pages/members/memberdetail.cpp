@@ -3,7 +3,7 @@
 
 #include "pages/members/memberdetail.h"
 
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"

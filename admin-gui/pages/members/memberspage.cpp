@@ -4,7 +4,6 @@
 #include "pages/members/memberspage.h"
 
 #include "charts/map/clustermap.h"
-#include "charts/membertexts.h"
 #include "charts/plots/nodeplots.h"
 #include "charts/plots/timeplots.h"
 #include "client/catalog/statuswatch.h"
@@ -12,6 +11,7 @@
 #include "editing/places.h"
 #include "editing/rightsnotice.h"
 #include "models/membermodel.h"
+#include "models/membertexts.h"
 #include "models/statustexts.h"
 #include "pages/cluster/clusterrecorder.h"
 #include "pages/members/memberdetail.h"

@@ -3,13 +3,13 @@
 
 #include "pages/overview/overviewpage.h"
 
-#include "charts/membertexts.h"
 #include "client/catalog/catalog.h"
 #include "client/catalog/statuswatch.h"
 #include "client/transport/clusterclient.h"
 #include "editing/places.h"
 #include "editing/rightsnotice.h"
 #include "editing/versionlist.h"
+#include "models/membertexts.h"
 #include "models/statustexts.h"
 #include "pages/overview/firststeps.h"
 #include "pages/overview/statuslist.h"

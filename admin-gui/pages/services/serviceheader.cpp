@@ -3,8 +3,8 @@
 
 #include "pages/services/serviceheader.h"
 
-#include "charts/membertexts.h"
 #include "client/catalog/catalog.h"
+#include "models/membertexts.h"
 #include "models/servicemodel.h"
 #include "shell/language/keeptranslated.h"
 

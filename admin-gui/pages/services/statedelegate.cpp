@@ -3,7 +3,7 @@
 
 #include "pages/services/statedelegate.h"
 
-#include "charts/membertexts.h"
+#include "models/membertexts.h"
 #include "models/tablemodel.h"
 #include "shell/look/symbol.h"
 
