@@ -3,11 +3,9 @@
 
 #include "base/apipath.h"
 
-#include <curl/curl.h>
 #include <fnmatch.h>
 
 #include <algorithm>
-#include <memory>
 
 namespace nesoi
 {
@@ -64,13 +62,6 @@ std::optional<std::string> versionName(std::string_view etag)
     if (etag.empty() || etag.find_first_not_of("0123456789abcdef-") != std::string_view::npos)
         return std::nullopt;
     return std::string(etag);
-}
-
-std::string percentEncoded(std::string_view text)
-{
-    const std::string terminated(text);
-    const std::unique_ptr<char, void (*)(void *)> encoded(curl_easy_escape(nullptr, terminated.c_str(), 0), curl_free);
-    return encoded ? encoded.get() : "";
 }
 
 } // namespace nesoi

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "config/text/webencoding.h"
+
 #include <initializer_list>
 #include <optional>
 #include <string>
@@ -34,8 +36,5 @@ bool hasParameter(std::string_view path, const std::string &name);
 
 /// Returns an entity tag as a segment of a path: without its quotes. Returns nothing if it cannot name a version.
 std::optional<std::string> versionName(std::string_view etag);
-
-/// Returns a text in which all characters with a meaning in a query are percent-encoded.
-std::string percentEncoded(std::string_view text);
 
 } // namespace nesoi

@@ -29,8 +29,8 @@ Result<Login, Error> completeLoginOptions(const std::string &context, Login opti
     Login login = settings->contexts[context].login;
     if (!options.issuer.empty() && options.issuer != login.issuer) {
         login = {};
-        login.clientId = "nesoi";
-        login.scope = "openid email profile offline_access";
+        login.clientId = Login::defaultClientId;
+        login.scope = Login::defaultScope;
     }
     for (const auto option : {&Login::issuer, &Login::certificates, &Login::clientId, &Login::scope}) {
         if (!(options.*option).empty())

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "base/document.h"
+#include "config/signin/loginflow.h"
 
-#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -14,18 +14,6 @@
 
 namespace nesoi
 {
-
-/// The options and the result of `nesoi login`.
-struct Login {
-    std::string issuer;
-    std::string certificates; ///< The absolute path of --issuer-ca; empty if the system's CAs are trusted
-    std::string clientId;
-    std::string scope;
-    std::string tokenEndpoint;
-    std::string idToken; ///< Empty if the user is not signed in
-    std::string refreshToken; ///< Empty if the ID token cannot be renewed
-    std::int64_t renewAt = 0; ///< In seconds since 1970; shortly before the ID token expires
-};
 
 /// The nodes of a cluster, and the credentials for them. It has at most one of tokenFile, token and Login::idToken.
 struct Context {

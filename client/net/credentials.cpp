@@ -3,6 +3,7 @@
 
 #include "net/credentials.h"
 
+#include "config/signin/loginflow.h"
 #include "config/text/encoding.h"
 #include "config/text/names.h"
 
@@ -14,8 +15,6 @@ namespace nesoi
 
 namespace
 {
-
-constexpr std::size_t maxTokenBytes = 16U << 10U;
 
 /// Removes blanks, no-break spaces and the byte order marks of joined files from both ends.
 std::string_view trimInvisible(std::string_view line)
@@ -110,13 +109,6 @@ std::string CredentialFile::tokenHint() const
         return "The token is from " + place + '.';
     return "Correct " + place
         + ": it must contain only the token, which begins with nesoi_ or is a JWT of at most 16 KiB.";
-}
-
-bool isJwt(std::string_view text)
-{
-    constexpr std::string_view characters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.";
-    return text.size() <= maxTokenBytes && text.starts_with('e') && std::ranges::count(text, '.') == 2
-        && text.find_first_not_of(characters) == std::string_view::npos;
 }
 
 std::string permissionOn(const ConfigValue &rules, std::string_view path)

@@ -38,9 +38,6 @@ private:
     std::vector<std::string> m_lines; ///< Trimmed. Comments are empty lines.
 };
 
-/// Returns whether a text has the form of a signed JWT, and fits into a request.
-bool isJwt(std::string_view text);
-
 /// Returns "read", "store", "write" or "none" for a path. rules: the field `allow` of a token.
 std::string permissionOn(const ConfigValue &rules, std::string_view path);
 

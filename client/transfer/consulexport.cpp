@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "transfer/consulexport.h"
-#include "base/base64.h"
 #include "base/document.h"
 #include "config/text/encoding.h"
+#include "config/text/webencoding.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -4,9 +4,8 @@
 #pragma once
 
 #include "client/transport/httpclient.h"
+#include "config/signin/loginflow.h"
 
-#include <QDeadlineTimer>
-#include <QJsonObject>
 #include <QTimer>
 
 #include <memory>
@@ -17,8 +16,8 @@ namespace nesoi
 /// The options of `nesoi login`.
 struct OpenIdProvider {
     QString issuer{};
-    QString clientId = QStringLiteral("nesoi");
-    QString scope = QStringLiteral("openid email profile offline_access");
+    QString clientId = QString::fromLatin1(Login::defaultClientId);
+    QString scope = QString::fromLatin1(Login::defaultScope);
     QString caFile{}; ///< Empty: the CAs of the system.
 
     [[nodiscard]] QStringList toList() const { return {issuer, clientId, scope, caFile}; }
@@ -36,14 +35,14 @@ class OpenIdLogin : public QObject
 public:
     explicit OpenIdLogin(OpenIdProvider provider);
 
-    void start();
+    void start() { perform(m_flow.signIn()); }
     [[nodiscard]] QByteArray save() const; ///< The result contains the tokens.
     /// Continues after save(). Returns null for any other text.
     [[nodiscard]] static std::shared_ptr<OpenIdLogin> restore(const QByteArray &saved);
 
     [[nodiscard]] const OpenIdProvider &provider() const { return m_provider; }
-    [[nodiscard]] const QByteArray &token() const { return m_idToken; }
-    [[nodiscard]] bool canRenew() const { return !m_refreshToken.isEmpty(); }
+    [[nodiscard]] QByteArray token() const { return QByteArray::fromStdString(m_login.idToken); }
+    [[nodiscard]] bool canRenew() const { return !m_login.refreshToken.empty(); }
     [[nodiscard]] bool isRenewalDue() const;
     [[nodiscard]] const QString &problem() const { return m_problem; } ///< Empty unless the last step has failed.
 
@@ -53,31 +52,17 @@ Q_SIGNALS:
     void failed(const QString &problem);
 
 private:
-    struct Response {
-        QJsonObject json;
-        QString problem; ///< Empty after a success.
-        bool isTemporary;
-    };
-    using Step = void (OpenIdLogin::*)(const Response &);
-
-    void send(const QString &address, const QByteArray &form, Step next); ///< form: empty for a GET.
-    void requestCode(const Response &discovery);
-    void showCode(const Response &device);
-    void checkConfirmation(const Response &response);
+    [[nodiscard]] static QString describe(const LoginProblem &problem);
+    void perform(const LoginStep &step);
+    void send(const IssuerRequest &wanted);
     void renewIfDue();
-    void acceptTokens(const Response &response);
     void fail(const QString &problem);
 
     const OpenIdProvider m_provider;
-    QString m_tokenEndpoint;
-    QString m_deviceCode;
-    QByteArray m_idToken;
-    QString m_refreshToken;
-    qint64 m_renewAt = 0; ///< In seconds since 1970, because timers stop while the computer sleeps.
+    Login m_login;
+    LoginFlow m_flow{m_login};
     QString m_problem;
-    QDeadlineTimer m_codeExpiry;
-    QTimer m_nextPoll;
-    QTimer m_renewalCheck;
+    QTimer m_renewalCheck; ///< Looks at the clock, because a long timer would stop while the computer sleeps.
     QNetworkAccessManager m_network;
     RequestHandle m_request;
 };

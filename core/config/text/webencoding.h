@@ -5,11 +5,15 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace nesoi
 {
 
 /// Returns nothing unless the text is Base64 with padding (RFC 4648, section 4).
-std::optional<std::string> decodeBase64(const std::string &text);
+[[nodiscard]] std::optional<std::string> decodeBase64(std::string_view text);
+
+/// Returns a text in which all characters with a meaning in a query are percent-encoded.
+[[nodiscard]] std::string percentEncoded(std::string_view text);
 
 } // namespace nesoi

@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "config/text/webencoding.h"
+
+namespace nesoi
+{
+
+std::optional<std::string> decodeBase64(std::string_view text)
+{
+    constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    const std::size_t digits = text.find_last_not_of('=') + 1;
+    if (text.size() % 4 != 0 || text.size() - digits > 2)
+        return std::nullopt;
+    std::string bytes;
+    std::size_t bits = 0;
+    for (std::size_t i = 0; i < digits; ++i) {
+        const std::size_t digit = alphabet.find(text[i]);
+        if (digit == std::string_view::npos)
+            return std::nullopt;
+        bits = (bits << 6U) | digit;
+        if (i % 4 != 0) // Each digit but the first of a group completes a byte.
+            bytes += static_cast<char>(bits >> (6 - i % 4 * 2));
+    }
+    return bytes;
+}
+
+std::string percentEncoded(std::string_view text)
+{
+    constexpr std::string_view unreserved = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz-._~";
+    constexpr std::string_view hex = "0123456789ABCDEF";
+    std::string encoded;
+    for (const char c : text) {
+        if (const auto byte = static_cast<unsigned char>(c); unreserved.find(c) == std::string_view::npos)
+            encoded += {'%', hex[byte / 16U], hex[byte % 16U]};
+        else
+            encoded += c;
+    }
+    return encoded;
+}
+
+} // namespace nesoi
