@@ -3314,36 +3314,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Id</translation>
     </message>
     <message>
-        <source>alive</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>aktiv</translation>
-    </message>
-    <message>
-        <source>suspect</source>
-        <extracomment>State of a member of the cluster: it has sent nothing for longer than usual.</extracomment>
-        <translation>verdächtig</translation>
-    </message>
-    <message>
-        <source>dead</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>ausgefallen</translation>
-    </message>
-    <message>
-        <source>left</source>
-        <extracomment>State of a member of the cluster: it has shut down and left the cluster.</extracomment>
-        <translation>abgemeldet</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>In the column &quot;Compared&quot;: the time of the last comparison is not known.</extracomment>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>In the column &quot;Compared&quot;: how long ago the last comparison was. %1 is a number of seconds.</extracomment>
-        <translation>vor %1 s</translation>
-    </message>
-    <message>
         <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
         <translation>Wann der letzte fertige Abgleich mit einem anderen Knoten begann. Ist das mehr als eine Minute her, liegt der Knoten zurück.</translation>
     </message>
@@ -4109,6 +4079,20 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>This ends the rollout that is running or waiting for this application.</source>
         <translation>Damit endet der laufende oder wartende Rollout dieser Anwendung.</translation>
+    </message>
+    <message>
+        <source>No instance in service gets a different configuration.</source>
+        <translation>Keine Instanz in Betrieb erhält eine andere Konfiguration.</translation>
+    </message>
+    <message>
+        <source>The configuration changes only for: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Die Konfiguration ändert sich nur für: %1</translation>
+    </message>
+    <message>
+        <source>Affected, but not in service: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Betroffen, aber nicht in Betrieb: %1</translation>
     </message>
 </context>
 <context>

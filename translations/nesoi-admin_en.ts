@@ -3314,36 +3314,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Id</translation>
     </message>
     <message>
-        <source>alive</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>alive</translation>
-    </message>
-    <message>
-        <source>suspect</source>
-        <extracomment>State of a member of the cluster: it has sent nothing for longer than usual.</extracomment>
-        <translation>suspect</translation>
-    </message>
-    <message>
-        <source>dead</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>dead</translation>
-    </message>
-    <message>
-        <source>left</source>
-        <extracomment>State of a member of the cluster: it has shut down and left the cluster.</extracomment>
-        <translation>left</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>In the column &quot;Compared&quot;: the time of the last comparison is not known.</extracomment>
-        <translation>unknown</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>In the column &quot;Compared&quot;: how long ago the last comparison was. %1 is a number of seconds.</extracomment>
-        <translation>%1 s ago</translation>
-    </message>
-    <message>
         <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
         <translation>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</translation>
     </message>
@@ -4109,6 +4079,20 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>This ends the rollout that is running or waiting for this application.</source>
         <translation>This ends the rollout that is running or waiting for this application.</translation>
+    </message>
+    <message>
+        <source>No instance in service gets a different configuration.</source>
+        <translation>No instance in service gets a different configuration.</translation>
+    </message>
+    <message>
+        <source>The configuration changes only for: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>The configuration changes only for: %1</translation>
+    </message>
+    <message>
+        <source>Affected, but not in service: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Affected, but not in service: %1</translation>
     </message>
 </context>
 <context>

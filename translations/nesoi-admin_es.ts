@@ -3314,36 +3314,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Id</translation>
     </message>
     <message>
-        <source>alive</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>vivo</translation>
-    </message>
-    <message>
-        <source>suspect</source>
-        <extracomment>State of a member of the cluster: it has sent nothing for longer than usual.</extracomment>
-        <translation>sospechoso</translation>
-    </message>
-    <message>
-        <source>dead</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>muerto</translation>
-    </message>
-    <message>
-        <source>left</source>
-        <extracomment>State of a member of the cluster: it has shut down and left the cluster.</extracomment>
-        <translation>se fue</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>In the column &quot;Compared&quot;: the time of the last comparison is not known.</extracomment>
-        <translation>desconocido</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>In the column &quot;Compared&quot;: how long ago the last comparison was. %1 is a number of seconds.</extracomment>
-        <translation>hace %1 s</translation>
-    </message>
-    <message>
         <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
         <translation>Cuándo empezó su última comparación terminada con otro nodo. Si fue hace más de un minuto, va con retraso.</translation>
     </message>
@@ -4109,6 +4079,20 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>This ends the rollout that is running or waiting for this application.</source>
         <translation>Esto pone fin al despliegue en curso o en espera de esta aplicación.</translation>
+    </message>
+    <message>
+        <source>No instance in service gets a different configuration.</source>
+        <translation>Ninguna instancia en servicio recibe una configuración distinta.</translation>
+    </message>
+    <message>
+        <source>The configuration changes only for: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>La configuración solo cambia para: %1</translation>
+    </message>
+    <message>
+        <source>Affected, but not in service: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Afectadas, pero no en servicio: %1</translation>
     </message>
 </context>
 <context>

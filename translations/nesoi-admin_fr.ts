@@ -3314,36 +3314,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Id</translation>
     </message>
     <message>
-        <source>alive</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>vivant</translation>
-    </message>
-    <message>
-        <source>suspect</source>
-        <extracomment>State of a member of the cluster: it has sent nothing for longer than usual.</extracomment>
-        <translation>suspect</translation>
-    </message>
-    <message>
-        <source>dead</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>mort</translation>
-    </message>
-    <message>
-        <source>left</source>
-        <extracomment>State of a member of the cluster: it has shut down and left the cluster.</extracomment>
-        <translation>parti</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>In the column &quot;Compared&quot;: the time of the last comparison is not known.</extracomment>
-        <translation>inconnu</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>In the column &quot;Compared&quot;: how long ago the last comparison was. %1 is a number of seconds.</extracomment>
-        <translation>il y a %1 s</translation>
-    </message>
-    <message>
         <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
         <translation>Quand a commencé sa dernière comparaison terminée avec un autre nœud. Si c’était il y a plus d’une minute, il est en retard.</translation>
     </message>
@@ -4109,6 +4079,20 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>This ends the rollout that is running or waiting for this application.</source>
         <translation>Cela met fin au déploiement en cours ou en attente de cette application.</translation>
+    </message>
+    <message>
+        <source>No instance in service gets a different configuration.</source>
+        <translation>Aucune instance en service ne reçoit une configuration différente.</translation>
+    </message>
+    <message>
+        <source>The configuration changes only for: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>La configuration ne change que pour&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Affected, but not in service: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Concernées, mais pas en service&#xa0;: %1</translation>
     </message>
 </context>
 <context>

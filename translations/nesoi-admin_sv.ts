@@ -3314,36 +3314,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Id</translation>
     </message>
     <message>
-        <source>alive</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>lever</translation>
-    </message>
-    <message>
-        <source>suspect</source>
-        <extracomment>State of a member of the cluster: it has sent nothing for longer than usual.</extracomment>
-        <translation>misstänkt</translation>
-    </message>
-    <message>
-        <source>dead</source>
-        <extracomment>State of a member of the cluster.</extracomment>
-        <translation>död</translation>
-    </message>
-    <message>
-        <source>left</source>
-        <extracomment>State of a member of the cluster: it has shut down and left the cluster.</extracomment>
-        <translation>har lämnat</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <extracomment>In the column &quot;Compared&quot;: the time of the last comparison is not known.</extracomment>
-        <translation>okänt</translation>
-    </message>
-    <message>
-        <source>%1 s ago</source>
-        <extracomment>In the column &quot;Compared&quot;: how long ago the last comparison was. %1 is a number of seconds.</extracomment>
-        <translation>för %1 s sedan</translation>
-    </message>
-    <message>
         <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
         <translation>När dess senaste slutförda jämförelse med en annan nod började. Om det var för mer än en minut sedan ligger den efter.</translation>
     </message>
@@ -4109,6 +4079,20 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>This ends the rollout that is running or waiting for this application.</source>
         <translation>Detta avslutar applikationens pågående eller väntande utrullning.</translation>
+    </message>
+    <message>
+        <source>No instance in service gets a different configuration.</source>
+        <translation>Ingen instans i drift får en annan konfiguration.</translation>
+    </message>
+    <message>
+        <source>The configuration changes only for: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Konfigurationen ändras bara för: %1</translation>
+    </message>
+    <message>
+        <source>Affected, but not in service: %1</source>
+        <extracomment>%1: names of hosts.</extracomment>
+        <translation>Påverkas, men är inte i drift: %1</translation>
     </message>
 </context>
 <context>

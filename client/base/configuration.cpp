@@ -4,6 +4,7 @@
 #include "base/configuration.h"
 
 #include "config/formats/outline.h"
+#include "config/instances/instanceconfig.h"
 #include "config/text/names.h"
 
 #include <algorithm>
@@ -11,43 +12,6 @@
 
 namespace nesoi
 {
-
-namespace
-{
-
-/// Returns the patches of an instance in the order in which they apply. A `for` that is no object has none.
-std::vector<const ConfigValue *> patchesFor(const Instance &instance, const ConfigValue &document)
-{
-    const ConfigValue *all = document.find("for");
-    if (all == nullptr)
-        return {};
-    std::vector<const ConfigValue *> patches;
-    for (const std::string &key : patchNames(instance.labels, instance.host)) {
-        if (const ConfigValue *patch = all->find(key))
-            patches.push_back(patch);
-    }
-    return patches;
-}
-
-void applyPatches(Configuration &configuration, const std::vector<const ConfigValue *> &patches)
-{
-    if (patches.empty())
-        return;
-    if (configuration.format != ConfigFormat::Json) {
-        configuration.warning += configuration.warning.empty() ? "" : " ";
-        configuration.warning += "The field `for` is ignored, because its patches apply only to JSON. Remove it.";
-        return;
-    }
-    const std::string before = printCompact(configuration.values);
-    for (const ConfigValue *patch : patches)
-        applyMergePatch(configuration.values, *patch);
-    if (printCompact(configuration.values) == before)
-        return;
-    configuration.bytes = printIndented(configuration.values);
-    configuration.file = {.text = configuration.bytes};
-}
-
-} // namespace
 
 Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText)
 {
@@ -59,26 +23,26 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
     if (!effective || values == nullptr)
         return Error{"The document has no `config` field."};
 
-    Configuration configuration{.bytes = effective->file.bytes(),
-                                .format = effective->file.format,
-                                .values = *values,
-                                .storedFormat = effective->storedFormat,
-                                .file = effective->file};
+    InstanceConfig own{effective->file, *values, secretPinsOf(*document)};
     // Compat(0.1.0): Such a node or client may have sorted `config`, and changed the spelling of its numbers.
-    if (auto parsed = parseSource(configuration.format, effective->file.text);
-        parsed && haveSameValues(parsed->values, *values))
-        configuration.values = std::move(parsed->values);
-    if (const ConfigValue *version = document->find("updated_at"))
-        configuration.version = version->text;
+    if (auto parsed = parseSource(own.file.format, own.file.text); parsed && haveSameValues(parsed->values, *values))
+        own.values = std::move(parsed->values);
+    const InstancePatches patches = findPatches(*document, patchNames(instance.labels, instance.host));
+    own.applyPatches(patches);
+    Configuration configuration{.bytes = own.file.bytes(),
+                                .format = own.file.format,
+                                .values = std::move(own.values),
+                                .storedFormat = effective->storedFormat,
+                                .version = document->at("updated_at").text,
+                                .pins = own.pins,
+                                .file = own.pins.empty() ? ConfigFile() : own.file};
     // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (effective->source == EffectiveFile::Source::Mismatch)
         configuration.warning = "`config` and `config_file` disagree, so `config` is used. Store the file again.";
-    applyPatches(configuration, patchesFor(instance, *document));
-    configuration.pins = secretPinsOf(*document);
-    const SecretNames referred = configuration.pins.empty() ? SecretNames() : secretsReferredIn(configuration.values);
-    std::erase_if(configuration.pins, [&referred](const auto &pin) { return !referred.contains(pin.first); });
-    if (configuration.pins.empty())
-        configuration.file = {};
+    if (!patches.empty() && configuration.format != ConfigFormat::Json) {
+        configuration.warning += configuration.warning.empty() ? "" : " ";
+        configuration.warning += "The field `for` is ignored, because its patches apply only to JSON. Remove it.";
+    }
     return configuration;
 }
 

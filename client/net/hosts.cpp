@@ -2,37 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "net/hosts.h"
-#include "base/apipath.h"
 #include "base/document.h"
 #include "config/rollout/rolloutstate.h"
-
-#include <fnmatch.h>
 
 #include <cstddef>
 #include <map>
 
 namespace nesoi
 {
-
-namespace
-{
-
-bool isVersionOfApplication(const std::string &path, const std::string &version)
-{
-    return matchesPath(path, {"/app/*"}) && fnmatch("[0-9]*-*-* *:*:*", version.c_str(), 0) == 0;
-}
-
-} // namespace
-
-std::map<std::string, std::string> usedApplications(const ConfigValue &host)
-{
-    std::map<std::string, std::string> versions;
-    for (const ConfigValue &used : memberOf(host, host_attribute::used).children) {
-        if (isVersionOfApplication(used.key, used.text))
-            versions[used.key] = used.text;
-    }
-    return versions;
-}
 
 std::map<std::string, RefusedVersion> refusedApplications(const ConfigValue &host)
 {

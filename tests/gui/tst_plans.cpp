@@ -245,10 +245,14 @@ void PlansTest::namesInstancesAndWarnsOfPatches()
     f.rest().put("/srv/shop/web3", instanceBody("web3"));
     f.rest().put("/srv/shop/dead", instanceBody("dead", R"(, "ttl": 0.1)"));
     f.rest().put("/srv/shop/other", hostBody("other"));
-    QVERIFY(f.waitForHosts(5) && waitFor([&] { return f.catalog.counts().expiredHosts == 1; }));
+    f.rest().put("/srv/shop/away", instanceBody("away"));
+    f.rest().put("/srv/shop/away/maintenance", "{}");
+    QVERIFY(f.waitForHosts(6) && waitFor([&] { return f.catalog.counts().expiredHosts == 1; }));
+    QVERIFY(waitFor([&] { return f.catalog.hosts().at(0).isOutOfService; }));
     const PlanReview review = f.open(planOf({{"/app/shop", R"({"name": "shop", "config": {"theme": "old"}, "for": {
         "web1": "new", "canary": {"config": {"theme": "new"}}, "canray": {"theme": "new"}}})"}}));
-    VERIFY_SHOWN(review, u"affected: shop/web1, shop/web2\n"_s);
+    VERIFY_SHOWN(review, u"affected: shop/web1, shop/web2, shop/web3\n"_s);
+    VERIFY_SHOWN(review, u"changes only for: shop/web1, shop/web2\n"_s);
     VERIFY_SHOWN(review, u"“web1” replaces the whole configuration"_s);
     VERIFY_SHOWN(review, u"“canary” adds a key “config”"_s);
     VERIFY_SHOWN(review, u"the name or the label “canray”"_s);
@@ -258,12 +262,13 @@ void PlansTest::namesInstancesAndWarnsOfPatches()
     review.cancel();
 
     const PlanReview note = f.open(planOf({{"/app/shop", applicationBody("shop", R"({"theme": "old"}, "note": 1)")}}));
-    VERIFY_SHOWN(note, u"No registered instance is affected."_s);
+    VERIFY_SHOWN(note, u"No instance in service gets a different configuration."_s);
     note.cancel();
     for (const Plan &plan :
          {deletePlan({pathOf("/app/shop")}, f.catalog), renamePlan(pathOf("/app/shop"), pathOf("/app/till"))}) {
         const PlanReview removal = f.open(plan);
         VERIFY_SHOWN(removal, u"will no longer exist: shop/web1, shop/web2, shop/web3"_s);
+        VERIFY_SHOWN(removal, u"not in service: shop/away"_s);
         takePicture(removal.dialog(), plan.isDeletion ? u"plan-delete"_s : u"plan-rename"_s);
         removal.cancel();
     }
@@ -282,7 +287,7 @@ void PlansTest::aHostWithItsNameAsALabelGetsThatPatchOnce()
     const PlanReview review = f.open(planOf({{"/app/shop", withPatch("2")}}));
     QVERIFY2(review.text().split(u'\n').contains(u"Patches for shop/web1: web1 (theme) + canary (theme)"_s),
              qPrintable(review.text()));
-    VERIFY_SHOWN(review, u"No registered instance is affected."_s); // The later patch hides the change.
+    VERIFY_SHOWN(review, u"No instance in service gets a different"_s); // The later patch hides the change.
 }
 
 void PlansTest::saysIfInstancesAreUnknown()

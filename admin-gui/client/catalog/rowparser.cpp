@@ -4,6 +4,7 @@
 #include "client/catalog/rowparser.h"
 
 #include "client/transport/timeparser.h"
+#include "config/instances/instanceconfig.h"
 #include "config/rollout/rolloutstate.h"
 
 #include <QJsonArray>
@@ -28,7 +29,13 @@ qint64 timeIn(const QJsonObject &object, QLatin1StringView key)
     return parseTime(object.value(key).toString().toLatin1()).value_or(0);
 }
 
-/// Ignores members that are no versions of applications: users may have attributes of their own with these names.
+/// Returns 0 if this is no version of an application.
+qint64 versionOfApplication(const QString &path, const QJsonValue &version)
+{
+    const std::string text = version.toString().toStdString();
+    return isVersionOfApplication(path.toStdString(), text) ? parseTime(text).value_or(0) : 0;
+}
+
 QList<ApplicationUse> parseUses(const QJsonObject &host)
 {
     const QJsonObject used = host.value(QLatin1StringView(host_attribute::used)).toObject();
@@ -37,12 +44,10 @@ QList<ApplicationUse> parseUses(const QJsonObject &host)
     paths.removeDuplicates();
     QList<ApplicationUse> uses;
     for (const QString &key : std::as_const(paths)) {
-        const auto path = ResourcePath::fromKnownRecordText(key.toUtf8());
-        if (!path || path->kind() != ResourceKind::Application)
-            continue;
         const QJsonObject refusal = refused.value(key).toObject();
-        const ApplicationUse use{path->name().toByteArray(), timeIn(used, QLatin1StringView(path->text())),
-                                 timeIn(refusal, "version"_L1), refusal.value("cause"_L1).toString().toUtf8(),
+        const ApplicationUse use{key.section(u'/', 2).toUtf8(), versionOfApplication(key, used.value(key)),
+                                 versionOfApplication(key, refusal.value("version"_L1)),
+                                 refusal.value("cause"_L1).toString().toUtf8(),
                                  refusal.value("detail"_L1).toString().toUtf8()};
         if (use.version != 0 || use.refusedVersion != 0)
             uses.append(use);

@@ -8,6 +8,7 @@
 #include "client/jobs/resourcetexts.h"
 #include "config/formats/configfile.h"
 #include "config/formats/format.h"
+#include "config/instances/instanceconfig.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/text/names.h"
 #include "config/values/secretreferences.h"
@@ -17,6 +18,7 @@
 #include <QMap>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -35,45 +37,24 @@ struct Delivered {
     explicit Delivered(const ResourcePath &path, const QByteArray &text)
     {
         const auto stored = parseDocument(path, text, storedLimits); // Adds `config` if there is only a file.
-        auto document = parseStrictJson(asStd(stored ? stored->text : text));
-        if (!document)
-            return;
-        pins = secretPinsOf(*document);
-        if (const auto effective = effectiveFile(*document))
-            file = effective->file.bytes();
-        if (const ConfigValue *member = document->find("config"))
-            config = *member;
-        if (const ConfigValue *member = document->find("for"); member && member->type == ConfigValue::Type::Object)
-            patches = *member;
+        document = parseJsonOrNull(asStd(stored ? stored->text : text));
+        file = effectiveFile(document).value_or(EffectiveFile()).file;
     }
 
-    /// Returns the patches that the host gets, in the order in which `nesoi run` applies them.
-    [[nodiscard]] QList<const ConfigValue *> patchesOf(const HostRow &host) const
+    [[nodiscard]] InstancePatches patchesOf(const HostRow &host) const
     {
-        QList<const ConfigValue *> found;
-        for (const std::string &name : patchNames(host.labels, asStd(host.name))) {
-            if (const ConfigValue *patch = patches.find(name))
-                found << patch;
-        }
-        return found;
+        return findPatches(document, patchNames(host.labels, asStd(host.name)));
     }
 
-    /// Returns the file, its values and their pins. A forged checksum lets file and values differ independently.
-    [[nodiscard]] std::string fileWith(const QList<const ConfigValue *> &applied) const
+    [[nodiscard]] InstanceConfig configOf(const HostRow &host) const
     {
-        ConfigValue patched = config;
-        for (const ConfigValue *patch : applied)
-            applyMergePatch(patched, *patch);
-        std::string text = (applied.isEmpty() ? file : printIndented(patched)) + printCompact(patched);
-        for (const std::string &name : secretsReferredIn(patched))
-            text += pins.contains(name) ? pins.at(name) : "-";
-        return text;
+        InstanceConfig config{file, document.at("config"), secretPinsOf(document)};
+        config.applyPatches(patchesOf(host));
+        return config;
     }
 
-    std::string file;
-    ConfigValue config;
-    ConfigValue patches;
-    SecretPins pins;
+    ConfigValue document;
+    ConfigFile file;
 };
 
 QString instanceName(const HostRow &host)
@@ -143,48 +124,67 @@ QByteArrayList PlanEffects::labels() const
     return {labels.begin(), labels.end()};
 }
 
-QStringList PlanEffects::affectedBy(const PlanItem &item) const
+struct PlanEffects::Instances {
+    QStringList affected; ///< As the client counts them: in service, and with a version of the application.
+    QStringList reconfigured; ///< Those of them that get another file, other values or other secrets.
+    QStringList orphaned; ///< Like `affected`, but their application is deleted.
+    QStringList idle; ///< Their configuration changes, but they are out of service or have refused every version.
+};
+
+void PlanEffects::addInstances(const PlanItem &item, Instances &found) const
 {
     const QList<HostRow> instances = m_instances.value(item.path.name().toByteArray());
     if (instances.isEmpty())
-        return {};
+        return;
     const Delivered before(item.path, item.before.text);
     const Delivered after(item.path, item.text);
-    QHash<QList<const ConfigValue *>, bool> differs; // By the patches. Most instances get the same ones.
-    QStringList names;
+    std::map<std::pair<InstancePatches, InstancePatches>, bool> differs; // Most instances get the same patches.
     for (const HostRow &host : instances) {
-        const auto patches = before.patchesOf(host) + after.patchesOf(host);
+        if (m_reaches && !m_reaches(host))
+            continue;
+        const std::pair patches(before.patchesOf(host), after.patchesOf(host));
         if (!differs.contains(patches))
-            differs[patches] = before.fileWith(before.patchesOf(host)) != after.fileWith(after.patchesOf(host));
-        if (differs.value(patches) && (!m_reaches || m_reaches(host)))
-            names << instanceName(host);
+            differs[patches] = before.configOf(host) != after.configOf(host);
+        const bool counts = !host.isOutOfService && host.useOf(item.path.name())->version != 0;
+        if (counts)
+            (item.text.isNull() ? found.orphaned : found.affected) << instanceName(host);
+        if (differs[patches] && !counts)
+            found.idle << instanceName(host);
+        else if (differs[patches] && !item.text.isNull())
+            found.reconfigured << instanceName(host);
     }
-    return names;
 }
 
 QString PlanEffects::instancesText(const QList<PlanItem> &items) const
 {
-    QStringList changed;
-    QStringList orphaned;
+    Instances found;
     bool hasApplications = false;
     for (const PlanItem &item : items) {
         if (changesApplication(item) && item.isChosen) {
             hasApplications = true;
-            (item.text.isNull() ? orphaned : changed) << affectedBy(item);
+            addInstances(item, found);
         }
     }
-    changed.removeDuplicates();
-    orphaned.removeDuplicates();
+    for (QStringList *names : {&found.affected, &found.reconfigured, &found.orphaned, &found.idle})
+        names->removeDuplicates();
     QStringList texts;
-    if (!changed.isEmpty())
+    const auto add = [&texts](const QStringList &names, const QString &text) {
+        if (!names.isEmpty())
+            texts << text.arg(joinFirst(names, u", "_s, maxNamedInstances));
+    };
+    //: %1: names of hosts.
+    add(found.affected, tr("%Ln running instance(s) affected: %1", nullptr, static_cast<int>(found.affected.size())));
+    if (!found.affected.isEmpty() && found.reconfigured.isEmpty())
+        texts << tr("No instance in service gets a different configuration.");
+    else if (found.reconfigured.size() < found.affected.size())
         //: %1: names of hosts.
-        texts << tr("%Ln running instance(s) affected: %1", nullptr, static_cast<int>(changed.size()))
-                     .arg(joinFirst(changed, u", "_s, maxNamedInstances));
-    if (!orphaned.isEmpty())
-        //: %1: names of hosts.
-        texts << tr("%Ln running instance(s) use an application that will no longer exist: %1", nullptr,
-                    static_cast<int>(orphaned.size()))
-                     .arg(joinFirst(orphaned, u", "_s, maxNamedInstances));
+        add(found.reconfigured, tr("The configuration changes only for: %1"));
+    //: %1: names of hosts.
+    add(found.orphaned,
+        tr("%Ln running instance(s) use an application that will no longer exist: %1", nullptr,
+           static_cast<int>(found.orphaned.size())));
+    //: %1: names of hosts.
+    add(found.idle, tr("Affected, but not in service: %1"));
     if (hasApplications && (texts.isEmpty() || !m_gap.isEmpty()))
         texts << (m_gap.isEmpty() ? tr("No registered instance is affected.") : m_gap);
     return texts.join(u'\n');
@@ -220,21 +220,22 @@ QStringList PlanEffects::patchTexts(const PlanItem &item) const
 QStringList PlanEffects::patchWarnings(const PlanItem &item) const
 {
     const Delivered after(item.path, item.text);
-    if (after.patches.type != ConfigValue::Type::Object)
+    const ConfigValue &config = after.document.at("config");
+    if (after.document.at("for").type != ConfigValue::Type::Object)
         return {tr("“for” has no effect, because it is not an object.")};
     const QList<HostRow> instances = m_instances.value(item.path.name().toByteArray());
     QStringList warnings;
-    for (const ConfigValue &patch : after.patches.children) {
+    for (const ConfigValue &patch : after.document.at("for").children) {
         const QString name = QString::fromStdString(patch.key);
         const auto getsIt = [key = toByteArray(patch.key)](const HostRow &host) {
             return host.name == key || host.labels.contains(key);
         };
-        if (patch.type != ConfigValue::Type::Object || after.config.type != ConfigValue::Type::Object)
+        if (patch.type != ConfigValue::Type::Object || config.type != ConfigValue::Type::Object)
             //: %1: name of a host or a label.
             warnings << tr("The patch “%1” replaces the whole configuration. Only an object can change single keys of "
                            "an object.")
                             .arg(name);
-        else if (patch.find("config") && !after.config.find("config"))
+        else if (patch.find("config") && !config.find("config"))
             //: Do not translate “config”.
             warnings
                 << tr("The patch “%1” adds a key “config”. Write its keys without “config” around them.").arg(name);

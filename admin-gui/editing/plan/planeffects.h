@@ -24,16 +24,17 @@ public:
     /// Takes the rollouts from the status. Returns whether they have changed.
     bool updateRollouts(const PlanTarget &target, const Plan &plan);
 
-    /// Names the instances whose configuration changes if the chosen items are sent. Empty if these are no
-    /// applications.
+    /// Names the instances that the chosen items affect. Empty if these are no applications.
     [[nodiscard]] QString instancesText(const QList<PlanItem> &items) const;
     [[nodiscard]] QStringList patchTexts(const PlanItem &item) const; ///< Says which host gets which patch of `for`.
     [[nodiscard]] QStringList warningsOf(const PlanItem &item) const;
     [[nodiscard]] QByteArrayList labels() const; ///< Of all instances, sorted.
 
 private:
+    struct Instances;
+
     [[nodiscard]] QStringList patchWarnings(const PlanItem &item) const;
-    [[nodiscard]] QStringList affectedBy(const PlanItem &item) const;
+    void addInstances(const PlanItem &item, Instances &found) const;
 
     QHash<QByteArray, QList<HostRow>> m_instances; ///< By the name of their application.
     QSet<QByteArray> m_rollingOut; ///< The paths of the applications whose rollout a plain write would end.
