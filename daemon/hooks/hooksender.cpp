@@ -4,8 +4,8 @@
 #include "hooks/hooksender.h"
 
 #include "clocks.h"
-#include "hooks/authorities.h"
 #include "hooks/socksguard.h"
+#include "http/authorities.h"
 #include "logging.h"
 #include "resource/hookregistration.h"
 

@@ -3,7 +3,7 @@
 
 #include "rollout/prometheusclient.h"
 
-#include "hooks/boundedrequest.h"
+#include "http/boundedrequest.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "hookreceiver.h"
-#include "hooks/boundedrequest.h"
+#include "http/boundedrequest.h"
 #include "reservedport.h"
 #include "rollout/prometheusclient.h"
 

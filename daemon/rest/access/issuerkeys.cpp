@@ -3,7 +3,7 @@
 
 #include "rest/access/issuerkeys.h"
 
-#include "hooks/boundedrequest.h"
+#include "http/boundedrequest.h"
 #include "logging.h"
 
 #include <QFile>

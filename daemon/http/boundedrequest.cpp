@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "hooks/boundedrequest.h"
+#include "http/boundedrequest.h"
 
-#include "hooks/authorities.h"
+#include "http/authorities.h"
 
 #include <QNetworkReply>
 #include <QTimer>
