@@ -5,8 +5,10 @@
 
 #include "resource/canonicaljson.h"
 #include "resource/token.h"
+#include "store/recordfields.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace nesoi
@@ -17,7 +19,7 @@ namespace
 
 /// Clients must repeat their PUT after one to two such periods. So the times on disk are never much too old.
 constexpr quint64 refreshPeriodUs = 20ULL * 60 * 1'000'000;
-constexpr QByteArrayView expiredField("\x02\x00", 2); ///< Record::fields(): tag 2, without a value.
+constexpr std::array<char, 2> expiredField{static_cast<char>(RecordTag::Expired), 0}; ///< A field without a value.
 
 bool beginsOrFollowsKeepAlives(const Record &record)
 {

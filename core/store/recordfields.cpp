@@ -14,34 +14,30 @@ namespace nesoi
 namespace
 {
 
-constexpr char reasonTag = 1; ///< The lowest tag, so this field is the first one.
-constexpr char ownerTag = 3;
-constexpr char approversTag = 6;
-constexpr char emergencyTag = 7;
 constexpr qsizetype varintBase = 128;
 static_assert(maxReasonSize < varintBase * varintBase, "The size of a reason takes at most two bytes.");
 
 } // namespace
 
-QByteArray printRecordField(char tag, QByteArrayView value)
+QByteArray printRecordField(RecordTag tag, QByteArrayView value)
 {
-    QByteArray field(1, tag);
+    QByteArray field(1, static_cast<char>(tag));
     if (value.size() >= varintBase)
         field.append(static_cast<char>(value.size() % varintBase + varintBase));
     field.append(static_cast<char>(value.size() >= varintBase ? value.size() / varintBase : value.size()));
     return field.append(value);
 }
 
-QByteArrayView recordFieldIn(QByteArrayView fields, char tag)
+QByteArrayView recordFieldIn(QByteArrayView fields, RecordTag tag)
 {
-    while (fields.size() >= 3 && static_cast<quint8>(fields[0]) <= tag) {
+    while (fields.size() >= 3 && static_cast<quint8>(fields[0]) <= static_cast<quint8>(tag)) {
         const qsizetype low = static_cast<quint8>(fields[1]);
         const bool isLong = low >= varintBase;
         const qsizetype size = isLong ? low - varintBase + static_cast<quint8>(fields[2]) * varintBase : low;
         const QByteArrayView rest = fields.sliced(isLong ? 3 : 2);
         if (size > rest.size())
             break;
-        if (fields[0] == tag)
+        if (RecordTag{fields[0]} == tag)
             return rest.first(size);
         fields = rest.sliced(size);
     }
@@ -55,18 +51,20 @@ bool isValidReason(QByteArrayView text)
 
 QByteArray fieldsWithReason(QByteArrayView reason)
 {
-    return reason.isEmpty() || !isValidReason(reason) ? QByteArray() : printRecordField(reasonTag, reason);
+    return reason.isEmpty() || !isValidReason(reason) ? QByteArray() : printRecordField(RecordTag::Reason, reason);
 }
 
 QByteArray reasonIn(QByteArrayView fields)
 {
-    const QByteArrayView reason = fields.startsWith(reasonTag) ? recordFieldIn(fields, reasonTag) : QByteArrayView();
+    const QByteArrayView reason = fields.startsWith(static_cast<char>(RecordTag::Reason))
+        ? recordFieldIn(fields, RecordTag::Reason)
+        : QByteArrayView();
     return !reason.isEmpty() && isValidReason(reason) ? reason.toByteArray() : QByteArray();
 }
 
 QByteArray withoutReason(const QByteArray &fields)
 {
-    const QByteArrayView reason = fields.isEmpty() ? QByteArrayView() : recordFieldIn(fields, reasonTag);
+    const QByteArrayView reason = fields.isEmpty() ? QByteArrayView() : recordFieldIn(fields, RecordTag::Reason);
     return reason.isEmpty() ? fields : fields.sliced(reason.end() - fields.constData());
 }
 
@@ -75,34 +73,34 @@ QByteArray withOwner(const QByteArray &fields, QByteArrayView owner)
     if (owner.isEmpty())
         return fields;
     const QByteArray later = withoutReason(fields);
-    return fields.chopped(later.size()) + printRecordField(ownerTag, owner) + later;
+    return fields.chopped(later.size()) + printRecordField(RecordTag::Owner, owner) + later;
 }
 
 QByteArrayView ownerIn(QByteArrayView fields)
 {
-    return recordFieldIn(fields, ownerTag);
+    return recordFieldIn(fields, RecordTag::Owner);
 }
 
 QByteArray withApprovers(const QByteArray &fields, const QByteArrayList &approvers)
 {
-    return approvers.isEmpty() ? fields : fields + printRecordField(approversTag, approvers.join(' '));
+    return approvers.isEmpty() ? fields : fields + printRecordField(RecordTag::Approvers, approvers.join(' '));
 }
 
 QByteArrayList approversIn(QByteArrayView fields)
 {
-    const QByteArrayView names = recordFieldIn(fields, approversTag);
+    const QByteArrayView names = recordFieldIn(fields, RecordTag::Approvers);
     const bool isValid = !names.isEmpty() && std::ranges::all_of(names, [](char c) { return c >= ' ' && c <= '~'; });
     return isValid ? names.toByteArray().split(' ') : QByteArrayList();
 }
 
 QByteArray withEmergency(const QByteArray &fields)
 {
-    return fields + printRecordField(emergencyTag, "1");
+    return fields + printRecordField(RecordTag::Emergency, "1");
 }
 
 bool isEmergency(QByteArrayView fields)
 {
-    return !recordFieldIn(fields, emergencyTag).isEmpty();
+    return !recordFieldIn(fields, RecordTag::Emergency).isEmpty();
 }
 
 } // namespace nesoi

@@ -14,12 +14,23 @@ namespace nesoi
 
 // The fields of a record that this version knows (docs/internals/wire-format.md).
 
+/// The tags of all fields. They are stored and sent to other nodes, so a number never gets another meaning.
+enum class RecordTag : char {
+    Reason = 1, ///< The lowest tag, so this field is the first one.
+    Expired = 2,
+    Owner = 3,
+    PreviousSecrets = 4,
+    FinalRevocation = 5,
+    Approvers = 6,
+    Emergency = 7,
+};
+
 constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
 
 /// Returns one field. Tags must rise from field to field. value: less than 16 KiB.
-[[nodiscard]] QByteArray printRecordField(char tag, QByteArrayView value);
+[[nodiscard]] QByteArray printRecordField(RecordTag tag, QByteArrayView value);
 /// Returns the value of a field; empty if it is missing. fields: may be any bytes.
-[[nodiscard]] QByteArrayView recordFieldIn(QByteArrayView fields, char tag);
+[[nodiscard]] QByteArrayView recordFieldIn(QByteArrayView fields, RecordTag tag);
 
 /// Returns whether a text is one line of UTF-8 within maxReasonSize, without control characters except tabs.
 [[nodiscard]] bool isValidReason(QByteArrayView text);

@@ -18,8 +18,6 @@ namespace nesoi
 namespace
 {
 
-constexpr char previousSecretsTag = 4;
-constexpr char finalRevocationTag = 5;
 constexpr qsizetype secretHashSize = 32;
 constexpr qsizetype previousSecretSize = secretHashSize + 8 + 1; ///< Without its versions.
 constexpr size_t maxOverlapVersions = 16;
@@ -42,7 +40,7 @@ bool PreviousSecret::disregards(const Record &revocation) const
 std::vector<PreviousSecret> previousSecretsOf(const Record &token)
 {
     std::vector<PreviousSecret> secrets;
-    QByteArrayView rest = recordFieldIn(token.fields(), previousSecretsTag);
+    QByteArrayView rest = recordFieldIn(token.fields(), RecordTag::PreviousSecrets);
     while (rest.size() >= previousSecretSize) {
         PreviousSecret &secret = secrets.emplace_back();
         secret.hash = rest.first(secretHashSize).toByteArray().toHex();
@@ -70,7 +68,7 @@ RecordPointer asFinalRevocation(const Record &revocation)
 {
     return RecordPointer(Record::create(revocation.path(), revocation.time, revocation.author, revocation.kind,
                                         revocation.body(), {}, revocation.client(), revocation.replaces,
-                                        printRecordField(finalRevocationTag, {})));
+                                        printRecordField(RecordTag::FinalRevocation, {})));
 }
 
 std::vector<PreviousSecret> previousSecretsAfterRotation(const Record &token, HybridTime time, qint64 overlap)
@@ -99,7 +97,7 @@ QByteArray printPreviousSecrets(const std::vector<PreviousSecret> &secrets, Reco
             appendNumber(value, author.value);
         }
     }
-    return value.isEmpty() ? value : printRecordField(previousSecretsTag, value);
+    return value.isEmpty() ? value : printRecordField(RecordTag::PreviousSecrets, value);
 }
 
 } // namespace nesoi

@@ -52,10 +52,10 @@ private Q_SLOTS:
     void aFieldIsFoundAmongUnknownOnes()
     {
         const QByteArray fields = field(1, QByteArray(200, 'r')) + field(100, "") + field(101, "last");
-        QCOMPARE(recordFieldIn(fields + field(300, "later"), 101).toByteArray(), "last");
-        QVERIFY(recordFieldIn(fields + field(300, "later"), 102).isEmpty());
-        QVERIFY(recordFieldIn(fields, 2).isEmpty());
-        QVERIFY(recordFieldIn(fields.chopped(1), 101).isEmpty());
+        QCOMPARE(recordFieldIn(fields + field(300, "later"), RecordTag{101}).toByteArray(), "last");
+        QVERIFY(recordFieldIn(fields + field(300, "later"), RecordTag{102}).isEmpty());
+        QVERIFY(recordFieldIn(fields, RecordTag{2}).isEmpty());
+        QVERIFY(recordFieldIn(fields.chopped(1), RecordTag{101}).isEmpty());
     }
 
     void anotherNodeCannotSendAnInvalidReason()
