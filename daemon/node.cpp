@@ -11,7 +11,6 @@
 #include "discovery/hosttable.h"
 #include "gossip/changecounter.h"
 #include "gossip/clusterlogger.h"
-#include "gossip/compareserver.h"
 #include "gossip/gossipservice.h"
 #include "gossip/hostaddress.h"
 #include "gossip/secretkeyservice.h"
@@ -190,7 +189,6 @@ struct Node::Private {
     std::unique_ptr<GossipService> gossip;
     std::unique_ptr<SchemaChecker> schemaChecker;
     std::unique_ptr<WriteEntrance> writes;
-    std::unique_ptr<CompareServer> compare;
     std::unique_ptr<SecretKeyService> secretKeyService;
     std::unique_ptr<HistoryService> history;
     std::unique_ptr<Liveness> liveness;
@@ -404,7 +402,6 @@ void Node::Private::join()
                                              std::move(transport), store, *writer, clock);
     schemaChecker = std::make_unique<SchemaChecker>(store, *gossip);
     writes = std::make_unique<WriteEntrance>(store, *schemaChecker, gossip->writes(), *writer);
-    compare = std::make_unique<CompareServer>(options.cluster, store);
     secretKeyService = std::make_unique<SecretKeyService>(store, secretKeys, *gossip, security);
     history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security, *writer);
     arrivals = std::make_unique<ArrivalHorizon>(steadyMicroseconds, heartbeatQueues());
@@ -530,7 +527,6 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .gossip = *gossip,
                                                         .security = security,
                                                         .unreadable = unreadable,
-                                                        .compare = *compare,
                                                         .history = *history,
                                                         .hooks = *hooks,
                                                         .rollouts = *rollouts,

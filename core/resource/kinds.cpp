@@ -3,11 +3,11 @@
 
 #include "resource/kinds.h"
 
+#include "config/formats/format.h"
 #include "resource/application.h"
 #include "resource/document.h"
 #include "resource/hookregistration.h"
 #include "resource/policy.h"
-#include "resource/schemadocument.h"
 #include "resource/token.h"
 
 namespace nesoi
@@ -22,6 +22,21 @@ constexpr std::array<QByteArrayView, 1> addedToAll{"updated_at"};
 constexpr std::array<QByteArrayView, 3> addedToTokens{"revoked", "token", "updated_at"};
 constexpr std::array<QByteArrayView, 6> addedToHooks{"failing",     "failures", "last_delivery",
                                                      "last_status", "next_try", "updated_at"};
+
+/// Parses the text of a schema: an object, `true` or `false`. Only its white space changes: unlike in other documents,
+/// the top level keeps its order, too. Its keywords are not checked here, because that may take long.
+Result<Document, Problem> parseSchemaDocument(const ResourcePath &path, QByteArrayView body,
+                                              const DocumentLimits &limits, const DocumentContext &)
+{
+    // This has the limits and the messages of all documents, but sorts the top level.
+    const auto object = parseCanonicalObject(body, limits.maxDepth, KeyOrder::Kept);
+    if (!object && object.error().type != "not-an-object")
+        return object.error();
+    const auto schema = parseStrictJson(asStd(body), {.maxDepth = size_t(object ? limits.maxDepth : 0)});
+    if (!schema || (!object && schema->type != ConfigValue::Type::Boolean))
+        return Problem{400, "not-an-object", "Send a JSON Schema: an object, true or false.", ""};
+    return Document{path, toByteArray(printIndented(*schema))};
+}
 
 Result<Document, Problem> refuseRolloutDocument(const ResourcePath &path, QByteArrayView, const DocumentLimits &,
                                                 const DocumentContext &)

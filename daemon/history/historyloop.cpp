@@ -27,11 +27,6 @@ namespace
 constexpr int historyTimeoutMs = 1000;
 constexpr int historyKindsLevel = 2;
 
-Problem unreadableHistory(const StorageError &error)
-{
-    return {503, "storage", error.sentence.toUtf8()};
-}
-
 /// Marks the states of rollouts that have a later state as overwritten, and no others. versions: of one path, the
 /// newest first.
 void markEarlierStates(std::span<Version> versions)
@@ -77,7 +72,7 @@ void HistoryLoop::find(const HistoryQuery &query, const std::function<void(Histo
     const auto reader = m_access.reader();
     auto found = reader ? (*reader)->find(wider) : reader.error();
     if (!found)
-        return answer(unreadableHistory(found.error()));
+        return answer(storageProblem(found.error()));
     askMembers(wider, [this, query, answer, versions = *std::move(found)](Responses &&responses) mutable {
         for (const auto &[response, format] : responses.contents) {
             if (auto others = decodeVersions(response, format))
@@ -125,7 +120,7 @@ void HistoryLoop::read(const VersionName &version, const std::function<void(Hist
     const auto reader = m_access.reader();
     const auto found = reader ? (*reader)->read({&version, 1}) : reader.error();
     if (!found)
-        return answer(unreadableHistory(found.error()));
+        return answer(storageProblem(found.error()));
     if (!found->empty())
         return answer(HistoryText{.record = found->front()});
     askMembers(std::vector{version}, [answer, version](Responses &&responses) {

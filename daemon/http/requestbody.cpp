@@ -18,11 +18,6 @@ namespace
 
 constexpr qsizetype plainSizeLine = 18; ///< Bytes of a chunk's size and CRLF. More bytes count as extension.
 
-Problem malformedBody(QByteArray detail)
-{
-    return {400, "bad-request", std::move(detail)};
-}
-
 Problem badGzip()
 {
     return {400, "bad-gzip",
@@ -74,7 +69,7 @@ Result<bool, Problem> ChunkedBody::decode(QByteArrayView &input)
             break;
         m_extraLeft -= qMax<qsizetype>(0, extra);
         if (!m_line.endsWith("\r\n"))
-            return malformedBody("Lines between chunks must end in CRLF.");
+            return badRequest("Lines between chunks must end in CRLF.");
         if (auto problem = parseLine(QByteArrayView(m_line).chopped(2)))
             return *std::move(problem);
         m_line.truncate(0); // Keeps the memory for the next line.
@@ -89,7 +84,7 @@ std::optional<Problem> ChunkedBody::parseLine(QByteArrayView line)
         return parseChunkSize(line);
     case Line::ChunkEnd:
         m_next = Line::ChunkSize;
-        return line.isEmpty() ? std::nullopt : std::optional(malformedBody("A chunk is longer than its size says."));
+        return line.isEmpty() ? std::nullopt : std::optional(badRequest("A chunk is longer than its size says."));
     case Line::Trailer:
         m_isComplete = line.isEmpty();
         return m_isComplete ? std::nullopt : checkField(line);
@@ -103,7 +98,7 @@ std::optional<Problem> ChunkedBody::parseChunkSize(QByteArrayView line)
     quint64 size = 0;
     const auto [end, error] = std::from_chars(line.begin(), line.end(), size, 16);
     if (error == std::errc::invalid_argument || (end != line.end() && *end != ';') || !isFieldText(line))
-        return malformedBody("A chunk must begin with its size in hexadecimal digits and CRLF.");
+        return badRequest("A chunk must begin with its size in hexadecimal digits and CRLF.");
     if (error != std::errc() || size > static_cast<quint64>(m_maxBody - m_announced))
         return bodyTooLarge(m_maxBody);
     m_chunkLeft = static_cast<qint64>(size);

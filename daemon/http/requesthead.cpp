@@ -80,11 +80,6 @@ bool hasBareLineFeed(QByteArrayView text)
     return false;
 }
 
-Problem badRequest(QByteArray detail)
-{
-    return {400, "bad-request", std::move(detail)};
-}
-
 /// Returns whether a comma-separated list of tokens contains this one.
 bool listHolds(QByteArrayView list, std::string_view token)
 {
@@ -332,6 +327,11 @@ std::optional<Problem> checkField(QByteArrayView line)
 bool isFieldText(QByteArrayView text)
 {
     return consistsOf(text, ValueOctet);
+}
+
+Problem badRequest(QByteArray detail)
+{
+    return {400, "bad-request", std::move(detail)};
 }
 
 } // namespace nesoi

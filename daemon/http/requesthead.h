@@ -69,4 +69,7 @@ using ParsedHead = std::variant<RequestHead, IncompleteHead, Problem>;
 /// Returns whether the text contains no control characters except tabs.
 [[nodiscard]] bool isFieldText(QByteArrayView text);
 
+/// Returns the 400 Problem of a request that is not valid HTTP.
+[[nodiscard]] Problem badRequest(QByteArray detail);
+
 } // namespace nesoi

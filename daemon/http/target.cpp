@@ -18,11 +18,6 @@ Problem badTarget(QByteArray detail)
     return {400, "bad-target", std::move(detail)};
 }
 
-Problem badQuery(QByteArray detail)
-{
-    return {400, "bad-query", std::move(detail)};
-}
-
 int hexDigit(char c)
 {
     if (c >= '0' && c <= '9')
@@ -125,6 +120,11 @@ Result<Selection, Problem> Target::selection() const
             return badQuery("?limit must be a whole number of at least 1.");
     }
     return selection;
+}
+
+Problem badQuery(QByteArray detail)
+{
+    return {400, "bad-query", std::move(detail)};
 }
 
 } // namespace nesoi

@@ -34,4 +34,7 @@ struct Target {
     [[nodiscard]] Result<Selection, Problem> selection() const;
 };
 
+/// Returns the 400 Problem of a wrong parameter.
+[[nodiscard]] Problem badQuery(QByteArray detail);
+
 } // namespace nesoi

@@ -83,17 +83,6 @@ bool Liveness::isInService(const ResourcePath &host) const
     return isAlive(host) && !m_store.maintenanceOf(host);
 }
 
-std::vector<RecordPointer> Liveness::select(std::vector<RecordPointer> hosts, Filter filter) const
-{
-    if (filter.onlyInService)
-        std::erase_if(hosts, [this](const RecordPointer &host) { return !isInService(host->path()); });
-    if (filter.onlyMaster) {
-        const RecordPointer master = masterAmong(hosts);
-        hosts.assign(master ? 1 : 0, master);
-    }
-    return hosts;
-}
-
 std::vector<RecordPointer> Liveness::dead() const
 {
     const std::lock_guard lock(m_mutex);

@@ -84,12 +84,6 @@ public:
     [[nodiscard]] bool isAlive(const ResourcePath &host) const; ///< Also true for unknown hosts.
     /// Returns whether clients should use a host: it is alive, and was not taken out of service.
     [[nodiscard]] bool isInService(const ResourcePath &host) const;
-    struct Filter {
-        bool onlyInService = false;
-        bool onlyMaster = false; ///< Only the master among the remaining hosts.
-    };
-    /// Returns those hosts of one service that pass a filter.
-    [[nodiscard]] std::vector<RecordPointer> select(std::vector<RecordPointer> hosts, Filter filter) const;
     /// The cluster's time, in microseconds since 1970.
     [[nodiscard]] qint64 now() const { return m_clocks.cluster(); }
     [[nodiscard]] std::vector<RecordPointer> dead() const; ///< All dead hosts.

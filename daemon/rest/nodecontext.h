@@ -31,7 +31,6 @@ namespace nesoi
 
 class AuditLog;
 class BackupService;
-class CompareServer;
 class ConsulCache;
 class CurrentSecretKeys;
 class DnsServer;
@@ -80,7 +79,6 @@ struct NodeContext {
     GossipService &gossip;
     PeerSecurity &security;
     const UnreadableLogger &unreadable;
-    const CompareServer &compare;
     HistoryService &history;
     HookService &hooks;
     const RolloutService &rollouts;

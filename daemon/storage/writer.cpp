@@ -34,11 +34,6 @@ constexpr size_t maxMerges = 4096; ///< Merges that wait for the disk.
 constexpr size_t maxCalls = 1024; ///< Other operations that wait for the disk.
 constexpr size_t maxMembers = 1000; ///< Addresses in the data file.
 
-Problem storageProblem(const StorageError &error)
-{
-    return {503, "storage", error.sentence.toUtf8()};
-}
-
 Problem overloaded()
 {
     return {503, "overloaded", "Too many writes are waiting for the disk: try again in a second."};
@@ -686,6 +681,11 @@ void Writer::Private::add(DiskHealth::Operation operation, Done done)
     }
     if (done)
         done(false);
+}
+
+Problem storageProblem(const StorageError &error)
+{
+    return {503, "storage", error.sentence.toUtf8()};
 }
 
 } // namespace nesoi

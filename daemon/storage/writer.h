@@ -176,4 +176,7 @@ private:
     std::unique_ptr<Private> d;
 };
 
+/// Returns the 503 Problem of a data file that cannot be read or written.
+[[nodiscard]] Problem storageProblem(const StorageError &error);
+
 } // namespace nesoi

@@ -49,11 +49,6 @@ Problem unsupportedInView(QByteArray detail)
     return {400, "consul-unsupported", std::move(detail)};
 }
 
-Problem badConsulQuery(QByteArray detail)
-{
-    return {400, "bad-query", std::move(detail)};
-}
-
 Problem unknownConsulPath(const QByteArray &path)
 {
     if (path.startsWith("/v1/session/"))
@@ -110,10 +105,10 @@ std::optional<Problem> parseBlockingParameters(ConsulQuery &query, const Target 
     if (!index.isEmpty() && index != "-1") // Spring begins with -1.
         query.index = index.toULongLong(&isNumber);
     if (!isNumber)
-        return badConsulQuery("?index must be the X-Consul-Index of an earlier response.");
+        return badQuery("?index must be the X-Consul-Index of an earlier response.");
     const auto wait = parseGoDuration(target.value("wait").value_or(QByteArray()));
     if (!wait)
-        return badConsulQuery("?wait must be a duration with a unit, such as 30s or 5m.");
+        return badQuery("?wait must be a duration with a unit, such as 30s or 5m.");
     query.wait = *wait;
     return std::nullopt;
 }
@@ -127,7 +122,7 @@ std::optional<Problem> parseConsulParameters(ConsulQuery &query, const Target &t
         } else if (name == "passing") {
             query.onlyPassing = isOneOf(value.toLower(), {"", "1", "t", "true"});
             if (!query.onlyPassing && !isOneOf(value.toLower(), {"0", "f", "false"}))
-                return badConsulQuery("?passing must be true or false.");
+                return badQuery("?passing must be true or false.");
         } else if (!isOneOf(name, {"index", "wait", "keys", "recurse", "raw", "separator", "pretty"})) {
             if (auto problem = checkOtherParameter(name, value))
                 return problem;
@@ -140,7 +135,7 @@ std::optional<Problem> parseConsulParameters(ConsulQuery &query, const Target &t
                                          : Entry;
     query.separator = target.value("separator").value_or(QByteArray());
     if (query.tags.size() > 64 || query.separator.size() > 16)
-        return badConsulQuery("Ask for at most 64 tags, and use a separator of at most 16 bytes.");
+        return badQuery("Ask for at most 64 tags, and use a separator of at most 16 bytes.");
     query.isPretty = target.value("pretty").has_value();
     return parseBlockingParameters(query, target);
 }
@@ -157,7 +152,7 @@ std::optional<Problem> findConsulScope(ConsulQuery &query)
         query.scope = service ? *service : ResourcePath::services(); // A service with an invalid name has no instances.
     } else if (endpoint == Keys) {
         if (query.argument.isEmpty() && !query.isOfPrefix())
-            return badConsulQuery("Name a key, such as /v1/kv/app/NAME, or list all with ?keys.");
+            return badQuery("Name a key, such as /v1/kv/app/NAME, or list all with ?keys.");
         const KeyScope keys = query.keyScope();
         const auto application = ResourcePath::applications().member(keys.name);
         query.scope = keys.isWholeName && application ? *application : ResourcePath::applications();
@@ -165,7 +160,7 @@ std::optional<Problem> findConsulScope(ConsulQuery &query)
         query.scope = ResourcePath::services();
     }
     if (endpoint == ChecksInState && !isOneOf(query.argument, {"any", "passing", "warning", "critical"}))
-        return badConsulQuery("The state must be any, passing, warning or critical.");
+        return badQuery("The state must be any, passing, warning or critical.");
     return std::nullopt;
 }
 

@@ -3,10 +3,11 @@
 
 #include "access/peersecurity.h"
 #include "clocks.h"
-#include "gossip/compareserver.h"
+#include "gossip/comparecodec.h"
 #include "gossip/gossipservice.h"
 #include "gossip/hostaddress.h"
 #include "gossip/secretkeyservice.h"
+#include "gossip/wirecodec.h"
 #include "gossip/writeservice.h"
 #include "history/historyservice.h"
 #include "hooks/hookservice.h"
@@ -20,6 +21,8 @@ namespace nesoi
 
 namespace
 {
+
+constexpr qint64 maxComparisonBytes = 4 * 1024 * 1024; ///< Of a response, unless it has a single larger record.
 
 Response binary(const QByteArray &body, int status = 200)
 {
@@ -62,13 +65,26 @@ std::optional<Response> passTo(Service &service, const ApiCall &call, const char
     });
 }
 
+/// Returns the response to a node that compares its data with this node's (docs/internals/wire-format.md). Returns
+/// nothing if the request is malformed, of another version, or from a node of another cluster.
+std::optional<QByteArray> compareWithPeer(const NodeContext &node, QByteArrayView request)
+{
+    const auto view = node.gossip.view();
+    const quint64 cluster = clusterHash(view->cluster);
+    const auto decoded = decodeCompareRequest(request, cluster);
+    if (!decoded)
+        return std::nullopt;
+    CompareResponse response = respondToComparison(*decoded, node.store, maxComparisonBytes, monotonicMilliseconds());
+    response.lacksData = !view->hasData;
+    return encode(response, cluster);
+}
+
 } // namespace
 
 std::optional<Response> postComparison(const ApiCall &call)
 {
     return openRequest(call, [&](const PeerSecurity::IncomingRequest &opened) {
-        const bool hasData = call.node.gossip.view()->hasData;
-        return respond(opened, call.node.compare.respond(opened.content, hasData), "bad-comparison");
+        return respond(opened, compareWithPeer(call.node, opened.content), "bad-comparison");
     });
 }
 
