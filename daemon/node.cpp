@@ -55,6 +55,7 @@
 #include <algorithm>
 #include <chrono>
 #include <functional>
+#include <optional>
 #include <tuple>
 #include <vector>
 
@@ -91,8 +92,9 @@ int affordableDnsConnections()
 }
 
 /// Returns how many connections to receivers the files allow that clients leave. Each needs three.
-int affordableHookConnections(int clients)
+int affordableHookConnections(const Options &options, int httpClients)
 {
+    const int clients = httpClients + (options.dnsPort > 0 ? affordableDnsConnections() : 0);
     const qint64 left = maxOpenFiles() - clients - reservedDescriptors() - 100;
     return static_cast<int>(std::clamp<qint64>(left / 3, 3, HookSender::Settings().maxConnections));
 }
@@ -141,158 +143,72 @@ QByteArray hashTlsFiles(const Options &options)
     return hash.result();
 }
 
-} // namespace
+QByteArray urlScheme(const Options &options)
+{
+    return options.tlsCertificate.isEmpty() ? "http" : "https";
+}
 
-struct Node::Private {
-    Private(Options given, ClusterKeys keys)
-        : options(std::move(given))
-        , security(std::move(keys),
+NetworkAddress addressForPeers(const Options &options, quint16 port)
+{
+    if (options.advertise)
+        return toNetworkAddress(options.advertise->address,
+                                options.advertise->port != 0 ? options.advertise->port : port);
+    if (!isWildcard(options.address))
+        return toNetworkAddress(options.address, port);
+    const QHostAddress address = reachableAddress(options.address, options.seeds);
+    if (!address.isNull())
+        return toNetworkAddress(address, port);
+    // If there is only loopback, all other nodes are on this host, too.
+    return toNetworkAddress(
+        options.address == QHostAddress::AnyIPv6 ? QHostAddress::LocalHostIPv6 : QHostAddress::LocalHost, port);
+}
+
+/// The keys of the cluster and of the secrets.
+struct KeyParts {
+    explicit KeyParts(ClusterKeys keys)
+        : security(std::move(keys),
                    [this](const NetworkAddress &from, EnvelopeError error) { unreadable.note(from, error); })
-        , hookPolicy(options.hookAllow, options.hookDeny)
     {
     }
 
-    [[nodiscard]] std::optional<QString> listen();
-    [[nodiscard]] std::optional<QString> listenForDns();
-    [[nodiscard]] std::optional<QString> open();
-    void join();
-    [[nodiscard]] std::vector<ArrivalHorizon::Queue> heartbeatQueues();
-    [[nodiscard]] Liveness::Clocks livenessClocks() const;
-    [[nodiscard]] NetworkAddress advertised() const;
-    [[nodiscard]] QByteArray scheme() const { return options.tlsCertificate.isEmpty() ? "http" : "https"; }
-    [[nodiscard]] bool isOpenToOthers() const { return tokens->isOpen() && !options.address.isLoopback(); }
-    void makeWorkers();
-    void makeViews();
-    void makeBackups();
-    void makeStatus();
-    void makeContext(std::function<void()> leave);
-
-    // In the order of creation; they are destroyed in reverse order.
-    Options options;
     UnreadableLogger unreadable;
     PeerSecurity security;
-    EndpointPolicy hookPolicy;
-    CurrentSecretKeys secretKeys;
-    ClusterClock clock;
-    Store store;
-    ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
-    QObject mainThread; ///< Takes calls from other threads.
+    CurrentSecretKeys secrets;
+};
+
+/// The node's port, and the threads that serve its clients.
+struct PortParts {
+    [[nodiscard]] std::optional<QString> openFiles(const Options &options);
+    void makeWorkers(const Options &options, bool hasClusterKey, const HttpWorker::HandlerFactory &makeHandler);
+    [[nodiscard]] std::optional<QString> listen(const Options &options, PeerSecurity &security);
+    void wakeWorkers() const;
+
     HttpBudget budget;
+    QByteArray tlsFilesHash; ///< Taken before the last attempt to load them, so that no change is missed.
     std::unique_ptr<AuditLog> audit; ///< Null without --audit-log.
-    std::unique_ptr<ArrivalHorizon> arrivals; ///< Outlives the threads that its marker passes.
     std::vector<std::unique_ptr<HttpWorker>> workers;
     std::unique_ptr<Listener> listener;
     std::unique_ptr<UdpTransport> transport; ///< Until GossipService takes it.
-    std::unique_ptr<TokenIndex> tokens;
-    std::unique_ptr<JwtVerifier> jwts; ///< Null in open mode.
-    std::unique_ptr<Writer> writer;
-    std::unique_ptr<GossipService> gossip;
-    std::unique_ptr<SchemaChecker> schemaChecker;
-    std::unique_ptr<WriteEntrance> writes;
-    std::unique_ptr<SecretKeyService> secretKeyService;
-    std::unique_ptr<HistoryService> history;
-    std::unique_ptr<Liveness> liveness;
-    std::unique_ptr<ServiceIndex> services;
-    std::unique_ptr<HookService> hooks;
-    std::unique_ptr<ConsulCache> consul;
-    std::unique_ptr<HostTables<PrometheusHost>> prometheus;
-    QTimer unusedViews;
-    EventBuffer events{QByteArray::number(QRandomGenerator::system()->generate64(), 36)};
-    std::unique_ptr<ChangeFeed> feed;
-    std::unique_ptr<ExpiryThread> expiry;
-    std::unique_ptr<RolloutService> rollouts;
-    std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
-    std::unique_ptr<BackupService> backups; ///< Null without --backup-dir.
-    std::unique_ptr<StatusService> status;
-    RepresentationCache representations{steadyMicroseconds};
-    std::unique_ptr<NodeContext> context;
-    QByteArray tlsFilesHash; ///< Taken before the last attempt to load them, so that no change is missed.
-    bool isStopping = false;
-    QTimer drainCheck;
-    std::chrono::steady_clock::time_point drainUntil;
 };
 
-Node::Node(Options options, ClusterKeys keys)
-    : d(std::make_unique<Private>(std::move(options), std::move(keys)))
+std::optional<QString> PortParts::openFiles(const Options &options)
 {
+    if (!options.tlsCertificate.isEmpty()) {
+        tlsFilesHash = hashTlsFiles(options);
+        if (auto error = budget.tls.load(options.tlsCertificate, options.tlsKey))
+            return error;
+    }
+    if (options.auditLog.isEmpty())
+        return std::nullopt;
+    audit = std::make_unique<AuditLog>(options.auditLog);
+    return audit->start();
 }
 
-Node::~Node()
-{
-    d->listener.reset();
-    if (d->status)
-        d->status->stop(); // It wakes the workers.
-    if (d->schemaChecker)
-        d->schemaChecker->queue().stop(); // Its tasks write, and respond through the workers.
-    if (d->writer)
-        d->writer->stop(); // Destroyed after the workers and the gossip, which use it.
-    if (d->expiry)
-        d->expiry->stop(); // It also wakes the workers.
-    if (d->gossip)
-        d->gossip->writes().forgetListeners();
-    d->workers.clear();
-}
-
-Result<quint16, QString> Node::start()
-{
-    if (!d->options.tlsCertificate.isEmpty()) {
-        d->tlsFilesHash = hashTlsFiles(d->options);
-        if (const auto error = d->budget.tls.load(d->options.tlsCertificate, d->options.tlsKey))
-            return *error;
-    }
-    if (!d->options.auditLog.isEmpty()) {
-        d->audit = std::make_unique<AuditLog>(d->options.auditLog);
-        if (const auto error = d->audit->start())
-            return *error;
-    }
-    d->makeWorkers();
-    for (const auto &step : {&Private::listen, &Private::open}) {
-        if (const auto error = (d.get()->*step)())
-            return *error;
-    }
-    d->join();
-    if (const auto error = d->listenForDns())
-        return *error;
-    connect(d->gossip.get(), &GossipService::ready, this, &Node::ready);
-    for (const auto &worker : d->workers) { // For requests that wait for the data, or for changes.
-        for (const auto signal : {&GossipService::ready, &GossipService::staleChanged})
-            connect(d->gossip.get(), signal, this, [waiting = worker.get()] { waiting->wake(); });
-    }
-    connect(d->hooks.get(), &HookService::stopped, d->gossip.get(), &GossipService::leave);
-    connect(d->gossip.get(), &GossipService::leadingChanged, this, [this] { d->rollouts->wake(); });
-    d->makeViews();
-    d->makeContext([this] { QMetaObject::invokeMethod(this, &Node::stop, Qt::QueuedConnection); });
-
-    d->liveness->start([expiry = d->expiry.get()] { expiry->wake(); });
-    d->expiry->start();
-    // The tokens come first: before a client receives an event or a response, the new rules are valid.
-    d->writer->start(
-        {d->tokens.get(), &d->changes, d->gossip.get(), d->feed.get(), d->rollouts.get(), d->secretKeyService.get()});
-    d->gossip->start();
-    d->hooks->start();
-    d->history->start();
-    d->rollouts->start();
-    d->status->start([this] {
-        for (const auto &worker : d->workers)
-            worker->wake();
-    });
-    if (d->dns)
-        d->dns->start();
-    for (size_t i = 0; i < d->workers.size(); ++i)
-        d->workers[i]->start(static_cast<int>(i));
-    if (d->isOpenToOthers())
-        qCWarning(lcNode,
-                  "This node is open: anyone who can reach it may read and change all data. See --cluster-key-file.");
-    qCInfo(lcNode, "Node %s serves %s://%s, data file %ls.", d->writer->nodeId().toHex().constData(),
-           d->scheme().constData(), d->context->address.constData(), qUtf16Printable(d->options.dataFile));
-    return d->listener->port();
-}
-
-void Node::Private::makeWorkers()
+void PortParts::makeWorkers(const Options &options, bool hasClusterKey, const HttpWorker::HandlerFactory &makeHandler)
 {
     budget.limits = options.limits;
     budget.reserve.setEssential(essentialRequests());
-    budget.isPrivate = !security.keys()->isEmpty();
+    budget.isPrivate = hasClusterKey;
     const int wanted = options.limits.maxConnections > 0
         ? options.limits.maxConnections
         : defaultMaxConnections(usableMemory(), maxOpenFiles(), !options.tlsCertificate.isEmpty());
@@ -304,51 +220,14 @@ void Node::Private::makeWorkers()
     std::vector<HttpWorker *> those;
     const int threads = options.threads > 0 ? options.threads : defaultThreads();
     for (int i = 0; i < threads; ++i) {
-        workers.push_back(std::make_unique<HttpWorker>(
-            budget, [this](HttpWorker &worker) { return std::make_unique<RestApi>(*context, worker); }));
+        workers.push_back(std::make_unique<HttpWorker>(budget, makeHandler));
         those.push_back(workers.back().get());
     }
     listener = std::make_unique<Listener>(budget, std::move(those));
 }
 
-void Node::Private::makeViews()
-{
-    consul = std::make_unique<ConsulCache>(store, *services);
-    prometheus = std::make_unique<HostTables<PrometheusHost>>(store, *services);
-    unusedViews.callOnTimeout([this] {
-        consul->dropUnused();
-        prometheus->dropUnused();
-    });
-    unusedViews.start(unusedViewInterval);
-}
-
-void Node::Private::makeBackups()
-{
-    if (options.backupDir.isEmpty())
-        return;
-    backups = std::make_unique<BackupService>(
-        BackupService::Settings{.dataFile = options.dataFile,
-                                .folder = options.backupDir,
-                                .interval = std::chrono::seconds(options.backupEverySeconds),
-                                .keep = options.backupKeep},
-        *writer);
-    QObject::connect(gossip.get(), &GossipService::ready, gossip.get(), [this] { backups->start(); });
-}
-
-void Node::Private::makeStatus()
-{
-    status = std::make_unique<StatusService>(
-        StatusSetup{.own = {store, *writer, budget.tls, *secretKeyService, backups.get()},
-                    .liveness = *liveness,
-                    .services = *services,
-                    .gossip = *gossip,
-                    .hooks = *hooks,
-                    .security = security,
-                    .isOpenToOthers = isOpenToOthers()});
-}
-
 /// REST and gossip use the same port number.
-std::optional<QString> Node::Private::listen()
+std::optional<QString> PortParts::listen(const Options &options, PeerSecurity &security)
 {
     transport = std::make_unique<UdpTransport>(security);
     for (int attempt = 1;; ++attempt) {
@@ -363,12 +242,30 @@ std::optional<QString> Node::Private::listen()
     }
 }
 
-std::optional<QString> Node::Private::open()
+void PortParts::wakeWorkers() const
+{
+    for (const auto &worker : workers)
+        worker->wake();
+}
+
+/// The data in memory and on disk, and the tokens that give access to it.
+struct DataParts {
+    [[nodiscard]] std::optional<QString> open(const Options &options, const ClusterKeys &keys);
+
+    ClusterClock clock;
+    Store store;
+    ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
+    std::unique_ptr<TokenIndex> tokens;
+    std::unique_ptr<JwtVerifier> jwts; ///< Null in open mode.
+    std::unique_ptr<Writer> writer;
+};
+
+std::optional<QString> DataParts::open(const Options &options, const ClusterKeys &keys)
 {
     auto opened
         = Writer::open({.file = options.dataFile,
                         .historyBytes = options.historyBytes,
-                        .hasClusterKey = !security.keys()->isEmpty(),
+                        .hasClusterKey = !keys.isEmpty(),
                         .mayLoseKey = options.isOpen,
                         .joinsCluster = !options.seeds.isEmpty() || options.beginAlone == BeginAlone::Never},
                        {.maxStorage = options.maxStorage > 0 ? options.maxStorage : usableMemory() / 2}, store, clock);
@@ -380,115 +277,183 @@ std::optional<QString> Node::Private::open()
         qCWarning(lcNode,
                   "This node has stored records while it was alone. It serves them without waiting for its seeds, and "
                   "merges them with the cluster's data. To join without them, stop it and delete its data file.");
-    tokens = std::make_unique<TokenIndex>(store, security.keys()->adminTokens());
+    tokens = std::make_unique<TokenIndex>(store, keys.adminTokens());
     if (!tokens->isOpen())
         jwts = std::make_unique<JwtVerifier>(*tokens, options.dataFile + u"-issuers"_s, [this] { return clock.now(); });
     return std::nullopt;
 }
 
-void Node::Private::join()
+bool isOpenToOthers(const Options &options, const DataParts &data)
 {
-    const NetworkAddress address = advertised();
-    if (isWildcard(options.address))
-        qCInfo(lcNode, "Other nodes probably reach this one at %s. If not, set --advertise.",
-               address.toText().constData());
-    gossip = std::make_unique<GossipService>(GossipSetup{.security = security,
-                                                         .settings = gossipSettings(options),
-                                                         .address = address,
-                                                         .isAdvertised = options.advertise.has_value(),
-                                                         .seeds = options.seeds,
-                                                         .isCutOff = &budget.isCutOff,
-                                                         .isStale = &budget.isStale},
-                                             std::move(transport), store, *writer, clock);
-    schemaChecker = std::make_unique<SchemaChecker>(store, *gossip);
-    writes = std::make_unique<WriteEntrance>(store, *schemaChecker, gossip->writes(), *writer);
-    secretKeyService = std::make_unique<SecretKeyService>(store, secretKeys, *gossip, security);
-    history = std::make_unique<HistoryService>(options.dataFile, store, *gossip, security, *writer);
-    arrivals = std::make_unique<ArrivalHorizon>(steadyMicroseconds, heartbeatQueues());
-    liveness = std::make_unique<Liveness>(
-        store, livenessClocks(),
-        Liveness::Reaper{.isLeader = [this] { return gossip->view()->isLeading(); },
-                         .isHealthy = [this] { return !writer->storageError(); },
-                         .write = [this](WriteRequest &&request) { std::ignore = writer->submit(std::move(request)); },
-                         .noteTime = [this] { writer->noteTime(); },
-                         .store = [this](std::vector<RecordPointer> &&hosts) { writer->merge(std::move(hosts)); }},
-        writer->savedRoster().expiredUntil(writer->notedTime()));
-    const QByteArray ownUrl = scheme() + "://" + address.toText();
-    const int dnsClients = options.dnsPort > 0 ? affordableDnsConnections() : 0;
-    hooks = std::make_unique<HookService>(
-        HookSetup{.store = store,
-                  .writer = *writer,
-                  .gossip = *gossip,
-                  .liveness = *liveness,
-                  .security = security,
-                  .publicUrl = options.publicUrl.isEmpty() ? ownUrl : options.publicUrl,
-                  .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
-                             .timeoutMs = options.hookTimeoutMs,
-                             .policy = hookPolicy,
-                             .maxConnections = affordableHookConnections(budget.limits.maxConnections + dnsClients)}});
-    services = std::make_unique<ServiceIndex>(store, *liveness);
-    makeBackups();
-    makeStatus();
-    feed = std::make_unique<ChangeFeed>(
-        *liveness, std::vector<CommitListener *>{services.get(), hooks.get(), status.get(), &events});
-    expiry = std::make_unique<ExpiryThread>(*feed, *liveness);
-    rollouts = std::make_unique<RolloutService>(store, *writer, *gossip, *liveness, options.prometheusUrl);
+    return data.tokens->isOpen() && !options.address.isLoopback();
 }
 
-/// Returns the queues that a heartbeat passes on this node, in that order.
-std::vector<ArrivalHorizon::Queue> Node::Private::heartbeatQueues()
-{
-    using Done = std::function<void()>;
-    std::vector<ArrivalHorizon::Queue> queues;
-    queues.emplace_back([this](const Done &done) {
-        const auto accept = [this, done] {
-            listener->acceptWaiting();
-            done();
-        };
-        QMetaObject::invokeMethod(&mainThread, accept, Qt::QueuedConnection);
-    });
-    for (const auto &worker : workers) // A Mailbox may outlive its worker.
-        queues.emplace_back([mailbox = worker->mailbox(), to = worker.get()](const Done &done) {
-            mailbox->post([to, done] { to->afterReading(done); });
-        });
-    queues.emplace_back([this](const Done &done) { gossip->afterReading(done); });
-    queues.emplace_back([this](const Done &done) { gossip->writes().afterPendingWrites(done); });
-    // Twice, because a merge joins the first batch of all the writes that wait.
-    queues.insert(queues.end(), 2, [this](const Done &done) { writer->merge({}, [done](bool) { done(); }); });
-    return queues;
-}
+/// The gossip, and the parts that write or read together with other nodes.
+struct ClusterParts {
+    ClusterParts(const Options &options, const NetworkAddress &address, KeyParts &keys, PortParts &port,
+                 DataParts &data)
+        : gossip({.security = keys.security,
+                  .settings = gossipSettings(options),
+                  .address = address,
+                  .isAdvertised = options.advertise.has_value(),
+                  .seeds = options.seeds,
+                  .isCutOff = &port.budget.isCutOff,
+                  .isStale = &port.budget.isStale},
+                 std::move(port.transport), data.store, *data.writer, data.clock)
+        , schemaChecker(data.store, gossip)
+        , writes(data.store, schemaChecker, gossip.writes(), *data.writer)
+        , secretKeys(data.store, keys.secrets, gossip, keys.security)
+        , history(options.dataFile, data.store, gossip, keys.security, *data.writer)
+    {
+    }
 
-Liveness::Clocks Node::Private::livenessClocks() const
+    GossipService gossip;
+    SchemaChecker schemaChecker;
+    WriteEntrance writes;
+    SecretKeyService secretKeys;
+    HistoryService history;
+};
+
+Liveness::Clocks livenessClocks(const ClusterClock &clock, GossipService &gossip, ArrivalHorizon &arrivals)
 {
-    const auto horizon = [this] {
-        ExpiryHorizon both = gossip->view()->horizon;
-        both.untilUs = std::min(both.untilUs, arrivals->untilUs());
+    const auto horizon = [&] {
+        ExpiryHorizon both = gossip.view()->horizon;
+        both.untilUs = std::min(both.untilUs, arrivals.untilUs());
         return both;
     };
-    const auto advanceHorizon = [this] {
-        gossip->advanceHorizon();
-        arrivals->advance();
+    const auto advanceHorizon = [&] {
+        gossip.advanceHorizon();
+        arrivals.advance();
     };
-    return {.cluster = [this] { return clock.now(); },
+    return {.cluster = [&] { return clock.now(); },
             .steady = steadyMicroseconds,
-            .upSince = [this] { return gossip->view()->upSince * 1000; },
+            .upSince = [&] { return gossip.view()->upSince * 1000; },
             .horizon = horizon,
             .advanceHorizon = advanceHorizon};
 }
 
-std::optional<QString> Node::Private::listenForDns()
+Liveness::Reaper hostReaper(Writer &writer, const GossipService &gossip)
+{
+    return {.isLeader = [&] { return gossip.view()->isLeading(); },
+            .isHealthy = [&] { return !writer.storageError(); },
+            .write = [&](WriteRequest &&request) { std::ignore = writer.submit(std::move(request)); },
+            .noteTime = [&] { writer.noteTime(); },
+            .store = [&](std::vector<RecordPointer> &&hosts) { writer.merge(std::move(hosts)); }};
+}
+
+/// Which hosts are alive and in service.
+struct HostParts {
+    HostParts(DataParts &data, GossipService &gossip, ArrivalHorizon &arrivals)
+        : liveness(data.store, livenessClocks(data.clock, gossip, arrivals), hostReaper(*data.writer, gossip),
+                   data.writer->savedRoster().expiredUntil(data.writer->notedTime()))
+        , services(data.store, liveness)
+    {
+    }
+
+    Liveness liveness;
+    ServiceIndex services;
+};
+
+std::unique_ptr<BackupService> makeBackupService(const Options &options, Writer &writer)
+{
+    if (options.backupDir.isEmpty())
+        return nullptr;
+    return std::make_unique<BackupService>(
+        BackupService::Settings{.dataFile = options.dataFile,
+                                .folder = options.backupDir,
+                                .interval = std::chrono::seconds(options.backupEverySeconds),
+                                .keep = options.backupKeep},
+        writer);
+}
+
+/// What the node does without a request.
+struct BackgroundParts {
+    BackgroundParts(const Options &options, const QByteArray &ownUrl, KeyParts &keys, PortParts &port, DataParts &data,
+                    ClusterParts &cluster, HostParts &hosts)
+        : hookPolicy(options.hookAllow, options.hookDeny)
+        , hooks({.store = data.store,
+                 .writer = *data.writer,
+                 .gossip = cluster.gossip,
+                 .liveness = hosts.liveness,
+                 .security = keys.security,
+                 .publicUrl = options.publicUrl.isEmpty() ? ownUrl : options.publicUrl,
+                 .sender = {.connectTimeoutMs = options.hookConnectTimeoutMs,
+                            .timeoutMs = options.hookTimeoutMs,
+                            .policy = hookPolicy,
+                            .maxConnections = affordableHookConnections(options, port.budget.limits.maxConnections)}})
+        , rollouts(data.store, *data.writer, cluster.gossip, hosts.liveness, options.prometheusUrl)
+        , backups(makeBackupService(options, *data.writer))
+        , status({.own = {data.store, *data.writer, port.budget.tls, cluster.secretKeys, backups.get()},
+                  .liveness = hosts.liveness,
+                  .services = hosts.services,
+                  .gossip = cluster.gossip,
+                  .hooks = hooks,
+                  .security = keys.security,
+                  .isOpenToOthers = isOpenToOthers(options, data)})
+    {
+        const GossipService *gossip = &cluster.gossip;
+        QObject::connect(&hooks, &HookService::stopped, gossip, &GossipService::leave);
+        QObject::connect(gossip, &GossipService::leadingChanged, gossip, [this] { rollouts.wake(); });
+        if (backups)
+            QObject::connect(gossip, &GossipService::ready, gossip, [this] { backups->start(); });
+    }
+
+    EndpointPolicy hookPolicy;
+    HookService hooks;
+    RolloutService rollouts;
+    std::unique_ptr<BackupService> backups; ///< Null without --backup-dir.
+    StatusService status;
+};
+
+/// Publishes commits and the deaths of hosts in their order.
+struct FeedParts {
+    FeedParts(HostParts &hosts, BackgroundParts &background)
+        : changes(hosts.liveness, {&hosts.services, &background.hooks, &background.status, &events})
+        , expiry(changes, hosts.liveness)
+    {
+    }
+
+    EventBuffer events{QByteArray::number(QRandomGenerator::system()->generate64(), 36)};
+    ChangeFeed changes;
+    ExpiryThread expiry;
+};
+
+/// The data in the forms in which clients read it.
+struct ViewParts {
+    ViewParts(const Store &store, const ServiceIndex &services)
+        : consul(store, services)
+        , prometheus(store, services)
+    {
+        unusedCheck.callOnTimeout([this] {
+            consul.dropUnused();
+            prometheus.dropUnused();
+        });
+        unusedCheck.start(unusedViewInterval);
+    }
+    [[nodiscard]] std::optional<QString> listenForDns(const Options &options, const Store &store,
+                                                      const ServiceIndex &services, const GossipService &gossip);
+
+    RepresentationCache representations{steadyMicroseconds};
+    ConsulCache consul;
+    HostTables<PrometheusHost> prometheus;
+    QTimer unusedCheck;
+    std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
+};
+
+std::optional<QString> ViewParts::listenForDns(const Options &options, const Store &store, const ServiceIndex &services,
+                                               const GossipService &gossip)
 {
     if (options.dnsPort == 0)
         return std::nullopt;
-    const auto refusal = [this] {
-        const auto view = gossip->view();
+    const auto refusal = [&gossip] {
+        const auto view = gossip.view();
         // dnsmasq waits for another server only after REFUSED. HAProxy keeps its servers longer after SERVFAIL.
         if (view->defersToPeers())
             return dns::Code::Refused;
         return view->hasData ? dns::Code::NoError : dns::Code::ServerFailure;
     };
     dns = std::make_unique<DnsServer>(affordableDnsConnections(),
-                                      std::make_unique<DnsZone>(store, *services, options.dnsDomain, refusal));
+                                      std::make_unique<DnsZone>(store, services, options.dnsDomain, refusal));
     const auto port = static_cast<quint16>(options.dnsPort);
     const QString endpoint = Endpoint{options.address, port}.toString();
     if (const auto error = dns->listen(options.address, port))
@@ -500,97 +465,219 @@ std::optional<QString> Node::Private::listenForDns()
     return std::nullopt;
 }
 
-NetworkAddress Node::Private::advertised() const
+} // namespace
+
+struct Node::Private {
+    Private(Options given, ClusterKeys clusterKeys)
+        : options(std::move(given))
+        , keys(std::move(clusterKeys))
+    {
+    }
+
+    void join();
+    [[nodiscard]] std::vector<ArrivalHorizon::Queue> heartbeatQueues();
+    void makeContext(std::function<void()> leave);
+    void startThreads();
+
+    Options options;
+    QObject mainThread; ///< Takes calls from other threads.
+    std::optional<ArrivalHorizon> arrivals; ///< Outlives the threads that its marker passes.
+
+    // Each subsystem is built from those above it, and is destroyed before them. ~Node() first stops the threads that
+    // also call parts further down. join() creates all optional ones together.
+    KeyParts keys;
+    PortParts port;
+    DataParts data;
+    std::optional<ClusterParts> cluster;
+    std::optional<HostParts> hosts;
+    std::optional<BackgroundParts> background;
+    std::optional<FeedParts> feed;
+    std::optional<ViewParts> views;
+    std::unique_ptr<NodeContext> context;
+
+    bool isStopping = false;
+    QTimer drainCheck;
+    std::chrono::steady_clock::time_point drainUntil;
+};
+
+Node::Node(Options options, ClusterKeys keys)
+    : d(std::make_unique<Private>(std::move(options), std::move(keys)))
 {
-    const quint16 port = listener->port();
-    if (options.advertise)
-        return toNetworkAddress(options.advertise->address,
-                                options.advertise->port != 0 ? options.advertise->port : port);
-    if (!isWildcard(options.address))
-        return toNetworkAddress(options.address, port);
-    const QHostAddress address = reachableAddress(options.address, options.seeds);
-    if (!address.isNull())
-        return toNetworkAddress(address, port);
-    // If there is only loopback, all other nodes are on this host, too.
-    return toNetworkAddress(
-        options.address == QHostAddress::AnyIPv6 ? QHostAddress::LocalHostIPv6 : QHostAddress::LocalHost, port);
+}
+
+Node::~Node()
+{
+    d->port.listener.reset();
+    if (d->cluster) {
+        d->background->status.stop(); // It wakes the workers.
+        d->cluster->schemaChecker.queue().stop(); // Its tasks write, and respond through the workers.
+        d->data.writer->stop(); // Destroyed after the workers and the gossip, which use it.
+        d->feed->expiry.stop(); // It also wakes the workers.
+        d->cluster->gossip.writes().forgetListeners();
+    }
+    d->port.workers.clear();
+}
+
+Result<quint16, QString> Node::start()
+{
+    const auto keys = d->keys.security.keys();
+    if (const auto error = d->port.openFiles(d->options))
+        return *error;
+    d->port.makeWorkers(d->options, !keys->isEmpty(),
+                        [this](HttpWorker &worker) { return std::make_unique<RestApi>(*d->context, worker); });
+    if (const auto error = d->port.listen(d->options, d->keys.security))
+        return *error;
+    if (const auto error = d->data.open(d->options, *keys))
+        return *error;
+    d->join();
+    const GossipService &gossip = d->cluster->gossip;
+    if (const auto error = d->views->listenForDns(d->options, d->data.store, d->hosts->services, gossip))
+        return *error;
+    connect(&gossip, &GossipService::ready, this, &Node::ready);
+    // For requests that wait for the data, or for changes.
+    for (const auto signal : {&GossipService::ready, &GossipService::staleChanged})
+        connect(&gossip, signal, this, [this] { d->port.wakeWorkers(); });
+    d->makeContext([this] { QMetaObject::invokeMethod(this, &Node::stop, Qt::QueuedConnection); });
+    d->startThreads();
+    if (isOpenToOthers(d->options, d->data))
+        qCWarning(lcNode,
+                  "This node is open: anyone who can reach it may read and change all data. See --cluster-key-file.");
+    qCInfo(lcNode, "Node %s serves %s://%s, data file %ls.", d->data.writer->nodeId().toHex().constData(),
+           d->context->scheme.constData(), d->context->address.constData(), qUtf16Printable(d->options.dataFile));
+    return d->port.listener->port();
+}
+
+void Node::Private::join()
+{
+    const NetworkAddress address = addressForPeers(options, port.listener->port());
+    if (isWildcard(options.address))
+        qCInfo(lcNode, "Other nodes probably reach this one at %s. If not, set --advertise.",
+               address.toText().constData());
+    cluster.emplace(options, address, keys, port, data);
+    arrivals.emplace(steadyMicroseconds, heartbeatQueues());
+    hosts.emplace(data, cluster->gossip, *arrivals);
+    background.emplace(options, urlScheme(options) + "://" + address.toText(), keys, port, data, *cluster, *hosts);
+    feed.emplace(*hosts, *background);
+    views.emplace(data.store, hosts->services);
+}
+
+void Node::Private::startThreads()
+{
+    hosts->liveness.start([&expiry = feed->expiry] { expiry.wake(); });
+    feed->expiry.start();
+    // The tokens come first: before a client receives an event or a response, the new rules are valid.
+    data.writer->start({data.tokens.get(), &data.changes, &cluster->gossip, &feed->changes, &background->rollouts,
+                        &cluster->secretKeys});
+    cluster->gossip.start();
+    background->hooks.start();
+    cluster->history.start();
+    background->rollouts.start();
+    background->status.start([this] { port.wakeWorkers(); });
+    if (views->dns)
+        views->dns->start();
+    for (size_t i = 0; i < port.workers.size(); ++i)
+        port.workers[i]->start(static_cast<int>(i));
+}
+
+/// Returns the queues that a heartbeat passes on this node, in that order.
+std::vector<ArrivalHorizon::Queue> Node::Private::heartbeatQueues()
+{
+    using Done = std::function<void()>;
+    std::vector<ArrivalHorizon::Queue> queues;
+    queues.emplace_back([this](const Done &done) {
+        const auto accept = [this, done] {
+            port.listener->acceptWaiting();
+            done();
+        };
+        QMetaObject::invokeMethod(&mainThread, accept, Qt::QueuedConnection);
+    });
+    for (const auto &worker : port.workers) // A Mailbox may outlive its worker.
+        queues.emplace_back([mailbox = worker->mailbox(), to = worker.get()](const Done &done) {
+            mailbox->post([to, done] { to->afterReading(done); });
+        });
+    GossipService &gossip = cluster->gossip;
+    queues.emplace_back([&gossip](const Done &done) { gossip.afterReading(done); });
+    queues.emplace_back([&gossip](const Done &done) { gossip.writes().afterPendingWrites(done); });
+    // Twice, because a merge joins the first batch of all the writes that wait.
+    queues.insert(queues.end(), 2, [this](const Done &done) { data.writer->merge({}, [done](bool) { done(); }); });
+    return queues;
 }
 
 void Node::Private::makeContext(std::function<void()> leave)
 {
-    context = std::make_unique<NodeContext>(NodeContext{.store = store,
-                                                        .writer = *writer,
-                                                        .writes = *writes,
+    context = std::make_unique<NodeContext>(NodeContext{.store = data.store,
+                                                        .writer = *data.writer,
+                                                        .writes = cluster->writes,
                                                         .dataFile = options.dataFile,
-                                                        .representations = representations,
-                                                        .budget = budget,
-                                                        .gossip = *gossip,
-                                                        .security = security,
-                                                        .unreadable = unreadable,
-                                                        .history = *history,
-                                                        .hooks = *hooks,
-                                                        .rollouts = *rollouts,
-                                                        .liveness = *liveness,
-                                                        .services = *services,
-                                                        .events = events,
-                                                        .hookPolicy = hookPolicy,
-                                                        .tokens = *tokens,
-                                                        .secretKeys = secretKeys,
+                                                        .representations = views->representations,
+                                                        .budget = port.budget,
+                                                        .gossip = cluster->gossip,
+                                                        .security = keys.security,
+                                                        .unreadable = keys.unreadable,
+                                                        .history = cluster->history,
+                                                        .hooks = background->hooks,
+                                                        .rollouts = background->rollouts,
+                                                        .liveness = hosts->liveness,
+                                                        .services = hosts->services,
+                                                        .events = feed->events,
+                                                        .hookPolicy = background->hookPolicy,
+                                                        .tokens = *data.tokens,
+                                                        .secretKeys = keys.secrets,
                                                         .corsOrigins = options.corsOrigins,
-                                                        .scheme = scheme(),
+                                                        .scheme = urlScheme(options),
                                                         .publicUrl = options.publicUrl,
                                                         .leaveFrom = options.leaveFrom,
                                                         .leave = std::move(leave),
                                                         .copies = options.copies,
                                                         .acceptsKeepAlives = options.acceptsKeepAlives,
-                                                        .changes = &changes,
-                                                        .schemaChecker = schemaChecker.get(),
-                                                        .consul = consul.get(),
-                                                        .prometheus = prometheus.get(),
-                                                        .secretKeyService = secretKeyService.get(),
-                                                        .status = status.get(),
-                                                        .backups = backups.get(),
-                                                        .dns = dns.get(),
-                                                        .jwts = jwts.get(),
-                                                        .audit = audit.get()});
-    for (const auto &worker : workers) {
+                                                        .changes = &data.changes,
+                                                        .schemaChecker = &cluster->schemaChecker,
+                                                        .consul = &views->consul,
+                                                        .prometheus = &views->prometheus,
+                                                        .secretKeyService = &cluster->secretKeys,
+                                                        .status = &background->status,
+                                                        .backups = background->backups.get(),
+                                                        .dns = views->dns.get(),
+                                                        .jwts = data.jwts.get(),
+                                                        .audit = port.audit.get()});
+    for (const auto &worker : port.workers) {
         context->workers.push_back(worker.get());
         auto &live = context->live[worker.get()] = std::make_unique<LiveState>();
         const auto wake = [worker = worker.get()] { worker->wake(); };
-        events.addReader(live->hasReads, wake);
-        events.addReader(live->hasStreams, wake);
-        events.addReader(live->readsWantRefreshes, wake, EventBuffer::Refreshes::Included);
-        events.addReader(live->streamsWantRefreshes, wake, EventBuffer::Refreshes::Included);
+        feed->events.addReader(live->hasReads, wake);
+        feed->events.addReader(live->hasStreams, wake);
+        feed->events.addReader(live->readsWantRefreshes, wake, EventBuffer::Refreshes::Included);
+        feed->events.addReader(live->streamsWantRefreshes, wake, EventBuffer::Refreshes::Included);
     }
-    context->address = Endpoint{options.address, listener->port()}.toString().toLatin1();
+    context->address = Endpoint{options.address, port.listener->port()}.toString().toLatin1();
     context->startedAt = std::chrono::steady_clock::now();
 }
 
 void Node::setKeys(const ClusterKeys &keys)
 {
-    d->security.setKeys(keys);
-    d->tokens->setAdministrators(keys.adminTokens());
+    d->keys.security.setKeys(keys);
+    d->data.tokens->setAdministrators(keys.adminTokens());
 }
 
 void Node::setSecretKeys(const ClusterKeys &keys)
 {
-    d->secretKeys.set(SecretKeys(keys));
-    if (d->secretKeyService)
-        d->secretKeyService->keysChanged();
+    d->keys.secrets.set(SecretKeys(keys));
+    if (d->cluster)
+        d->cluster->secretKeys.keysChanged();
 }
 
 void Node::reopenAuditLog()
 {
-    if (d->audit)
-        d->audit->reopen();
+    if (d->port.audit)
+        d->port.audit->reopen();
 }
 
 void Node::reloadCertificate()
 {
-    d->tlsFilesHash = hashTlsFiles(d->options);
-    if (d->tlsFilesHash.isEmpty())
+    d->port.tlsFilesHash = hashTlsFiles(d->options);
+    if (d->port.tlsFilesHash.isEmpty())
         return;
-    if (const auto error = d->budget.tls.load(d->options.tlsCertificate, d->options.tlsKey))
+    if (const auto error = d->port.budget.tls.load(d->options.tlsCertificate, d->options.tlsKey))
         qCWarning(lcNode, "The previous certificate stays in use: %ls", qUtf16Printable(*error));
     else
         qCInfo(lcNode, "New connections use the certificate in %ls.", qUtf16Printable(d->options.tlsCertificate));
@@ -598,14 +685,14 @@ void Node::reloadCertificate()
 
 void Node::reloadChangedCertificate()
 {
-    if (hashTlsFiles(d->options) != d->tlsFilesHash)
+    if (hashTlsFiles(d->options) != d->port.tlsFilesHash)
         reloadCertificate();
 }
 
 bool Node::checkWorkers()
 {
     // Not all_of(), which would stop at the first worker that has not run: checkLoop() also prepares the next check.
-    return std::ranges::count_if(d->workers, [](const auto &worker) { return !worker->checkLoop(); }) == 0;
+    return std::ranges::count_if(d->port.workers, [](const auto &worker) { return !worker->checkLoop(); }) == 0;
 }
 
 void Node::stop()
@@ -613,31 +700,32 @@ void Node::stop()
     if (std::exchange(d->isStopping, true))
         return;
     Q_EMIT stopping();
-    if (d->backups)
-        d->backups->stop();
-    const auto view = d->gossip->view();
+    if (d->background->backups)
+        d->background->backups->stop();
+    const auto view = d->cluster->gossip.view();
     const bool isAlone = std::ranges::none_of(
         view->members, [&view](const Member &member) { return member.id != view->self && member.isLive(); });
     if (isAlone)
         return close();
     qCInfo(lcNode, "Stopping: waiting until another node has the last writes.");
-    connect(d->gossip.get(), &GossipService::handedOver, this, &Node::close);
-    d->writer->refuseWrites(); // Writes after leaving would reach no other node.
-    d->gossip->handOver();
+    connect(&d->cluster->gossip, &GossipService::handedOver, this, &Node::close);
+    d->data.writer->refuseWrites(); // Writes after leaving would reach no other node.
+    d->cluster->gossip.handOver();
 }
 
 void Node::close()
 {
     qCInfo(lcNode, "Stopping: finishing the requests in flight.");
     // Then the node leaves the cluster. By then the next leader has the last checkpoints of this node.
-    d->hooks->stop();
+    d->background->hooks.stop();
     const auto drain = [this] {
-        d->listener->close();
-        for (const auto &worker : d->workers)
+        d->port.listener->close();
+        for (const auto &worker : d->port.workers)
             worker->drain();
     };
-    if (d->writer->isStopping() && d->gossip->view()->isLeading()) // Large calls of other members come over TCP.
-        connect(d->gossip.get(), &GossipService::left, this, drain);
+    // Large calls of other members come over TCP.
+    if (d->data.writer->isStopping() && d->cluster->gossip.view()->isLeading())
+        connect(&d->cluster->gossip, &GossipService::left, this, drain);
     else
         drain();
     d->drainUntil = std::chrono::steady_clock::now() + std::chrono::milliseconds(drainLimitMs);
@@ -647,14 +735,14 @@ void Node::close()
 
 void Node::finishWhenIdle()
 {
-    const bool idle
-        = d->gossip->hasLeft() && std::ranges::all_of(d->workers, [](const auto &worker) { return worker->isIdle(); });
+    const bool idle = d->cluster->gossip.hasLeft()
+        && std::ranges::all_of(d->port.workers, [](const auto &worker) { return worker->isIdle(); });
     if (!idle && std::chrono::steady_clock::now() < d->drainUntil)
         return;
     d->drainCheck.stop();
-    d->status->stop();
-    d->gossip->finish();
-    d->writer->stop();
+    d->background->status.stop();
+    d->cluster->gossip.finish();
+    d->data.writer->stop();
     qCInfo(lcNode, "Stopped.");
     Q_EMIT stopped();
 }
