@@ -4,7 +4,7 @@
 #pragma once
 
 #include "http/channel.h"
-#include "http/httplimits.h"
+#include "http/httpbudget.h"
 #include "http/httpmetrics.h"
 #include "http/outgoing.h"
 #include "http/requestbody.h"
@@ -33,8 +33,7 @@ class HttpWorker;
 ///     sent (RFC 9112, 9.3.2: requests that change state must not be reordered). Pipelined requests wait in the kernel,
 ///     so TCP slows the client down.
 ///  2. A connection holds at most one unfinished request (bounded by maxBody and twice maxHead, or in a Spool) and one
-///  response, or
-///     the unsent rest of one part of a stream or a BodySource.
+///     response, or the unsent rest of one part of a stream or a BodySource.
 ///  3. When a client disconnects, its connection is removed at once, and a later response finds no connection with its
 ///     token. The RequestHandler is informed if it has not finished the response or the stream.
 ///  4. During a long poll or a stream, a connection has no buffers except for pipelined requests and the head
@@ -66,7 +65,7 @@ public:
     /// response to a HEAD has no body.
     void refuse(const Problem &problem, Refusal reason, QByteArrayView request = {});
     /// Refuses a new client, because the node has too many connections.
-    void turnAway();
+    void turnAway(QByteArrayView request = {});
 
     void checkIsDue(Clock::time_point now); ///< Its entry in HttpWorker::m_checks is due.
     void resumeIfPostponed();
@@ -101,51 +100,56 @@ private:
 
     enum class Attempt : quint8 { First, AfterQueue, Repeated };
 
-    void continueHandshake();
+    // httpconnectioninput.cpp finds the requests in the input.
     void readInput();
-    [[nodiscard]] qsizetype consume(QByteArrayView input);
     void forgetInput(qsizetype used);
+    [[nodiscard]] qsizetype consume(QByteArrayView input);
     [[nodiscard]] bool advance(QByteArrayView input, qsizetype &position);
     [[nodiscard]] bool beginChunked(const RequestHead &head, const Allowance &allowed, QByteArrayView input,
                                     qsizetype &position);
     [[nodiscard]] bool advanceChunked(QByteArrayView input, qsizetype &position);
     void sendContinue();
+    void resume();
+    void resumeSoon();
     void updateInputState();
+    [[nodiscard]] QByteArrayView unfinishedRequest() const;
+    void chargeInput();
+
+    // httpconnectiondispatch.cpp admits them, and passes them to the handler.
     template <typename Receive>
     std::unique_ptr<HttpServer::Responder> route(const RequestHead &head, const Target &target, QByteArrayView body,
                                                  Receive receive, Upload upload = {}, bool listsMustWait = false);
+    [[nodiscard]] bool admit(const RequestHead &head, QByteArrayView request);
     [[nodiscard]] bool postpone(const RequestHead &head);
     [[nodiscard]] Allowance allowance(const RequestHead &head);
     [[nodiscard]] std::optional<Problem> refusal(const RequestHead &head);
     [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body, std::shared_ptr<Spool> spool = {});
+
+    // httpconnectionoutput.cpp sends responses, refusals and streams.
     void send(Response &&response, QByteArrayView request);
     [[nodiscard]] bool waitForRoom(const Response &response, QByteArrayView request);
-    void beginSource(Response &response);
-    void continueSource();
-    void setTcpUserTimeout() const;
-    [[nodiscard]] bool reserveOutput(const Response &response, bool canWait);
+    void refuseInvalid(const Problem &problem, QByteArrayView request);
     void startSending(QByteArray head, QByteArray body);
-    void sendPart(QByteArray head, QByteArray bytes);
     void transmit();
     void queueOutput();
     void onWritable();
     void continueSending();
     void finishAnswer();
-    void resume();
-    void resumeSoon();
+    void beginSource(Response &response);
+    void continueSource();
+    void setTcpUserTimeout() const;
+    void sendPart(QByteArray head, QByteArray bytes);
+
+    // httpconnection.cpp has the events, the deadlines and the end of the connection.
+    void continueHandshake();
     void linger();
+    void checkDeadline(Clock::time_point now);
     void watch(quint32 events);
     void setBatched(bool isBatched);
-    [[nodiscard]] QByteArrayView unfinishedRequest() const;
-    void chargeInput();
-    void chargeOutput();
-    void releaseLargeBody();
     void setDeadline(int milliseconds);
     void setDeadline(Clock::time_point deadline);
     void planCheck(Clock::time_point time);
-    void checkDeadline(Clock::time_point now);
     [[nodiscard]] bool isInReserve() const { return m_place != Place::Client && m_place != Place::Refused; }
-    [[nodiscard]] qint64 extraBytes() const { return m_isEssential ? Reserve::extraBytes : 0; }
 
     HttpWorker &m_worker;
     const quint64 m_id;
@@ -153,6 +157,7 @@ private:
     Channel m_channel;
     const QByteArray m_client; ///< Its IP address.
     const bool m_needsTls; ///< Plain HTTP needs an Allowance.
+    BudgetShare m_share;
     quint32 m_watched = 0;
     State m_state = State::Reading;
 
@@ -167,7 +172,6 @@ private:
     /// An unfinished request with a chunked body or an Upload, decoded as it arrives. m_input is empty meanwhile.
     std::unique_ptr<ChunkedRequest> m_chunked;
     QByteArray m_request; ///< The head of a request without a body that may be handled again.
-    qint64 m_charged = 0; ///< How much these three use of the shared budget.
     qsizetype m_needed = 0; ///< Number of bytes that are needed before parsing again makes sense.
     Clock::time_point m_startedAt{}; ///< When the request being handled was complete.
     Handling m_handling;
@@ -193,8 +197,6 @@ private:
     std::unique_ptr<BodySource> m_source; ///< Makes the rest of the body.
     bool m_sourceWaits = false;
     bool m_isOutputQueued = false;
-    QByteArray m_largeBody; ///< The body in m_outgoing if it counts as HttpBudget::takeSharedOutput().
-    qint64 m_outputCharged = 0;
     qsizetype m_lingered = 0; ///< Bytes that were discarded.
 
     Clock::time_point m_deadline;

@@ -39,44 +39,6 @@ void passToConnection(const epoll_event &event)
 
 } // namespace
 
-void HttpBudget::release(Place place)
-{
-    if (place == Place::Client)
-        connections.fetch_sub(1, std::memory_order_relaxed);
-    else
-        reserve.release(place);
-}
-
-bool HttpBudget::takeOutput(qint64 bytes, qint64 limit)
-{
-    qint64 buffered = outputBuffered.load(std::memory_order_relaxed);
-    while (buffered + bytes <= limit) {
-        if (outputBuffered.compare_exchange_weak(buffered, buffered + bytes, std::memory_order_relaxed))
-            return true;
-    }
-    return false;
-}
-
-bool HttpBudget::takeSharedOutput(const QByteArray &body, qint64 limit)
-{
-    const std::pair key(body.constData(), body.size());
-    const std::lock_guard lock(m_sharedMutex);
-    if (!m_sharedBodies.contains(key) && !takeOutput(body.size(), limit))
-        return false;
-    ++m_sharedBodies[key];
-    return true;
-}
-
-void HttpBudget::releaseSharedOutput(const QByteArray &body)
-{
-    const std::lock_guard lock(m_sharedMutex);
-    const auto place = m_sharedBodies.find({body.constData(), body.size()});
-    if (--place->second > 0)
-        return;
-    m_sharedBodies.erase(place);
-    outputBuffered.fetch_sub(body.size(), std::memory_order_relaxed);
-}
-
 HttpWorker::HttpWorker(HttpBudget &budget, HandlerFactory makeHandler)
     : m_budget(budget)
     , m_makeHandler(std::move(makeHandler))

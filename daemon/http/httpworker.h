@@ -3,12 +3,10 @@
 
 #pragma once
 
+#include "http/httpbudget.h"
 #include "http/httpconnection.h"
-#include "http/httplimits.h"
 #include "http/httpmetrics.h"
 #include "http/requesthandler.h"
-#include "http/reserve.h"
-#include "http/tlsserver.h"
 
 #include <QByteArray>
 
@@ -17,9 +15,7 @@
 #include <deque>
 #include <functional>
 #include <latch>
-#include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <set>
 #include <thread>
@@ -29,31 +25,6 @@
 
 namespace nesoi
 {
-
-/// What all workers of a node share: limits, how much of them is used, and the certificate.
-struct HttpBudget {
-    HttpLimits limits;
-    TlsServer tls;
-    bool isPrivate = false; ///< Response::isPrivate of all responses.
-    std::atomic<bool> isCutOff{false}; ///< All responses say that the node sees no majority.
-    std::atomic<bool> isStale{false}; ///< All responses say that the node may lack changes of other nodes.
-    std::atomic<int> workers{0};
-    std::atomic<int> connections{0}; ///< Connections that are served or waiting to be served.
-    Reserve reserve;
-    std::atomic<qint64> inputBuffered{0};
-    std::atomic<qint64> outputBuffered{0};
-
-    void release(Place place); ///< Of a connection that no longer needs it.
-    /// Adds bytes to outputBuffered, unless it would exceed the limit.
-    [[nodiscard]] bool takeOutput(qint64 bytes, qint64 limit);
-    /// The same for a body that counts once, however many clients receive it. Keep it until releaseSharedOutput().
-    [[nodiscard]] bool takeSharedOutput(const QByteArray &body, qint64 limit);
-    void releaseSharedOutput(const QByteArray &body);
-
-private:
-    std::mutex m_sharedMutex; ///< Guards what follows.
-    std::map<std::pair<const char *, qsizetype>, int> m_sharedBodies; ///< The number of clients of each.
-};
 
 /// A thread that serves connections. It waits for them with epoll, because Qt's event loop polls every descriptor in
 /// each iteration, which is slow with 10,000 connections. HttpConnection reads the requests, QHttpServer routes them,
