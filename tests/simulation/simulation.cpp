@@ -185,10 +185,8 @@ private:
     {
         const auto difference = [this] { return m_cluster.difference(); };
         const VirtualTime begun = m_cluster.timeline().now();
-        if (!troubleAfter(healingTime, difference))
-            return;
-        if (const auto found = troubleAfter(m_cluster.deaths().keepAlives().lastDeathAt() - begun, difference))
-            m_cluster.writeChecker().violated(QByteArray::number(healingTime / second) + " s later: " + *found);
+        if (troubleAfter(healingTime, difference))
+            waitUntilFine(m_cluster.deaths().keepAlives().lastDeathAt() - begun, difference, healingTime);
     }
 
     /// Runs until nothing is wrong, or returns what is still wrong after a time. trouble: returns what is wrong.
@@ -204,11 +202,13 @@ private:
         return found;
     }
 
+    /// waited: how long the caller has waited already, for the message.
     template <typename Trouble>
-    void waitUntilFine(VirtualTime max, Trouble trouble)
+    void waitUntilFine(VirtualTime max, Trouble trouble, VirtualTime waited = 0)
     {
+        const VirtualTime total = waited + std::max<VirtualTime>(max, 0);
         if (const auto found = troubleAfter(max, trouble))
-            m_cluster.writeChecker().violated(QByteArray::number(max / second) + " s later: " + *found);
+            m_cluster.writeChecker().violated(QByteArray::number(total / second) + " s later: " + *found);
     }
 
     /// All nodes agree, and no client writes any more.
