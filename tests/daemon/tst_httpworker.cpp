@@ -99,6 +99,7 @@ public:
             m_log.note("handle within a call");
         handling.isLongPoll = request.head.target == "/poll";
         handling.isKeepAlive = request.head.target == "/keep";
+        wasKeepAlive = handling.isKeepAlive;
         if (request.head.target == "/wait" || handling.isLongPoll)
             return std::nullopt;
         Response response{.contentType = "text/plain", .body = request.head.target.toByteArray()};
@@ -153,6 +154,8 @@ public:
         const std::lock_guard lock(m_mutex);
         m_tasks.push_back(std::move(task));
     }
+
+    std::atomic<bool> wasKeepAlive = false; ///< The latest request was one.
 
     // On the worker's thread
     std::optional<Clock::time_point> due;
@@ -310,6 +313,19 @@ std::deque<RawClient> batchedClients(Stage &stage)
     for (int i = 0; i < 300; ++i)
         std::ignore = clients.emplace_back(stage.connect()).request("POST", "/keep");
     return clients;
+}
+
+/// Returns whether a keep-alive that follows two others waits for the next batch. A slow machine only adds to the wait.
+bool waitsForNextBatch(Stage &stage, std::deque<RawClient> &clients)
+{
+    Clock::time_point sentAt;
+    stage.run([&] {
+        clients[0].send(RawClient::requestBytes("POST", "/keep"));
+        clients[1].send(RawClient::requestBytes("POST", "/keep"));
+        sentAt = Clock::now();
+    });
+    return clients[0].readResponse() && clients[1].readResponse() && clients[2].request("POST", "/keep")
+        && Clock::now() - sentAt >= 20ms;
 }
 
 /// Returns whether an epoll instance of this process reports events for this descriptor.
@@ -501,6 +517,7 @@ void TestHttpWorker::batchedConnectionsServeAllRequests()
 {
     Stage stage;
     std::deque<RawClient> clients = batchedClients(stage);
+    QVERIFY(waitsForNextBatch(stage, clients));
     for (const char *target : {"/keep", "/other", "/keep", "/keep"}) {
         for (RawClient &client : clients)
             QVERIFY(client.send(RawClient::requestBytes("POST", target)));
@@ -518,14 +535,18 @@ void TestHttpWorker::afterReadingWaitsForAllBatches()
 {
     Stage stage;
     std::deque<RawClient> clients = batchedClients(stage);
+    RawClient other = stage.connect();
     std::atomic<int> handled = 0;
     stage.run([&] {
         for (RawClient &client : clients)
             client.send(RawClient::requestBytes("POST", "/keep"));
+        other.send(RawClient::requestBytes("GET", "/other"));
         stage.worker->afterReading([&] { handled = stage.log.count("handle"); });
     });
     QTRY_VERIFY(handled > 0);
-    QCOMPARE(handled.load(), 2 * std::ssize(clients));
+    QCOMPARE(handled.load(), 2 * std::ssize(clients) + 1);
+    // The keep-alives did wait in batches: the request that was sent after them has overtaken some.
+    QVERIFY(stage.handler.load()->wasKeepAlive);
 }
 
 void TestHttpWorker::aRestIsKeptUntilItIsRead()
