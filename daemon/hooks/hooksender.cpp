@@ -5,7 +5,7 @@
 
 #include "clocks.h"
 #include "hooks/socksguard.h"
-#include "http/authorities.h"
+#include "http/boundedrequest.h"
 #include "logging.h"
 #include "resource/hookregistration.h"
 
@@ -15,7 +15,7 @@
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
 #include <QRegularExpression>
-#include <QSslConfiguration>
+#include <QSslError>
 #include <QUrlQuery>
 
 #include <algorithm>
@@ -34,24 +34,15 @@ using namespace Qt::StringLiterals;
 void prepareNotification(QNetworkRequest &network, const HookRequest &request, const std::optional<QByteArray> &key)
 {
     const QByteArray timestamp = QByteArray::number(wallMicroseconds() / 1'000'000);
-    network.setRawHeader("User-Agent", "nesoi/" NESOI_VERSION);
     network.setRawHeader("Content-Type", "application/json");
-    network.setRawHeader("Accept-Encoding", "identity"); // With this field, Qt decompresses nothing.
     network.setRawHeader("Accept-Language", "*"); // Otherwise Qt sends the language of the system.
     network.setRawHeader("webhook-id", request.id);
     network.setRawHeader("webhook-timestamp", timestamp);
     if (key)
         network.setRawHeader("webhook-signature", webhookSignature(*key, request.id, timestamp, request.body));
-    network.setAttribute(QNetworkRequest::Http2AllowedAttribute, false); // Its compressed fields evade the byte limit.
-    network.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     network.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
     network.setAttribute(QNetworkRequest::AuthenticationReuseAttribute, QNetworkRequest::Manual);
     network.setAttribute(QNetworkRequest::ConnectionCacheExpiryTimeoutSecondsAttribute, 30);
-    if (network.url().scheme() != "https"_L1)
-        return;
-    QSslConfiguration configuration = network.sslConfiguration();
-    addAuthoritiesOfEnvironment(configuration);
-    network.setSslConfiguration(configuration);
 }
 
 /// Follows Discord's rules for clients. Without `wait`, it also confirms a message that it could not save.
@@ -296,7 +287,7 @@ std::optional<QNetworkRequest> parseTarget(const QByteArray &endpoint)
     const bool isHttp = url.scheme() == "http"_L1 || url.scheme() == "https"_L1;
     if (!url.isValid() || !isHttp || url.host().isEmpty() || url.port() == 0)
         return std::nullopt;
-    QNetworkRequest request;
+    QNetworkRequest request = plainRequest(url);
     const QString host = url.host(QUrl::EncodeUnicode).replace(u"%25"_s, u"%"_s); // A zone's percent sign.
     request.setPeerVerifyName(host);
     // A zone is only valid on this host, so it is not sent (RFC 6874).

@@ -3,20 +3,66 @@
 
 #include "http/boundedrequest.h"
 
-#include "http/authorities.h"
+#include "http/textfile.h"
+#include "logging.h"
 
+#include <QDir>
 #include <QNetworkReply>
+#include <QSet>
+#include <QSslConfiguration>
 #include <QTimer>
 
 namespace nesoi
 {
+
+namespace
+{
+
+/// Returns the certificates in a PEM file, or in all files of a folder.
+QList<QSslCertificate> readAuthorities(const QString &path)
+{
+    const QFileInfo named(path);
+    const QFileInfoList files = named.isDir() ? QDir(path).entryInfoList(QDir::Files) : QFileInfoList{named};
+    QList<QSslCertificate> found;
+    for (const QFileInfo &file : files) {
+        if (const auto text = readTextFile(file.filePath()))
+            found += QSslCertificate::fromData(*text);
+    }
+    if (found.isEmpty())
+        qCWarning(lcNode, "%ls has no PEM certificate that this user may read. Correct SSL_CERT_FILE or SSL_CERT_DIR.",
+                  qUtf16Printable(path));
+    return found;
+}
+
+/// Returns the authorities of the system and of OpenSSL's variables, which Qt ignores. Returns none if no variable is
+/// set.
+QList<QSslCertificate> authoritiesOfEnvironment()
+{
+    QStringList paths = qEnvironmentVariable("SSL_CERT_DIR").split(u':') << qEnvironmentVariable("SSL_CERT_FILE");
+    paths.removeAll(QString());
+    if (paths.isEmpty())
+        return {};
+    QList<QSslCertificate> all = QSslConfiguration::systemCaCertificates();
+    for (const QString &path : paths)
+        all += readAuthorities(path);
+    return QSet<QSslCertificate>(all.cbegin(), all.cend()).values();
+}
+
+void addAuthoritiesOfEnvironment(QSslConfiguration &configuration)
+{
+    static const QList<QSslCertificate> authorities = authoritiesOfEnvironment();
+    if (!authorities.isEmpty())
+        configuration.addCaCertificates(authorities);
+}
+
+} // namespace
 
 QNetworkRequest plainRequest(const QUrl &url, const QByteArray &ca)
 {
     QNetworkRequest request(url);
     request.setRawHeader("User-Agent", "nesoi/" NESOI_VERSION);
     request.setRawHeader("Accept-Encoding", "identity"); // With this field, Qt decompresses nothing.
-    request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
+    request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false); // Its compressed fields evade byte limits.
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     if (url.scheme() != u"https")
         return request;

@@ -12,7 +12,7 @@ class QNetworkReply;
 namespace nesoi
 {
 
-// Requests for small documents of servers that an administrator has named.
+// Requests to servers outside the cluster, whose responses must be small.
 
 /// Returns a request whose response is neither decompressed nor followed to another address. ca: the only CAs to trust,
 /// in PEM format; empty: those of the system and the environment.

@@ -6,6 +6,7 @@
 #include "http/requesthead.h"
 
 #include <algorithm>
+#include <charconv>
 
 namespace nesoi
 {
@@ -18,17 +19,6 @@ Problem badTarget(QByteArray detail)
     return {400, "bad-target", std::move(detail)};
 }
 
-int hexDigit(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    if (c >= 'A' && c <= 'F')
-        return c - 'A' + 10;
-    return -1;
-}
-
 /// Percent-decodes a text once. Encoded slashes are allowed in a query, and in the keys of Consul's API.
 Result<QByteArray, Problem> decode(QByteArrayView text, bool isQuery)
 {
@@ -39,11 +29,11 @@ Result<QByteArray, Problem> decode(QByteArrayView text, bool isQuery)
     for (qsizetype i = 0; i < text.size(); ++i) {
         char c = text[i];
         if (c == '%') {
-            const int high = i + 2 < text.size() ? hexDigit(text[i + 1]) : -1;
-            const int low = i + 2 < text.size() ? hexDigit(text[i + 2]) : -1;
-            if (high < 0 || low < 0)
+            const char *digits = text.data() + i + 1;
+            quint8 octet = 0;
+            if (i + 2 >= text.size() || std::from_chars(digits, digits + 2, octet, 16).ptr != digits + 2)
                 return badTarget("A \"%\" in the target must be followed by two hexadecimal digits.");
-            c = static_cast<char>(high * 16 + low);
+            c = static_cast<char>(octet);
             i += 2;
             if (c == '/' && !isQuery && !text.startsWith("/v1/kv/"))
                 return badTarget(
