@@ -6,6 +6,7 @@
 #include "access/peersecurity.h"
 #include "buildversion.h"
 #include "clocks.h"
+#include "gossip/comparecodec.h"
 #include "gossip/wirecodec.h"
 #include "logging.h"
 
@@ -27,6 +28,24 @@ constexpr int maintenanceMs = 1000;
 constexpr MonotonicMs viewLifetime = 100;
 constexpr MonotonicMs handOverLimit = 10'000;
 constexpr size_t maxCommitted = 32'768; // Records that wait to be pushed. Comparisons bring the rest.
+constexpr int comparisonSilenceMs = 10'000;
+constexpr int comparisonTimeoutMs = 60'000; // A slow member must not delay comparisons with others.
+
+/// Decodes a member's response to a comparison, or logs why there is no valid one.
+std::optional<CompareResponse> decodeOrLog(const Result<QByteArray, QString> &response, const NetworkAddress &member,
+                                           quint64 cluster)
+{
+    if (!response) {
+        qCInfo(lcGossip, "Comparing with %s failed (%ls). It will be repeated.", member.toText().constData(),
+               qUtf16Printable(response.error()));
+        return std::nullopt;
+    }
+    auto decoded = decodeCompareResponse(*response, cluster);
+    if (!decoded)
+        qCWarning(lcGossip, "%s responded to a comparison in a way that this release does not understand.",
+                  member.toText().constData());
+    return decoded;
+}
 
 } // namespace
 
@@ -46,7 +65,7 @@ GossipLoop::GossipLoop(GossipSetup setup, std::unique_ptr<UdpTransport> transpor
     , m_seeds(new SeedResolver(this))
     , m_tick(new QTimer(this))
     , m_maintenance(new QTimer(this))
-    , m_client(new CompareClient(clusterHash(m_setup.settings.cluster), m_setup.security, this))
+    , m_client(new PeerClient(m_setup.security, this))
     , m_format1(new Format1Detector(this))
     , m_writes(newWriteService())
     , m_knownAddresses(writer.savedMemberAddresses())
@@ -322,7 +341,15 @@ void GossipLoop::flush()
 /// Sends the request, writes the records of the response, and continues with the next request.
 void GossipLoop::compare(const OutgoingComparison &comparison)
 {
-    m_client->send(comparison, [this](std::optional<CompareResponse> &&response) {
+    const quint64 cluster = clusterHash(m_setup.settings.cluster);
+    const PeerClient::Request request{.member = comparison.address,
+                                      .path = "/cluster/compare",
+                                      .content = encode(comparison.request, cluster),
+                                      .timeoutMs = comparisonTimeoutMs,
+                                      .silenceTimeoutMs = comparisonSilenceMs};
+    m_client->stop();
+    m_client->send(request, [this, cluster, member = comparison.address](const Result<QByteArray, QString> &bytes) {
+        std::optional<CompareResponse> response = decodeOrLog(bytes, member, cluster);
         std::vector<RecordPointer> records = m_gossip->receiveComparison(std::move(response), monotonicMilliseconds());
         const auto written = [this, id = m_id](bool isOnDisk) {
             const auto goOn = [this, id, isOnDisk] {

@@ -5,10 +5,10 @@
 
 #include "gossip/clusterlogger.h"
 #include "gossip/clusterview.h"
-#include "gossip/compareclient.h"
 #include "gossip/format1detector.h"
 #include "gossip/gossipnode.h"
 #include "gossip/gossipservice.h"
+#include "gossip/peerclient.h"
 #include "gossip/seedresolver.h"
 #include "gossip/udptransport.h"
 #include "gossip/writeservice.h"
@@ -99,7 +99,7 @@ private:
     SeedResolver *m_seeds;
     QTimer *m_tick;
     QTimer *m_maintenance;
-    CompareClient *m_client;
+    PeerClient *m_client; ///< Sends the requests of comparisons, one at a time.
     Format1Detector *m_format1; ///< Compat(preview): Finds nodes of wire format 1.
     WriteService *m_writes;
 
