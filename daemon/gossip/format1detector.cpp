@@ -4,11 +4,11 @@
 #include "gossip/format1detector.h"
 
 #include "clocks.h"
+#include "http/boundedrequest.h"
 #include "logging.h"
 
 #include <QNetworkProxy>
 #include <QNetworkReply>
-#include <QNetworkRequest>
 #include <QTimer>
 #include <QUrl>
 
@@ -34,7 +34,6 @@ Format1Detector::Format1Detector(QObject *parent)
     , m_network(this)
 {
     m_network.setProxy(QNetworkProxy::NoProxy);
-    m_network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
 }
 
 bool Format1Detector::isFormat1(QByteArrayView datagram)
@@ -73,12 +72,9 @@ void Format1Detector::checkSeeds(const std::vector<NetworkAddress> &silentSeeds)
 /// The request is invalid on purpose: the type of the error identifies the version, and nothing else happens.
 void Format1Detector::sendRequest(const NetworkAddress &seed)
 {
-    QNetworkRequest request(QUrl(QString::fromLatin1("http://" + seed.toText() + "/cluster/catch-up")));
+    QNetworkRequest request = plainRequest(QUrl(QString::fromLatin1("http://" + seed.toText() + "/cluster/catch-up")));
     request.setRawHeader("Content-Type", "application/octet-stream");
-    request.setRawHeader("User-Agent", "nesoi/" NESOI_VERSION);
-    request.setRawHeader("Accept-Encoding", "identity");
     request.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
-    request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
     QNetworkReply *reply = m_network.post(request, QByteArray(probe));
     connect(reply, &QNetworkReply::readyRead, this, [reply] {
         if (reply->bytesAvailable() > maxSeedResponseBytes)

@@ -5,10 +5,10 @@
 
 #include "access/peersecurity.h"
 #include "clocks.h"
+#include "http/boundedrequest.h"
 
 #include <QNetworkProxy>
 #include <QNetworkReply>
-#include <QNetworkRequest>
 #include <QTimer>
 #include <QUrl>
 
@@ -24,13 +24,11 @@ namespace
 
 QNetworkRequest toNetworkRequest(const PeerClient::Request &request)
 {
-    QNetworkRequest message(QUrl(QString::fromLatin1("http://" + request.member.toText() + request.path)));
+    QNetworkRequest message
+        = plainRequest(QUrl(QString::fromLatin1("http://" + request.member.toText() + request.path)));
     message.setRawHeader("Content-Type", "application/octet-stream");
-    message.setRawHeader("User-Agent", "nesoi/" NESOI_VERSION);
-    message.setRawHeader("Accept-Encoding", "identity"); // Refuses compressed bodies, which may become very large.
     message.setAttribute(QNetworkRequest::CookieLoadControlAttribute, QNetworkRequest::Manual);
     message.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
-    message.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
     message.setTransferTimeout(request.silenceTimeoutMs);
     return message;
 }
@@ -43,7 +41,6 @@ PeerClient::PeerClient(PeerSecurity &security, QObject *parent)
     , m_network(this)
 {
     m_network.setProxy(QNetworkProxy::NoProxy); // Members talk to each other directly.
-    m_network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy); // Redirects are not followed.
 }
 
 void PeerClient::send(const Request &request, const Received &received)

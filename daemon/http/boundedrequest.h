@@ -12,7 +12,7 @@ class QNetworkReply;
 namespace nesoi
 {
 
-// Requests to servers outside the cluster, whose responses must be small.
+// The node's own requests. A server must not be able to make it read or wait without a limit.
 
 /// Returns a request whose response is neither decompressed nor followed to another address. ca: the only CAs to trust,
 /// in PEM format; empty: those of the system and the environment.
