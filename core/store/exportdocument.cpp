@@ -39,11 +39,6 @@ QByteArray withoutUpdatedAt(const QByteArray &text)
     return text.first(begin - 1) + text.sliced(end); // The last member: no comma before it.
 }
 
-void ExportDocument::add(const Record &record)
-{
-    resources.insert_or_assign(record.pathText().toByteArray(), exportedText(record));
-}
-
 QByteArray ExportDocument::print() const
 {
     QByteArray out;

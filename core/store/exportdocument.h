@@ -42,7 +42,6 @@ struct ExportDocument {
     std::map<QByteArray, QByteArray> resources{}; ///< Canonical texts by path, without secrets and `updated_at`.
     bool hasGaps = false; ///< The parsed file says that it is incomplete.
 
-    void add(const Record &record);
     [[nodiscard]] QByteArray print() const;
     /// Parses a file. Its paths and texts are neither checked nor made canonical. maxDepth: of a resource.
     [[nodiscard]] static Result<ExportDocument, ExportError> parse(QByteArrayView file, int maxDepth);

@@ -164,11 +164,12 @@ void TestKinds::anExportHasExactlyTheExportedKinds()
     Store store;
     for (const ResourcePath &path : recordPaths())
         store.apply(recordAt(path));
-    ExportDocument document{"nesoi", "now"};
+    ExportPrinter printer("nesoi", "now");
+    QByteArray file;
     const std::vector<QByteArray> everything{"/app/", "/policies/", "/srv/", "/tokens/"};
     for (ExportRecords records(store, everything); !records.isEmpty();)
-        document.add(*records.takeFirst());
-    const QByteArray file = document.print();
+        printer.add(file, *records.takeFirst());
+    printer.finish(file);
     QVERIFY2(!file.contains(secret) && !file.contains("updated_at"), file);
     QCOMPARE(parseCanonicalObject(file, 64, KeyOrder::Kept)->print(), file);
 
