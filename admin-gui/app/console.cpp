@@ -19,6 +19,7 @@
 #include "pages/services/servicespage.h"
 #include "pages/tokens/tokenspage.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/look/symbol.h"
 
 #include <QSettings>
 
@@ -75,6 +76,25 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
 
 Console::~Console() = default;
 
+/// Adds a page to the window. Its functions select(), create() and entries() are optional.
+template <typename Widget>
+void Console::add(const QString &id, Widget *widget, const std::function<QString()> &title)
+{
+    Page page{id, symbol(id), title, widget};
+    if constexpr (requires { widget->select(QString()); })
+        page.select = [widget](const QString &selection) { widget->select(selection); };
+    m_window.addPage(page);
+
+    if constexpr (requires { widget->create(QString()); })
+        m_creators.emplace(id, [widget](const QString &selection) { widget->create(selection); });
+    else if constexpr (requires { widget->create(); })
+        m_creators.emplace(id, [widget](const QString & /*selection*/) { widget->create(); });
+    if constexpr (requires { widget->entries(); }) {
+        for (const PageEntry &entry : widget->entries())
+            m_window.addPageAction(entry.menu, entry.action, entry.isGlobal ? QString() : id);
+    }
+}
+
 void Console::addPages()
 {
     const PageContext context{
@@ -94,25 +114,16 @@ void Console::addPages()
         .connectionName = [this] { return m_window.connectionState().title; },
     };
     // In the order of the sidebar.
-    add(overviewPage(context));
-    add(applicationsPage(context));
-    add(servicesPage(context));
-    add(hooksPage(context));
-    add(searchPage(context));
-    add(changesPage(context));
-    add((new TokensPage(context))->consolePage());
-    add(membersPage(context, m_recorder));
-    add((new SecretsPage(context))->consolePage());
-    add((new PoliciesPage(context))->consolePage());
-}
-
-void Console::add(const ConsolePage &added)
-{
-    m_window.addPage(added.page);
-    if (added.create)
-        m_creators.emplace(added.page.id, added.create);
-    for (const ConsolePage::Entry &entry : added.entries)
-        m_window.addPageAction(entry.menu, entry.action, entry.isGlobal ? QString() : added.page.id);
+    add(pageId::overview, new OverviewPage(context), [] { return OverviewPage::tr("Overview"); });
+    add(pageId::applications, new ApplicationsPage(context), [] { return ApplicationsPage::tr("Applications"); });
+    add(pageId::services, new ServicesPage(context), [] { return ServicesPage::tr("Services"); });
+    add(pageId::webHooks, new HooksPage(context), [] { return HooksPage::tr("Web-hooks"); });
+    add(pageId::search, new SearchPage(context), [] { return SearchPage::tr("Search"); });
+    add(pageId::changes, new ChangesPage(context), [] { return ChangesPage::tr("Changes"); });
+    add(pageId::tokens, new TokensPage(context), [] { return TokensPage::tr("Tokens"); });
+    add(pageId::members, new MembersPage(context, m_recorder), [] { return MembersPage::tr("Nodes"); });
+    add(pageId::secrets, new SecretsPage(context), [] { return SecretsPage::tr("Secrets"); });
+    add(pageId::policies, new PoliciesPage(context), [] { return PoliciesPage::tr("Policies"); });
 }
 
 void Console::restoreDrafts(const Connection &connection)

@@ -8,7 +8,6 @@
 #include "app/resourcecommands.h"
 #include "client/catalog/catalog.h"
 #include "client/transport/clusterclient.h"
-#include "editing/consolepage.h"
 #include "editing/resource/drafts.h"
 #include "editing/resource/draftstore.h"
 #include "editing/resource/unsavedguard.h"
@@ -42,7 +41,8 @@ public:
 
 private:
     void addPages();
-    void add(const ConsolePage &added);
+    template <typename Widget>
+    void add(const QString &id, Widget *widget, const std::function<QString()> &title);
     void countProblems();
     void showBadges();
     void followLoading();

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "shell/menus/windowmenus.h"
 #include "shell/window/navigator.h"
 
 #include <functional>
@@ -29,6 +30,13 @@ struct PageContext {
     std::function<void(const QString &path)> compare;
     /// Returns the title of the current connection, as the window shows it.
     std::function<QString()> connectionName = [] { return QString(); };
+};
+
+/// An entry that a page adds to the window's menus.
+struct PageEntry {
+    WindowMenus::Menu menu;
+    QAction *action; ///< Owned by the page.
+    bool isGlobal = false; ///< Available on all pages. Otherwise only while this page is shown.
 };
 
 } // namespace nesoi

@@ -59,8 +59,8 @@ struct Fixture : PageWindow {
         page = new ApplicationsPage(context);
         menus = new QMenuBar(&window); // Shortcuts only work if their actions are in a menu.
         QMenu *menu = menus->addMenu(u"Menu"_s);
-        const QList<ConsolePage::Entry> entries = page->browser().entries();
-        for (const ConsolePage::Entry &entry : entries)
+        const QList<PageEntry> entries = page->browser().entries();
+        for (const PageEntry &entry : entries)
             menu->addAction(entry.action);
         show(page);
         return waitFor([&] { return view().model()->rowCount() == count; });

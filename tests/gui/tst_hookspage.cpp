@@ -66,8 +66,8 @@ struct Fixture : PageWindow {
         page = new HooksPage(context);
         auto *menus = new QMenuBar(&window); // Shortcuts only work if their actions are in a menu.
         QMenu *menu = menus->addMenu(u"Menu"_s);
-        const QList<ConsolePage::Entry> entries = page->entries();
-        for (const ConsolePage::Entry &entry : entries)
+        const QList<PageEntry> entries = page->entries();
+        for (const PageEntry &entry : entries)
             menu->addAction(entry.action);
         show(page);
     }

@@ -80,8 +80,8 @@ struct Fixture : PageWindow {
         page = new ServicesPage(context);
         menus = new QMenuBar(&window); // Shortcuts work only if their actions are in a menu.
         QMenu *menu = menus->addMenu(u"Menu"_s);
-        const QList<ConsolePage::Entry> entries = page->entries();
-        for (const ConsolePage::Entry &entry : entries)
+        const QList<PageEntry> entries = page->entries();
+        for (const PageEntry &entry : entries)
             menu->addAction(entry.action);
         show(page);
         return true;

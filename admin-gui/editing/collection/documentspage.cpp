@@ -28,11 +28,11 @@ DocumentsPage::DocumentsPage(const PageContext &context, const ResourcePath &col
     m_delete->setShortcutContext(Qt::WidgetShortcut); // In the text, Del deletes characters.
     using Menu = WindowMenus::Menu;
     using Edit = ResourceEditor::Action;
-    m_entries += QList<ConsolePage::Entry>{{Menu::File, m_editor->action(Edit::Save)},
-                                           {Menu::Edit, m_editor->action(Edit::Discard)},
-                                           {Menu::Edit, m_editor->action(Edit::Merge)},
-                                           {Menu::View, m_editor->action(Edit::Reload)},
-                                           {Menu::View, m_editor->action(Edit::ShowHistory)}};
+    m_entries += QList<PageEntry>{{Menu::File, m_editor->action(Edit::Save)},
+                                  {Menu::Edit, m_editor->action(Edit::Discard)},
+                                  {Menu::Edit, m_editor->action(Edit::Merge)},
+                                  {Menu::View, m_editor->action(Edit::Reload)},
+                                  {Menu::View, m_editor->action(Edit::ShowHistory)}};
     connect(&m_context.client, &ClusterClient::clusterLeft, m_editor, &ResourceEditor::close);
     connect(&m_context.client, &ClusterClient::changed, this, [this](const ChangeEvent &event) {
         if (event.path.kind() == m_collection.traits().member)

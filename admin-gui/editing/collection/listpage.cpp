@@ -125,14 +125,6 @@ QAction *ListPage::addListAction(const QString &name, const QString &icon, Windo
     return action;
 }
 
-ConsolePage ListPage::consolePage()
-{
-    const QString id = placeOf(m_collection).page;
-    const Page page{id, symbol(id), [this] { return texts().title; }, this,
-                    [this](const QString &path) { select(path); }};
-    return {page, m_entries, [this](const QString &application) { create(application); }};
-}
-
 void ListPage::create(const QString &application)
 {
     if (m_new->isEnabled())

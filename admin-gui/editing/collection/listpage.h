@@ -4,7 +4,6 @@
 #pragma once
 
 #include "client/transport/httpclient.h"
-#include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 
 #include <QWidget>
@@ -41,7 +40,7 @@ public:
     void create(const QString &application = {});
     void select(const QString &selection); ///< selection: path of a member, from Place::selection.
     [[nodiscard]] QAction *newAction() const { return m_new; }
-    [[nodiscard]] ConsolePage consolePage();
+    [[nodiscard]] QList<PageEntry> entries() const { return m_entries; } ///< For the window's menus.
 
 protected:
     /// Texts in the current language.
@@ -71,7 +70,7 @@ protected:
 
     PageContext m_context;
     const ResourcePath m_collection;
-    QList<ConsolePage::Entry> m_entries;
+    QList<PageEntry> m_entries;
 
 private:
     void showRows(const ApiResponse &response);

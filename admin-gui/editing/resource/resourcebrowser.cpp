@@ -189,7 +189,7 @@ void ResourceBrowser::connectSignals()
     });
 }
 
-QList<ConsolePage::Entry> ResourceBrowser::entries() const
+QList<PageEntry> ResourceBrowser::entries() const
 {
     using Menu = WindowMenus::Menu;
     using Edit = ResourceEditor::Action;

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "editing/consolepage.h"
 #include "editing/form/resourceform.h"
 #include "editing/pagecontext.h"
 #include "resource/resourcepath.h"
@@ -77,7 +76,7 @@ public:
     void visitSoon(const ResourcePath &path);
 
     [[nodiscard]] QAction *action(Action action) const { return m_actions.at(static_cast<size_t>(action)); }
-    [[nodiscard]] QList<ConsolePage::Entry> entries() const; ///< For the window's menus.
+    [[nodiscard]] QList<PageEntry> entries() const; ///< For the window's menus.
     [[nodiscard]] ResourceList &list() const { return *m_list; }
     [[nodiscard]] ResourceEditor &editor() const { return *m_editor; }
     [[nodiscard]] ResourceOperations &operations() const { return *m_operations; }

@@ -125,9 +125,9 @@ void ApplicationsPage::enableActions()
                                && client.mayWrite(path->part(ResourceKind::Schema)));
 }
 
-QList<ConsolePage::Entry> ApplicationsPage::entries() const
+QList<PageEntry> ApplicationsPage::entries() const
 {
-    QList<ConsolePage::Entry> entries = m_browser->entries();
+    QList<PageEntry> entries = m_browser->entries();
     using Menu = WindowMenus::Menu;
     entries += {{Menu::File, m_rollout->startAction()}, {Menu::File, m_newToken}, {Menu::Edit, m_deleteSchema}};
     return entries;
@@ -137,15 +137,6 @@ void ApplicationsPage::retranslate()
 {
     m_newToken->setText(tr("New &Token for This Application…"));
     m_deleteSchema->setText(tr("Delete Schema…"));
-}
-
-ConsolePage applicationsPage(const PageContext &context)
-{
-    auto *widget = new ApplicationsPage(context);
-    const Page page{pageId::applications, symbol(pageId::applications),
-                    [] { return ApplicationsPage::tr("Applications"); }, widget,
-                    [widget](const QString &selection) { widget->select(selection); }};
-    return {page, widget->entries(), [widget](const QString & /*selection*/) { widget->create(); }};
 }
 
 } // namespace nesoi

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 
 #include <QWidget>
@@ -29,7 +28,7 @@ public:
 
     [[nodiscard]] ResourceBrowser &browser() const { return *m_browser; }
     [[nodiscard]] QAction *newTokenAction() const { return m_newToken; }
-    [[nodiscard]] QList<ConsolePage::Entry> entries() const; ///< For the window's menus.
+    [[nodiscard]] QList<PageEntry> entries() const; ///< For the window's menus.
 
 private:
     void retranslate();
@@ -41,7 +40,5 @@ private:
     QAction *m_deleteSchema;
     RolloutView *m_rollout = nullptr;
 };
-
-[[nodiscard]] ConsolePage applicationsPage(const PageContext &context);
 
 } // namespace nesoi

@@ -478,11 +478,4 @@ void ChangesPage::retranslate()
     m_undo->setToolTip(tr("Undoes the selected changes. Shows the differences before anything is sent."));
 }
 
-ConsolePage changesPage(const PageContext &context)
-{
-    auto *widget = new ChangesPage(context);
-    return {{pageId::changes, symbol(pageId::changes), [] { return ChangesPage::tr("Changes"); }, widget,
-             [widget](const QString &selection) { widget->select(selection); }}};
-}
-
 } // namespace nesoi

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 #include "editing/resource/snapshot.h"
 #include "editing/versionlist.h"
@@ -97,7 +96,5 @@ private:
     Label *m_problem; ///< Why the difference is not shown.
     DiffView *m_diff;
 };
-
-[[nodiscard]] ConsolePage changesPage(const PageContext &context);
 
 } // namespace nesoi

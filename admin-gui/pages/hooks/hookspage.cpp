@@ -16,7 +16,6 @@
 #include "pages/hooks/subjectfield.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
-#include "shell/look/symbol.h"
 
 #include <QSplitter>
 #include <QTreeView>
@@ -106,10 +105,10 @@ void HooksPage::create()
     choose();
 }
 
-QList<ConsolePage::Entry> HooksPage::entries() const
+QList<PageEntry> HooksPage::entries() const
 {
-    QList<ConsolePage::Entry> entries = m_browser->entries();
-    entries << ConsolePage::Entry{WindowMenus::Menu::Edit, m_deliveries->testAction()};
+    QList<PageEntry> entries = m_browser->entries();
+    entries << PageEntry{WindowMenus::Menu::Edit, m_deliveries->testAction()};
     return entries;
 }
 
@@ -121,14 +120,6 @@ void HooksPage::showEvent(QShowEvent * /*event*/)
 void HooksPage::hideEvent(QHideEvent * /*event*/)
 {
     m_context.catalog.followHooks(false);
-}
-
-ConsolePage hooksPage(const PageContext &context)
-{
-    auto *widget = new HooksPage(context);
-    const Page page{pageId::webHooks, symbol(pageId::webHooks), [] { return HooksPage::tr("Web-hooks"); }, widget,
-                    [widget](const QString &selection) { widget->select(selection); }};
-    return {page, widget->entries(), [widget](const QString & /*selection*/) { widget->create(); }};
 }
 
 } // namespace nesoi

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 
 #include <QWidget>
@@ -34,7 +33,7 @@ public:
     [[nodiscard]] ResourceBrowser &browser() const { return *m_browser; }
     [[nodiscard]] HookList &list() const { return *m_list; }
     [[nodiscard]] DeliveriesPane &deliveries() const { return *m_deliveries; }
-    [[nodiscard]] QList<ConsolePage::Entry> entries() const; ///< For the window's menus.
+    [[nodiscard]] QList<PageEntry> entries() const; ///< For the window's menus.
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -46,7 +45,5 @@ private:
     ResourceBrowser *m_browser;
     DeliveriesPane *m_deliveries;
 };
-
-[[nodiscard]] ConsolePage hooksPage(const PageContext &context);
 
 } // namespace nesoi

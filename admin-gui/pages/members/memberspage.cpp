@@ -146,6 +146,11 @@ void MembersPage::connectSignals()
     connect(m_copyAddress, &QAction::triggered, this, &MembersPage::copy);
 }
 
+QList<PageEntry> MembersPage::entries() const
+{
+    return {{WindowMenus::Menu::Edit, m_copyAddress}, {WindowMenus::Menu::Go, m_connectHere}};
+}
+
 void MembersPage::select(const QString &id)
 {
     setSelected(id.toLatin1(), SelectedBy::Program);
@@ -299,16 +304,6 @@ void MembersPage::retranslate()
     m_tabs->setTabText(0, tr("Cluster"));
     //: Title of a tab with plots of the selected node.
     m_tabs->setTabText(1, tr("Selected node"));
-}
-
-ConsolePage membersPage(const PageContext &context, ClusterRecorder &recorder)
-{
-    auto *page = new MembersPage(context, recorder);
-    const auto select = [page](const QString &id) { page->select(id); };
-    return {
-        {pageId::members, symbol(pageId::members), [] { return MembersPage::tr("Nodes"); }, page, select},
-        {{WindowMenus::Menu::Edit, page->copyAddress()}, {WindowMenus::Menu::Go, page->connectHere()}},
-    };
 }
 
 } // namespace nesoi

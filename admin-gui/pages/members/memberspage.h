@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 
 #include <QWidget>
@@ -37,8 +36,7 @@ public:
 
     void select(const QString &id); ///< id: a member, from Place::selection.
 
-    [[nodiscard]] QAction *connectHere() const { return m_connectHere; }
-    [[nodiscard]] QAction *copyAddress() const { return m_copyAddress; }
+    [[nodiscard]] QList<PageEntry> entries() const; ///< For the window's menus.
 
 private:
     enum class SelectedBy : quint8 { User, Program };
@@ -77,7 +75,5 @@ private:
     Label *m_loadState;
     NodePlots *m_nodePlots;
 };
-
-[[nodiscard]] ConsolePage membersPage(const PageContext &context, ClusterRecorder &recorder);
 
 } // namespace nesoi

@@ -190,10 +190,4 @@ Place placeOfEntry(const AttentionEntry &entry)
     return placeOf(path->kind() == ResourceKind::Application ? path->part(ResourceKind::Rollout) : *path);
 }
 
-ConsolePage overviewPage(const PageContext &context)
-{
-    auto *page = new OverviewPage(context);
-    return {{pageId::overview, symbol(pageId::overview), [] { return OverviewPage::tr("Overview"); }, page}};
-}
-
 } // namespace nesoi

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 
 #include <QWidget>
@@ -60,7 +59,5 @@ private:
 
 /// Returns the place where the user finds the details of an entry, and can act on it.
 [[nodiscard]] Place placeOfEntry(const AttentionEntry &entry);
-
-[[nodiscard]] ConsolePage overviewPage(const PageContext &context);
 
 } // namespace nesoi

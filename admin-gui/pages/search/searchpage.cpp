@@ -319,12 +319,4 @@ void SearchPage::keyPressEvent(QKeyEvent *event)
     m_list->setFocus();
 }
 
-ConsolePage searchPage(const PageContext &context)
-{
-    auto *widget = new SearchPage(context);
-    return {.page = {pageId::search, symbol(pageId::search), [] { return SearchPage::tr("Search"); }, widget,
-                     [widget](const QString &text) { widget->select(text); }},
-            .entries = {{WindowMenus::Menu::Edit, widget->openAction(), true}}};
-}
-
 } // namespace nesoi

@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 #include "pages/search/texthits.h"
 
@@ -35,7 +34,8 @@ public:
 
     /// Searches for this text. If the user returns from one of its matches, they stay as they are.
     void select(const QString &text);
-    [[nodiscard]] QAction *openAction() const { return m_open; } ///< Shows the page with the focus in its first field.
+    /// Returns the action that shows the page with the focus in its first field, for the window's menus.
+    [[nodiscard]] QList<PageEntry> entries() const { return {{WindowMenus::Menu::Edit, m_open, true}}; }
 
 protected:
     void focusInEvent(QFocusEvent *event) override;
@@ -76,7 +76,5 @@ private:
     QListView *m_list;
     EmptyState *m_nothing;
 };
-
-[[nodiscard]] ConsolePage searchPage(const PageContext &context);
 
 } // namespace nesoi

@@ -180,10 +180,10 @@ void ServicesPage::connectSignals()
     connect(&m_browser->operations(), &ResourceOperations::deleted, this, &ServicesPage::deleted);
 }
 
-QList<ConsolePage::Entry> ServicesPage::entries() const
+QList<PageEntry> ServicesPage::entries() const
 {
     using Menu = WindowMenus::Menu;
-    QList<ConsolePage::Entry> entries{{Menu::File, action(Action::New)}};
+    QList<PageEntry> entries{{Menu::File, action(Action::New)}};
     entries += m_browser->entries();
     entries += {{Menu::File, action(Action::Export)},        {Menu::Edit, action(Action::Delete)},
                 {Menu::Edit, action(Action::DeleteExpired)}, {Menu::Edit, action(Action::TakeOut)},
@@ -454,14 +454,6 @@ void ServicesPage::retranslate()
     m_splitter->setAccessibleName(tr("Services"));
     updateExpired();
     showHint();
-}
-
-ConsolePage servicesPage(const PageContext &context)
-{
-    auto *widget = new ServicesPage(context);
-    const Page page{pageId::services, symbol(pageId::services), [] { return ServicesPage::tr("Services"); }, widget,
-                    [widget](const QString &selection) { widget->select(selection); }};
-    return {page, widget->entries(), [widget](const QString & /*selection*/) { widget->create(); }};
 }
 
 } // namespace nesoi

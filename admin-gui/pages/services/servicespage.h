@@ -3,7 +3,6 @@
 
 #pragma once
 
-#include "editing/consolepage.h"
 #include "editing/pagecontext.h"
 #include "models/hostmodel.h"
 #include "resource/resourcepath.h"
@@ -49,7 +48,7 @@ public:
     void create(); ///< Opens the dialog for a new service.
 
     [[nodiscard]] QAction *action(Action action) const { return m_actions.at(static_cast<size_t>(action)); }
-    [[nodiscard]] QList<ConsolePage::Entry> entries() const; ///< For the window's menus.
+    [[nodiscard]] QList<PageEntry> entries() const; ///< For the window's menus.
     [[nodiscard]] QList<ResourcePath> hostsOf(const QList<ResourcePath> &services) const;
     [[nodiscard]] ServiceList &services() const { return *m_services; }
     [[nodiscard]] ResourceBrowser &browser() const { return *m_browser; } ///< Shows the hosts.
@@ -102,7 +101,5 @@ private:
     HostList *m_hosts;
     ResourceBrowser *m_browser;
 };
-
-[[nodiscard]] ConsolePage servicesPage(const PageContext &context);
 
 } // namespace nesoi
