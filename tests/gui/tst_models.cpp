@@ -262,7 +262,7 @@ void ModelsTest::hostModelShowsLabelsAndVersions()
     put("e", '1', refusal);
     table.put(*parseHostRow("web", R"({"name": "other", "using": {"/app/shop": "not a time"}})"));
 
-    QCOMPARE(instancesOf(table, "shop").size(), 5);
+    QCOMPARE(std::ranges::count_if(table.rows(), [](const HostRow &row) { return row.useOf("shop") != nullptr; }), 5);
     QCOMPARE(column(model, HostModel::Configuration),
              (QStringList{u"current"_s, u"old"_s, u"trying"_s, u"current, refused the change"_s, u"refused"_s}));
     const auto stateOf = [&model](int row) {

@@ -43,6 +43,12 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
+qsizetype countShopInstances(const Catalog &catalog)
+{
+    return std::ranges::count_if(catalog.hosts().rows(),
+                                 [](const HostRow &host) { return host.useOf("shop") != nullptr; });
+}
+
 /// Does what a user does: clicks visible widgets and types where the focus is. Counts the clicks.
 class User
 {
@@ -409,7 +415,7 @@ void TasksTest::rollOutABadChangeAndReadWhyItWasTakenBack()
     const RunningInstance first(fixture.node(0).port(), u"web1"_s);
     const RunningInstance second(fixture.node(0).port(), u"web2"_s);
     QVERIFY(fixture.connect());
-    QVERIFY(waitFor([&] { return instancesOf(fixture.console().catalog().hosts(), "shop").size() == 2; }));
+    QVERIFY(waitFor([&] { return countShopInstances(fixture.console().catalog()) == 2; }));
     MainWindow &window = fixture.console().window();
     window.open({pageId::applications, u"/app/shop"_s});
     JsonEditor &file = window.findChild<ConfigEditor *>()->json();
@@ -460,7 +466,7 @@ void TasksTest::approveAChangeAndSeeAMetricRollItBack()
     MainWindow &window = fixture.console().window();
     window.connectTo({{}, {u"127.0.0.1:%1"_s.arg(node.port())}});
     QVERIFY(enterToken(window, approver));
-    QVERIFY(waitFor([&] { return instancesOf(fixture.console().catalog().hosts(), "shop").size() == 2; }));
+    QVERIFY(waitFor([&] { return countShopInstances(fixture.console().catalog()) == 2; }));
     const QByteArray fields = adminField(key) + "Nesoi-Reason: fewer connections\r\n";
     QCOMPARE(rest.post("/app/shop/rollout?bake=10", "pool:\n  max: 1\n", fields).status, 202);
 
@@ -519,7 +525,7 @@ void TasksTest::rotateASecret()
     QVERIFY(token.open() && token.write(fixture.key.adminToken()) > 0 && token.flush());
     const RunningInstance instance(fixture.keyed.port(), u"web1"_s, {u"--token-file"_s, token.fileName()});
     QVERIFY(fixture.signIn());
-    QTRY_COMPARE(instancesOf(fixture.console().catalog().hosts(), "shop").size(), 1);
+    QTRY_COMPARE(countShopInstances(fixture.console().catalog()), 1);
     QCOMPARE(instance.file(), "password first\n"_ba);
 
     User user(fixture.window());
@@ -548,3 +554,5 @@ QTEST_MAIN(TasksTest)
 } // namespace tst_tasks
 
 #include "tst_tasks.moc"
+
+#include <algorithm>

@@ -15,8 +15,7 @@ ApplicationCatalog::ApplicationCatalog(ClusterClient &client, QObject *parent)
     connect(&m_reader, &CollectionReader::pageRead, this, &ApplicationCatalog::merge);
     connect(&m_reader, &CollectionReader::finished, this, [this] {
         m_changedMeanwhile.clear();
-        m_isComplete = true;
-        Q_EMIT completed();
+        markComplete();
     });
 }
 
@@ -31,7 +30,7 @@ void ApplicationCatalog::apply(const ChangeEvent &event)
 {
     const QByteArray name = event.path.name().toByteArray();
     if (m_reader.isActive())
-        m_changedMeanwhile.add(name);
+        m_changedMeanwhile.insert(name);
     if (event.kind != ChangeEvent::Kind::Deleted) {
         m_table.put({name, event.updatedAt});
     } else if (const qsizetype row = m_table.find(name); row >= 0) {
@@ -55,8 +54,7 @@ void ApplicationCatalog::merge(const CollectionPage &page)
         fresh.append({member.name.toByteArray(), parseTime(member.updatedAt).value_or(0)});
     const qsizetype first = page.after.isEmpty() ? 0 : upperBound(m_table, QByteArrayView(page.after));
     const qsizetype end = page.isLast ? m_table.size() : upperBound(m_table, QByteArrayView(page.last()));
-    mergeRows(m_table, first, end, std::move(fresh), m_changedMeanwhile,
-              [](const ApplicationRow &row) -> QByteArrayView { return row.name; });
+    mergeRows(m_table, first, end, std::move(fresh), m_changedMeanwhile, &ApplicationRow::name);
 }
 
 } // namespace nesoi

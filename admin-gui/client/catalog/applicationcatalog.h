@@ -24,15 +24,13 @@ public:
     void reload() override;
     void apply(const ChangeEvent &event) override;
     void clear() override;
-    [[nodiscard]] bool isComplete() const override { return m_isComplete; }
 
 private:
     void merge(const CollectionPage &page);
 
     CollectionReader m_reader;
     SortedTable<ApplicationRow> m_table;
-    ChangedMeanwhile m_changedMeanwhile;
-    bool m_isComplete = false;
+    QSet<QByteArray> m_changedMeanwhile;
 };
 
 } // namespace nesoi

@@ -3,12 +3,14 @@
 
 #pragma once
 
-#include "client/catalog/changedmeanwhile.h"
 #include "client/catalog/collectionreader.h"
 #include "client/catalog/sortedtable.h"
 #include "client/transport/changeevent.h"
 
 #include <QObject>
+#include <QSet>
+
+#include <utility>
 
 namespace nesoi
 {
@@ -27,23 +29,33 @@ public:
     virtual void apply(const ChangeEvent &event) = 0;
     virtual void clear() = 0; ///< Removes all rows, because the client leaves the cluster.
     /// Returns whether everything has been read since the last reload().
-    [[nodiscard]] virtual bool isComplete() const = 0;
+    [[nodiscard]] bool isComplete() const { return m_isComplete; }
 
 Q_SIGNALS:
     void completed();
+
+protected:
+    void markComplete()
+    {
+        if (!std::exchange(m_isComplete, true))
+            Q_EMIT completed();
+    }
+
+    bool m_isComplete = false;
 };
 
-/// Replaces the rows from first up to end (not included) by those of a page. Rows whose names are in changedMeanwhile
-/// stay as they are. nameOf: returns the name of a row as it is in ChangedMeanwhile.
-template <typename Row, typename NameOf>
+/// Replaces the rows from first up to end (not included) by those of a page.
+/// changedMeanwhile: the names of the rows for which events arrived while the collection was being read. They stay as
+/// they are, because the page may have older data, and the events are complete.
+template <typename Row>
 void mergeRows(SortedTable<Row> &table, qsizetype first, qsizetype end, QList<Row> fresh,
-               const ChangedMeanwhile &changedMeanwhile, NameOf nameOf)
+               const QSet<QByteArray> &changedMeanwhile, QByteArray Row::*name)
 {
     if (!changedMeanwhile.isEmpty()) {
-        fresh.removeIf([&](const Row &row) { return changedMeanwhile.contains(nameOf(row)); });
+        fresh.removeIf([&](const Row &row) { return changedMeanwhile.contains(row.*name); });
         const qsizetype keptRows = fresh.size();
         for (qsizetype at = first; at < end; ++at) {
-            if (changedMeanwhile.contains(nameOf(table.at(at))))
+            if (changedMeanwhile.contains(table.at(at).*name))
                 fresh.append(table.at(at));
         }
         std::inplace_merge(fresh.begin(), fresh.begin() + keptRows, fresh.end(),

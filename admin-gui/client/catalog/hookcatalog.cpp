@@ -18,10 +18,7 @@ HookCatalog::HookCatalog(ClusterClient &client, QObject *parent)
     m_readTimer.setSingleShot(true);
     connect(&m_readTimer, &QTimer::timeout, &m_reader, &CollectionReader::start);
     connect(&m_reader, &CollectionReader::pageRead, this, &HookCatalog::merge);
-    connect(&m_reader, &CollectionReader::finished, this, [this] {
-        schedule();
-        finishReading();
-    });
+    connect(&m_reader, &CollectionReader::finished, this, &HookCatalog::finishReading);
     connect(&client, &ClusterClient::stateChanged, this, [this] {
         if (!m_client.isOnline())
             m_readTimer.stop();
@@ -50,7 +47,7 @@ void HookCatalog::apply(const ChangeEvent &event)
 {
     const QByteArray path = event.path.text();
     if (m_reader.isActive() || !m_requests.empty())
-        m_changedMeanwhile.add(path);
+        m_changedMeanwhile.insert(path);
     const qsizetype at = m_table.find(path);
     if (event.kind == ChangeEvent::Kind::Deleted) {
         m_requests.erase(path);
@@ -79,23 +76,16 @@ void HookCatalog::merge(const CollectionPage &page)
     QList<HookRow> fresh;
     fresh.reserve(page.members.size());
     for (const CollectionMember &member : page.members) {
-        if (auto row = parseHookRow(member.name.toByteArray(), member.text))
+        if (auto row = parseHookRow(member.name.toByteArray(), member.text)) {
+            const qsizetype at = m_table.find(row->key());
+            row->updatedAt = at >= 0 ? m_table.at(at).updatedAt : 0;
             fresh.append(*std::move(row));
+        }
     }
     const QByteArray last = page.last();
     const qsizetype first = page.after.isEmpty() ? 0 : upperBound(m_table, QByteArrayView(page.after));
     const qsizetype end = page.isLast ? m_table.size() : upperBound(m_table, QByteArrayView(last));
-    replace(first, end, std::move(fresh));
-}
-
-void HookCatalog::replace(qsizetype first, qsizetype end, QList<HookRow> fresh)
-{
-    for (HookRow &row : fresh) {
-        const qsizetype at = m_table.find(row.key());
-        row.updatedAt = at >= 0 ? m_table.at(at).updatedAt : 0;
-    }
-    mergeRows(m_table, first, end, std::move(fresh), m_changedMeanwhile,
-              [](const HookRow &row) -> QByteArrayView { return row.path; });
+    mergeRows(m_table, first, end, std::move(fresh), m_changedMeanwhile, &HookRow::path);
 }
 
 void HookCatalog::readHook(const QByteArray &path)
@@ -123,16 +113,11 @@ void HookCatalog::hookRead(const QByteArray &path, const ApiResponse &response)
 
 void HookCatalog::finishReading()
 {
-    if (m_requests.empty())
-        m_changedMeanwhile.clear();
-    if (!std::exchange(m_isComplete, true))
-        Q_EMIT completed();
-}
-
-void HookCatalog::schedule()
-{
     const std::chrono::seconds interval = m_isFollowed ? followedInterval : usualInterval;
     m_readTimer.start(m_table.size() > manyHooks ? interval * 5 : interval);
+    if (m_requests.empty())
+        m_changedMeanwhile.clear();
+    markComplete();
 }
 
 } // namespace nesoi

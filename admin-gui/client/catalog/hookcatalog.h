@@ -38,24 +38,20 @@ public:
     void reload() override;
     void apply(const ChangeEvent &event) override;
     void clear() override;
-    [[nodiscard]] bool isComplete() const override { return m_isComplete; }
 
 private:
     void merge(const CollectionPage &page);
     void readHook(const QByteArray &path);
     void hookRead(const QByteArray &path, const ApiResponse &response);
-    void replace(qsizetype first, qsizetype end, QList<HookRow> fresh);
     void finishReading();
-    void schedule();
 
     ClusterClient &m_client;
     CollectionReader m_reader;
     SortedTable<HookRow> m_table;
-    ChangedMeanwhile m_changedMeanwhile; ///< Paths of web-hooks with events since a read began.
+    QSet<QByteArray> m_changedMeanwhile; ///< Paths of web-hooks with events since a read began.
     std::unordered_map<QByteArray, RequestHandle> m_requests; ///< Keys are the paths of the web-hooks.
     QTimer m_readTimer;
     bool m_isFollowed = false;
-    bool m_isComplete = false;
 };
 
 } // namespace nesoi

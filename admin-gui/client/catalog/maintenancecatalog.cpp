@@ -58,8 +58,7 @@ void MaintenanceCatalog::finish(bool isSupported)
     m_services.setOutOfService(std::exchange(m_read, {}));
     if (m_isOutdated)
         reload();
-    if (!std::exchange(m_isComplete, true))
-        Q_EMIT completed();
+    markComplete();
 }
 
 } // namespace nesoi

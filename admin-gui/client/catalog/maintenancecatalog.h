@@ -22,7 +22,6 @@ public:
     void reload() override;
     void apply(const ChangeEvent &event) override;
     void clear() override;
-    [[nodiscard]] bool isComplete() const override { return m_isComplete; }
     /// Compat(0.1.0): returns false for such a node, which cannot take hosts out of service.
     [[nodiscard]] bool isSupported() const { return m_isSupported; }
 
@@ -34,7 +33,6 @@ private:
     CollectionReader m_reader;
     ServiceCatalog::Reasons m_read;
     bool m_isOutdated = false; ///< There was an event since the reading began.
-    bool m_isComplete = false;
     bool m_isSupported = false; ///< Compat(0.1.0): the node has /maintenance.
 };
 

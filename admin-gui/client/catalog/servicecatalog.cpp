@@ -139,7 +139,7 @@ void ServiceCatalog::apply(const ChangeEvent &event)
         if (at >= 0)
             m_hosts.remove(at, at);
         if (auto single = m_singleReads.find(service); single != m_singleReads.end())
-            single->second.requests.erase(host);
+            single->second.erase(host);
         updateServiceRow(service, false);
         return;
     }
@@ -176,7 +176,7 @@ void ServiceCatalog::mergeServices(const CollectionPage &page)
             readLater(service);
     }
     for (const QByteArray &service : gone)
-        removeService(service);
+        mergeNames(service, {});
 }
 
 void ServiceCatalog::mergeNames(const QByteArray &service, const QList<QByteArray> &names)
@@ -204,16 +204,8 @@ void ServiceCatalog::mergeHosts(ServiceReader &reader, const QByteArray &after, 
     const auto [first, end] = rangeOf(service);
     const qsizetype from = after.isEmpty() ? first : upperBound(m_hosts, {service, after});
     const qsizetype to = last.isEmpty() ? end : upperBound(m_hosts, {service, last});
-    mergeRows(m_hosts, from, to, std::move(hosts), reader.changedMeanwhile,
-              [](const HostRow &row) -> QByteArrayView { return row.name; });
+    mergeRows(m_hosts, from, to, std::move(hosts), reader.changedMeanwhile, &HostRow::name);
     updateServiceRow(service, last.isEmpty());
-}
-
-void ServiceCatalog::removeService(const QByteArray &service)
-{
-    const auto [first, end] = rangeOf(service);
-    m_hosts.remove(first, end - 1);
-    updateServiceRow(service, false);
 }
 
 void ServiceCatalog::readLater(const QByteArray &service, bool first)
@@ -269,15 +261,13 @@ void ServiceCatalog::readerFinished(const QByteArray &service)
 
 void ServiceCatalog::checkComplete()
 {
-    if (m_isComplete || !m_isListed || !m_readQueue.empty() || !m_readers.empty())
-        return;
-    m_isComplete = true;
-    Q_EMIT completed();
+    if (m_isListed && m_readQueue.empty() && m_readers.empty())
+        markComplete();
 }
 
 void ServiceCatalog::readHost(const QByteArray &service, const QByteArray &host)
 {
-    auto &requests = m_singleReads[service].requests;
+    auto &requests = m_singleReads[service];
     const bool areMany = std::ssize(requests) >= maxSingleHosts && !requests.contains(host);
     if (areMany || m_queued.contains(service)) {
         readLater(service);
@@ -292,8 +282,8 @@ void ServiceCatalog::hostRead(const QByteArray &service, const QByteArray &host,
 {
     const auto single = m_singleReads.find(service);
     if (single != m_singleReads.end()) {
-        single->second.requests.erase(host);
-        if (single->second.requests.empty())
+        single->second.erase(host);
+        if (single->second.empty())
             m_singleReads.erase(single);
     }
     const qsizetype at = m_hosts.find({service, host});
@@ -323,9 +313,9 @@ void ServiceCatalog::readContestedServices()
 void ServiceCatalog::noteChange(const QByteArray &service, const QByteArray &host)
 {
     if (m_reader.isActive())
-        m_changedMeanwhile.add(service);
+        m_changedMeanwhile.insert(service);
     if (const auto read = m_readers.find(service); read != m_readers.end())
-        read->second->changedMeanwhile.add(host);
+        read->second->changedMeanwhile.insert(host);
 }
 
 /// Updates the row of the service after a change of its hosts. isRead: all hosts have been read.
@@ -369,14 +359,6 @@ std::pair<qsizetype, qsizetype> ServiceCatalog::rangeOf(const QByteArray &servic
     const auto end = std::upper_bound(m_hosts.rows().begin() + first, m_hosts.rows().end(), service,
                                       [](const QByteArray &name, const HostRow &row) { return name < row.service; });
     return {first, end - m_hosts.rows().begin()};
-}
-
-QList<HostRow> instancesOf(const SortedTable<HostRow> &hosts, QByteArrayView application)
-{
-    QList<HostRow> instances;
-    std::ranges::copy_if(hosts.rows(), std::back_inserter(instances),
-                         [application](const HostRow &host) { return host.useOf(application) != nullptr; });
-    return instances;
 }
 
 } // namespace nesoi

@@ -54,18 +54,11 @@ public:
     void reload() override;
     void apply(const ChangeEvent &event) override;
     void clear() override;
-    [[nodiscard]] bool isComplete() const override { return m_isComplete; }
 
 private:
-    /// Hosts that are read one by one after events.
-    struct SingleReads {
-        std::unordered_map<QByteArray, RequestHandle> requests; ///< Keys are the names of the hosts.
-    };
-
     void mergeServices(const CollectionPage &page);
     void mergeNames(const QByteArray &service, const QList<QByteArray> &names);
     void mergeHosts(ServiceReader &reader, const QByteArray &after, const QByteArray &last, QList<HostRow> hosts);
-    void removeService(const QByteArray &service);
     void readLater(const QByteArray &service, bool first = false);
     void readNext();
     void readerFinished(const QByteArray &service);
@@ -83,22 +76,18 @@ private:
     CollectionReader m_reader;
     SortedTable<ServiceRow> m_services;
     SortedTable<HostRow> m_hosts;
-    ChangedMeanwhile m_changedMeanwhile; ///< Services with events since the reading of the list began.
+    QSet<QByteArray> m_changedMeanwhile; ///< Services with events since the reading of the list began.
     std::deque<QByteArray> m_readQueue;
     QSet<QByteArray> m_queued; ///< The services in m_readQueue.
     QSet<QByteArray> m_justListed; ///< Those of them whose hosts are all known by name.
     std::unordered_map<QByteArray, std::unique_ptr<ServiceReader>> m_readers; ///< Keys are the names of the services.
-    std::unordered_map<QByteArray, SingleReads> m_singleReads; ///< Keys are the names of the services.
+    /// Hosts that are read one by one after events, by the names of the service and the host.
+    std::unordered_map<QByteArray, std::unordered_map<QByteArray, RequestHandle>> m_singleReads;
     Reasons m_outOfService;
     QByteArray m_focus;
     QTimer m_focusTimer;
     QTimer m_masterTimer;
     bool m_isListed = false;
-    bool m_isComplete = false;
 };
-
-/// Returns the hosts, in any service, that use an application or have refused a version of it. Some may have expired.
-/// application: its name. It looks at all hosts: for many applications, go through HostRow::uses once instead.
-[[nodiscard]] QList<HostRow> instancesOf(const SortedTable<HostRow> &hosts, QByteArrayView application);
 
 } // namespace nesoi

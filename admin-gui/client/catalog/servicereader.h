@@ -4,7 +4,6 @@
 #pragma once
 
 #include "client/catalog/catalogrows.h"
-#include "client/catalog/changedmeanwhile.h"
 #include "client/catalog/collectionreader.h"
 
 #include <QList>
@@ -29,7 +28,7 @@ public:
     /// names: of all hosts, if they are known. If all of them are alive, one request is then enough.
     void start(const QByteArrayList &names);
     [[nodiscard]] const QByteArray &service() const { return m_service; }
-    ChangedMeanwhile changedMeanwhile; ///< Hosts with events since the reading began.
+    QSet<QByteArray> changedMeanwhile; ///< Hosts with events since the reading began.
 
 Q_SIGNALS:
     /// after, last: names of hosts, as in CollectionPage.
