@@ -34,12 +34,12 @@ constexpr QLatin1StringView loadingBannerKey{"loading"};
 
 Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &languageSwitch)
     : m_draftStore(m_drafts, QFileInfo(settings.fileName()).dir().filePath(QStringLiteral("drafts")))
-    , m_commands(m_catalog, m_client, [this](const Place &place) { m_window.open(place); })
+    , m_commands(makeResourceCommands(m_catalog, m_client, [this](const Place &place) { m_window.open(place); }))
     , m_window(settings, appearance, languageSwitch)
     , m_control(m_window, m_client, settings)
     , m_comparisons(m_window, m_client, m_catalog, settings)
 {
-    for (CommandSource *source : m_commands.sources())
+    for (const auto &source : m_commands)
         m_window.addCommandSource(*source);
     m_window.setTextCommand({
         .title =

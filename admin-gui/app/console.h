@@ -55,7 +55,7 @@ private:
     ClusterRecorder m_recorder{m_client};
     Drafts m_drafts;
     DraftStore m_draftStore;
-    ResourceCommands m_commands;
+    std::vector<std::unique_ptr<CommandSource>> m_commands;
     MainWindow m_window;
     UnsavedGuard m_unsaved{m_window, m_drafts};
     ConnectionControl m_control;

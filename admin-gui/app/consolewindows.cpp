@@ -14,7 +14,7 @@ ConsoleWindows::ConsoleWindows(QSettings &settings, Appearance &appearance, Lang
     , m_appearance(appearance)
     , m_languageSwitch(languageSwitch)
 {
-    new ScreenFit(this);
+    fitWindowsToScreen(*this);
 }
 
 Console &ConsoleWindows::open(const Connection &connection)

@@ -7,6 +7,7 @@
 #include "editing/places.h"
 #include "shell/look/symbol.h"
 
+#include <QCoreApplication>
 #include <QLocale>
 #include <QStringBuilder>
 
@@ -35,21 +36,26 @@ Place placeOfCommand(const QString &id)
 
 /// Commands for one kind of resource. The list is cached until such a resource is added or removed, or the language
 /// changes.
-class ResourceCommands::Kind : public CommandSource
+class ResourceCommands : public CommandSource
 {
+    Q_DECLARE_TR_FUNCTIONS(nesoi::ResourceCommands)
+
 public:
+    using Open = std::function<void(const Place &)>;
     using Make = std::function<QList<Command>()>;
 
-    Kind(Make make, Open open)
+    ResourceCommands(Make make, Open open)
         : m_make(std::move(make))
         , m_open(std::move(open))
     {
     }
 
-    void invalidate()
+    void invalidateOn(const auto &sender, auto signal)
     {
-        m_isFresh = false;
-        m_list.clear();
+        QObject::connect(&sender, signal, &m_receiver, [this] {
+            m_isFresh = false;
+            m_list.clear();
+        });
     }
     [[nodiscard]] QList<Command> commands() const override
     {
@@ -61,6 +67,7 @@ public:
     void run(const QString &id) override { m_open(placeOfCommand(id)); }
 
 private:
+    QObject m_receiver;
     Make m_make;
     Open m_open;
     mutable QList<Command> m_list;
@@ -68,14 +75,20 @@ private:
     mutable bool m_isFresh = false;
 };
 
-ResourceCommands::ResourceCommands(const Catalog &catalog, const ClusterClient &client, Open open, QObject *parent)
-    : QObject(parent)
-    , m_open(std::move(open))
+std::vector<std::unique_ptr<CommandSource>> makeResourceCommands(const Catalog &catalog, const ClusterClient &client,
+                                                                 const std::function<void(const Place &)> &open)
 {
+    std::vector<std::unique_ptr<CommandSource>> sources;
+    const auto add = [&](const TableSignals &table, const ResourceCommands::Make &make) {
+        auto source = std::make_unique<ResourceCommands>(make, open);
+        source->invalidateOn(table, &TableSignals::inserted);
+        source->invalidateOn(table, &TableSignals::removed);
+        sources.push_back(std::move(source));
+    };
     const auto text = [](QByteArrayView name) { return QString::fromLatin1(name); };
     add(catalog.applications(), [&catalog, text] {
         const QIcon icon = symbol(pageId::applications);
-        const QString kind = tr("Application");
+        const QString kind = ResourceCommands::tr("Application");
         QList<Command> list;
         list.reserve(catalog.applications().size());
         for (const ApplicationRow &row : catalog.applications().rows())
@@ -84,7 +97,7 @@ ResourceCommands::ResourceCommands(const Catalog &catalog, const ClusterClient &
     });
     add(catalog.services(), [&catalog, text] {
         const QIcon icon = symbol(pageId::services);
-        const QString kind = tr("Service");
+        const QString kind = ResourceCommands::tr("Service");
         QList<Command> list;
         list.reserve(catalog.services().size());
         for (const ServiceRow &row : catalog.services().rows())
@@ -103,7 +116,7 @@ ResourceCommands::ResourceCommands(const Catalog &catalog, const ClusterClient &
                 service = row.service;
                 prefix = u"/srv/%1/"_s.arg(text(service));
                 //: %1 is the name of a service.
-                kind = tr("Host of %1").arg(text(service));
+                kind = ResourceCommands::tr("Host of %1").arg(text(service));
             }
             list << Command{prefix % QLatin1StringView(row.name), text(row.name), kind, icon};
         }
@@ -116,42 +129,25 @@ ResourceCommands::ResourceCommands(const Catalog &catalog, const ClusterClient &
         for (const HookRow &row : catalog.hooks().rows()) {
             const ResourcePath path = row.resourcePath();
             //: %1 is the name of an application or a service.
-            list << Command{text(row.path), text(path.name()), tr("Web-hook of %1").arg(text(path.subject().name())),
-                            icon};
+            list << Command{text(row.path), text(path.name()),
+                            ResourceCommands::tr("Web-hook of %1").arg(text(path.subject().name())), icon};
         }
         return list;
     });
 
-    m_kinds.push_back(std::make_unique<Kind>(
+    auto members = std::make_unique<ResourceCommands>(
         [&client] {
             const QIcon icon = symbol(pageId::members);
             QList<Command> list;
             for (const MemberStatus &member : client.status().members)
-                list << Command{memberPrefix + QString::fromLatin1(member.id), member.address, tr("Node"), icon};
+                list << Command{memberPrefix + QString::fromLatin1(member.id), member.address,
+                                ResourceCommands::tr("Node"), icon};
             return list;
         },
-        m_open));
-    const auto membersChanged = [kind = m_kinds.back().get()] { kind->invalidate(); };
-    connect(&client, &ClusterClient::statusRead, this, membersChanged);
-    connect(&client, &ClusterClient::stateChanged, this, membersChanged);
-}
-
-ResourceCommands::~ResourceCommands() = default;
-
-template <typename Table, typename Make>
-void ResourceCommands::add(const Table &table, Make make)
-{
-    m_kinds.push_back(std::make_unique<Kind>(std::move(make), m_open));
-    const auto changed = [kind = m_kinds.back().get()] { kind->invalidate(); };
-    connect(&table, &TableSignals::inserted, this, changed);
-    connect(&table, &TableSignals::removed, this, changed);
-}
-
-QList<CommandSource *> ResourceCommands::sources() const
-{
-    QList<CommandSource *> sources;
-    for (const auto &kind : m_kinds)
-        sources << kind.get();
+        open);
+    members->invalidateOn(client, &ClusterClient::statusRead);
+    members->invalidateOn(client, &ClusterClient::stateChanged);
+    sources.push_back(std::move(members));
     return sources;
 }
 

@@ -8,58 +8,59 @@
 namespace nesoi
 {
 
-AutoIndent::AutoIndent(CodePane &pane, QObject *parent)
-    : QObject(parent)
-    , m_pane(pane)
+namespace
 {
-    connect(&pane, &QsciScintillaBase::SCN_CHARADDED, this, &AutoIndent::typed);
-}
 
-void AutoIndent::typed(int character)
+/// Returns the spaces and tabs at the beginning of a line.
+QByteArray indentationOf(const CodePane &pane, int line)
 {
-    const int line = m_pane.lineAt(m_pane.caret());
-    if (character == '\n' && line > 0)
-        newLine(line);
-    else if (character == '}' || character == ']')
-        closed(line);
-}
-
-void AutoIndent::newLine(int line)
-{
-    const QString above = m_pane.text(line - 1).trimmed();
-    const QString rest = m_pane.text(line).trimmed();
-    const bool opens = above.endsWith(u'{') || above.endsWith(u'[');
-    const bool closes = rest.startsWith(u'}') || rest.startsWith(u']');
-    const bool opensBlock = m_pane.format() == ConfigFormat::Yaml && above.endsWith(u':');
-    const QByteArray outer = indentationOf(line - 1);
-    const QByteArray step = outer.contains('\t') ? QByteArray("\t") : QByteArray(m_pane.tabWidth(), ' ');
-    const QByteArray inner = opens || opensBlock ? outer + step : outer;
-    const qsizetype begin = m_pane.lineBegin(line);
-    // The text after the caret may already begin with spaces.
-    m_pane.replaceRange({begin, indentationOf(line).size()},
-                        opens && closes ? inner + m_pane.lineEnd() + outer : inner);
-    m_pane.goTo(begin + inner.size());
-}
-
-QByteArray AutoIndent::indentationOf(int line) const
-{
-    const QByteArray text = m_pane.text(line).toUtf8();
+    const QByteArray text = pane.text(line).toUtf8();
     return text.first(std::ranges::find_if(text, [](char c) { return c != ' ' && c != '\t'; }) - text.begin());
 }
 
-void AutoIndent::closed(int line)
+void indentNewLine(CodePane &pane, int line)
 {
-    const QString text = m_pane.text(line).trimmed();
+    const QString above = pane.text(line - 1).trimmed();
+    const QString rest = pane.text(line).trimmed();
+    const bool opens = above.endsWith(u'{') || above.endsWith(u'[');
+    const bool closes = rest.startsWith(u'}') || rest.startsWith(u']');
+    const bool opensBlock = pane.format() == ConfigFormat::Yaml && above.endsWith(u':');
+    const QByteArray outer = indentationOf(pane, line - 1);
+    const QByteArray step = outer.contains('\t') ? QByteArray("\t") : QByteArray(pane.tabWidth(), ' ');
+    const QByteArray inner = opens || opensBlock ? outer + step : outer;
+    const qsizetype begin = pane.lineBegin(line);
+    // The text after the caret may already begin with spaces.
+    pane.replaceRange({begin, indentationOf(pane, line).size()},
+                      opens && closes ? inner + pane.lineEnd() + outer : inner);
+    pane.goTo(begin + inner.size());
+}
+
+void indentClosingBracket(CodePane &pane, int line)
+{
+    const QString text = pane.text(line).trimmed();
     if (text != u"}" && text != u"]")
         return;
-    const qsizetype bracket = m_pane.caret() - 1;
-    const qsizetype opening = m_pane.matchingBracket(bracket);
+    const qsizetype bracket = pane.caret() - 1;
+    const qsizetype opening = pane.matchingBracket(bracket);
     if (opening < 0)
         return;
-    const QByteArray outer = indentationOf(m_pane.lineAt(opening));
-    const qsizetype begin = m_pane.lineBegin(line);
-    m_pane.replaceRange({begin, bracket - begin}, outer);
-    m_pane.goTo(begin + outer.size() + 1);
+    const QByteArray outer = indentationOf(pane, pane.lineAt(opening));
+    const qsizetype begin = pane.lineBegin(line);
+    pane.replaceRange({begin, bracket - begin}, outer);
+    pane.goTo(begin + outer.size() + 1);
+}
+
+} // namespace
+
+void indentWhileTyping(CodePane &pane)
+{
+    QObject::connect(&pane, &QsciScintillaBase::SCN_CHARADDED, &pane, [&pane](int character) {
+        const int line = pane.lineAt(pane.caret());
+        if (character == '\n' && line > 0)
+            indentNewLine(pane, line);
+        else if (character == '}' || character == ']')
+            indentClosingBracket(pane, line);
+    });
 }
 
 } // namespace nesoi

@@ -11,21 +11,6 @@ namespace nesoi
 /// Indents a text while the user types. A new line gets the indentation of the previous one, or more after an opening
 /// bracket. A closing bracket at the beginning of a line is moved to the indentation of its opening bracket. If the
 /// user presses Enter between two brackets, the closing one gets a line of its own.
-class AutoIndent : public QObject
-{
-    Q_OBJECT
-
-public:
-    /// pane: must outlive this object.
-    explicit AutoIndent(CodePane &pane, QObject *parent = nullptr);
-
-private:
-    void typed(int character);
-    void newLine(int line);
-    void closed(int line);
-    [[nodiscard]] QByteArray indentationOf(int line) const; ///< Returns its spaces and tabs.
-
-    CodePane &m_pane;
-};
+void indentWhileTyping(CodePane &pane);
 
 } // namespace nesoi

@@ -67,12 +67,11 @@ DiffView::DiffView(QWidget *parent)
         header->addWidget(makeActionButton(this, action));
     header->setContentsMargins(10, 6, 6, 6);
     boxColumn(0, {header, {m_columns, 1}, {m_nothing, 1}}, this);
-    auto *group = new PaneGroup(this);
     for (Side *side : {&m_before, &m_after}) {
         side->column = named(side == &m_before ? "before" : "after", new PaneColumn(m_columns));
-        group->add(side->column->pane());
         connect(side->column, &PaneColumn::foldClicked, this, &DiffView::unfold, Qt::QueuedConnection);
     }
+    linkPanes(m_columns->findChildren<CodePane *>());
     m_before.column->wrapBeside(*m_after.column);
     m_columns->setChildrenCollapsible(false);
     m_columns->setHandleWidth(1);

@@ -88,7 +88,7 @@ JsonEditor::JsonEditor(QWidget *parent)
     m_pane->showFolding();
     m_pane->setContextMenuPolicy(Qt::NoContextMenu); // The editor has a context menu of its own.
     m_pane->SendScintilla(QsciScintillaBase::SCI_SETMOUSEDWELLTIME, static_cast<unsigned long>(hover));
-    new AutoIndent(*m_pane, this);
+    indentWhileTyping(*m_pane);
 
     m_foot->setContentsMargins(10, 6, 10, 6);
     boxColumn(0, {{m_pane, 1}, m_findBar, m_foot}, this);

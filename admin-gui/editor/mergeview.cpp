@@ -118,11 +118,9 @@ QAction *MergeView::addAction(const QKeySequence &key, const std::function<void(
 void MergeView::createLayout()
 {
     auto *columns = new QSplitter;
-    auto *group = new PaneGroup(this);
-    for (PaneColumn *&column : m_columns) {
+    for (PaneColumn *&column : m_columns)
         column = new PaneColumn(columns);
-        group->add(column->pane());
-    }
+    linkPanes(columns->findChildren<CodePane *>());
     columns->setHandleWidth(1);
     auto *result = new QWidget;
     boxColumn(0,

@@ -367,11 +367,10 @@ void ConsoleTest::paletteFindsEveryResource()
     ClusterClient client;
     Catalog catalog(client);
     QList<Place> gone;
-    ResourceCommands commands(catalog, client, [&gone](const Place &place) { gone << place; });
-    const auto listed = [&commands] {
+    const auto sources = makeResourceCommands(catalog, client, [&gone](const Place &place) { gone << place; });
+    const auto listed = [&sources] {
         QStringList list;
-        const auto sources = commands.sources();
-        for (const CommandSource *source : sources) {
+        for (const auto &source : sources) {
             const auto found = source->commands();
             for (const Command &command : found)
                 list << command.title + u" | "_s + command.subtitle;
@@ -392,8 +391,7 @@ void ConsoleTest::paletteFindsEveryResource()
     QVERIFY(QTest::qWaitFor([&] { return catalog.applications().size() == 0; }, testPatienceMs));
     QVERIFY(!listed().contains(u"shop | Application"_s));
 
-    const auto sources = commands.sources();
-    for (CommandSource *source : sources) {
+    for (const auto &source : sources) {
         const auto found = source->commands();
         for (const Command &command : found)
             source->run(command.id);
@@ -428,8 +426,8 @@ void ConsoleTest::paletteUsesTheChosenLanguage()
     QVERIFY(fixture.startNodes(1));
     QVERIFY(fixture.put("/srv/tills/web1", hostBody("web1")));
     QVERIFY(fixture.connect());
-    const ResourceCommands commands(fixture.console().catalog(), fixture.console().client(), {});
-    const auto kindOfHosts = [&] { return commands.sources().at(2)->commands().first().subtitle; };
+    const auto sources = makeResourceCommands(fixture.console().catalog(), fixture.console().client(), {});
+    const auto kindOfHosts = [&] { return sources.at(2)->commands().first().subtitle; };
     QCOMPARE(kindOfHosts(), u"Host of tills"_s);
     fixture.language().choose(u"fr"_s); // The test uses hosts, because "Application" is the same word in French.
     QCOMPARE(kindOfHosts(), u"Hôte de tills"_s);

@@ -56,7 +56,8 @@ void WindowRulesTest::messageBoxesAreNoHtml()
 
 void WindowRulesTest::windowsShrinkToTheScreen()
 {
-    const ScreenFit fit;
+    QObject owner;
+    fitWindowsToScreen(owner);
     QWidget window;
     const QRect screen = window.screen()->availableGeometry();
     window.resize(screen.size() * 2);
@@ -73,7 +74,8 @@ void WindowRulesTest::windowsShrinkToTheScreen()
 
 void WindowRulesTest::smallWindowKeepsItsPlace()
 {
-    const ScreenFit fit;
+    QObject owner;
+    fitWindowsToScreen(owner);
     QWidget window;
     window.resize(200, 100);
     window.move(50, 60);

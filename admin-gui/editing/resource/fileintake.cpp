@@ -34,46 +34,26 @@ QString singleFileOf(const QMimeData &data)
     return urls.size() == 1 ? urls.first().toLocalFile() : QString();
 }
 
-/// Takes the events from the window, because an editor below the pointer would insert the name of the file.
-class DropFilter : public QObject
-{
-public:
-    DropFilter(QWidget &widget, std::function<void(const QString &)> dropped)
-        : QObject(&widget)
-        , m_widget(widget)
-        , m_dropped(std::move(dropped))
-    {
-    }
-
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override
-    {
-        const QEvent::Type type = event->type();
-        if ((type != QEvent::DragEnter && type != QEvent::DragMove && type != QEvent::Drop)
-            || watched != m_widget.window()->windowHandle())
-            return false;
-        auto &drop = dynamic_cast<QDropEvent &>(*event);
-        const QString file = singleFileOf(*drop.mimeData());
-        const QWidget *modal = QApplication::activeModalWidget();
-        if (file.isEmpty() || (modal && modal != m_widget.window()))
-            return false;
-        drop.setDropAction(Qt::CopyAction); // After a move, the file manager would delete the file.
-        drop.accept();
-        if (type == QEvent::Drop)
-            m_dropped(file);
-        return true;
-    }
-
-private:
-    QWidget &m_widget;
-    const std::function<void(const QString &)> m_dropped;
-};
-
 } // namespace
 
 void acceptDroppedFiles(QWidget &widget, std::function<void(const QString &file)> dropped)
 {
-    qApp->installEventFilter(new DropFilter(widget, std::move(dropped)));
+    // Takes the events from the window, because an editor below the pointer would insert the name of the file.
+    const auto filter = [&widget, dropped = std::move(dropped)](const QObject *receiver, QEvent &event) {
+        if (receiver != widget.window()->windowHandle())
+            return false;
+        auto &drop = dynamic_cast<QDropEvent &>(event);
+        const QString file = singleFileOf(*drop.mimeData());
+        const QWidget *modal = QApplication::activeModalWidget();
+        if (file.isEmpty() || (modal && modal != widget.window()))
+            return false;
+        drop.setDropAction(Qt::CopyAction); // After a move, the file manager would delete the file.
+        drop.accept();
+        if (event.type() == QEvent::Drop)
+            dropped(file);
+        return true;
+    };
+    filterEvents(*qApp, widget, {QEvent::DragEnter, QEvent::DragMove, QEvent::Drop}, filter);
 }
 
 void acceptConfigurations(ResourceBrowser &applications, PageContext &context)

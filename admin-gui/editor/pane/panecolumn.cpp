@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 #include <utility>
 
 namespace nesoi
@@ -173,29 +174,26 @@ void PaneColumn::setCurrent(const LineRange &rows)
     m_pane->goTo(m_pane->lineBegin(rows.begin));
 }
 
-void PaneGroup::add(CodePane &pane)
+void linkPanes(const QList<CodePane *> &panes)
 {
-    for (CodePane *other : std::as_const(m_panes)) {
-        follow(pane, *other);
-        follow(*other, pane);
-    }
-    m_panes.append(&pane);
-}
-
-void PaneGroup::follow(CodePane &leader, CodePane &follower)
-{
-    const auto scroll = [this](const QScrollBar *from, QScrollBar *to) {
-        connect(from, &QScrollBar::valueChanged, to, [this, to](int value) {
-            if (m_isScrolling) // Prevents the second pane from scrolling the first one back if it cannot scroll as far.
+    const auto scroll = [isScrolling = std::make_shared<bool>()](const QScrollBar *from, QScrollBar *to) {
+        QObject::connect(from, &QScrollBar::valueChanged, to, [isScrolling, to](int value) {
+            if (*isScrolling) // Prevents the second pane from scrolling the first one back if it cannot scroll as far.
                 return;
-            m_isScrolling = true;
+            *isScrolling = true;
             to->setValue(value);
-            m_isScrolling = false;
+            *isScrolling = false;
         });
     };
-    scroll(leader.verticalScrollBar(), follower.verticalScrollBar());
-    scroll(leader.horizontalScrollBar(), follower.horizontalScrollBar());
-    connect(&leader, &CodePane::zoomed, &follower, [&follower](int points) { follower.zoomTo(points); });
+    for (const CodePane *leader : panes) {
+        for (CodePane *follower : panes) {
+            if (follower == leader)
+                continue;
+            scroll(leader->verticalScrollBar(), follower->verticalScrollBar());
+            scroll(leader->horizontalScrollBar(), follower->horizontalScrollBar());
+            QObject::connect(leader, &CodePane::zoomed, follower, [follower](int points) { follower->zoomTo(points); });
+        }
+    }
 }
 
 } // namespace nesoi

@@ -57,20 +57,6 @@ private:
 };
 
 /// Synchronizes scrolling and zooming of several panes.
-class PaneGroup : public QObject
-{
-    Q_OBJECT
-
-public:
-    using QObject::QObject;
-
-    void add(CodePane &pane);
-
-private:
-    void follow(CodePane &leader, CodePane &follower);
-
-    QList<CodePane *> m_panes;
-    bool m_isScrolling = false;
-};
+void linkPanes(const QList<CodePane *> &panes);
 
 } // namespace nesoi

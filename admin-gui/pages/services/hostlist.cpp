@@ -4,8 +4,10 @@
 #include "pages/services/hostlist.h"
 
 #include "client/catalog/catalog.h"
-#include "pages/services/statedelegate.h"
+#include "editing/resource/editeddelegate.h"
+#include "models/membertexts.h"
 #include "shell/look/symbol.h"
+#include "shell/look/theme.h"
 #include "shell/window/windowlayout.h"
 
 #include <QHeaderView>
@@ -19,24 +21,39 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-StateDelegate::Look lookOf(int state)
+/// Also shows the state of each host: with an icon in one column, and with muted text if the host is no longer in use.
+/// Icons differ in shape, not only in colour.
+class HostDelegate : public EditedDelegate
 {
-    switch (static_cast<HostModel::State>(state)) {
-    case HostModel::State::Alive:
-        return {u"good"_s, &Theme::good, HostModel::Status};
-    case HostModel::State::Expired:
-        return {u"offline"_s, &Theme::bad, HostModel::Status, true};
-    case HostModel::State::OutOfService:
-        return {u"offline"_s, &Theme::warning, HostModel::Status, true};
-    case HostModel::State::Behind:
-        return {u"warning"_s, &Theme::warning, HostModel::Configuration};
-    case HostModel::State::Trying:
-        return {u"changes"_s, &Theme::info, HostModel::Configuration};
-    case HostModel::State::Unknown:
-        break;
+public:
+    using EditedDelegate::EditedDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        using State = HostModel::State;
+        EditedDelegate::initStyleOption(option, index);
+        const auto state = static_cast<State>(index.data(TableModel::StateRole).toInt());
+        const Theme theme = Theme::current();
+        if (option->direction == Qt::RightToLeft) // Endpoints and durations are always written from left to right.
+            option->text = MemberTexts::isolated(option->text);
+        if (state == State::Expired || state == State::OutOfService)
+            option->palette.setColor(QPalette::Text, theme.mutedText);
+
+        const auto markIf = [&](State marked, int column, const QString &icon, const QColor &colour) {
+            if (state != marked || index.column() != column)
+                return;
+            option->features |= QStyleOptionViewItem::HasDecoration;
+            option->icon = symbol(icon, colour);
+            option->decorationSize = QSize(16, 16);
+        };
+        markIf(State::Alive, HostModel::Status, u"good"_s, theme.good);
+        markIf(State::Expired, HostModel::Status, u"offline"_s, theme.bad);
+        markIf(State::OutOfService, HostModel::Status, u"offline"_s, theme.warning);
+        markIf(State::Behind, HostModel::Configuration, u"warning"_s, theme.warning);
+        markIf(State::Trying, HostModel::Configuration, u"changes"_s, theme.info);
     }
-    return {};
-}
+};
 
 } // namespace
 
@@ -47,7 +64,7 @@ HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     , m_catalog(catalog)
     , m_model(static_cast<HostModel &>(model()))
 {
-    view().setItemDelegate(new StateDelegate(drafts, view(), lookOf));
+    view().setItemDelegate(new HostDelegate(drafts, view()));
     view().setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
     view().header()->setMaximumSectionSize(400);
     view().setColumnHidden(HostModel::Ttl, true); // The host's JSON shows it.

@@ -55,7 +55,7 @@ Appearance::Appearance(QSettings &settings, const SystemScheme &system, QObject 
 {
     const int zoom = settings.value(zoomKey, 100).toInt();
     QApplication::setStyle(QStyleFactory::create(u"Fusion"_s));
-    new PlainLabels(this);
+    keepLabelsPlain(*this);
     apply();
     setZoom(zoom);
     connect(&system, &SystemScheme::changed, this, &Appearance::apply);

@@ -21,22 +21,29 @@ public:
     using QObject::QObject;
 
     QList<QEvent::Type> types;
-    std::function<bool(QEvent &)> filter;
+    std::function<bool(QObject *, QEvent &)> filter;
 
-    bool eventFilter(QObject * /*watched*/, QEvent *event) override
+    bool eventFilter(QObject *watched, QEvent *event) override
     {
-        return types.contains(event->type()) && filter(*event);
+        return types.contains(event->type()) && filter(watched, *event);
     }
 };
 
 } // namespace
 
-void filterEvents(QWidget &widget, QList<QEvent::Type> types, std::function<bool(QEvent &)> filter)
+void filterEvents(QObject &watched, QObject &owner, QList<QEvent::Type> types,
+                  std::function<bool(QObject *receiver, QEvent &)> filter)
 {
-    auto *installed = new FunctionFilter(&widget);
+    auto *installed = new FunctionFilter(&owner);
     installed->types = std::move(types);
     installed->filter = std::move(filter);
-    widget.installEventFilter(installed);
+    watched.installEventFilter(installed);
+}
+
+void filterEvents(QWidget &widget, QList<QEvent::Type> types, std::function<bool(QEvent &)> filter)
+{
+    filterEvents(widget, widget, std::move(types),
+                 [filter = std::move(filter)](QObject *, QEvent &event) { return filter(event); });
 }
 
 void onEvents(QWidget &widget, QList<QEvent::Type> types, std::function<void()> react)

@@ -10,6 +10,7 @@
 #include <functional>
 
 class QLineEdit;
+class QObject;
 class QWidget;
 
 namespace nesoi
@@ -26,6 +27,9 @@ Object *named(const char *name, Object *object)
 /// Calls a function before the widget handles an event of these types. If it returns true, the widget does not get it.
 /// A widget still gets FocusOut, Leave and Hide while it is deleted, when the members of its owner are gone.
 void filterEvents(QWidget &widget, QList<QEvent::Type> types, std::function<bool(QEvent &)> filter);
+/// Does the same for any object, as long as the owner exists. If qApp is watched, the filter gets the events of all.
+void filterEvents(QObject &watched, QObject &owner, QList<QEvent::Type> types,
+                  std::function<bool(QObject *receiver, QEvent &)> filter);
 /// Calls a function for each event of these types, such as QEvent::PaletteChange.
 void onEvents(QWidget &widget, QList<QEvent::Type> types, std::function<void()> react);
 

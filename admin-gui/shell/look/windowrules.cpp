@@ -3,6 +3,8 @@
 
 #include "shell/look/windowrules.h"
 
+#include "shell/look/controls.h"
+
 #include <QCoreApplication>
 #include <QLabel>
 #include <QScreen>
@@ -12,41 +14,33 @@
 namespace nesoi
 {
 
-PlainLabels::PlainLabels(QObject *parent)
-    : QObject(parent)
+void keepLabelsPlain(QObject &owner)
 {
-    qApp->installEventFilter(this);
-}
-
-bool PlainLabels::eventFilter(QObject *watched, QEvent *event)
-{
-    auto *label = event->type() == QEvent::Polish ? qobject_cast<QLabel *>(watched) : nullptr;
-    if (label && label->textFormat() == Qt::AutoText)
-        label->setTextFormat(Qt::PlainText);
-    return false;
-}
-
-ScreenFit::ScreenFit(QObject *parent)
-    : QObject(parent)
-{
-    qApp->installEventFilter(this);
-}
-
-bool ScreenFit::eventFilter(QObject *watched, QEvent *event)
-{
-    auto *window = event->type() == QEvent::Show && !event->spontaneous() ? qobject_cast<QWidget *>(watched) : nullptr;
-    if (!window || (window->windowType() != Qt::Window && window->windowType() != Qt::Dialog) || window->isMaximized()
-        || window->isFullScreen())
+    filterEvents(*qApp, owner, {QEvent::Polish}, [](QObject *receiver, const QEvent & /*event*/) {
+        auto *label = qobject_cast<QLabel *>(receiver);
+        if (label && label->textFormat() == Qt::AutoText)
+            label->setTextFormat(Qt::PlainText);
         return false;
-    constexpr QMargins frame(4, 40, 4, 4); // The window manager tells the real one only later.
-    const QRect room = window->screen()->availableGeometry().marginsRemoved(frame);
-    if (window->width() > room.width() || window->height() > room.height())
-        window->resize(window->size().boundedTo(room.size()));
-    const QPoint last = room.bottomRight() - window->rect().bottomRight() - QPoint(frame.left(), frame.top());
-    // The window manager places a window that was never moved.
-    if (window->testAttribute(Qt::WA_Moved) && (window->x() > last.x() || window->y() > last.y()))
-        window->move(std::min(window->x(), last.x()), std::min(window->y(), last.y()));
-    return false;
+    });
+}
+
+void fitWindowsToScreen(QObject &owner)
+{
+    filterEvents(*qApp, owner, {QEvent::Show}, [](QObject *receiver, const QEvent &event) {
+        auto *window = event.spontaneous() ? nullptr : qobject_cast<QWidget *>(receiver);
+        if (!window || (window->windowType() != Qt::Window && window->windowType() != Qt::Dialog)
+            || window->isMaximized() || window->isFullScreen())
+            return false;
+        constexpr QMargins frame(4, 40, 4, 4); // The window manager tells the real one only later.
+        const QRect room = window->screen()->availableGeometry().marginsRemoved(frame);
+        if (window->width() > room.width() || window->height() > room.height())
+            window->resize(window->size().boundedTo(room.size()));
+        const QPoint last = room.bottomRight() - window->rect().bottomRight() - QPoint(frame.left(), frame.top());
+        // The window manager places a window that was never moved.
+        if (window->testAttribute(Qt::WA_Moved) && (window->x() > last.x() || window->y() > last.y()))
+            window->move(std::min(window->x(), last.x()), std::min(window->y(), last.y()));
+        return false;
+    });
 }
 
 } // namespace nesoi

@@ -8,25 +8,11 @@
 namespace nesoi
 {
 
-/// While it exists, labels show their text as it is, unless their format is set to Qt::RichText. Otherwise Qt would
-/// render what looks like HTML, also in its own labels: tool tips, message boxes and input dialogs.
-class PlainLabels : public QObject
-{
-public:
-    explicit PlainLabels(QObject *parent = nullptr);
+/// While the owner exists, labels show their text as it is, unless their format is set to Qt::RichText. Otherwise Qt
+/// would render what looks like HTML, also in its own labels: tool tips, message boxes and input dialogs.
+void keepLabelsPlain(QObject &owner);
 
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
-};
-
-/// While it exists, no window or dialog opens larger than its screen.
-class ScreenFit : public QObject
-{
-public:
-    explicit ScreenFit(QObject *parent = nullptr);
-
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
-};
+/// While the owner exists, no window or dialog opens larger than its screen.
+void fitWindowsToScreen(QObject &owner);
 
 } // namespace nesoi
