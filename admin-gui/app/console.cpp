@@ -19,6 +19,7 @@
 #include "pages/services/servicespage.h"
 #include "pages/tokens/tokenspage.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/command/commandpalette.h"
 #include "shell/look/symbol.h"
 
 #include <QSettings>
@@ -40,8 +41,8 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
     , m_comparisons(m_window, m_client, m_catalog, settings)
 {
     for (const auto &source : m_commands)
-        m_window.addCommandSource(*source);
-    m_window.setTextCommand({
+        m_window.commandPalette().addSource(*source);
+    m_window.commandPalette().setTextCommand({
         .title =
             [this](const QString &text) {
                 //: Entry of the command palette: searches the contents of all resources for the text that was typed.

@@ -261,14 +261,7 @@ QByteArray MergeView::merged() const
 void MergeView::renderSide(Side side)
 {
     const Lines &lines = m_lines[side];
-    QByteArray text;
-    for (size_t i = 0; i < m_chunks.size(); ++i) {
-        const LineRange &range = rangeOf(m_chunks[i], side);
-        text += linesOfSide(m_chunks[i], side) + QByteArray(m_rows[i + 1] - m_rows[i] - range.size, '\n');
-    }
-    text.replace("\r\n", "\n").replace('\r', ' ').chop(1); // Each line is one row.
-    PaneColumn &column = *m_columns[side];
-    column.setText(text, QString(std::max<qsizetype>(QString::number(lines.size()).size(), 2), u'9'));
+    std::vector<PaneColumn::Row> rows;
     for (size_t i = 0; i < m_chunks.size(); ++i) {
         const MergeChunk &chunk = m_chunks[i];
         const LineRange &range = rangeOf(chunk, side);
@@ -278,18 +271,18 @@ void MergeView::renderSide(Side side)
             : chunk.kind != Kind::Unchanged && side == Base ? Look::Removed
             : isChanged                                     ? Look::Added
                                                             : Look::Plain;
-        for (int row = m_rows[i]; row < m_rows[i + 1]; ++row) {
-            const int line = range.begin + row - m_rows[i];
-            column.setLook(row, line < range.end() ? look : Look::Filler, QString::number(line + 1));
-        }
-        if (side == Base || range.size != chunk.base.size || look == Look::Plain)
-            continue;
+        const bool comparesWords = side != Base && range.size == chunk.base.size && look != Look::Plain;
         for (int line = 0; line < range.size; ++line) {
-            const WordDiff words
-                = diffWords(lineOf(m_lines[Base], chunk.base.begin + line), lineOf(lines, range.begin + line));
-            column.markWords(m_rows[i] + line, Look::Added, words.after);
+            const QByteArrayView text = lineOf(lines, range.begin + line);
+            // Each line is one row.
+            const QByteArray shown = text.chopped(text.endsWith('\r') ? 1 : 0).toByteArray().replace('\r', ' ');
+            rows.push_back({shown, look, QString::number(range.begin + line + 1)});
+            if (comparesWords)
+                rows.back().words = diffWords(lineOf(m_lines[Base], chunk.base.begin + line), text).after;
         }
+        rows.resize(static_cast<size_t>(m_rows[i + 1]), {.look = Look::Filler});
     }
+    m_columns[side]->setRows(rows, QString(std::max<qsizetype>(QString::number(lines.size()).size(), 2), u'9'));
 }
 
 void MergeView::styleConflict(int conflict, bool isOpen)

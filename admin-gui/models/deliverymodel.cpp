@@ -66,11 +66,6 @@ void DeliveryModel::setAttempts(const QList<DeliveryAttempt> &attempts, const Cl
     m_rows.replace(0, m_rows.size(), std::move(fresh));
 }
 
-bool DeliveryModel::matches(int row, QByteArrayView folded) const
-{
-    return containsFolded(at(row).outcome, folded) || containsFolded(at(row).id, folded);
-}
-
 QString DeliveryModel::reasonText(const DeliveryAttempt &attempt)
 {
     if (attempt.outcome == "refused" && attempt.status > 0)

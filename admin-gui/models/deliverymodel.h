@@ -33,8 +33,6 @@ public:
     /// cluster: provides the addresses of the nodes that sent the notifications.
     void setAttempts(const QList<DeliveryAttempt> &attempts, const ClusterStatus &cluster);
 
-    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
-
     /// Returns "received", "refused", …, in the user's language.
     [[nodiscard]] static QString outcomeText(const QByteArray &outcome);
     [[nodiscard]] static QString durationText(double milliseconds); ///< Returns "1.9 ms", "3.0 s", …

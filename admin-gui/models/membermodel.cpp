@@ -86,9 +86,4 @@ QString MemberModel::clockText(const MemberRow &row)
     return tr("%1 ms").arg(QLocale().toString(rounded, 'f', 1));
 }
 
-bool MemberModel::matches(int row, QByteArrayView folded) const
-{
-    return containsFolded(at(row).address.toUtf8(), folded) || containsFolded(at(row).id, folded);
-}
-
 } // namespace nesoi

@@ -33,8 +33,6 @@ public:
     void setStatus(const ClusterStatus &status); ///< Called once a second. Rows that have not changed stay as they are.
     [[nodiscard]] const MemberStatus &member(int row) const { return at(row); }
 
-    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
-
 private:
     [[nodiscard]] static QString roleText(const MemberRow &row);
     [[nodiscard]] static QString comparedText(const MemberRow &row);

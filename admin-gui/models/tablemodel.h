@@ -34,7 +34,8 @@ public:
     explicit TableModel(QObject *parent = nullptr);
 
     /// Returns whether the row contains the text, ignoring case. folded: lower case, UTF-8, not empty.
-    [[nodiscard]] virtual bool matches(int row, QByteArrayView folded) const = 0;
+    /// Only models whose rows can be filtered need to override it.
+    [[nodiscard]] virtual bool matches(int /*row*/, QByteArrayView /*folded*/) const { return true; }
 
     void retranslate(); ///< Updates all texts after a change of the language.
 

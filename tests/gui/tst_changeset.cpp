@@ -360,7 +360,7 @@ void ChangeSetTest::masksOnlyTheSecretOfALine()
     const QByteArray after = withFile("json", R"({"index": {"password": "HIDE", "shards": 40}})");
     const ChangeSet set(pathOf(), withFile("json", R"({"index": {"password": "HIDE", "shards": 4}})"), after);
     QCOMPARE(describe(set), u"index.shards: 4 > 40"_s);
-    QCOMPARE(maskedShownText(pathOf(), after).text, R"({"index": {"password": "***", "shards": 40}})");
+    QCOMPARE(maskedFileOf(pathOf(), after), R"({"index": {"password": "***", "shards": 40}})");
 }
 
 void ChangeSetTest::ignoresAForgedChecksum()
@@ -603,8 +603,8 @@ void ChangeSetTest::masksFiles()
     QFETCH(QByteArray, file);
     const QByteArray document = withFile(format, file);
     QCOMPARE(document.contains("\"config\""), !QByteArray(QTest::currentDataTag()).startsWith("invalid"));
-    QCOMPARE(shownText(pathOf(), document).text, file);
-    const QByteArray masked = maskedShownText(pathOf(), document, marksDsn).text;
+    QCOMPARE(QByteArray::fromStdString(ParsedVersion(pathOf(), document).file->text), file);
+    const QByteArray masked = maskedFileOf(pathOf(), document, marksDsn);
     QVERIFY2(!masked.contains("HIDE") && masked.contains("shown"), masked.constData());
     QCOMPARE(masked.count('\n'), file.count('\n'));
     if (file.contains("&x")) // As JSON, a short value does not tell that it is the origin of an alias.
@@ -619,7 +619,7 @@ void ChangeSetTest::masksFiles()
 void ChangeSetTest::masksOnlyTheMarkedOneOfTwoEqualNames()
 {
     const QByteArray document = withFile("yaml", "db:\n  dsn: \"a\"\ncache:\n  dsn: b\n");
-    QCOMPARE(maskedShownText(pathOf(), document, marksDsn).text, "db:\n  dsn: \"***\"\ncache:\n  dsn: b\n");
+    QCOMPARE(maskedFileOf(pathOf(), document, marksDsn), "db:\n  dsn: \"***\"\ncache:\n  dsn: b\n");
 }
 
 void ChangeSetTest::masksOtherResources()

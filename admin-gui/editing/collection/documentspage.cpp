@@ -6,6 +6,7 @@
 #include "client/catalog/collectionparser.h"
 #include "client/jobs/resourcetexts.h"
 #include "client/transport/clusterclient.h"
+#include "editing/form/documenteditor.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
 
@@ -22,7 +23,7 @@ DocumentsPage::DocumentsPage(const PageContext &context, const ResourcePath &col
     , m_operations(new ResourceOperations(
           m_context, [this](const ResourcePath &path) { return has(path); }, *this))
 {
-    m_editor->setForm(makeForm);
+    m_editor->views().setForm(makeForm);
     m_operations->setForm(makeForm);
     m_delete->setShortcut(QKeySequence::Delete);
     m_delete->setShortcutContext(Qt::WidgetShortcut); // In the text, Del deletes characters.

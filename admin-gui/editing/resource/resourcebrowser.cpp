@@ -5,6 +5,7 @@
 
 #include "client/jobs/applicationfile.h"
 #include "client/transport/clusterclient.h"
+#include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/resource/fileexchange.h"
 #include "editing/resource/resourceeditor.h"
@@ -12,13 +13,13 @@
 #include "editing/resource/resourceoperations.h"
 #include "editor/jsoneditor.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/symbol.h"
 
 #include <QApplication>
 #include <QSplitter>
 #include <QTreeView>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -110,9 +111,7 @@ void ResourceBrowser::createLayout()
 {
     m_splitter->setObjectName(m_prefix + u"Splitter"_s);
     auto *right = new QWidget(m_splitter);
-    auto *beside = new QVBoxLayout(right);
-    beside->setContentsMargins(8, 0, 0, 0);
-    beside->addWidget(m_right);
+    boxColumn(0, {m_right}, right)->setContentsMargins(8, 0, 0, 0);
     m_right->setObjectName(m_prefix + u"Detail"_s);
     m_right->setChildrenCollapsible(false);
     m_splitter->insertWidget(0, m_list);
@@ -122,15 +121,13 @@ void ResourceBrowser::createLayout()
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setStretchFactor(1, 1);
     m_splitter->setSizes({340, 620});
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_splitter);
+    boxColumn(0, {m_splitter}, this);
     forwardFocus(*this, *m_list);
 }
 
 void ResourceBrowser::setForm(const ResourceForm::Maker &makeForm)
 {
-    m_editor->setForm(makeForm);
+    m_editor->views().setForm(makeForm);
     m_operations->setForm(makeForm);
 }
 

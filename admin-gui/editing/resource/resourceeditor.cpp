@@ -145,16 +145,6 @@ void ResourceEditor::addButton(QWidget *button)
 
 // ---- Tabs
 
-void ResourceEditor::setForm(const ResourceForm::Maker &makeForm)
-{
-    m_document->setForm(makeForm);
-}
-
-void ResourceEditor::addTab(QWidget *widget, std::function<QString()> title)
-{
-    m_document->addPage(widget, std::move(title));
-}
-
 QWidget *ResourceEditor::addSchemaTab(EditSession::Proposer propose)
 {
     auto *text = named("schema", new DocumentEditor);
@@ -164,7 +154,7 @@ QWidget *ResourceEditor::addSchemaTab(EditSession::Proposer propose)
     m_schemaTab->setFocusProxy(text);
     json().addStandIn(&text->json());
     //: Tab: the JSON Schema of an application.
-    addTab(m_schemaTab, [] { return tr("Schema"); });
+    m_document->addPage(m_schemaTab, [] { return tr("Schema"); });
     connect(m_schema, &EditSession::changed, this, &ResourceEditor::showState);
     connect(m_document, &QTabWidget::currentChanged, this, &ResourceEditor::followSchema);
     connect(this, &ResourceEditor::pathChanged, this, &ResourceEditor::followSchema);
@@ -189,16 +179,6 @@ EditSession &ResourceEditor::shown() const
 void ResourceEditor::showTab(QWidget *widget)
 {
     m_document->setCurrentWidget(widget);
-}
-
-void ResourceEditor::setTabVisible(QWidget *widget, bool isVisible)
-{
-    m_document->setTabVisible(m_document->indexOf(widget), isVisible);
-}
-
-void ResourceEditor::updateTabs()
-{
-    m_document->showTitles();
 }
 
 // ---- The resource

@@ -39,7 +39,6 @@ public:
 
     explicit ResourceEditor(PageContext &context, QWidget *parent = nullptr); ///< context: must outlive this object.
 
-    void setForm(const ResourceForm::Maker &makeForm); ///< See DocumentEditor::setForm().
     void open(const ResourcePath &path);
     void close(); ///< Shows no resource, but the hint.
     [[nodiscard]] const std::optional<ResourcePath> &path() const { return m_session->state().path; }
@@ -71,13 +70,9 @@ public:
     /// Adds actions to the menu of the button "More".
     void addMoreActions(const QList<QAction *> &actions);
     void addButton(QWidget *button); ///< To the left of "Save".
-    /// Adds a tab. title: returns it in the current language.
-    void addTab(QWidget *widget, std::function<QString()> title);
     /// Adds and returns the tab that edits the schema of the open application.
     QWidget *addSchemaTab(EditSession::Proposer propose);
     void showTab(QWidget *widget);
-    void setTabVisible(QWidget *widget, bool isVisible);
-    void updateTabs(); ///< Asks for the titles again.
 
 Q_SIGNALS:
     void pathChanged(); ///< Emitted when another resource is shown, or none.

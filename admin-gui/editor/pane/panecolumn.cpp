@@ -82,12 +82,6 @@ void PaneColumn::setTitleVisible(bool visible)
     m_title->setVisible(visible);
 }
 
-void PaneColumn::setText(const QByteArray &text, const QString &widestNumber)
-{
-    m_pane->setBytes(text);
-    m_pane->setLineNumberTexts(widestNumber + u' ' + u'+');
-}
-
 void PaneColumn::setLook(int row, Look look, const QString &number)
 {
     for (const int marker : {CodePane::AddedLine, CodePane::RemovedLine, CodePane::ConflictLine, CodePane::FillerLine})
@@ -99,14 +93,6 @@ void PaneColumn::setLook(int row, Look look, const QString &number)
         m_pane->setMarginText(row, number + u' ' + parts.sign, parts.style);
 }
 
-void PaneColumn::markWords(int row, Look look, const std::vector<ByteRange> &words)
-{
-    const qsizetype begin = m_pane->lineBegin(row);
-    for (const ByteRange &word : words)
-        m_pane->mark(look == Look::Removed ? CodePane::RemovedMark : CodePane::AddedMark,
-                     {begin + word.begin, word.size});
-}
-
 void PaneColumn::setRows(const std::vector<Row> &rows, const QString &widestNumber)
 {
     QByteArray text;
@@ -114,12 +100,15 @@ void PaneColumn::setRows(const std::vector<Row> &rows, const QString &widestNumb
         text.append(row.text).append('\n');
     text.chop(1); // Avoids an empty row at the end.
     m_pane->clearAnnotations();
-    setText(text, widestNumber);
+    m_pane->setBytes(text);
+    m_pane->setLineNumberTexts(widestNumber + u' ' + u'+');
     m_alignedFor.clear();
     int index = 0;
     for (const Row &row : rows) {
         setLook(index, row.look, row.number);
-        markWords(index, row.look, row.words);
+        for (const ByteRange &word : row.words)
+            m_pane->mark(row.look == Look::Removed ? CodePane::RemovedMark : CodePane::AddedMark,
+                         {m_pane->lineBegin(index) + word.begin, word.size});
         if (row.look == Look::Note)
             m_pane->fillIndicatorRange(index, 0, index, static_cast<int>(QString::fromUtf8(row.text).size()), noteMark);
         ++index;

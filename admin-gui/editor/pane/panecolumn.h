@@ -33,11 +33,9 @@ public:
 
     void setTitle(const QString &title);
     void setTitleVisible(bool visible);
-    /// widestNumber: the widest number that setLook() will get.
-    void setText(const QByteArray &text, const QString &widestNumber);
-    void setLook(int row, Look look, const QString &number);
-    void markWords(int row, Look look, const std::vector<ByteRange> &words);
+    /// widestNumber: the widest number of these rows, and of those that setLook() will get.
     void setRows(const std::vector<Row> &rows, const QString &widestNumber);
+    void setLook(int row, Look look, const QString &number);
     /// Wraps the long lines of both columns. Space below the shorter line of a row keeps the rows side by side.
     void wrapBeside(PaneColumn &other);
     /// Marks the rows of the selected change or conflict and scrolls to them.

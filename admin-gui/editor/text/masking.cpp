@@ -155,18 +155,10 @@ QByteArray maskedDocument(const ResourcePath &path, const QByteArray &text, cons
     return toByteArray(version.isValid ? printIndented(masked) : masked.text);
 }
 
-ShownText shownText(const ResourcePath &path, const QByteArray &document)
-{
-    const auto file = document.contains("nesoi_file") ? ParsedVersion(path, document).file : std::nullopt;
-    return file ? ShownText{file->format, toByteArray(file->text)} : ShownText{.text = document};
-}
-
-ShownText maskedShownText(const ResourcePath &path, const QByteArray &document, const QByteArray &schemaText)
+QByteArray maskedFileOf(const ResourcePath &path, const QByteArray &document, const QByteArray &schemaText)
 {
     const ParsedVersion version(path, document);
-    if (!version.file)
-        return {.text = maskedDocument(path, document, schemaText)};
-    return {version.file->format, toByteArray(VersionMasker(path, {&version}, schemaText).maskedFile(version))};
+    return toByteArray(VersionMasker(path, {&version}, schemaText).maskedFile(version));
 }
 
 } // namespace nesoi

@@ -29,16 +29,9 @@ namespace nesoi
 [[nodiscard]] QByteArray maskedDocument(const ResourcePath &path, const QByteArray &text,
                                         const QByteArray &schemaText = {});
 
-struct ShownText {
-    ConfigFormat format = ConfigFormat::Json;
-    QByteArray text{};
-};
-
-/// Returns the file of an application that has one. Otherwise, returns the document as it is.
-[[nodiscard]] ShownText shownText(const ResourcePath &path, const QByteArray &document);
-/// Returns shownText() with the same lines, but with its secrets masked. document: as a node prints it.
-[[nodiscard]] ShownText maskedShownText(const ResourcePath &path, const QByteArray &document,
-                                        const QByteArray &schemaText = {});
+/// Returns the file of an application with the same lines, but with its secrets masked. Empty if it has no file.
+[[nodiscard]] QByteArray maskedFileOf(const ResourcePath &path, const QByteArray &document,
+                                      const QByteArray &schemaText = {});
 
 /// Masks a text as it stands in an editor. It keeps its lines and its layout.
 struct EditorMasker {

@@ -5,6 +5,7 @@
 
 #include "client/transport/clusterclient.h"
 #include "config/formats/format.h"
+#include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/fileintake.h"
@@ -68,7 +69,8 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     connect(&m_rollout->watch(), &RolloutWatch::changed, this, [this, &editor, schemaTab] {
         // Compat(0.1.0): a node without rollouts has no schemas either.
         if (const auto status = m_rollout->watch().reading().status; status != RolloutWatch::Status::Unread)
-            editor.setTabVisible(schemaTab, status != RolloutWatch::Status::Unsupported);
+            editor.views().setTabVisible(editor.views().indexOf(schemaTab),
+                                         status != RolloutWatch::Status::Unsupported);
     });
     m_deleteSchema->setObjectName(u"applications.deleteSchema"_s);
     connect(m_deleteSchema, &QAction::triggered, this, [this, &editor] {

@@ -98,7 +98,7 @@ void RolloutView::createLayout()
     m_editor.views().addConfiguration();
     m_hints->setContentsMargins(0, 8, 0, 8);
     static_cast<QBoxLayout *>(m_editor.views().configuration()->layout())->insertWidget(0, m_hints);
-    m_editor.addTab(this, [this] {
+    m_editor.views().addPage(this, [this] {
         const bool isActive = m_watch.reading().isRunning() || m_watch.reading().isWaiting();
         //: Title of a tab: giving a change to the instances of an application, step by step.
         return tr("Rollout") + (isActive ? u" ●"_s : QString());
@@ -191,7 +191,7 @@ void RolloutView::showState()
     m_failure->setText(texts.failure);
     m_failure->setVisible(!texts.failure.isEmpty());
     m_details->setText(texts.details.join(u'\n'));
-    m_editor.updateTabs();
+    m_editor.views().showTitles();
     showHint(reading.isRunning() || reading.isWaiting() ? texts.state : QString());
     showProgress();
     showChange();

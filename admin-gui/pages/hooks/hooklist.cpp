@@ -48,15 +48,10 @@ QToolButton *choice(const char *name, QWidget *parent)
 } // namespace
 
 HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent)
-    : HookList(client, catalog, drafts, new HookModel(catalog.hooks()), parent)
-{
-}
-
-HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, HookModel *model, QWidget *parent)
-    : ResourceList(client, catalog, *model, symbol(u"webhooks"_s), u"hook"_s, parent)
+    : ResourceList(client, catalog, *new HookModel(catalog.hooks()), symbol(u"webhooks"_s), u"hook"_s, parent)
     , m_catalog(catalog)
     , m_status(StatusWatch::of(client))
-    , m_hooks(*model)
+    , m_hooks(static_cast<HookModel &>(model()))
     , m_all(choice("hookAll", this))
     , m_failing(choice("hookFailing", this))
     , m_subjectButton(named("hookSubject", new QToolButton(this)))

@@ -39,7 +39,6 @@ protected:
     void removeCondition() override;
 
 private:
-    HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, HookModel *model, QWidget *parent);
     void createFilterButtons();
     void removeSubject();
     void setCondition();

@@ -83,7 +83,7 @@ const QByteArrayList &HitModel::shownLines(int row) const
     if (lines.isEmpty() && m_showsSecrets)
         lines = (isInFile ? match.file : match.document).split('\n');
     else if (lines.isEmpty() && isInFile)
-        lines = maskedShownText(match.path, match.document, match.schema).text.split('\n');
+        lines = maskedFileOf(match.path, match.document, match.schema).split('\n');
     else if (lines.isEmpty())
         lines = maskedDocument(match.path, match.document, match.schema).split('\n');
     return lines;

@@ -23,25 +23,13 @@ namespace
 constexpr QLatin1StringView themeKey{"look/theme"};
 constexpr QLatin1StringView zoomKey{"look/zoom"};
 
-struct ChoiceName {
-    Appearance::Choice choice;
-    QLatin1StringView name; ///< Value in the settings.
-};
-
-constexpr ChoiceName choiceNames[] = {{Appearance::Choice::System, QLatin1StringView("system")},
-                                      {Appearance::Choice::Light, QLatin1StringView("light")},
-                                      {Appearance::Choice::Dark, QLatin1StringView("dark")}};
+/// Values in the settings, in the order of Appearance::Choice.
+constexpr QLatin1StringView choiceNames[] = {"system"_L1, "light"_L1, "dark"_L1};
 
 Appearance::Choice choiceNamed(const QString &name)
 {
-    const auto *const found = std::find_if(std::begin(choiceNames), std::end(choiceNames),
-                                           [&name](const ChoiceName &one) { return one.name == name; });
-    return found == std::end(choiceNames) ? Appearance::Choice::System : found->choice;
-}
-
-QString nameOf(Appearance::Choice choice)
-{
-    return choiceNames[static_cast<size_t>(choice)].name;
+    const auto *const found = std::ranges::find(choiceNames, name);
+    return found == std::end(choiceNames) ? Appearance::Choice::System : Appearance::Choice(found - choiceNames);
 }
 
 } // namespace
@@ -64,7 +52,7 @@ Appearance::Appearance(QSettings &settings, const SystemScheme &system, QObject 
 void Appearance::choose(Choice choice)
 {
     m_choice = choice;
-    m_settings.setValue(themeKey, nameOf(choice));
+    m_settings.setValue(themeKey, QString(choiceNames[static_cast<size_t>(choice)]));
     apply();
 }
 

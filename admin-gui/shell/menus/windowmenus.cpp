@@ -12,6 +12,8 @@
 #include <QMenu>
 #include <QMenuBar>
 
+#include <array>
+
 namespace nesoi
 {
 
@@ -116,20 +118,8 @@ void WindowMenus::addPage(const Page &page)
 
 void WindowMenus::addPageAction(Menu menu, QAction *action)
 {
-    switch (menu) {
-    case Menu::File:
-        m_file->insertAction(m_beforeQuit, action);
-        break;
-    case Menu::Edit:
-        m_edit->addAction(action);
-        break;
-    case Menu::View:
-        m_view->addAction(action);
-        break;
-    case Menu::Go:
-        m_go->addAction(action);
-        break;
-    }
+    const std::array menus{m_file, m_edit, m_view, m_go}; // In the order of Menu.
+    menus.at(static_cast<size_t>(menu))->insertAction(menu == Menu::File ? m_beforeQuit : nullptr, action);
 }
 
 void WindowMenus::setCurrent(const QString &page)

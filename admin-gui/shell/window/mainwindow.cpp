@@ -39,6 +39,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
+constexpr QLatin1StringView geometryKey{"window/geometry"};
 constexpr QLatin1StringView pageKey{"window/page"};
 
 /// Takes the room that is left. Otherwise, each new layout of the window would wrap the labels of all hidden pages.
@@ -81,7 +82,7 @@ MainWindow::MainWindow(QSettings &settings, Appearance &appearance, LanguageSwit
     connectSignals();
     m_palette->addSource(*m_actionCommands);
     m_welcome->setSaved(savedConnections(settings));
-    if (!restoreWindow(settings, *this))
+    if (!restoreGeometry(settings.value(geometryKey).toByteArray()))
         resize(1180, 760);
     onEvents(*this, {QEvent::LanguageChange}, [this] {
         m_menus->retranslate();
@@ -92,13 +93,7 @@ MainWindow::MainWindow(QSettings &settings, Appearance &appearance, LanguageSwit
     showCentre();
 }
 
-MainWindow::~MainWindow()
-{
-    // The destructor of QWidget deletes the pages and their actions. By then, this is no longer a MainWindow and must
-    // not receive their signals.
-    for (const PageAction &one : std::as_const(m_pageActions))
-        disconnect(one.action, nullptr, this, nullptr);
-}
+MainWindow::~MainWindow() = default;
 
 void MainWindow::createLayout()
 {
@@ -261,16 +256,6 @@ void MainWindow::addPageAction(WindowMenus::Menu menu, QAction *action, const QS
     action->setVisible(page.isEmpty() || page == currentPage());
 }
 
-void MainWindow::addCommandSource(CommandSource &source)
-{
-    m_palette->addSource(source);
-}
-
-void MainWindow::setTextCommand(const TextCommand &command)
-{
-    m_palette->setTextCommand(command);
-}
-
 void MainWindow::setLeaveConfirmation(std::function<void(const std::function<void()> &leave)> confirmLeave)
 {
     m_confirmLeave = std::move(confirmLeave);
@@ -378,7 +363,7 @@ bool MainWindow::eventFilter(QObject *watched, QEvent *event)
 
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    saveWindow(m_settings, *this);
+    m_settings.setValue(geometryKey, saveGeometry());
     for (const Page &page : std::as_const(m_pages))
         saveLayout(m_settings, *page.widget);
     m_settings.setValue(pageKey, currentPage());

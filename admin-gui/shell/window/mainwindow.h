@@ -55,9 +55,7 @@ public:
     /// Adds an action to a menu. page: the action is visible only while this page is shown, so that pages can use the
     /// same shortcuts; empty: always visible. The caller keeps the ownership of the action.
     void addPageAction(WindowMenus::Menu menu, QAction *action, const QString &page = {});
-    /// Adds commands to the palette. source: must outlive the window.
-    void addCommandSource(CommandSource &source);
-    void setTextCommand(const TextCommand &command); ///< For the palette.
+    [[nodiscard]] CommandPalette &commandPalette() { return *m_palette; }
     [[nodiscard]] BannerStack &banners() { return *m_banners; }
 
     /// Connects as if the user had chosen this connection.

@@ -4,7 +4,6 @@
 #include "shell/window/windowlayout.h"
 
 #include <QHeaderView>
-#include <QMainWindow>
 #include <QSettings>
 #include <QSplitter>
 #include <QTabWidget>
@@ -19,7 +18,6 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-constexpr QLatin1StringView geometryKey{"window/geometry"};
 constexpr const char *earlierColumnsProperty = "earlierColumns"; // Compat(preview): see setEarlierColumns().
 
 QByteArray stateOf(const QTabWidget &tabs)
@@ -98,16 +96,6 @@ void forEachSaved(const QWidget &page, Visit visit)
 }
 
 } // namespace
-
-void saveWindow(QSettings &settings, const QMainWindow &window)
-{
-    settings.setValue(geometryKey, window.saveGeometry());
-}
-
-bool restoreWindow(QSettings &settings, QMainWindow &window)
-{
-    return window.restoreGeometry(settings.value(geometryKey).toByteArray());
-}
 
 void saveLayout(QSettings &settings, const QWidget &page)
 {

@@ -6,19 +6,14 @@
 #include <QList>
 
 class QHeaderView;
-class QMainWindow;
 class QSettings;
 class QWidget;
 
 namespace nesoi
 {
 
-// Functions that save and restore the size and position of the window, its splitters, the columns of its tables
-// and the chosen tabs. The settings identify all of them by their objectName(). Those without a name are not saved.
-
-void saveWindow(QSettings &settings, const QMainWindow &window);
-/// Returns false if nothing was saved, as at the first start.
-bool restoreWindow(QSettings &settings, QMainWindow &window);
+// Functions that save and restore the splitters of a page, the columns of its tables and the chosen tabs.
+// The settings identify all of them by their objectName(). Those without a name are not saved.
 
 /// The settings identify the page by its objectName().
 void saveLayout(QSettings &settings, const QWidget &page);
