@@ -5,6 +5,7 @@
 
 #include "http/textfile.h"
 #include "logging.h"
+#include "storage/descriptor.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -42,12 +43,10 @@ bool syncWithFolder(const QFile &file)
 {
     if (fsync(file.handle()) != 0)
         return false;
-    const int folder = ::open(QFile::encodeName(QFileInfo(file).path()).constData(), O_RDONLY | O_CLOEXEC);
-    if (folder < 0)
+    const Descriptor folder(QFileInfo(file).path(), O_RDONLY);
+    if (folder.get() < 0)
         return syncfs(file.handle()) == 0; // The user may write to the folder, but not read it.
-    const bool isSynced = fsync(folder) == 0 || errno == EINVAL; // Some file systems cannot sync folders.
-    ::close(folder);
-    return isSynced;
+    return fsync(folder.get()) == 0 || errno == EINVAL; // Some file systems cannot sync folders.
 }
 
 } // namespace

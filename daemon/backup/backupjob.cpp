@@ -5,6 +5,7 @@
 
 #include "backup/backupfolder.h"
 #include "storage/backupfile.h"
+#include "storage/descriptor.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -63,15 +64,11 @@ QString failedBackupStep(const QString &step, const QString &file)
 /// Writes a file or a folder to its disk. Then drops it from the cache, so that the next reader sees what the disk has.
 bool syncAndUncache(const QString &path)
 {
-    const int descriptor = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC);
-    if (descriptor < 0)
+    const Descriptor file(path, O_RDONLY);
+    if (file.get() < 0 || (fsync(file.get()) != 0 && errno != EINVAL)) // Some file systems cannot sync a folder.
         return false;
-    const bool isSynced = fsync(descriptor) == 0 || errno == EINVAL; // Some file systems cannot sync a folder.
-    const int error = errno;
-    posix_fadvise(descriptor, 0, 0, POSIX_FADV_DONTNEED);
-    close(descriptor);
-    errno = error;
-    return isSynced;
+    posix_fadvise(file.get(), 0, 0, POSIX_FADV_DONTNEED);
+    return true;
 }
 
 struct DiskOfPath {

@@ -48,6 +48,13 @@ public:
     [[nodiscard]] int step();
     /// Runs the statement to its end and resets it. Returns whether there was no error.
     [[nodiscard]] bool run();
+    /// The same, with these values for ?1, ?2, …
+    [[nodiscard]] bool runWith(const auto &...values)
+    {
+        int parameter = 0;
+        (bind(++parameter, values), ...);
+        return run();
+    }
     void reset() { sqlite3_reset(m_statement.get()); }
 
     [[nodiscard]] qint64 integer(int column) const { return sqlite3_column_int64(m_statement.get(), column); }

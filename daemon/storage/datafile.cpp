@@ -4,7 +4,6 @@
 #include "storage/datafile.h"
 
 #include "logging.h"
-#include "storage/descriptor.h"
 #include "storage/schema.h"
 
 #include <QFile>
@@ -18,6 +17,7 @@
 #include <vector>
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -63,6 +63,26 @@ std::optional<StorageError> giveName(const QString &unfinished, const QString &f
 StorageError foreign(const QString &file, const QString &what)
 {
     return {u"%1 is %2, not a data file of nesoid: name another one."_s.arg(file, what)};
+}
+
+// ---- The lock
+
+StorageError inUse(const QString &dataFile, int descriptor)
+{
+    char text[24] = {};
+    const ssize_t size = pread(descriptor, text, sizeof(text) - 1, 0);
+    const qlonglong pid = QByteArray(text, size > 0 ? qsizetype(size) : 0).trimmed().toLongLong();
+    const QString who = pid > 0 ? u"another nesoid (pid %1)"_s.arg(pid) : u"another nesoid"_s;
+    return {.sentence = u"%1 is in use by %2: stop that one first, or name another data file."_s.arg(dataFile, who),
+            .isInUse = true};
+}
+
+/// Only for error messages of other processes. On a full disk it stays empty, and the lock works nevertheless.
+void writeProcessId(int descriptor)
+{
+    const QByteArray text = QByteArray::number(qlonglong(getpid())) + '\n';
+    if (ftruncate(descriptor, 0) == 0) [[maybe_unused]]
+        const ssize_t written = pwrite(descriptor, text.constData(), size_t(text.size()), 0);
 }
 
 // ---- The write-ahead log
@@ -180,6 +200,23 @@ QString resolvedFileName(const QString &name)
     const QString folder = QFileInfo(info.absolutePath()).canonicalFilePath();
     return folder.isEmpty() ? info.absoluteFilePath()
                             : folder + (folder.endsWith(u'/') ? u""_s : u"/"_s) + info.fileName();
+}
+
+Result<Descriptor, StorageError> lockDataFile(const QString &dataFile, MissingLock missing)
+{
+    const QString file = dataFile + u".lock"_s;
+    const int flags = missing == MissingLock::Create ? O_RDWR | O_CREAT : O_RDONLY;
+    Descriptor lock(::open(QFile::encodeName(file).constData(), flags | O_CLOEXEC, 0644));
+    if (lock.get() < 0) {
+        if (errno == ENOENT && missing == MissingLock::Ignore)
+            return lock;
+        return systemError(errno, file);
+    }
+    if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0)
+        return errno == EWOULDBLOCK ? inUse(dataFile, lock.get()) : systemError(errno, file);
+    if (missing == MissingLock::Create)
+        writeProcessId(lock.get());
+    return lock;
 }
 
 std::optional<StorageError> inspectHeader(const QString &file)

@@ -3,6 +3,9 @@
 
 #pragma once
 
+#include "result.h"
+#include "storage/descriptor.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -18,10 +21,19 @@ struct StorageError {
     bool isInUse = false; ///< Another nesoid has locked the file.
 };
 
-/// Functions that check or create the data file without SQLite.
+/// Functions that check, lock or create the data file without SQLite.
 
 /// Returns the file that a name refers to, with symbolic links resolved, so that one file has one lock.
 [[nodiscard]] QString resolvedFileName(const QString &name);
+
+enum class MissingLock : quint8 {
+    Create, ///< Create FILE.lock if it does not exist.
+    Ignore, ///< If it does not exist, no process holds the lock: lock nothing and create nothing.
+};
+/// Prevents other nesoid processes from using a data file: an flock() on FILE.lock, which contains this process id for
+/// error messages of the others. The data file itself has SQLite's locks, so that people can read it with `sqlite3`
+/// while the node is running. The lock lasts until the result is closed or the process ends; FILE.lock stays.
+[[nodiscard]] Result<Descriptor, StorageError> lockDataFile(const QString &dataFile, MissingLock missing);
 
 /// Checks the first 100 bytes of a file. Refuses folders, empty files, files of other programs and those with another
 /// schema. Only reads. The caller must hold the lock: closing a file drops the locks that SQLite has on it in this

@@ -6,6 +6,8 @@
 #include <QFile>
 #include <QString>
 
+#include <utility>
+
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -17,6 +19,10 @@ namespace nesoi
 class Descriptor
 {
 public:
+    explicit Descriptor(int descriptor = -1)
+        : m_descriptor(descriptor)
+    {
+    }
     /// flags: those of open(). Only its owner can read a new file.
     Descriptor(const QString &file, int flags)
         : m_descriptor(::open(QFile::encodeName(file).constData(), flags | O_CLOEXEC, S_IRUSR | S_IWUSR))
@@ -27,7 +33,15 @@ public:
         if (m_descriptor >= 0)
             ::close(m_descriptor);
     }
-    Q_DISABLE_COPY_MOVE(Descriptor)
+    Descriptor(Descriptor &&other) noexcept
+        : m_descriptor(std::exchange(other.m_descriptor, -1))
+    {
+    }
+    Descriptor &operator=(Descriptor &&other) noexcept
+    {
+        std::swap(m_descriptor, other.m_descriptor);
+        return *this;
+    }
 
     [[nodiscard]] int get() const { return m_descriptor; } ///< Negative if open() has failed.
 

@@ -3,6 +3,9 @@
 
 #include "storage/schema.h"
 
+#include "gossip/digest.h"
+#include "gossip/message.h"
+
 #include <QtEndian>
 
 #include <algorithm>
@@ -177,6 +180,13 @@ quint32 checksumIn4(const Row &row, quint64 counter)
     return quint32(sum);
 }
 
+bool isValidEntry(const RosterEntry &entry)
+{
+    return entry.generation > 0 && entry.generation < DigestEntry::endOfNumbers && entry.address.port != 0
+        && entry.downMs >= 0 && entry.version.size() <= MemberDetails::maxVersionSize
+        && std::ranges::all_of(entry.version, [](char c) { return c >= ' ' && c <= '~'; });
+}
+
 /// The columns of the table checkpoint between hook and others.
 using CheckpointNumbers = std::array<qint64, 8>;
 
@@ -272,11 +282,8 @@ bool writeMeta(Database &database, const Meta &meta)
     const qint64 checksum = checksumOf(values);
     values["checksum"] = checksum;
     Statement update(database.handle(), "INSERT OR REPLACE INTO meta VALUES(?1, ?2)");
-    return std::ranges::all_of(values, [&update](const MetaValues::value_type &entry) {
-        update.bind(1, QByteArrayView(entry.first));
-        update.bind(2, entry.second);
-        return update.run();
-    });
+    return std::ranges::all_of(
+        values, [&update](const MetaValues::value_type &entry) { return update.runWith(entry.first, entry.second); });
 }
 
 std::vector<NetworkAddress> readMembers(Database &database)
@@ -294,10 +301,59 @@ bool writeMembers(Database &database, const std::vector<NetworkAddress> &members
 {
     Statement insert(database.handle(), "INSERT OR IGNORE INTO member VALUES(?1)");
     return database.run("DELETE FROM member") && std::ranges::all_of(members, [&insert](const NetworkAddress &member) {
-               const QByteArray text = member.toText();
-               insert.bind(1, QByteArrayView(text));
-               return insert.run();
+               return insert.runWith(member.toText());
            });
+}
+
+Roster readRoster(Database &database)
+{
+    Roster roster;
+    Statement standing(database.handle(), "SELECT past, lone_writes, held_since FROM standing");
+    if (standing.step() == SQLITE_ROW) {
+        roster.past = Roster::Past(std::clamp<qint64>(standing.integer(0), 0, qint64(Roster::Past::Named)));
+        roster.hasLoneWrites = standing.integer(1) != 0;
+        roster.heldSince = std::max<qint64>(standing.integer(2), 0);
+    } else if (!readMembers(database).empty()) {
+        // Compat(0.1.0): Its data file has only the addresses of members.
+        roster.past = Roster::Past::Unnamed;
+    }
+    Statement row(database.handle(), "SELECT * FROM roster ORDER BY id < 0, id");
+    while (row.step() == SQLITE_ROW) {
+        RosterEntry entry{.id = {quint64(row.integer(0))},
+                          .generation = quint64(row.integer(1)),
+                          .address = NetworkAddress::fromText(row.bytes(2)).value_or(NetworkAddress()),
+                          .version = row.bytes(3).toByteArray(),
+                          .hasLeft = row.integer(4) != 0,
+                          .downMs = row.integer(5)};
+        if (entry.id == NodeId()) {
+            roster.firstAddress = entry.address;
+            roster.time = {.offset = std::clamp(entry.downMs, -Roster::Time::max, Roster::Time::max),
+                           .reached = std::clamp<qint64>(qint64(entry.generation), 0, Roster::Time::max)};
+        } else if (isValidEntry(entry)) {
+            roster.members.push_back(std::move(entry));
+        }
+    }
+    return roster;
+}
+
+bool writeRoster(Database &database, const Roster &roster)
+{
+    Statement standing(database.handle(), "INSERT INTO standing VALUES(?1, ?2, ?3)");
+    std::vector<RosterEntry> rows = roster.members;
+    // Compat(0.2.0): It refuses backups with another table or column, and ignores a row with the id 0.
+    if (roster.firstAddress.port != 0 || roster.time != Roster::Time())
+        rows.push_back({.id = NodeId(),
+                        .generation = quint64(roster.time.reached),
+                        .address = roster.firstAddress,
+                        .downMs = roster.time.offset});
+    Statement insert(database.handle(), "INSERT INTO roster VALUES(?1, ?2, ?3, ?4, ?5, ?6)");
+    const auto write = [&insert](const RosterEntry &entry) {
+        return insert.runWith(qint64(entry.id.value), qint64(entry.generation), entry.address.toText(), entry.version,
+                              entry.hasLeft, entry.downMs);
+    };
+    return database.run("DELETE FROM standing; DELETE FROM roster")
+        && standing.runWith(qint64(roster.past), roster.hasLoneWrites, roster.heldSince)
+        && std::ranges::all_of(rows, write);
 }
 
 std::vector<Checkpoint> readCheckpoints(Database &database)
@@ -359,10 +415,8 @@ std::vector<quint64> readLastRows(Database &database)
 bool addLastRow(Database &database, qint64 sequence, qint64 max)
 {
     Statement insert(database.handle(), "INSERT INTO running SELECT ifnull(max(period), 0) + 1, ?1 FROM running");
-    insert.bind(1, sequence);
     Statement remove(database.handle(), "DELETE FROM running WHERE period <= (SELECT max(period) FROM running) - ?1");
-    remove.bind(1, max);
-    return insert.run() && remove.run();
+    return insert.runWith(sequence) && remove.runWith(max);
 }
 
 QByteArray selectRowsOf(int version)

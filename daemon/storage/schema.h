@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "gossip/roster.h"
 #include "hooks/checkpoint.h"
 #include "result.h"
 #include "storage/database.h"
@@ -51,6 +52,11 @@ struct Meta {
 /// The addresses of other members: hints, without a checksum.
 [[nodiscard]] std::vector<NetworkAddress> readMembers(Database &database);
 [[nodiscard]] bool writeMembers(Database &database, const std::vector<NetworkAddress> &members);
+
+/// Reads the tables roster and standing. They have no checksum: invalid rows are ignored, and gossip corrects the rest.
+[[nodiscard]] Roster readRoster(Database &database);
+/// Replaces their content, in the open transaction.
+[[nodiscard]] bool writeRoster(Database &database, const Roster &roster);
 
 /// Ignores a row whose checksum is wrong: its web-hook is notified once more.
 [[nodiscard]] std::vector<Checkpoint> readCheckpoints(Database &database);

@@ -3,13 +3,7 @@
 
 #include "storage/sqlitelog.h"
 
-#include "storage/database.h"
-#include "storage/datafile.h"
-#include "storage/filelock.h"
-#include "storage/history.h"
 #include "storage/migration.h"
-#include "storage/rostertables.h"
-#include "storage/schema.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -94,9 +88,35 @@ Change countAsCreated(const RecordPointer &record)
     return {Change::Kind::Created, {}, record};
 }
 
+/// SQLite would go on writing to such files, and a crash would lose these writes.
+std::optional<StorageError> refuseMovedFiles(const Database &database, const QString &file)
+{
+    int moved = 0;
+    sqlite3_file_control(database.handle(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
+    if (moved)
+        return StorageError{
+            u"%1 was moved or deleted while nesoid was running: put it back so that writes are accepted again, or "
+            "restart nesoid."_s.arg(file)};
+    if (!QFileInfo::exists(file + u"-wal"_s))
+        return StorageError{
+            u"%1-wal was moved or deleted while nesoid was running: put it back; or stop nesoid normally, which saves "
+            "its last writes, and start it again."_s.arg(file)};
+    return std::nullopt;
+}
+
+} // namespace
+
+NodeId randomNodeId()
+{
+    NodeId id;
+    while (id.value == 0)
+        id.value = QRandomGenerator::system()->generate64();
+    return id;
+}
+
 /// Passes the records of the file to another thread, in their order. That thread takes them in blocks, until an empty
 /// one.
-class LoadedRecords
+class SqliteLog::LoadedRecords
 {
 public:
     static constexpr size_t blockSize = 1024;
@@ -125,226 +145,143 @@ private:
     std::deque<Block> m_blocks;
 };
 
-/// SQLite would go on writing to such files, and a crash would lose these writes.
-std::optional<StorageError> refuseMovedFiles(const Database &database, const QString &file)
-{
-    int moved = 0;
-    sqlite3_file_control(database.handle(), "main", SQLITE_FCNTL_HAS_MOVED, &moved);
-    if (moved)
-        return StorageError{
-            u"%1 was moved or deleted while nesoid was running: put it back so that writes are accepted again, or "
-            "restart nesoid."_s.arg(file)};
-    if (!QFileInfo::exists(file + u"-wal"_s))
-        return StorageError{
-            u"%1-wal was moved or deleted while nesoid was running: put it back; or stop nesoid normally, which saves "
-            "its last writes, and start it again."_s.arg(file)};
-    return std::nullopt;
-}
-
-} // namespace
-
-NodeId randomNodeId()
-{
-    NodeId id;
-    while (id.value == 0)
-        id.value = QRandomGenerator::system()->generate64();
-    return id;
-}
-
-struct SqliteLog::Private {
-    [[nodiscard]] std::optional<StorageError> openExisting(const QByteArray &vfs);
-    [[nodiscard]] std::optional<StorageError> readVersion();
-    [[nodiscard]] std::optional<StorageError> migrate(const Settings &settings);
-    [[nodiscard]] std::optional<StorageError> read(const Settings &settings, const Loader &loader);
-    [[nodiscard]] std::optional<StorageError> readMeta(const Settings &settings);
-    [[nodiscard]] std::optional<StorageError> readRows(LoadedRecords &records);
-    void noteChange(const RecordPointer &record, const Change &change);
-    [[nodiscard]] std::optional<StorageError> renewIfUnused();
-    [[nodiscard]] std::optional<StorageError> commitStart(HybridTime now);
-    void leaveNoTrace();
-
-    void prepare();
-    [[nodiscard]] bool begin() { return beginStatement.run(); }
-    [[nodiscard]] std::optional<StorageError> commit(bool written);
-    [[nodiscard]] std::optional<StorageError> append(std::span<Record *const> records,
-                                                     const std::vector<qint64> &removed);
-    [[nodiscard]] bool insert(const Record &record, qint64 sequence);
-    [[nodiscard]] Result<std::vector<qint64>, StorageError> rowsUpTo(std::span<const RecordPointer> records);
-    [[nodiscard]] bool remove(const std::vector<qint64> &sequences, schema::Meta &after);
-    [[nodiscard]] std::optional<StorageError> removeNow(const std::vector<qint64> &sequences, schema::Meta after);
-    [[nodiscard]] std::optional<StorageError> erase(const std::vector<qint64> &sequences, const schema::Meta &after);
-    void noteRemoved(const schema::Meta &after);
-    void overwriteTail();
-
-    FileLock lock; // Declared before the database, so that it is released after it.
-    QString file;
-    bool hadWal = false;
-    bool hadSharedMemory = false;
-    std::optional<Database> database;
-    Statement beginStatement;
-    Statement commitStatement;
-    Statement insertStatement;
-    Statement deleteStatement;
-
-    int version = 0; // Of the schema.
-    schema::Meta meta;
-    std::vector<quint64> lastRows;
-    qint64 lastSequence = 0;
-    QByteArray nativeFile;
-    QByteArray nativeWal;
-    bool joinsCluster = false;
-    qint64 historyBudget = 0;
-    qint64 failedBytes = 0; // Size of the largest rows that were refused, until the disk has taken as much.
-    History history;
-    std::vector<qint64> outdated; // In rows.
-    std::vector<qint64> replacedSecrets; // Their rows.
-    bool needsCheckpoint = false; // Old copies of pages may contain erased secrets.
-    Statistics counters;
-};
-
-SqliteLog::SqliteLog()
-    : d(std::make_unique<Private>())
+SqliteLog::SqliteLog(const Settings &settings)
+    : m_file(resolvedFileName(settings.file))
+    , m_joinsCluster(settings.joinsCluster)
+    , m_historyBudget(settings.historyBytes)
 {
 }
-
-SqliteLog::~SqliteLog() = default;
 
 // ---- Opening
 
 Result<std::unique_ptr<SqliteLog>, StorageError> SqliteLog::open(const Settings &settings, const Loader &loader)
 {
-    std::unique_ptr<SqliteLog> log(new SqliteLog);
-    Private &d = *log->d;
-    d.file = resolvedFileName(settings.file);
-    d.joinsCluster = settings.joinsCluster;
-    d.historyBudget = settings.historyBytes;
-    auto lock = FileLock::acquire(d.file, FileLock::Missing::Create);
+    std::unique_ptr<SqliteLog> log(new SqliteLog(settings));
+    auto lock = lockDataFile(log->m_file, MissingLock::Create);
     if (!lock)
         return lock.error();
-    d.lock = *std::move(lock);
+    log->m_lock = *std::move(lock);
 
-    std::optional<StorageError> error = refuseLostFile(d.file);
-    if (!error && !QFileInfo::exists(d.file))
-        error = createFile(d.file, [&](const QString &name) { return fillNew(name, settings); });
+    std::optional<StorageError> error = refuseLostFile(log->m_file);
+    if (!error && !QFileInfo::exists(log->m_file))
+        error = createFile(log->m_file, [&](const QString &name) { return fillNew(name, settings); });
     if (!error)
-        error = d.openExisting(settings.vfs);
+        error = log->openExisting(settings.vfs);
     // Compat(0.1.0): A data file of version 10 or 4 is migrated.
-    if (!error && d.version != schema::currentVersion)
-        error = d.migrate(settings);
+    if (!error && log->m_version != schema::currentVersion)
+        error = log->migrate(settings);
     if (!error)
-        error = d.read(settings, loader);
+        error = log->read(settings, loader);
     if (!error && settings.joinsCluster)
-        error = d.renewIfUnused();
+        error = log->renewIfUnused();
     if (!error)
-        error = d.commitStart(settings.now);
+        error = log->commitStart(settings.now);
     if (error) {
-        d.leaveNoTrace();
+        log->leaveNoTrace();
         return *error;
     }
-    hideFromOtherUsers(d.file);
+    hideFromOtherUsers(log->m_file);
     return log;
 }
 
 Result<SqliteLog::CheckReport, StorageError> SqliteLog::check(const Settings &settings)
 {
-    Private d;
-    d.file = resolvedFileName(settings.file);
-    const QString folder = QFileInfo(d.file).absolutePath();
+    SqliteLog log(settings);
+    const QString folder = QFileInfo(log.m_file).absolutePath();
     if (!QFileInfo(folder).isDir())
-        return systemError(ENOENT, d.file);
+        return systemError(ENOENT, log.m_file);
     if (access(QFile::encodeName(folder).constData(), R_OK | W_OK | X_OK) != 0)
-        return systemError(errno, d.file);
-    if (const auto error = refuseLostFile(d.file))
+        return systemError(errno, log.m_file);
+    if (const auto error = refuseLostFile(log.m_file))
         return *error;
-    if (!QFileInfo::exists(d.file))
+    if (!QFileInfo::exists(log.m_file))
         return CheckReport{};
 
-    auto lock = FileLock::acquire(d.file, FileLock::Missing::Ignore);
+    auto lock = lockDataFile(log.m_file, MissingLock::Ignore);
     if (!lock)
         return lock.error();
-    d.lock = *std::move(lock);
-    std::optional<StorageError> error = d.openExisting(settings.vfs);
+    log.m_lock = *std::move(lock);
+    std::optional<StorageError> error = log.openExisting(settings.vfs);
     if (!error)
-        error = d.read(settings, countAsCreated);
-    d.leaveNoTrace();
+        error = log.read(settings, countAsCreated);
+    log.leaveNoTrace();
     if (error)
         return *error;
-    return CheckReport{.exists = true, .records = d.counters.liveRows};
+    return CheckReport{.exists = true, .records = log.m_counters.liveRows};
 }
 
 /// Reads only through SQLite: inspectWriteAheadLog() could mistake a log that is being written for a damaged one.
 Result<SqliteLog::CheckReport, StorageError> SqliteLog::checkWhileInUse(const Settings &settings)
 {
-    Private d;
-    d.file = resolvedFileName(settings.file);
-    auto opened = Database::open(d.file, SQLITE_OPEN_READONLY, settings.vfs);
+    SqliteLog log(settings);
+    auto opened = Database::open(log.m_file, SQLITE_OPEN_READONLY, settings.vfs);
     if (!opened)
         return opened.error();
-    Database &database = d.database.emplace(*std::move(opened));
+    Database &database = log.m_database.emplace(*std::move(opened));
     if (!database.run("PRAGMA cell_size_check = ON; BEGIN"))
         return database.readError();
-    if (const auto error = d.readVersion())
+    if (const auto error = log.readVersion())
         return *error;
-    if (const auto error = d.read(settings, countAsCreated))
+    if (const auto error = log.read(settings, countAsCreated))
         return *error;
-    return CheckReport{.exists = true, .records = d.counters.liveRows};
+    return CheckReport{.exists = true, .records = log.m_counters.liveRows};
 }
 
 /// Begins the transaction for reading everything. commitStart() or leaveNoTrace() ends it.
-std::optional<StorageError> SqliteLog::Private::openExisting(const QByteArray &vfs)
+std::optional<StorageError> SqliteLog::openExisting(const QByteArray &vfs)
 {
-    hadWal = QFileInfo::exists(file + u"-wal"_s);
-    hadSharedMemory = QFileInfo::exists(file + u"-shm"_s);
-    if (auto refusal = inspectHeader(file))
+    m_hadWal = QFileInfo::exists(m_file + u"-wal"_s);
+    m_hadSharedMemory = QFileInfo::exists(m_file + u"-shm"_s);
+    if (auto refusal = inspectHeader(m_file))
         return refusal;
-    if (auto refusal = inspectWriteAheadLog(file))
+    if (auto refusal = inspectWriteAheadLog(m_file))
         return refusal;
-    auto opened = Database::open(file, SQLITE_OPEN_READWRITE, vfs);
+    auto opened = Database::open(m_file, SQLITE_OPEN_READWRITE, vfs);
     if (!opened)
         return opened.error();
-    database = *std::move(opened);
+    m_database = *std::move(opened);
     // A write-ahead log must not be moved into a file that will be refused. Without such a log, SQLite should close in
     // its usual way, which deletes the -wal and -shm that it creates for reading.
-    sqlite3_db_config(database->handle(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, hadWal ? 1 : 0, nullptr);
-    if (sqlite3_db_readonly(database->handle(), "main") == 1)
-        return systemError(EACCES, file);
-    if (!database->run(tuning) || !database->run("BEGIN IMMEDIATE"))
-        return database->readError();
+    sqlite3_db_config(m_database->handle(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, m_hadWal ? 1 : 0, nullptr);
+    if (sqlite3_db_readonly(m_database->handle(), "main") == 1)
+        return systemError(EACCES, m_file);
+    if (!m_database->run(tuning) || !m_database->run("BEGIN IMMEDIATE"))
+        return m_database->readError();
     return readVersion();
 }
 
-std::optional<StorageError> SqliteLog::Private::readVersion()
+std::optional<StorageError> SqliteLog::readVersion()
 {
-    const std::optional<qint64> found = database->integer("PRAGMA user_version");
+    const std::optional<qint64> found = m_database->integer("PRAGMA user_version");
     if (!found)
-        return database->readError();
-    version = int(*found);
-    return schema::refuseVersion(file, version);
+        return m_database->readError();
+    m_version = int(*found);
+    return schema::refuseVersion(m_file, m_version);
 }
 
 /// Compat(0.1.0): Converts a data file of version 10 or 4.
-std::optional<StorageError> SqliteLog::Private::migrate(const Settings &settings)
+std::optional<StorageError> SqliteLog::migrate(const Settings &settings)
 {
     if (auto refusal = readMeta(settings))
         return refusal;
-    if (auto error = Migration{file, version, settings.historyBytes, settings.now}.run(*database))
+    if (auto error = Migration{m_file, m_version, settings.historyBytes, settings.now}.run(*m_database))
         return error;
-    return database->run("BEGIN IMMEDIATE") ? readVersion() : database->readError();
+    return m_database->run("BEGIN IMMEDIATE") ? readVersion() : m_database->readError();
 }
 
 /// Reads everything. Other threads load the records and check the file's structure meanwhile.
-std::optional<StorageError> SqliteLog::Private::read(const Settings &settings, const Loader &loader)
+std::optional<StorageError> SqliteLog::read(const Settings &settings, const Loader &loader)
 {
     if (auto refusal = readMeta(settings))
         return refusal;
-    auto damage = std::async(std::launch::async, [&] { return checkStructure(file, settings.vfs); });
+    auto damage = std::async(std::launch::async, [&] { return checkStructure(m_file, settings.vfs); });
     LoadedRecords records;
     auto loading = std::async(std::launch::async, [&] {
         for (auto block = records.take(); !block.empty(); block = records.take()) {
             for (const RecordPointer &record : block) {
                 noteChange(record, loader(record));
                 // The node may have stopped in the middle of eraseSecrets().
-                needsCheckpoint = needsCheckpoint || (hadWal && isOfSecrets(record->pathText()));
+                m_needsCheckpoint = m_needsCheckpoint || (m_hadWal && isOfSecrets(record->pathText()));
             }
         }
     });
@@ -354,131 +291,128 @@ std::optional<StorageError> SqliteLog::Private::read(const Settings &settings, c
     return error ? error : damage.get();
 }
 
-std::optional<StorageError> SqliteLog::Private::readMeta(const Settings &settings)
+std::optional<StorageError> SqliteLog::readMeta(const Settings &settings)
 {
-    const std::optional<schema::Meta> found = schema::readMeta(*database, version);
+    const std::optional<schema::Meta> found = schema::readMeta(*m_database, m_version);
     if (!found)
-        return damaged(file, u"the table meta is corrupt"_s);
-    meta = *found;
-    if (meta.hasClusterKey && !settings.hasClusterKey && !settings.mayLoseKey)
+        return damaged(m_file, u"the table meta is corrupt"_s);
+    m_meta = *found;
+    if (m_meta.hasClusterKey && !settings.hasClusterKey && !settings.mayLoseKey)
         return StorageError{
             u"The node with the data file %1 had a cluster key: start it with --cluster-key-file, or once with --open "
-            "if anyone may read and change its data from now on. --open deletes its tokens and secrets."_s.arg(file)};
-    meta.hasClusterKey = settings.hasClusterKey;
-    lastRows = schema::readLastRows(*database);
+            "if anyone may read and change its data from now on. --open deletes its tokens and secrets."_s.arg(m_file)};
+    m_meta.hasClusterKey = settings.hasClusterKey;
+    m_lastRows = schema::readLastRows(*m_database);
     return std::nullopt;
 }
 
-std::optional<StorageError> SqliteLog::Private::readRows(LoadedRecords &records)
+std::optional<StorageError> SqliteLog::readRows(LoadedRecords &records)
 {
     LoadedRecords::Block block;
-    schema::LogCheck check(version);
-    Statement row(database->handle(), (schema::selectRowsOf(version) + "ORDER BY seq").constData());
+    schema::LogCheck check(m_version);
+    Statement row(m_database->handle(), (schema::selectRowsOf(m_version) + "ORDER BY seq").constData());
     int result = row.step();
     for (; result == SQLITE_ROW; result = row.step()) {
         auto record = check.read(row);
         if (!record)
-            return damaged(file, record.error());
+            return damaged(m_file, record.error());
         block.emplace_back(*record);
         if (block.size() == LoadedRecords::blockSize)
             records.put(std::exchange(block, {}));
     }
     if (result != SQLITE_DONE)
-        return database->readError();
+        return m_database->readError();
     if (!block.empty())
         records.put(std::move(block));
-    if (const auto finding = check.finish(meta))
-        return damaged(file, *finding);
-    lastSequence = check.lastSequence();
+    if (const auto finding = check.finish(m_meta))
+        return damaged(m_file, *finding);
+    m_lastSequence = check.lastSequence();
     return std::nullopt;
 }
 
 /// Makes the file a new one if its node has only run without seeds, and has neither stored a record nor met another
 /// node. The Debian package leaves such a file. Its emptiness says nothing about the cluster that the node joins.
-std::optional<StorageError> SqliteLog::Private::renewIfUnused()
+std::optional<StorageError> SqliteLog::renewIfUnused()
 {
-    if (meta.lacksData || lastSequence > 0 || schema::readRoster(*database).past != Roster::Past::Alone)
+    if (m_meta.lacksData || m_lastSequence > 0 || schema::readRoster(*m_database).past != Roster::Past::Alone)
         return std::nullopt;
-    meta = {.node = randomNodeId(), .hasClusterKey = meta.hasClusterKey, .lacksData = true};
-    if (!schema::writeRoster(*database, {}))
-        return database->writeError();
+    m_meta = {.node = randomNodeId(), .hasClusterKey = m_meta.hasClusterKey, .lacksData = true};
+    if (!schema::writeRoster(*m_database, {}))
+        return m_database->writeError();
     return std::nullopt;
 }
 
-std::optional<StorageError> SqliteLog::Private::commitStart(HybridTime now)
+std::optional<StorageError> SqliteLog::commitStart(HybridTime now)
 {
-    if (meta.bounds.since == HybridTime::max)
-        meta.bounds.since = now;
-    ++meta.generation;
-    meta.lastSequence = lastSequence;
-    if (!schema::writeMeta(*database, meta) || !database->run("DELETE FROM meta WHERE key = 'probe'")
-        || !database->run("COMMIT"))
-        return database->writeError();
-    sqlite3_db_config(database->handle(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 0, nullptr);
-    if (!database->run("PRAGMA journal_mode = WAL")) // A user may have changed it with a shell.
-        return database->writeError();
-    nativeFile = QFile::encodeName(file);
-    nativeWal = nativeFile + "-wal";
+    if (m_meta.bounds.since == HybridTime::max)
+        m_meta.bounds.since = now;
+    ++m_meta.generation;
+    m_meta.lastSequence = m_lastSequence;
+    if (!schema::writeMeta(*m_database, m_meta) || !m_database->run("DELETE FROM meta WHERE key = 'probe'")
+        || !m_database->run("COMMIT"))
+        return m_database->writeError();
+    sqlite3_db_config(m_database->handle(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 0, nullptr);
+    if (!m_database->run("PRAGMA journal_mode = WAL")) // A user may have changed it with a shell.
+        return m_database->writeError();
     prepare();
     return std::nullopt;
 }
 
 /// Closes the file without changing it or its folder.
-void SqliteLog::Private::leaveNoTrace()
+void SqliteLog::leaveNoTrace()
 {
-    if (!database)
+    if (!m_database)
         return;
-    database->rollBack();
-    database.reset();
-    if (hadWal && !hadSharedMemory)
-        QFile::remove(file + u"-shm"_s);
+    m_database->rollBack();
+    m_database.reset();
+    if (m_hadWal && !m_hadSharedMemory)
+        QFile::remove(m_file + u"-shm"_s);
 }
 
 // ---- Writing
 
-void SqliteLog::Private::prepare()
+void SqliteLog::prepare()
 {
-    sqlite3 *handle = database->handle();
-    beginStatement = Statement(handle, "BEGIN IMMEDIATE");
-    commitStatement = Statement(handle, "COMMIT");
-    insertStatement = Statement(handle, schema::insertRow);
-    deleteStatement = Statement(handle, "DELETE FROM log WHERE seq = ?1");
+    sqlite3 *handle = m_database->handle();
+    m_beginStatement = Statement(handle, "BEGIN IMMEDIATE");
+    m_commitStatement = Statement(handle, "COMMIT");
+    m_insertStatement = Statement(handle, schema::insertRow);
+    m_deleteStatement = Statement(handle, "DELETE FROM log WHERE seq = ?1");
 }
 
 std::optional<StorageError> SqliteLog::append(std::span<Record *const> records, bool sweep)
 {
     if (!sweep)
-        return d->append(records, {});
-    auto error = d->append(records, d->outdated);
+        return appendRows(records, {});
+    auto error = appendRows(records, m_outdated);
     if (!error)
-        d->outdated.clear();
+        m_outdated.clear();
     return error;
 }
 
 /// removed: rows to delete in the same transaction.
-std::optional<StorageError> SqliteLog::Private::append(std::span<Record *const> records,
-                                                       const std::vector<qint64> &removed)
+std::optional<StorageError> SqliteLog::appendRows(std::span<Record *const> records, const std::vector<qint64> &removed)
 {
-    if (auto error = refuseMovedFiles(*database, file))
+    if (auto error = refuseMovedFiles(*m_database, m_file))
         return error;
-    schema::Meta after = meta;
+    schema::Meta after = m_meta;
     bool written = begin() && (removed.empty() || remove(removed, after));
-    qint64 sequence = lastSequence;
+    qint64 sequence = m_lastSequence;
     for (auto record = records.begin(); written && record != records.end(); ++record)
         written = insert(**record, ++sequence);
     qint64 bytes = 0;
     for (const Record *record : records)
         bytes += rowBytes(*record);
     if (auto error = commit(written)) {
-        failedBytes = std::max(failedBytes, bytes);
+        m_failedBytes = std::max(m_failedBytes, bytes);
         return error;
     }
-    if (bytes + schema::pageSize > failedBytes) // SQLite writes whole pages.
-        failedBytes = 0;
+    if (bytes + schema::pageSize > m_failedBytes) // SQLite writes whole pages.
+        m_failedBytes = 0;
 
     for (Record *record : records)
-        record->sequence = quint64(++lastSequence);
-    counters.rows += records.size();
+        record->sequence = quint64(++m_lastSequence);
+    m_counters.rows += records.size();
     noteRemoved(after);
     return std::nullopt;
 }
@@ -490,7 +424,7 @@ std::optional<StorageError> SqliteLog::addHistory(std::span<const RecordPointer>
         = [](const Record &record) { return std::pair(record.version(), record.pathText().toByteArray()); };
     for (const RecordPointer &record : records) {
         const RecordPointer current = store.findIncludingTombstone(record->path());
-        if (!current || record->version() >= current->version() || record->isRefresh() || d->historyBudget == 0
+        if (!current || record->version() >= current->version() || record->isRefresh() || m_historyBudget == 0
             || isOfSecrets(record->pathText()))
             continue;
         RecordPointer &known = missing[keyOf(*record)];
@@ -501,11 +435,11 @@ std::optional<StorageError> SqliteLog::addHistory(std::span<const RecordPointer>
         return std::nullopt;
 
     std::vector<qint64> withoutFields; // Rows that are replaced by a complete copy.
-    Statement row(d->database->handle(), "SELECT time, author, path, fields IS NULL FROM log WHERE seq = ?1");
-    for (const qint64 sequence : d->history.candidatesFor(records)) {
+    Statement row(m_database->handle(), "SELECT time, author, path, fields IS NULL FROM log WHERE seq = ?1");
+    for (const qint64 sequence : m_history.candidatesFor(records)) {
         row.bind(1, sequence);
         if (row.step() != SQLITE_ROW)
-            return d->database->readError();
+            return m_database->readError();
         const RecordVersion version{{quint64(row.integer(0))}, {quint64(row.integer(1))}};
         if (const auto found = missing.find({version, row.bytes(2).toByteArray()}); found != missing.end()) {
             if (row.integer(3) != 0 && !found->second->fields().isEmpty())
@@ -521,110 +455,110 @@ std::optional<StorageError> SqliteLog::addHistory(std::span<const RecordPointer>
         copies.push_back(record->copy());
         record = RecordPointer(copies.back());
     }
-    if (auto error = copies.empty() ? std::nullopt : d->append(copies, withoutFields))
+    if (auto error = copies.empty() ? std::nullopt : appendRows(copies, withoutFields))
         return error;
     if (!withoutFields.empty())
-        d->history.remove(withoutFields);
+        m_history.remove(withoutFields);
     for (const Record *copy : copies) {
-        d->meta.bounds.noteStored(*copy);
-        d->history.add(*copy, rowBytes(*copy), *store.findIncludingTombstone(copy->path()));
+        m_meta.bounds.noteStored(*copy);
+        m_history.add(*copy, rowBytes(*copy), *store.findIncludingTombstone(copy->path()));
     }
     return std::nullopt;
 }
 
 std::optional<StorageError> SqliteLog::drop(std::span<const RecordPointer> records)
 {
-    const auto rows = d->rowsUpTo(records);
+    const auto rows = rowsUpTo(records);
     if (!rows)
         return rows.error();
-    schema::Meta after = d->meta;
+    schema::Meta after = m_meta;
     for (const RecordPointer &record : records)
         after.bounds.noteDropped(*record);
     const bool hasSecrets
         = std::ranges::any_of(records, [](const RecordPointer &one) { return isOfSecrets(one->pathText()); });
-    if (auto error = hasSecrets ? d->erase(*rows, after) : d->removeNow(*rows, after))
+    if (auto error = hasSecrets ? erase(*rows, after) : removeNow(*rows, after))
         return error;
     const auto isGone = [&](qint64 sequence) { return std::ranges::binary_search(*rows, sequence); };
-    const size_t replaced = std::erase_if(d->outdated, isGone) + std::erase_if(d->replacedSecrets, isGone);
-    d->counters.liveRows -= std::ssize(*rows) - d->history.remove(*rows) - qint64(replaced);
+    const size_t replaced = std::erase_if(m_outdated, isGone) + std::erase_if(m_replacedSecrets, isGone);
+    m_counters.liveRows -= std::ssize(*rows) - m_history.remove(*rows) - qint64(replaced);
     return std::nullopt;
 }
 
 std::optional<StorageError> SqliteLog::saveMemberAddresses(const std::vector<NetworkAddress> &members)
 {
-    return d->commit(d->begin() && schema::writeMembers(*d->database, members));
+    return commit(begin() && schema::writeMembers(*m_database, members));
 }
 
 std::optional<StorageError> SqliteLog::saveRoster(const Roster &roster)
 {
-    return d->commit(d->begin() && schema::writeRoster(*d->database, roster));
+    return commit(begin() && schema::writeRoster(*m_database, roster));
 }
 
 std::optional<StorageError> SqliteLog::keepCheckpoints(std::span<const Checkpoint> checkpoints, OtherCheckpoints others)
 {
-    bool written = d->begin();
+    bool written = begin();
     if (written && others == OtherCheckpoints::AreDropped)
-        written = d->database->run("DELETE FROM checkpoint");
-    return d->commit(written && schema::writeCheckpoints(*d->database, checkpoints));
+        written = m_database->run("DELETE FROM checkpoint");
+    return commit(written && schema::writeCheckpoints(*m_database, checkpoints));
 }
 
 std::optional<StorageError> SqliteLog::changeNodeId(NodeId id)
 {
-    d->meta.node = id; // If this fails, the next write of meta includes it.
-    return d->commit(d->begin() && schema::writeMeta(*d->database, d->meta));
+    m_meta.node = id; // If this fails, the next write of meta includes it.
+    return commit(begin() && schema::writeMeta(*m_database, m_meta));
 }
 
 std::optional<StorageError> SqliteLog::markData()
 {
-    schema::Meta after = d->meta;
+    schema::Meta after = m_meta;
     after.lacksData = false;
     // A node with seeds may bootstrap a cluster and restart before anything else happens. Its file skips the first seq,
     // so that it does not look unused. Compat(0.2.0): That release would refuse a file with another key in meta.
-    if (d->joinsCluster && d->lastSequence == 0)
+    if (m_joinsCluster && m_lastSequence == 0)
         after.lastSequence = after.deletedRows = 1;
-    if (auto error = d->commit(d->begin() && d->database->run("DELETE FROM meta WHERE key = 'lacks_data'")
-                               && schema::writeMeta(*d->database, after)))
+    if (auto error = commit(begin() && m_database->run("DELETE FROM meta WHERE key = 'lacks_data'")
+                            && schema::writeMeta(*m_database, after)))
         return error;
-    d->meta = after;
-    d->lastSequence = std::max(d->lastSequence, after.lastSequence);
+    m_meta = after;
+    m_lastSequence = std::max(m_lastSequence, after.lastSequence);
     return std::nullopt;
 }
 
 std::optional<StorageError> SqliteLog::noteTime(qint64 microseconds)
 {
-    d->meta.notedTime = microseconds;
-    return d->commit(d->begin() && schema::writeMeta(*d->database, d->meta));
+    m_meta.notedTime = microseconds;
+    return commit(begin() && schema::writeMeta(*m_database, m_meta));
 }
 
 std::optional<StorageError> SqliteLog::mergeHistoryBounds(const HistoryBounds &bounds)
 {
-    schema::Meta after = d->meta;
+    schema::Meta after = m_meta;
     after.bounds.merge(bounds);
-    if (auto error = d->commit(d->begin() && schema::writeMeta(*d->database, after)))
+    if (auto error = commit(begin() && schema::writeMeta(*m_database, after)))
         return error;
-    d->meta = after;
+    m_meta = after;
     return std::nullopt;
 }
 
 std::optional<StorageError> SqliteLog::endPeriod(qint64 max)
 {
-    if (auto error = d->commit(d->begin() && schema::addLastRow(*d->database, d->lastSequence, max)))
+    if (auto error = commit(begin() && schema::addLastRow(*m_database, m_lastSequence, max)))
         return error;
-    d->lastRows.push_back(quint64(d->lastSequence));
-    if (std::ssize(d->lastRows) > max)
-        d->lastRows.erase(d->lastRows.begin());
+    m_lastRows.push_back(quint64(m_lastSequence));
+    if (std::ssize(m_lastRows) > max)
+        m_lastRows.erase(m_lastRows.begin());
     return std::nullopt;
 }
 
 /// Returns the rows of records and of those that they superseded, in ascending order. If the row that a tombstone
 /// deleted stayed, it would be valid again after the next start.
-Result<std::vector<qint64>, StorageError> SqliteLog::Private::rowsUpTo(std::span<const RecordPointer> records)
+Result<std::vector<qint64>, StorageError> SqliteLog::rowsUpTo(std::span<const RecordPointer> records)
 {
     std::vector<qint64> sequences;
     QHash<QByteArray, const Record *> byPath;
     for (const RecordPointer &record : records)
         byPath.insert(record->pathText().toByteArray(), record.data());
-    Statement row(database->handle(), "SELECT seq, path, time, author FROM log ORDER BY seq");
+    Statement row(m_database->handle(), "SELECT seq, path, time, author FROM log ORDER BY seq");
     int result = row.step();
     for (; result == SQLITE_ROW; result = row.step()) {
         const QByteArrayView path = row.bytes(1);
@@ -634,92 +568,72 @@ Result<std::vector<qint64>, StorageError> SqliteLog::Private::rowsUpTo(std::span
             sequences.push_back(row.integer(0));
     }
     if (result != SQLITE_DONE)
-        return database->readError();
+        return m_database->readError();
     return sequences;
 }
 
-bool SqliteLog::Private::insert(const Record &record, qint64 sequence)
+bool SqliteLog::insert(const Record &record, qint64 sequence)
 {
-    schema::bindRow(insertStatement, schema::toRow(record, sequence));
-    return insertStatement.run();
+    schema::bindRow(m_insertStatement, schema::toRow(record, sequence));
+    return m_insertStatement.run();
 }
 
 /// Ends the transaction: commits it if everything in it was written, otherwise rolls it back and returns the error.
-std::optional<StorageError> SqliteLog::Private::commit(bool written)
+std::optional<StorageError> SqliteLog::commit(bool written)
 {
-    const bool committed = written && commitStatement.run();
+    const bool committed = written && m_commitStatement.run();
     if (!committed) {
-        StorageError error = database->writeError();
-        database->rollBack();
+        StorageError error = m_database->writeError();
+        m_database->rollBack();
         if (written)
             overwriteTail();
         return error;
     }
-    ++counters.transactions;
+    ++m_counters.transactions;
     return std::nullopt;
 }
 
 /// If only the fsync of a commit failed, its frames are complete in the write-ahead log, and after a crash SQLite would
 /// treat them as committed. The next transaction overwrites them, so this writes one that changes nothing.
-void SqliteLog::Private::overwriteTail()
+void SqliteLog::overwriteTail()
 {
     const QByteArray sameVersion = "PRAGMA user_version = " + QByteArray::number(schema::currentVersion);
-    if (!database->run(sameVersion.constData()))
-        database->rollBack();
+    if (!m_database->run(sameVersion.constData()))
+        m_database->rollBack();
 }
 
 void SqliteLog::noteChange(const RecordPointer &record, const Change &change)
 {
-    d->noteChange(record, change);
-}
-
-void SqliteLog::Private::noteChange(const RecordPointer &record, const Change &change)
-{
-    meta.bounds.noteStored(*record);
-    ++counters.liveRows;
+    m_meta.bounds.noteStored(*record);
+    ++m_counters.liveRows;
     const RecordPointer superseded = change.kind == Change::Kind::Stale ? record : change.before;
     if (!superseded)
         return;
-    --counters.liveRows;
+    --m_counters.liveRows;
     const bool isCopy = change.before->version() == record->version();
     if (isOfSecrets(record->pathText()))
-        replacedSecrets.push_back(qint64(superseded->sequence));
+        m_replacedSecrets.push_back(qint64(superseded->sequence));
     else if (superseded->isRefresh() || isCopy)
-        outdated.push_back(qint64(superseded->sequence));
+        m_outdated.push_back(qint64(superseded->sequence));
     else
-        history.add(*superseded, rowBytes(*superseded), *change.after);
-}
-
-size_t SqliteLog::outdatedRows() const
-{
-    return d->outdated.size();
-}
-
-bool SqliteLog::wantsPruning() const
-{
-    return d->history.hasExcess(d->historyBudget);
-}
-
-bool SqliteLog::mustPrune() const
-{
-    return d->history.bytes() > 2 * d->historyBudget;
+        m_history.add(*superseded, rowBytes(*superseded), *change.after);
 }
 
 std::optional<StorageError> SqliteLog::prune(int maxRows)
 {
-    std::vector<qint64> sequences = d->history.excess(d->historyBudget, size_t(maxRows));
+    std::vector<qint64> sequences = m_history.excess(m_historyBudget, size_t(maxRows));
     const size_t excess = sequences.size();
-    sequences.insert(sequences.begin(), d->outdated.begin(), d->outdated.end());
+    sequences.insert(sequences.begin(), m_outdated.begin(), m_outdated.end());
     if (sequences.empty())
         return std::nullopt;
-    if (auto error = d->removeNow(sequences, d->meta))
+    if (auto error = removeNow(sequences, m_meta))
         return error;
-    d->history.removeExcess(excess);
-    d->outdated.clear();
+    m_history.removeExcess(excess);
+    m_outdated.clear();
     return std::nullopt;
 }
 
-std::optional<StorageError> SqliteLog::Private::removeNow(const std::vector<qint64> &sequences, schema::Meta after)
+std::optional<StorageError> SqliteLog::removeNow(const std::vector<qint64> &sequences, schema::Meta after)
 {
     if (auto error = commit(begin() && remove(sequences, after)))
         return error;
@@ -728,152 +642,96 @@ std::optional<StorageError> SqliteLog::Private::removeNow(const std::vector<qint
 }
 
 /// Like removeNow(), and overwrites the rows with zeros.
-std::optional<StorageError> SqliteLog::Private::erase(const std::vector<qint64> &sequences, const schema::Meta &after)
+std::optional<StorageError> SqliteLog::erase(const std::vector<qint64> &sequences, const schema::Meta &after)
 {
-    if (!database->run("PRAGMA secure_delete = ON"))
-        return database->writeError();
-    const auto restore = qScopeGuard([this] { std::ignore = database->run("PRAGMA secure_delete = OFF"); });
-    needsCheckpoint = true;
+    if (!m_database->run("PRAGMA secure_delete = ON"))
+        return m_database->writeError();
+    const auto restore = qScopeGuard([this] { std::ignore = m_database->run("PRAGMA secure_delete = OFF"); });
+    m_needsCheckpoint = true;
     return removeNow(sequences, after);
-}
-
-bool SqliteLog::hasSecretsToErase() const
-{
-    return !d->replacedSecrets.empty() || d->needsCheckpoint;
 }
 
 std::optional<StorageError> SqliteLog::eraseSecrets()
 {
-    if (auto error = d->replacedSecrets.empty() ? std::nullopt : d->erase(d->replacedSecrets, d->meta))
+    if (auto error = m_replacedSecrets.empty() ? std::nullopt : erase(m_replacedSecrets, m_meta))
         return error;
-    d->replacedSecrets.clear();
+    m_replacedSecrets.clear();
     constexpr int waitForReadersMs = 20; // All writes wait, too. A backup may read for minutes.
-    sqlite3_busy_timeout(d->database->handle(), waitForReadersMs);
+    sqlite3_busy_timeout(m_database->handle(), waitForReadersMs);
     auto error = checkpoint();
-    sqlite3_busy_timeout(d->database->handle(), Database::busyTimeoutMs);
+    sqlite3_busy_timeout(m_database->handle(), Database::busyTimeoutMs);
     return error;
 }
 
-void SqliteLog::Private::noteRemoved(const schema::Meta &after)
+void SqliteLog::noteRemoved(const schema::Meta &after)
 {
-    counters.pruned += quint64(after.deletedRows - meta.deletedRows);
-    meta = after;
+    m_counters.pruned += quint64(after.deletedRows - m_meta.deletedRows);
+    m_meta = after;
 }
 
 /// Deletes rows within the open transaction. after: the new meta, so that no seq is used again.
-bool SqliteLog::Private::remove(const std::vector<qint64> &sequences, schema::Meta &after)
+bool SqliteLog::remove(const std::vector<qint64> &sequences, schema::Meta &after)
 {
-    const qint64 changesBefore = sqlite3_total_changes64(database->handle());
+    const qint64 changesBefore = sqlite3_total_changes64(m_database->handle());
     for (const qint64 sequence : sequences) {
-        deleteStatement.bind(1, sequence);
-        if (!deleteStatement.run())
+        if (!m_deleteStatement.runWith(sequence))
             return false;
     }
-    after.deletedRows += sqlite3_total_changes64(database->handle()) - changesBefore;
-    after.lastSequence = lastSequence;
-    return schema::writeMeta(*database, after);
+    after.deletedRows += sqlite3_total_changes64(m_database->handle()) - changesBefore;
+    after.lastSequence = m_lastSequence;
+    return schema::writeMeta(*m_database, after);
 }
 
 // ---- Upkeep
 
 std::optional<StorageError> SqliteLog::probe()
 {
-    if (auto error = refuseMovedFiles(*d->database, d->file))
+    if (auto error = refuseMovedFiles(*m_database, m_file))
         return error;
     // After a checkpoint the write-ahead log reuses its space. This writes as much as was refused. Otherwise the probe
     // could succeed although the next write would fail again.
-    sqlite3_wal_checkpoint_v2(d->database->handle(), "main", SQLITE_CHECKPOINT_PASSIVE, nullptr, nullptr);
-    Statement put(d->database->handle(), "INSERT OR REPLACE INTO meta(key, value) VALUES('probe', ?1)");
-    put.bindZeros(1, int(d->failedBytes) + 4 * schema::pageSize);
-    if (!put.run() || !d->database->run("DELETE FROM meta WHERE key = 'probe'")) {
-        StorageError error = d->database->writeError();
-        d->database->rollBack();
+    sqlite3_wal_checkpoint_v2(m_database->handle(), "main", SQLITE_CHECKPOINT_PASSIVE, nullptr, nullptr);
+    Statement put(m_database->handle(), "INSERT OR REPLACE INTO meta(key, value) VALUES('probe', ?1)");
+    put.bindZeros(1, int(m_failedBytes) + 4 * schema::pageSize);
+    if (!put.run() || !m_database->run("DELETE FROM meta WHERE key = 'probe'")) {
+        StorageError error = m_database->writeError();
+        m_database->rollBack();
         return error;
     }
-    d->failedBytes = 0;
+    m_failedBytes = 0;
     return std::nullopt;
-}
-
-bool SqliteLog::mayLackSpace() const
-{
-    return d->failedBytes > 0;
 }
 
 std::optional<StorageError> SqliteLog::checkpoint()
 {
     const int result
-        = sqlite3_wal_checkpoint_v2(d->database->handle(), "main", SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
+        = sqlite3_wal_checkpoint_v2(m_database->handle(), "main", SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
     if (result == SQLITE_OK)
-        d->needsCheckpoint = false;
+        m_needsCheckpoint = false;
     // Another process is reading. Then the write-ahead log stays, and nothing is lost.
     if (result == SQLITE_OK || (result & 0xff) == SQLITE_BUSY)
         return std::nullopt;
-    return d->database->writeError();
-}
-
-NodeId SqliteLog::nodeId() const
-{
-    return d->meta.node;
-}
-
-quint64 SqliteLog::generation() const
-{
-    return d->meta.generation;
-}
-
-bool SqliteLog::hasData() const
-{
-    return !d->meta.lacksData;
-}
-
-qint64 SqliteLog::notedTime() const
-{
-    return d->meta.notedTime;
-}
-
-const HistoryBounds &SqliteLog::historyBounds() const
-{
-    return d->meta.bounds;
-}
-
-std::vector<NetworkAddress> SqliteLog::members() const
-{
-    return schema::readMembers(*d->database);
-}
-
-Roster SqliteLog::roster() const
-{
-    return schema::readRoster(*d->database);
-}
-
-std::vector<Checkpoint> SqliteLog::checkpoints() const
-{
-    return schema::readCheckpoints(*d->database);
-}
-
-const std::vector<quint64> &SqliteLog::lastRows() const
-{
-    return d->lastRows;
+    return m_database->writeError();
 }
 
 SqliteLog::Statistics SqliteLog::statistics() const
 {
-    Statistics statistics = d->counters;
-    statistics.historyRows = d->history.rows();
-    statistics.historyBytes = d->history.bytes();
+    Statistics statistics = m_counters;
+    statistics.historyRows = m_history.rows();
+    statistics.historyBytes = m_history.bytes();
     statistics.hasSecretsToErase = hasSecretsToErase();
     return statistics;
 }
 
 qint64 SqliteLog::fileBytes() const
 {
-    return fileSize(d->nativeFile) + fileSize(d->nativeWal);
+    return fileSize(m_nativeFile) + fileSize(m_nativeFile + "-wal");
 }
 
 qint64 SqliteLog::diskFreeBytes() const
 {
     struct statvfs disk = {};
-    return statvfs(d->nativeFile.constData(), &disk) == 0 ? qint64(disk.f_bavail * disk.f_frsize) : 0;
+    return statvfs(m_nativeFile.constData(), &disk) == 0 ? qint64(disk.f_bavail * disk.f_frsize) : 0;
 }
 
 } // namespace nesoi

@@ -6,11 +6,16 @@
 #include "gossip/roster.h"
 #include "hooks/checkpoint.h"
 #include "result.h"
+#include "storage/database.h"
 #include "storage/datafile.h"
+#include "storage/descriptor.h"
+#include "storage/history.h"
 #include "storage/historybounds.h"
+#include "storage/schema.h"
 #include "store/store.h"
 
 #include <QByteArray>
+#include <QFile>
 #include <QString>
 
 #include <functional>
@@ -71,16 +76,15 @@ public:
     /// Checks a snapshot of the file of a running node. The writes of that node do not wait for it.
     [[nodiscard]] static Result<CheckReport, StorageError> checkWhileInUse(const Settings &settings);
 
-    ~SqliteLog();
-
-    [[nodiscard]] NodeId nodeId() const; ///< The member id.
-    [[nodiscard]] quint64 generation() const; ///< Counts the starts, from 1.
-    [[nodiscard]] qint64 notedTime() const; ///< In microseconds since 1970; 0: never noted.
-    [[nodiscard]] bool hasData() const; ///< See Settings::joinsCluster.
-    [[nodiscard]] const HistoryBounds &historyBounds() const;
-    [[nodiscard]] std::vector<NetworkAddress> members() const; ///< Read from the file.
-    [[nodiscard]] Roster roster() const; ///< The same.
-    [[nodiscard]] std::vector<Checkpoint> checkpoints() const; ///< The same.
+    [[nodiscard]] NodeId nodeId() const { return m_meta.node; } ///< The member id.
+    [[nodiscard]] quint64 generation() const { return m_meta.generation; } ///< Counts the starts, from 1.
+    [[nodiscard]] qint64 notedTime() const { return m_meta.notedTime; } ///< In microseconds since 1970; 0: never noted.
+    [[nodiscard]] bool hasData() const { return !m_meta.lacksData; } ///< See Settings::joinsCluster.
+    [[nodiscard]] const HistoryBounds &historyBounds() const { return m_meta.bounds; }
+    // These three read the file:
+    [[nodiscard]] std::vector<NetworkAddress> members() const { return schema::readMembers(*m_database); }
+    [[nodiscard]] Roster roster() const { return schema::readRoster(*m_database); }
+    [[nodiscard]] std::vector<Checkpoint> checkpoints() const { return schema::readCheckpoints(*m_database); }
 
     /// Appends records in one transaction with one fsync, and sets their sequence. If there is an error, none of them
     /// was written. sweep: also deletes the outdated rows.
@@ -102,29 +106,29 @@ public:
                                                               OtherCheckpoints others = OtherCheckpoints::Stay);
 
     /// The last rows at the end of each period for which a node ran with this file, oldest first.
-    [[nodiscard]] const std::vector<quint64> &lastRows() const;
+    [[nodiscard]] const std::vector<quint64> &lastRows() const { return m_lastRows; }
     /// Adds the current last row to lastRows(), and removes the oldest ones beyond max.
     [[nodiscard]] std::optional<StorageError> endPeriod(qint64 max);
 
     /// Records the effect of applying an appended record. The row of the superseded record becomes history, or outdated
     /// if it is a refresh or a copy of the same version.
     void noteChange(const RecordPointer &record, const Change &change);
-    [[nodiscard]] size_t outdatedRows() const;
+    [[nodiscard]] size_t outdatedRows() const { return m_outdated.size(); }
     /// Returns whether the history exceeds its budget.
-    [[nodiscard]] bool wantsPruning() const;
+    [[nodiscard]] bool wantsPruning() const { return m_history.hasExcess(m_historyBudget); }
     /// Returns whether it exceeds twice its budget.
-    [[nodiscard]] bool mustPrune() const;
+    [[nodiscard]] bool mustPrune() const { return m_history.bytes() > 2 * m_historyBudget; }
     /// Deletes the outdated rows and up to maxRows of the history beyond the budget, in one transaction.
     [[nodiscard]] std::optional<StorageError> prune(int maxRows);
     /// Returns whether the files may contain the ciphertext of a secret that was replaced or dropped.
-    [[nodiscard]] bool hasSecretsToErase() const;
+    [[nodiscard]] bool hasSecretsToErase() const { return !m_replacedSecrets.empty() || m_needsCheckpoint; }
     /// Overwrites these ciphertexts, and empties the write-ahead log. If another connection still reads an earlier
     /// state, there is no error, but hasSecretsToErase() stays true.
     [[nodiscard]] std::optional<StorageError> eraseSecrets();
     /// Tests with a write that changes nothing whether the disk accepts writes again.
     [[nodiscard]] std::optional<StorageError> probe();
     /// Returns whether the disk has refused records, and has not taken a write or a probe of that size since.
-    [[nodiscard]] bool mayLackSpace() const;
+    [[nodiscard]] bool mayLackSpace() const { return m_failedBytes > 0; }
     /// Moves the write-ahead log into the file (for a clean shutdown).
     [[nodiscard]] std::optional<StorageError> checkpoint();
 
@@ -144,9 +148,55 @@ public:
     [[nodiscard]] qint64 diskFreeBytes() const;
 
 private:
-    SqliteLog();
-    struct Private;
-    std::unique_ptr<Private> d;
+    class LoadedRecords;
+
+    explicit SqliteLog(const Settings &settings);
+    [[nodiscard]] std::optional<StorageError> openExisting(const QByteArray &vfs);
+    [[nodiscard]] std::optional<StorageError> readVersion();
+    [[nodiscard]] std::optional<StorageError> migrate(const Settings &settings);
+    [[nodiscard]] std::optional<StorageError> read(const Settings &settings, const Loader &loader);
+    [[nodiscard]] std::optional<StorageError> readMeta(const Settings &settings);
+    [[nodiscard]] std::optional<StorageError> readRows(LoadedRecords &records);
+    [[nodiscard]] std::optional<StorageError> renewIfUnused();
+    [[nodiscard]] std::optional<StorageError> commitStart(HybridTime now);
+    void leaveNoTrace();
+
+    void prepare();
+    [[nodiscard]] bool begin() { return m_beginStatement.run(); }
+    [[nodiscard]] std::optional<StorageError> commit(bool written);
+    [[nodiscard]] std::optional<StorageError> appendRows(std::span<Record *const> records,
+                                                         const std::vector<qint64> &removed);
+    [[nodiscard]] bool insert(const Record &record, qint64 sequence);
+    [[nodiscard]] Result<std::vector<qint64>, StorageError> rowsUpTo(std::span<const RecordPointer> records);
+    [[nodiscard]] bool remove(const std::vector<qint64> &sequences, schema::Meta &after);
+    [[nodiscard]] std::optional<StorageError> removeNow(const std::vector<qint64> &sequences, schema::Meta after);
+    [[nodiscard]] std::optional<StorageError> erase(const std::vector<qint64> &sequences, const schema::Meta &after);
+    void noteRemoved(const schema::Meta &after);
+    void overwriteTail();
+
+    Descriptor m_lock; ///< Declared before the database, so that it is released after it.
+    const QString m_file;
+    bool m_hadWal = false;
+    bool m_hadSharedMemory = false;
+    mutable std::optional<Database> m_database;
+    Statement m_beginStatement;
+    Statement m_commitStatement;
+    Statement m_insertStatement;
+    Statement m_deleteStatement;
+
+    int m_version = 0; ///< Of the schema.
+    schema::Meta m_meta;
+    std::vector<quint64> m_lastRows;
+    qint64 m_lastSequence = 0;
+    const QByteArray m_nativeFile = QFile::encodeName(m_file);
+    const bool m_joinsCluster;
+    const qint64 m_historyBudget;
+    qint64 m_failedBytes = 0; ///< Size of the largest rows that were refused, until the disk has taken as much.
+    History m_history;
+    std::vector<qint64> m_outdated; ///< In rows.
+    std::vector<qint64> m_replacedSecrets; ///< Their rows.
+    bool m_needsCheckpoint = false; ///< Old copies of pages may contain erased secrets.
+    Statistics m_counters;
 };
 
 } // namespace nesoi

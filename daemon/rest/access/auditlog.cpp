@@ -45,19 +45,6 @@ AuditLog::AuditLog(QString file)
 {
 }
 
-AuditLog::~AuditLog()
-{
-    {
-        const std::lock_guard lock(m_mutex);
-        m_isStopping = true;
-    }
-    m_changed.notify_one();
-    if (m_thread.joinable())
-        m_thread.join();
-    if (m_descriptor >= 0)
-        ::close(m_descriptor);
-}
-
 std::optional<QString> AuditLog::check(const QString &file)
 {
     const QFileInfo info(file);
@@ -70,7 +57,7 @@ std::optional<QString> AuditLog::start()
 {
     if (!open())
         return cannotWriteAuditLog(m_file);
-    m_thread = std::thread([this] { run(); });
+    m_thread = std::jthread([this](const std::stop_token &stop) { run(stop); });
     pthread_setname_np(m_thread.native_handle(), "audit");
     return std::nullopt;
 }
@@ -90,20 +77,18 @@ bool AuditLog::open()
     const int opened = m_file == u"-"
         ? fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)
         : ::open(QFile::encodeName(m_file).constData(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
-    if (opened >= 0 && m_descriptor >= 0)
-        ::close(m_descriptor);
     if (opened >= 0)
-        m_descriptor = opened;
+        m_descriptor = Descriptor(opened);
     return opened >= 0;
 }
 
-void AuditLog::run()
+void AuditLog::run(const std::stop_token &stop)
 {
     for (bool isLast = false; !isLast;) {
         std::unique_lock lock(m_mutex);
-        m_changed.wait_for(lock, droppedLinesInterval, [this] { return m_isStopping || !m_pending.isEmpty(); });
+        m_changed.wait_for(lock, stop, droppedLinesInterval, [this] { return !m_pending.isEmpty(); });
         const QByteArray lines = std::exchange(m_pending, {});
-        isLast = m_isStopping;
+        isLast = stop.stop_requested();
         lock.unlock();
         if (m_mustReopen.exchange(false) && !open())
             qCWarning(lcAccess, "Cannot open the audit log %ls again, so the previous file stays in use: %ls.",
@@ -117,7 +102,7 @@ void AuditLog::write(const QByteArray &lines)
     const auto writeLine = [this](const QByteArray &line) {
         // One line at a time, so that other lines on the standard error do not end up inside it.
         const QByteArray bytes = m_isInLine ? '\n' + line : line;
-        const ssize_t written = ::write(m_descriptor, bytes.constData(), static_cast<size_t>(bytes.size()));
+        const ssize_t written = ::write(m_descriptor.get(), bytes.constData(), static_cast<size_t>(bytes.size()));
         const bool isWhole = written == bytes.size();
         if (written > 0)
             m_isInLine = !isWhole;

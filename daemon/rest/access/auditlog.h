@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "storage/descriptor.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -10,6 +12,7 @@
 #include <condition_variable>
 #include <mutex>
 #include <optional>
+#include <stop_token>
 #include <thread>
 
 namespace nesoi
@@ -24,8 +27,6 @@ class AuditLog
 public:
     /// file: "-" for the standard error.
     explicit AuditLog(QString file);
-    ~AuditLog();
-    Q_DISABLE_COPY_MOVE(AuditLog)
 
     /// Returns why start() would fail, without creating the file.
     [[nodiscard]] static std::optional<QString> check(const QString &file);
@@ -41,7 +42,7 @@ public:
 
 private:
     [[nodiscard]] bool open();
-    void run();
+    void run(const std::stop_token &stop);
     void write(const QByteArray &lines);
 
     const QString m_file;
@@ -49,16 +50,15 @@ private:
     std::atomic<quint64> m_dropped{0};
 
     // For the thread:
-    int m_descriptor = -1;
+    Descriptor m_descriptor;
     quint64 m_reported = 0; ///< How many dropped lines the file tells of.
     bool m_isFailing = false;
     bool m_isInLine = false; ///< The file ends with a part of a line.
 
     std::mutex m_mutex; ///< Guards what follows.
-    std::condition_variable m_changed;
+    std::condition_variable_any m_changed;
     QByteArray m_pending;
-    bool m_isStopping = false;
-    std::thread m_thread;
+    std::jthread m_thread; ///< Destroyed first. It writes the pending lines before it stops.
 };
 
 /// Returns the beginning of a line: {"time": "…"
