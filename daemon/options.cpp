@@ -47,13 +47,13 @@ QString suggestion(const QString &unknown, const QStringList &known)
                            : u"; did you mean %1?"_s.arg(QString::fromStdString(similar.front()));
 }
 
-template <typename Name>
-QStringList names(Name name, bool (*isWanted)(const Setting &))
+/// Returns the names of the settings that a source may have.
+QStringList names(const std::function<QString(const Setting &)> &name, bool (*isWanted)(const Setting &) = nullptr)
 {
     QStringList list;
     for (const Setting &setting : settings()) {
-        if (isWanted(setting))
-            list << std::invoke(name, setting);
+        if (!isWanted || isWanted(setting))
+            list << name(setting);
     }
     return list;
 }
@@ -61,11 +61,6 @@ QStringList names(Name name, bool (*isWanted)(const Setting &))
 bool isList(const Setting &setting)
 {
     return setting.occurrence == Setting::Occurrence::Repeatable;
-}
-
-bool isOption(const Setting &)
-{
-    return true;
 }
 
 bool isVariable(const Setting &setting)
@@ -104,7 +99,7 @@ std::optional<QString> commandLineFault(const QCommandLineParser &parser)
 {
     if (const QStringList unknown = parser.unknownOptionNames(); !unknown.isEmpty()) {
         const QString name = (unknown.first().size() == 1 ? "-"_L1 : "--"_L1) + unknown.first();
-        return u"%1 is not an option of nesoid"_s.arg(name) + suggestion(name, names(&Setting::optionName, isOption));
+        return u"%1 is not an option of nesoid"_s.arg(name) + suggestion(name, names(&Setting::optionName));
     }
     if (!parser.errorText().isEmpty())
         return parser.errorText();
@@ -176,7 +171,7 @@ std::optional<QString> addKey(Source &source, const SettingsEntry &entry, const 
         return u"%1 is in the section [%2]; settings belong at the top of the file or in the section [nesoi]."_s.arg(
             place, name.section(u'/', 0, 0));
     if (known == settings().end()) {
-        const QStringList keys = names([](const Setting &setting) { return QString(setting.name); }, isKey);
+        const QStringList keys = names(&Setting::name, isKey);
         return u"%1 has an unknown key %2"_s.arg(place, quoted(name)) + suggestion(name, keys);
     }
     Given given{u"%1 in %2"_s.arg(name, place), entry.values, entry.warning};
@@ -235,15 +230,6 @@ std::optional<QString> apply(const Setting &setting, const Given &given, Options
     if (!given.warning.isEmpty())
         options.warnings << u"%1: %2"_s.arg(given.where, given.warning);
     return std::nullopt;
-}
-
-/// Merges the settings of two sources. Those of a take precedence.
-void addMissing(Source &a, const Source &b)
-{
-    for (auto given = b.begin(); given != b.end(); ++given) {
-        if (!a.contains(given.key()))
-            a.insert(given.key(), given.value());
-    }
 }
 
 std::optional<QString> missingSettings(const Source &source)
@@ -338,9 +324,9 @@ Result<Options, QString> Options::parse(const QStringList &arguments, const QPro
     if (const std::optional<QString> fault = commandLineFault(parser))
         return *fault;
 
-    Source source = fromCommandLine(parser);
+    const Source commandLine = fromCommandLine(parser);
     for (const auto &[name, wanted] : {std::pair("help"_L1, Action::ShowHelp), {"version"_L1, Action::ShowVersion}}) {
-        if (source.contains(name)) {
+        if (commandLine.contains(name)) {
             Options options;
             options.action = wanted;
             return options;
@@ -350,13 +336,15 @@ Result<Options, QString> Options::parse(const QStringList &arguments, const QPro
     const Result<Source, QString> variables = fromEnvironment(withoutServiceLinks(environment));
     if (!variables)
         return variables.error();
-    addMissing(source, *variables);
+    Source source = *variables;
+    source.insert(commandLine); // What is inserted takes precedence.
 
     if (source.contains("config"_L1)) {
-        const Result<Source, QString> keys = fromFile(source.value("config"_L1).constLast().texts.last());
+        Result<Source, QString> keys = fromFile(source.value("config"_L1).constLast().texts.last());
         if (!keys)
             return keys.error();
-        addMissing(source, *keys);
+        keys->insert(source);
+        source = *std::move(keys);
     }
     // Kubernetes has replaced the variable of the container's image. The port of the Service may be another one.
     if (environment.contains(u"NESOI_PORT"_s) && !source.contains("port"_L1))

@@ -116,11 +116,6 @@ SeedResolver::Found SeedResolver::find(const QString &seed)
 void SeedResolver::found(const QString &seed, const Found &result)
 {
     m_inFlight.erase(seed);
-    note(seed, result);
-}
-
-void SeedResolver::note(const QString &seed, const Found &result)
-{
     const std::vector<NetworkAddress> &addresses = result.addresses;
     if (addresses.empty()) {
         if (m_complaints.insert(seed).second)

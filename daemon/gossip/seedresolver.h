@@ -57,7 +57,6 @@ private:
     void lookUp();
     [[nodiscard]] static Found find(const QString &seed);
     void found(const QString &seed, const Found &result);
-    void note(const QString &seed, const Found &result);
 
     std::vector<NetworkAddress> m_numeric;
     QStringList m_names; ///< "HOST:PORT".

@@ -201,26 +201,22 @@ QByteArray encode(const HistoryRequest &request, quint64 cluster, WireFormat for
             out.byte(query->kinds.hasHosts ? 1 : 0);
             out.byte(quint8(query->kinds.rollouts));
         }
-        return out.take();
-    }
-    if (const auto *scan = std::get_if<ScanRequest>(&request)) {
+    } else if (const auto *scan = std::get_if<ScanRequest>(&request)) {
         out.byte(quint8(RequestType::Scan));
         put(out, *scan);
-        return out.take();
-    }
-    if (const auto *sequences = std::get_if<std::vector<quint64>>(&request)) {
+    } else if (const auto *sequences = std::get_if<std::vector<quint64>>(&request)) {
         out.byte(quint8(RequestType::ReadRows));
         out.varint(sequences->size());
         for (const quint64 sequence : *sequences)
             out.varint(sequence);
-        return out.take();
+    } else {
+        const auto &names = std::get<std::vector<VersionName>>(request);
+        // Compat(0.1.0): Format 2 has its own type of request.
+        out.byte(quint8(format == WireFormat::V2 ? RequestType::Read : RequestType::ReadInFormat3));
+        out.varint(names.size());
+        for (const VersionName &name : names)
+            put(out, name);
     }
-    const auto &names = std::get<std::vector<VersionName>>(request);
-    // Compat(0.1.0): Format 2 has its own type of request.
-    out.byte(quint8(format == WireFormat::V2 ? RequestType::Read : RequestType::ReadInFormat3));
-    out.varint(names.size());
-    for (const VersionName &name : names)
-        put(out, name);
     return out.take();
 }
 
@@ -231,10 +227,8 @@ std::optional<HistoryRequest> decodeHistoryRequest(QByteArrayView bytes, quint64
         return std::nullopt;
     switch (RequestType(in.byte())) {
     case RequestType::Find: // Compat(0.1.0): The request in format 2.
-    case RequestType::FindInFormat3: {
-        HistoryRequest query = getQuery(in);
-        return complete(in, std::move(query));
-    }
+    case RequestType::FindInFormat3:
+        return complete(in, getQuery(in));
     case RequestType::FindKinds: {
         HistoryQuery query = getQuery(in);
         query.kinds = {getFlag(in), HistoryKinds::Rollouts(in.byte())};
@@ -243,10 +237,8 @@ std::optional<HistoryRequest> decodeHistoryRequest(QByteArrayView bytes, quint64
         return complete(in, HistoryRequest(std::move(query)));
     }
     case RequestType::Read: // Compat(0.1.0): The request in format 2.
-    case RequestType::ReadInFormat3: {
-        HistoryRequest names = in.list(minNameSize, getName);
-        return complete(in, std::move(names));
-    }
+    case RequestType::ReadInFormat3:
+        return complete(in, in.list(minNameSize, getName));
     case RequestType::Scan: {
         HistoryRequest scan = getScanRequest(in);
         return in.failed() ? std::nullopt : std::optional(std::move(scan));
@@ -290,8 +282,7 @@ QByteArray encode(const std::vector<RecordPointer> &records, WireFormat format)
 std::optional<std::vector<RecordPointer>> decodeRecords(QByteArrayView bytes, WireFormat format)
 {
     Decoder in(bytes);
-    auto records = decodeRecordList(in, maxBodySize, format).records;
-    return complete(in, std::move(records));
+    return complete(in, decodeRecordList(in, maxBodySize, format).records);
 }
 
 QByteArray encode(const ScanResponse &response)

@@ -173,17 +173,13 @@ void HistoryCopier::copyWanted()
             return retryLater();
         const auto read = std::ssize(records);
         std::erase(records, RecordPointer());
-        const auto stored = [this, read, count = std::ssize(records)](bool isOnDisk) {
-            if (!isOnDisk)
-                return retryLater();
+        const auto stored = [this, read, count = std::ssize(records)] {
             m_copied += count;
             std::transform(m_wanted.begin(), m_wanted.begin() + read, std::back_inserter(m_known), hashOfVersion);
             m_wanted.erase(m_wanted.begin(), m_wanted.begin() + read);
             copyWanted();
         };
-        m_access.writer.addHistory(std::move(records), [this, stored](bool isOnDisk) {
-            m_access.post([stored, isOnDisk] { stored(isOnDisk); });
-        });
+        m_access.writer.addHistory(std::move(records), whenStored(stored));
     });
 }
 
@@ -203,16 +199,18 @@ void HistoryCopier::endSource()
     const std::optional<HistoryBounds> &bounds = m_source->bounds();
     m_bounds.merge(bounds.value_or(HistoryBounds()));
     m_bounds.isCopied = false;
-    const auto stored
-        = [this, &progress, isSettled = !bounds || bounds->isCopied || bounds->knowsFirstWrite()](bool isOnDisk) {
-              if (!isOnDisk)
-                  return retryLater();
-              progress.isDone = true;
-              m_hasSettledSource = m_hasSettledSource || isSettled;
-              m_timer.start(0);
-          };
-    m_access.writer.mergeHistoryBounds(
-        m_bounds, [this, stored](bool isOnDisk) { m_access.post([stored, isOnDisk] { stored(isOnDisk); }); });
+    const auto stored = [this, &progress, isSettled = !bounds || bounds->isCopied || bounds->knowsFirstWrite()] {
+        progress.isDone = true;
+        m_hasSettledSource = m_hasSettledSource || isSettled;
+        m_timer.start(0);
+    };
+    m_access.writer.mergeHistoryBounds(m_bounds, whenStored(stored));
+}
+
+/// Returns a callback for the Writer that continues on this thread. After a failure, the copy is tried again later.
+std::function<void(bool isOnDisk)> HistoryCopier::whenStored(const std::function<void()> &next)
+{
+    return [this, next](bool isOnDisk) { m_access.post([this, next, isOnDisk] { isOnDisk ? next() : retryLater(); }); };
 }
 
 void HistoryCopier::retryLater()
@@ -222,9 +220,7 @@ void HistoryCopier::retryLater()
 
 void HistoryCopier::finish()
 {
-    const auto stored = [this](bool isOnDisk) {
-        if (!isOnDisk)
-            return retryLater();
+    const auto stored = [this] {
         for (const Member &member : m_access.members().dead) {
             if (!m_progress[member.id].isDone)
                 qCWarning(lcStorage, "Node %s is dead: versions that only it has were not copied.",
@@ -236,8 +232,7 @@ void HistoryCopier::finish()
         if (m_access.writer.historyBounds().knowsFirstWrite())
             retryLater();
     };
-    m_access.writer.mergeHistoryBounds(
-        {.isCopied = true}, [this, stored](bool isOnDisk) { m_access.post([stored, isOnDisk] { stored(isOnDisk); }); });
+    m_access.writer.mergeHistoryBounds({.isCopied = true}, whenStored(stored));
 }
 
 } // namespace nesoi

@@ -12,6 +12,7 @@
 #include <QTimer>
 
 #include <atomic>
+#include <functional>
 #include <map>
 #include <optional>
 #include <vector>
@@ -52,6 +53,7 @@ private:
     [[nodiscard]] bool isWanted(const VersionRow &row);
     void copyWanted();
     void endSource();
+    [[nodiscard]] std::function<void(bool isOnDisk)> whenStored(const std::function<void()> &next);
     void retryLater();
     void finish();
 

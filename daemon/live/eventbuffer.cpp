@@ -6,6 +6,7 @@
 #include "live/serviceindex.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <utility>
 
@@ -38,19 +39,8 @@ std::optional<LiveEvent::Kind> kindOf(const Change &change)
 
 QByteArrayView toText(LiveEvent::Kind kind)
 {
-    switch (kind) {
-    case LiveEvent::Kind::Created:
-        return "created";
-    case LiveEvent::Kind::Replaced:
-        return "replaced";
-    case LiveEvent::Kind::Deleted:
-        return "deleted";
-    case LiveEvent::Kind::Expired:
-        return "expired";
-    case LiveEvent::Kind::Revived:
-        return "revived";
-    }
-    return {};
+    constexpr std::array names{"created", "replaced", "deleted", "expired", "revived"}; // In the order of the kinds.
+    return names.at(size_t(kind));
 }
 
 EventBuffer::EventBuffer(QByteArray run, size_t maxEvents, qint64 maxBytes)

@@ -232,11 +232,11 @@ void addNextLink(Response &response, const Read &read, QByteArrayView lastName)
     response.addField("Link", '<' + read.baseUrl + read.path.text() + nextQuery(read, lastName) + ">; rel=\"next\"");
 }
 
-Response pageResponse(const Read &read, const Members &page)
+Response pageResponse(const Read &read, const Members &page, const ShowMember &show)
 {
     auto answer = answerConditions(read.conditions, page.entityTag);
     Response response
-        = answer ? *std::move(answer) : membersResponse(read.path, RecordQueue(page.records), page.entityTag);
+        = answer ? *std::move(answer) : membersResponse(read.path, RecordQueue(page.records), page.entityTag, show);
     if (page.more)
         addNextLink(response, read, read.path.keyOf(page.records.back()->pathText()));
     return response;

@@ -75,7 +75,7 @@ struct MembersFrame {
                                        const ShowMember &show = {}, const MembersFrame &frame = {});
 
 /// Returns the response to a read of these members, with the link to the next page. Prints nothing for a 304.
-[[nodiscard]] Response pageResponse(const Read &read, const Members &page);
+[[nodiscard]] Response pageResponse(const Read &read, const Members &page, const ShowMember &show = {});
 
 /// Adds the Link to the next page (rel="next"). lastName: of this page's members, as in membersResponse().
 void addNextLink(Response &response, const Read &read, QByteArrayView lastName);

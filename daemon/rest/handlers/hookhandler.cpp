@@ -73,9 +73,13 @@ QJsonObject shownAttempt(const HookAttempt &attempt)
 }
 
 /// Returns the text of a web-hook for GET: its stored text without secrets (shownHook()), and its delivery state.
-QByteArray withState(QByteArrayView hook, const ShownHookState &state)
+QByteArray withState(const Record &hook, const ShownHookStates &states)
 {
-    QByteArray shown = shownHook(hook);
+    QByteArray shown = shownHook(hook.body());
+    const auto found = states.find(hook.path());
+    if (found == states.end())
+        return shown;
+    const ShownHookState &state = found->second;
     auto object = parseCanonicalObject(shown, maxStoredDepth);
     if (!object)
         return shown;
@@ -105,20 +109,6 @@ QByteArray entityTagWith(const QByteArray &tag, const ShownHookStates &states)
     return tag.chopped(1) + '+' + hash.result().toHex().first(hashDigits) + '"';
 }
 
-Response answerOne(const Store &store, const Read &read, const ShownHookStates &states)
-{
-    const RecordPointer record = store.find(read.path); // It may have been deleted or changed in the meantime.
-    if (!record)
-        return notFound(read.path);
-    const auto state = states.find(read.path);
-    const bool isStated = state != states.end();
-    QByteArray tag = entityTagWith(entityTag(*record), isStated ? ShownHookStates{*state} : ShownHookStates());
-    if (auto answer = answerConditions(read.conditions, tag))
-        return *std::move(answer);
-    return {.body = isStated ? withState(record->body(), state->second) : shownHook(record->body()),
-            .entityTag = std::move(tag)};
-}
-
 ShownHookStates statesOf(const std::vector<RecordPointer> &records, const ShownHookStates &states)
 {
     ShownHookStates found;
@@ -129,23 +119,23 @@ ShownHookStates statesOf(const std::vector<RecordPointer> &records, const ShownH
     return found;
 }
 
+Response answerOne(const Store &store, const Read &read, const ShownHookStates &states)
+{
+    const RecordPointer record = store.find(read.path); // It may have been deleted or changed in the meantime.
+    if (!record)
+        return notFound(read.path);
+    QByteArray tag = entityTagWith(entityTag(*record), statesOf({record}, states));
+    if (auto answer = answerConditions(read.conditions, tag))
+        return *std::move(answer);
+    return {.body = withState(*record, states), .entityTag = std::move(tag)};
+}
+
 Response answerAll(const Store &store, const Read &read, const ShownHookStates &states)
 {
-    const Members found = read.members(store);
+    Members found = read.members(store);
     const auto own = std::make_shared<const ShownHookStates>(statesOf(found.records, states));
-    const auto show = [own](const Record &hook) {
-        const auto state = own->find(hook.path());
-        return state != own->end() ? withState(hook.body(), state->second) : shownHook(hook.body());
-    };
-    QByteArray tag = entityTagWith(found.entityTag, *own);
-    Response response;
-    if (auto answer = answerConditions(read.conditions, tag))
-        response = *std::move(answer);
-    else
-        response = membersResponse(read.path, RecordQueue(found.records), std::move(tag), show);
-    if (found.more)
-        addNextLink(response, read, read.path.keyOf(found.records.back()->pathText()));
-    return response;
+    found.entityTag = entityTagWith(found.entityTag, *own);
+    return pageResponse(read, found, [own](const Record &hook) { return withState(hook, *own); });
 }
 
 } // namespace
