@@ -180,23 +180,20 @@ GossipNode::Removal GossipLoop::remove(NodeId member)
     return removal;
 }
 
-void GossipLoop::noteWrites(const Commit &commit)
-{
-    const auto isOwnWrite = [author = m_writer.author()](const Change &change) {
-        return change.after->author == author && change.isVisible() && !isRefresh(change);
-    };
-    if (std::ranges::any_of(commit.changes, isOwnWrite))
-        m_lastWrite.store(monotonicMilliseconds(), std::memory_order_relaxed);
-}
-
 /// Called on the thread that writes. All commits until this thread runs are pushed together.
 void GossipLoop::committed(const Commit &commit)
 {
     const NodeId author = m_writer.author();
-    bool wasEmpty = false;
+    const auto isOwnWrite = [author](const Change &change) {
+        return change.after->author == author && change.isVisible() && !isRefresh(change);
+    };
+    if (std::ranges::any_of(commit.changes, isOwnWrite))
+        m_lastWrite.store(monotonicMilliseconds(), std::memory_order_relaxed);
+    if (!m_wantsCommits.load(std::memory_order_relaxed))
+        return;
     {
         const std::lock_guard lock(m_mutex);
-        wasEmpty = m_committed.empty();
+        const bool wasEmpty = m_committed.empty();
         for (const Change &change : commit.changes) {
             if (change.after->author == author && m_committed.size() < maxCommitted)
                 m_committed.push_back(change.after);

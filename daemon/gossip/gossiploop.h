@@ -26,8 +26,8 @@ namespace nesoi
 
 /// Connects GossipNode to a socket, a clock and the Writer.
 ///
-/// Threads: created on any thread and moved to its own before start(). wantsCommits(), committed(), noteWrites()
-/// and view() can be called from any thread.
+/// Threads: created on any thread and moved to its own before start(). committed() and view() can be called from any
+/// thread.
 class GossipLoop : public QObject
 {
     Q_OBJECT
@@ -47,11 +47,8 @@ public:
     void afterReading(std::function<void()> done);
     [[nodiscard]] GossipNode::Removal remove(NodeId member);
 
-    /// Returns whether there are members to send new records to.
-    [[nodiscard]] bool wantsCommits() const { return m_wantsCommits.load(std::memory_order_relaxed); }
     /// Sends the records that this node's clients wrote to other members.
     void committed(const Commit &commit);
-    void noteWrites(const Commit &commit); ///< Called for all commits.
 
     [[nodiscard]] std::shared_ptr<const ClusterView> view() const;
     [[nodiscard]] WriteService &writes() const { return *m_writes; }
@@ -114,7 +111,7 @@ private:
     quint64 m_format1Datagrams = 0; ///< Compat(preview): Received in wire format 1.
     ClusterLogger m_logger;
 
-    std::atomic<bool> m_wantsCommits{false};
+    std::atomic<bool> m_wantsCommits{false}; ///< There are members to send new records to.
     std::atomic<MonotonicMs> m_lastWrite{-1}; ///< Of a client of this node, except for mere heartbeats.
     mutable std::mutex m_mutex; ///< Guards what follows.
     std::vector<RecordPointer> m_committed; ///< To be pushed.

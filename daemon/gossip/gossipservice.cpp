@@ -89,9 +89,7 @@ void GossipService::askToCompare()
 
 void GossipService::committed(const Commit &commit)
 {
-    m_loop->noteWrites(commit);
-    if (m_loop->wantsCommits())
-        m_loop->committed(commit);
+    m_loop->committed(commit);
 }
 
 } // namespace nesoi

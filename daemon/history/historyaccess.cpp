@@ -24,9 +24,8 @@ constexpr int historyIdleMs = 60'000;
 } // namespace
 
 HistoryAccess::HistoryAccess(QString dataFile, const Store &nodeStore, const GossipService &nodeGossip,
-                             PeerSecurity &security, Writer &nodeWriter, QObject *parent)
-    : QObject(parent)
-    , store(nodeStore)
+                             PeerSecurity &security, Writer &nodeWriter)
+    : store(nodeStore)
     , gossip(nodeGossip)
     , writer(nodeWriter)
     , cluster(clusterHash(nodeGossip.view()->cluster))

@@ -43,7 +43,7 @@ public:
     static constexpr size_t maxAskedMembers = 8; ///< At once.
 
     HistoryAccess(QString dataFile, const Store &nodeStore, const GossipService &nodeGossip, PeerSecurity &security,
-                  Writer &nodeWriter, QObject *parent);
+                  Writer &nodeWriter);
     ~HistoryAccess() override;
 
     /// Returns the reader of the data file. It is valid until control returns to the event loop.

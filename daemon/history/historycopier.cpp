@@ -39,8 +39,8 @@ quint64 hashOfVersion(const VersionRow &row)
 
 } // namespace
 
-HistoryCopier::HistoryCopier(HistoryAccess &access, std::atomic<bool> &isCopied, QObject *parent)
-    : QObject(parent)
+HistoryCopier::HistoryCopier(HistoryAccess &access, std::atomic<bool> &isCopied)
+    : QObject(&access)
     , m_access(access)
     , m_isCopied(isCopied)
     , m_isFirstCopy(!access.writer.historyBounds().isCopied)

@@ -35,8 +35,8 @@ class HistoryCopier : public QObject
     Q_OBJECT
 
 public:
-    /// isCopied: set as soon as HistoryBounds::isCopied is.
-    HistoryCopier(HistoryAccess &access, std::atomic<bool> &isCopied, QObject *parent);
+    /// access: becomes its parent. isCopied: set as soon as HistoryBounds::isCopied is.
+    HistoryCopier(HistoryAccess &access, std::atomic<bool> &isCopied);
     void start();
 
 private:

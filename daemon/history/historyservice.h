@@ -26,7 +26,7 @@ namespace nesoi
 {
 
 class GossipService;
-class HistoryLoop;
+class HistoryAccess;
 class PeerSecurity;
 class Writer;
 
@@ -91,12 +91,11 @@ private:
     void run(std::atomic<int> &waiting, const std::function<void(Answer &&)> &answer, const Answer &refusal,
              const Work &work);
 
-    const Store &m_store;
     std::atomic<bool> m_isCopied{false};
     /// The memory that the states in flight may need. It is shared, because a response may keep its state for longer.
     const std::shared_ptr<std::atomic<qint64>> m_reservedBytes = std::make_shared<std::atomic<qint64>>(0);
     QThread m_thread;
-    std::unique_ptr<HistoryLoop> m_loop; ///< Lives on that thread and is deleted with it.
+    std::unique_ptr<HistoryAccess> m_access; ///< Lives on that thread and is deleted with it.
     std::atomic<int> m_waiting{0}; ///< Requests that the thread has not begun.
     std::atomic<int> m_waitingPeers{0}; ///< Counted apart, so that clients cannot keep a node from copying the history.
 };

@@ -119,13 +119,6 @@ struct Writer::Private {
     const ClusterClock &clusterClock;
     const NodeId author = randomNodeId();
     const std::unique_ptr<SqliteLog> log;
-    // State of the data file when it was opened:
-    const quint64 generation = log->generation();
-    const bool hadData = log->hasData();
-    const std::vector<NetworkAddress> members = log->members();
-    const Roster roster = log->roster();
-    std::vector<Checkpoint> checkpoints = log->checkpoints();
-    qint64 notedTime = log->notedTime();
     bool acceptsTokens = false;
 
     std::thread thread;
@@ -163,6 +156,11 @@ struct Writer::Private {
 
 Writer::Writer(std::unique_ptr<Private> opened)
     : d(std::move(opened))
+    , m_generation(d->log->generation())
+    , m_hadData(d->log->hasData())
+    , m_members(d->log->members())
+    , m_roster(d->log->roster())
+    , m_checkpoints(d->log->checkpoints())
 {
 }
 
@@ -194,11 +192,12 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
     Private &d = *writer->d;
     d.clock = hybridClock;
     d.acceptsTokens = logSettings.hasClusterKey;
-    d.notedTime = std::max(d.notedTime, latest.toMicroseconds());
+    writer->m_notedTime = std::max(d.log->notedTime(), latest.toMicroseconds());
     const auto isGone
         = [&store](const Checkpoint &checkpoint) { return !store.findIncludingTombstone(checkpoint.hook); };
-    if (std::erase_if(d.checkpoints, isGone) > 0)
-        d.disk.run([&d] { return d.log->keepCheckpoints(d.checkpoints, SqliteLog::OtherCheckpoints::AreDropped); });
+    if (std::erase_if(writer->m_checkpoints, isGone) > 0)
+        d.disk.run(
+            [&] { return d.log->keepCheckpoints(writer->m_checkpoints, SqliteLog::OtherCheckpoints::AreDropped); });
     if (const auto refused = recordsNeedingClusterKey(store); !d.acceptsTokens && !refused.empty()) {
         d.disk.run([&] { return d.log->drop(refused); });
         store.drop(refused);
@@ -215,7 +214,7 @@ Writer::open(const SqliteLog::Settings &logSettings, const Settings &settings, S
     qCInfo(lcStorage, "Opened %ls: %lld resources in %.0f ms, start number %llu.", qUtf16Printable(logSettings.file),
            qlonglong(size.of(ResourceKind::Application) + size.of(ResourceKind::Schema) + size.of(ResourceKind::Host)
                      + size.of(ResourceKind::Hook) + size.of(ResourceKind::Token)),
-           taken.count(), qulonglong(d.generation));
+           taken.count(), qulonglong(writer->m_generation));
     return writer;
 }
 
@@ -352,11 +351,6 @@ void Writer::markData(std::function<void(bool isOnDisk)> done)
     d->add([this] { return d->log->markData(); }, std::move(done));
 }
 
-bool Writer::hadData() const
-{
-    return d->hadData;
-}
-
 void Writer::changeNodeId(NodeId id)
 {
     {
@@ -373,19 +367,9 @@ void Writer::saveMemberAddresses(std::vector<NetworkAddress> members)
     d->add([this, members = std::move(members)] { return d->log->saveMemberAddresses(members); });
 }
 
-std::vector<NetworkAddress> Writer::savedMemberAddresses() const
-{
-    return d->members;
-}
-
 void Writer::saveRoster(Roster roster)
 {
     d->add([this, roster = std::move(roster)] { return d->log->saveRoster(roster); });
-}
-
-const Roster &Writer::savedRoster() const
-{
-    return d->roster;
 }
 
 void Writer::keepCheckpoints(std::vector<Checkpoint> &&checkpoints, std::function<void(bool isOnDisk)> done)
@@ -394,19 +378,9 @@ void Writer::keepCheckpoints(std::vector<Checkpoint> &&checkpoints, std::functio
            std::move(done));
 }
 
-const std::vector<Checkpoint> &Writer::checkpoints() const
-{
-    return d->checkpoints;
-}
-
 void Writer::noteTime()
 {
     d->add([this] { return d->log->noteTime(d->clusterClock.now()); });
-}
-
-qint64 Writer::notedTime() const
-{
-    return d->notedTime;
 }
 
 qint64 Writer::maxStorage() const
@@ -423,11 +397,6 @@ NodeId Writer::nodeId() const
 NodeId Writer::author() const
 {
     return d->author;
-}
-
-quint64 Writer::generation() const
-{
-    return d->generation;
 }
 
 std::optional<QString> Writer::storageError() const

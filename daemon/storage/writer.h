@@ -113,31 +113,31 @@ public:
 
     /// Marks the data file as having the cluster's data. done: called once, like that of merge().
     void markData(std::function<void(bool isOnDisk)> done);
-    [[nodiscard]] bool hadData() const; ///< Whether the data file had this mark at the start.
+    [[nodiscard]] bool hadData() const { return m_hadData; } ///< Whether the data file had this mark at the start.
 
     /// Changes the member id, because another process has the same one.
     void changeNodeId(NodeId id);
     /// Saves the addresses of other members as additional seeds for the next start. Replaces the previous ones.
     void saveMemberAddresses(std::vector<NetworkAddress> members);
-    [[nodiscard]] std::vector<NetworkAddress> savedMemberAddresses() const; ///< As they were at the start.
+    [[nodiscard]] std::vector<NetworkAddress> savedMemberAddresses() const { return m_members; } ///< As at the start.
     void saveRoster(Roster roster);
-    [[nodiscard]] const Roster &savedRoster() const; ///< As it was at the start.
+    [[nodiscard]] const Roster &savedRoster() const { return m_roster; } ///< As it was at the start.
     /// Saves these checkpoints of web-hooks; others stay. The next start removes those of web-hooks that have neither a
     /// record nor a tombstone. done: called once, like that of merge().
     void keepCheckpoints(std::vector<Checkpoint> &&checkpoints, std::function<void(bool isOnDisk)> done = {});
-    [[nodiscard]] const std::vector<Checkpoint> &checkpoints() const; ///< As they were at the start.
+    [[nodiscard]] const std::vector<Checkpoint> &checkpoints() const { return m_checkpoints; } ///< As at the start.
     /// Writes the current time to the data file. Hosts that are dead by then are still dead after a restart.
     void noteTime();
     /// Returns the latest time in the data file at the start, in microseconds since 1970: that of noteTime() or of a
     /// record. 0: the file is new.
-    [[nodiscard]] qint64 notedTime() const;
+    [[nodiscard]] qint64 notedTime() const { return m_notedTime; }
 
     // ---- What is known of it
 
     [[nodiscard]] qint64 maxStorage() const; ///< Settings::maxStorage.
     [[nodiscard]] NodeId nodeId() const; ///< The member id; may change: changeNodeId().
     [[nodiscard]] NodeId author() const; ///< Author of clients' writes. A new number at each start.
-    [[nodiscard]] quint64 generation() const;
+    [[nodiscard]] quint64 generation() const { return m_generation; }
 
     /// Returns why the disk does not accept writes: the last one failed, or one has not finished for 5 s. Returns
     /// nothing if it does.
@@ -174,6 +174,14 @@ private:
     struct Private;
     explicit Writer(std::unique_ptr<Private> opened);
     std::unique_ptr<Private> d;
+
+    // State of the data file when it was opened:
+    const quint64 m_generation;
+    const bool m_hadData;
+    const std::vector<NetworkAddress> m_members;
+    const Roster m_roster;
+    std::vector<Checkpoint> m_checkpoints;
+    qint64 m_notedTime = 0;
 };
 
 /// Returns the 503 Problem of a data file that cannot be read or written.
