@@ -180,6 +180,13 @@ quint32 checksumIn4(const Row &row, quint64 counter)
     return quint32(sum);
 }
 
+QString describeFault(const Row &row, const QString &fault)
+{
+    constexpr qsizetype maxShown = 300;
+    const QByteArray path = row.path.first(std::min(row.path.size(), maxShown)).toByteArray();
+    return u"row %1, %2, "_s.arg(row.sequence).arg(QString::fromLatin1(path.toPercentEncoding("/"))) + fault;
+}
+
 bool isValidEntry(const RosterEntry &entry)
 {
     return entry.generation > 0 && entry.generation < DigestEntry::endOfNumbers && entry.address.port != 0
@@ -503,32 +510,29 @@ quint32 checksumOf(const Row &row)
     return quint32(row.fields.isEmpty() ? sum : crc(crc(sum, row.fields), quint64(row.fields.size())));
 }
 
-Result<Record *, QString> LogCheck::read(const Statement &statement)
+std::optional<QString> checkLog(Database &database, int version, const Meta &meta,
+                                const std::function<void(RecordPointer &&)> &visit)
 {
-    const Row row = readRow(statement);
-    const auto where = [&row] {
-        constexpr qsizetype maxShown = 300;
-        const QByteArray path = row.path.first(std::min(row.path.size(), maxShown)).toByteArray();
-        return u"row %1, %2"_s.arg(row.sequence).arg(QString::fromLatin1(path.toPercentEncoding("/")));
-    };
-    // Compat(preview): Version 4 has another checksum.
-    const quint32 checksum = m_version == 4 ? checksumIn4(row, quint64(statement.integer(11))) : checksumOf(row);
-    if (checksum != row.checksum || row.sequence <= m_lastSequence)
-        return QString(where() + u", is corrupt"_s);
-    Record *record = toRecord(row);
-    if (!record)
-        return QString(where() + u", has content that this nesoid does not know"_s);
-    m_lastSequence = row.sequence;
-    ++m_rows;
-    return record;
-}
-
-std::optional<QString> LogCheck::finish(const Meta &meta)
-{
-    m_lastSequence = std::max(m_lastSequence, meta.lastSequence);
-    if (m_lastSequence - m_rows != meta.deletedRows)
-        return u"rows of the log are missing"_s;
-    return std::nullopt;
+    qint64 lastSequence = 0;
+    qint64 rows = 0;
+    Statement statement(database.handle(), (selectRowsOf(version) + "ORDER BY seq").constData());
+    int result = statement.step();
+    for (; result == SQLITE_ROW; result = statement.step(), ++rows) {
+        const Row row = readRow(statement);
+        // Compat(preview): Version 4 has another checksum.
+        const quint32 checksum = version == 4 ? checksumIn4(row, quint64(statement.integer(11))) : checksumOf(row);
+        if (checksum != row.checksum || row.sequence <= lastSequence)
+            return describeFault(row, u"is corrupt"_s);
+        RecordPointer record(toRecord(row));
+        if (!record)
+            return describeFault(row, u"has content that this nesoid does not know"_s);
+        lastSequence = row.sequence;
+        visit(std::move(record));
+    }
+    if (result != SQLITE_DONE)
+        return std::nullopt;
+    const qint64 missing = std::max(lastSequence, meta.lastSequence) - rows;
+    return missing == meta.deletedRows ? QString() : u"rows of the log are missing"_s;
 }
 
 std::optional<QString> findDamage(Database &database, int version)
@@ -538,16 +542,7 @@ std::optional<QString> findDamage(Database &database, int version)
     const std::optional<Meta> meta = readMeta(database, version);
     if (!meta)
         return u"the table meta is corrupt"_s;
-    LogCheck check(version);
-    Statement row(database.handle(), (selectRowsOf(version) + "ORDER BY seq").constData());
-    int result = row.step();
-    for (; result == SQLITE_ROW; result = row.step()) {
-        const auto record = check.read(row);
-        if (!record)
-            return record.error();
-        const RecordPointer owner(*record);
-    }
-    return result == SQLITE_DONE ? std::optional(check.finish(*meta).value_or(QString())) : std::nullopt;
+    return checkLog(database, version, *meta, [](RecordPointer &&) {});
 }
 
 } // namespace nesoi::schema

@@ -5,11 +5,11 @@
 
 #include "gossip/roster.h"
 #include "hooks/checkpoint.h"
-#include "result.h"
 #include "storage/database.h"
 #include "storage/historybounds.h"
 #include "store/record.h"
 
+#include <functional>
 #include <optional>
 #include <span>
 #include <vector>
@@ -99,26 +99,9 @@ void bindRow(Statement &statement, const Row &row);
 /// path, a zero byte, client, a zero byte, body, and, if there are any, the fields and their size (8 bytes).
 [[nodiscard]] quint32 checksumOf(const Row &row);
 
-/// Checks all rows of the log, in the order of their seq.
-class LogCheck
-{
-public:
-    explicit LogCheck(int version)
-        : m_version(version)
-    {
-    }
-
-    /// Returns the record in the next row, which is not shared yet, or what is wrong with the row.
-    [[nodiscard]] Result<Record *, QString> read(const Statement &statement);
-    /// Returns what is wrong with the log as a whole, after its last row.
-    [[nodiscard]] std::optional<QString> finish(const Meta &meta);
-    [[nodiscard]] qint64 lastSequence() const { return m_lastSequence; } ///< After finish(): also of deleted rows.
-
-private:
-    int m_version;
-    qint64 m_lastSequence = 0;
-    qint64 m_rows = 0;
-};
+/// Checks all rows of the log in the order of their seq, and visits their records. Returns like Database::findDamage().
+[[nodiscard]] std::optional<QString> checkLog(Database &database, int version, const Meta &meta,
+                                              const std::function<void(RecordPointer &&)> &visit);
 
 /// Checks the structure of a file, the table meta and all rows. Returns like Database::findDamage().
 [[nodiscard]] std::optional<QString> findDamage(Database &database, int version);

@@ -309,24 +309,17 @@ std::optional<StorageError> SqliteLog::readMeta(const Settings &settings)
 std::optional<StorageError> SqliteLog::readRows(LoadedRecords &records)
 {
     LoadedRecords::Block block;
-    schema::LogCheck check(m_version);
-    Statement row(m_database->handle(), (schema::selectRowsOf(m_version) + "ORDER BY seq").constData());
-    int result = row.step();
-    for (; result == SQLITE_ROW; result = row.step()) {
-        auto record = check.read(row);
-        if (!record)
-            return damaged(m_file, record.error());
-        block.emplace_back(*record);
+    m_lastSequence = m_meta.lastSequence;
+    const std::optional<QString> damage = schema::checkLog(*m_database, m_version, m_meta, [&](RecordPointer &&record) {
+        m_lastSequence = std::max(m_lastSequence, qint64(record->sequence));
+        block.push_back(std::move(record));
         if (block.size() == LoadedRecords::blockSize)
             records.put(std::exchange(block, {}));
-    }
-    if (result != SQLITE_DONE)
-        return m_database->readError();
+    });
+    if (!damage || !damage->isEmpty())
+        return damage ? damaged(m_file, *damage) : m_database->readError();
     if (!block.empty())
         records.put(std::move(block));
-    if (const auto finding = check.finish(m_meta))
-        return damaged(m_file, *finding);
-    m_lastSequence = check.lastSequence();
     return std::nullopt;
 }
 
