@@ -24,31 +24,31 @@ struct ErrorText {
 /// Returns the sentence for a problem with one of the members that Nesoi knows. Returns an empty one for all others.
 QString memberProblemText(const Problem &problem)
 {
-    const QString member = QString::fromUtf8(problem.detail).section(u'`', 1, 1);
-    if (problem.type == "missing-member" && member == "config"_L1)
+    const QString member = QString::fromStdString(problem.facts.field);
+    if (problem.is("missing-member") && member == "config"_L1)
         //: Do not translate the word in quotes.
         return ErrorText::tr("The field “config” is missing. It must hold the configuration.");
-    if (problem.type == "missing-member")
+    if (problem.is("missing-member"))
         return ErrorText::tr("Add the field “%1”.").arg(member);
-    if (problem.type == "name-mismatch")
+    if (problem.is("name-mismatch"))
         return ErrorText::tr("This must be the name of the resource. To change it, use More → Rename.");
-    if (problem.type == "wrong-type" && member == "endpoints"_L1)
+    if (problem.is("wrong-type") && member == "endpoints"_L1)
         return ErrorText::tr("Endpoints must map names to strings, such as {\"http\": \"http://10.0.0.7/\"}.");
-    if (problem.type == "wrong-type" && (member == "master"_L1 || member == "refreshes"_L1))
+    if (problem.is("wrong-type") && (member == "master"_L1 || member == "refreshes"_L1))
         return ErrorText::tr("Expected true or false.");
     // The pointer is not enough: outside of hosts, members with these names are the user's own.
-    if ((problem.type == "bad-number" || problem.type == "wrong-type") && (member == "ttl"_L1 || member == "reap"_L1))
+    if ((problem.is("bad-number") || problem.is("wrong-type")) && (member == "ttl"_L1 || member == "reap"_L1))
         return ErrorText::tr("This duration must be longer than 0 seconds, and at most 10 years.");
-    if (problem.type == "bad-time")
+    if (problem.is("bad-time"))
         return ErrorText::tr("Expected a timestamp in UTC, such as \"2027-01-31 12:00:00\".");
-    if (problem.type == "file-mismatch")
+    if (problem.is("file-mismatch"))
         //: Do not translate "config".
         return ErrorText::tr(
             "“config” must match the values in the application's file. Edit the file on the “Configuration” tab.");
-    if (problem.type == "for-needs-json")
+    if (problem.is("for-needs-json"))
         //: Do not translate "for".
         return ErrorText::tr("The patches in “for” work only with JSON. Remove them, or choose that format.");
-    if (problem.subtype == "unencodable")
+    if (problem.is("unencodable"))
         //: Do not translate "encoding".
         return ErrorText::tr("The file contains a character that its encoding, Latin-1, cannot represent. Remove it, "
                              "or set “encoding” to utf-8 on the “Document” tab.");
@@ -222,22 +222,22 @@ QString problemText(const Problem &problem)
 {
     if (QString text = memberProblemText(problem); !text.isEmpty())
         return text;
-    if (problem.type == "not-an-object")
+    if (problem.is("not-an-object"))
         return ErrorText::tr("Expected an object in braces: { }.");
-    if (problem.type == "too-deep")
+    if (problem.is("too-deep"))
         return ErrorText::tr("This is nested too deeply.");
-    if (problem.type == "duplicate-key")
+    if (problem.is("duplicate-key"))
         return ErrorText::tr("This key is used twice here. Choose another one.");
-    if (problem.type == "bad-endpoint")
+    if (problem.is("bad-endpoint"))
         return ErrorText::tr("Expected a URL such as https://10.0.0.7:4322/nesoi, without spaces or “#”.");
-    if (problem.type == "bad-secret")
+    if (problem.is("bad-secret"))
         return ErrorText::tr("A secret has 16 to 256 characters. The secret of another web-hook cannot be copied.");
-    if (problem.type == "bad-rules" && problem.pointer.startsWith("/allow/") && problem.pointer != "/allow/~1tokens")
+    if (problem.is("bad-rules") && problem.pointer.startsWith("/allow/") && problem.pointer != "/allow/~1tokens")
         return ErrorText::tr("A rule needs the path of an application or a service, such as /app/shop, a whole "
                              "collection such as /srv, or a prefix such as /app/shop*.");
-    if (problem.type == "bad-number")
+    if (problem.is("bad-number"))
         return ErrorText::tr("This number has too many digits to be stored exactly. Put it in \"quotes\".");
-    return QString::fromUtf8(problem.detail).section(" Or name another format:"_L1, 0, 0); // Advice for the REST API
+    return QString::fromUtf8(problem.detail).remove(QString::fromStdString(problem.facts.hint)).trimmed();
 }
 
 } // namespace nesoi

@@ -7,7 +7,6 @@
 
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QRegularExpression>
 
 #include <algorithm>
 #include <iterator>
@@ -43,7 +42,7 @@ QString usedVersionsToolTip(const QList<ApplicationUse> &uses)
         if (use.refusedVersion != 0)
             //: About a host. %1: name of an application; %2: date and time.
             lines << HostModel::tr("It has refused the version of %1 from %2.").arg(name, timeText(use.refusedVersion))
-                  << instanceFailureText(use.cause, use.detail);
+                  << instanceFailureText(use.refusal);
     }
     return lines.join(u'\n');
 }
@@ -247,37 +246,41 @@ bool HostModel::matches(int row, QByteArrayView folded) const
         || (m_scope.service.isEmpty() && containsFolded(host.service, folded));
 }
 
-QString instanceFailureText(const QByteArray &cause, const QByteArray &detail)
+QString instanceFailureText(const RolloutHost &failure)
 {
-    static const QRegularExpression exitCode(u"exit code (\\d+)"_s);
-    const QString code = exitCode.match(QString::fromUtf8(detail)).captured(1);
-    if (cause == "verify")
+    const QString code = failure.exitCode ? QString::number(*failure.exitCode) : QString();
+    const QString detail = QString::fromStdString(failure.detail);
+    switch (failure.cause.row().kind) {
+    case HostCause::Verify:
         return code.isEmpty() ? HostModel::tr("Its --verify command did not accept the change.")
                               : HostModel::tr("Its --verify command refused the change with exit code %1.").arg(code);
-    if (cause == "exit")
+    case HostCause::Exit:
         return code.isEmpty() ? HostModel::tr("Its program cannot be started with the change.")
                               : HostModel::tr("Its program exited with code %1 after the change.").arg(code);
-    if (cause == "check")
+    case HostCause::Check:
         //: The health check of an instance.
         return HostModel::tr("Its health check has been failing since the change.");
-    if (cause == "write")
+    case HostCause::Write:
         return HostModel::tr("It cannot write the new file.");
-    if (cause == "secret")
+    case HostCause::Secret:
         return HostModel::tr("It cannot get a secret, or cannot write it into the file.");
-    if (cause == "expired")
+    case HostCause::Expired:
         return HostModel::tr("It expired after the change.");
-    if (cause == "metric")
+    case HostCause::Metric:
         //: %1: English text with the name of a metric, its value and its limit.
-        return HostModel::tr("A metric exceeded its limit: %1").arg(QString::fromUtf8(detail));
-    if (cause == "no-data")
+        return HostModel::tr("A metric exceeded its limit: %1").arg(detail);
+    case HostCause::NoData:
         //: %1: English text that says why.
-        return HostModel::tr("A metric had no value: %1").arg(QString::fromUtf8(detail));
-    if (cause != "silent") // A later release may have more causes.
-        return QString::fromUtf8(detail.isEmpty() ? cause : detail);
-    if (detail.contains("again and again"))
+        return HostModel::tr("A metric had no value: %1").arg(detail);
+    case HostCause::Restarts:
         return HostModel::tr("It has restarted repeatedly since the change.");
-    return detail.contains("has ended") ? HostModel::tr("It exited and did not register again in time.")
-                                        : HostModel::tr("It did not become healthy in time after the change.");
+    case HostCause::Ended:
+        return HostModel::tr("It exited and did not register again in time.");
+    case HostCause::Silent:
+        return HostModel::tr("It did not become healthy in time after the change.");
+    default: // A later release may have more causes.
+        return detail.isEmpty() ? QString::fromStdString(failure.cause.name()) : detail;
+    }
 }
 
 } // namespace nesoi

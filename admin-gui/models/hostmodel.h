@@ -57,8 +57,7 @@ private:
     Scope m_scope;
 };
 
-/// Returns a sentence that says why an instance has failed with a version. cause, detail: as in
-/// docs/internals/rollouts.md.
-[[nodiscard]] QString instanceFailureText(const QByteArray &cause, const QByteArray &detail);
+/// Returns a sentence that says why an instance has failed with a version.
+[[nodiscard]] QString instanceFailureText(const RolloutHost &failure);
 
 } // namespace nesoi

@@ -3,6 +3,7 @@
 
 #include "models/statustexts.h"
 
+#include "client/catalog/rowparser.h"
 #include "models/hostmodel.h"
 
 #include <QDateTime>
@@ -62,11 +63,9 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
         if (!known)
             continue;
         QString &summary = known->summary;
-        if (const QByteArray cause = details.text(u"cause").toUtf8(); !cause.isEmpty()) {
-            const QString failure = instanceFailureText(cause, details.text(u"detail").toUtf8());
-            const bool isOfAllHosts = cause == "metric" || cause == "no-data";
-            summary
-                += u' ' + attributedText(isOfAllHosts ? QString() : details.text(u"host").section(u'/', 2), failure);
+        if (const RolloutHost failure = parseHostFailure(entry.details); !failure.cause.name().empty()) {
+            const QString host = failure.cause.isOfMetric() ? QString() : details.text(u"host").section(u'/', 2);
+            summary += u' ' + attributedText(host, instanceFailureText(failure));
         }
         if (const QString author = attributedText(details.text(u"by"), details.text(u"reason")); !author.isEmpty())
             summary += u" (%1)"_s.arg(author);

@@ -3,6 +3,7 @@
 
 #include "models/versionmodel.h"
 
+#include "client/catalog/rowparser.h"
 #include "models/hostmodel.h"
 #include "models/statustexts.h"
 
@@ -24,11 +25,9 @@ std::optional<ShownRollout> parseShownRollout(const QJsonValue &value)
 {
     if (!value.isObject())
         return std::nullopt;
-    const QJsonValue failure = value["failure"_L1];
     return ShownRollout{value["state"_L1].toString(), value["base_tag"_L1].toString().toLatin1(),
-                        failure["host"_L1].toString(value["rejected_by"_L1].toString()),
-                        failure["cause"_L1].toString().toUtf8(),
-                        failure["detail"_L1].toString(value["detail"_L1].toString()).toUtf8()};
+                        parseHostFailure(value["failure"_L1].toObject()), value["rejected_by"_L1].toString(),
+                        value["detail"_L1].toString()};
 }
 
 QString shownRolloutText(const ShownRollout &rollout)
@@ -137,10 +136,8 @@ VersionModel::VersionModel(QObject *parent)
 QString VersionModel::causeText(const ShownVersion &version)
 {
     const ShownRollout rollout = version.rollout.value_or(ShownRollout());
-    const bool isOfHost = !rollout.cause.isEmpty() && !rollout.source.isEmpty();
-    QStringList parts{rollout.source,
-                      isOfHost ? instanceFailureText(rollout.cause, rollout.detail)
-                               : QString::fromUtf8(rollout.detail)};
+    QStringList parts{QString::fromStdString(rollout.failure.path), instanceFailureText(rollout.failure),
+                      rollout.rejectedBy, rollout.detail};
     parts.removeAll(QString());
     return parts.join(u": "_s);
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "client/transport/changeevent.h"
+#include "config/rollout/rolloutrecord.h"
 #include "models/rowmodel.h"
 
 #include <QList>
@@ -19,14 +20,11 @@ namespace nesoi
 struct ShownRollout {
     QString state{}; ///< Such as "taken-back".
     QByteArray base{}; ///< ETag of the version of the application that it replaces.
-    QString source{}; ///< The host that has failed, or who has rejected it.
-    QByteArray cause{};
-    QByteArray detail{};
+    RolloutHost failure{};
+    QString rejectedBy{};
+    QString detail{}; ///< Why a proposal was rejected, or has failed.
 
-    [[nodiscard]] bool isInProgress() const
-    {
-        return state == u"waiting" || state == u"running" || state == u"promoting";
-    }
+    [[nodiscard]] bool isInProgress() const { return isStateInProgress(state.toStdString()); }
     bool operator==(const ShownRollout &) const = default;
 };
 

@@ -46,16 +46,6 @@ ConfigValue jsonString(std::string_view bytes)
     return ConfigValue::string(std::move(text));
 }
 
-ConfigValue jsonNumber(int number)
-{
-    return {ConfigValue::Type::Number, std::to_string(number)};
-}
-
-ConfigValue jsonBoolean(bool isTrue)
-{
-    return {ConfigValue::Type::Boolean, isTrue ? "true" : "false"};
-}
-
 ConfigValue jsonArray(const std::vector<std::string> &strings)
 {
     ConfigValue array{ConfigValue::Type::Array};
@@ -72,24 +62,9 @@ ConfigValue jsonObject(const JsonMembers &members)
     return std::move(object).finish();
 }
 
-ConfigValue parseResponse(std::string_view body)
-{
-    if (!isUtf8(body))
-        return {};
-    ParseLimits limits;
-    limits.maxDepth += 2; // Collections and exports enclose the deepest documents.
-    return parseJsonOrNull(body, limits);
-}
-
 const ConfigValue &memberOf(const ConfigValue &object, std::string_view name)
 {
     return object.at(name);
-}
-
-std::string stringMember(const ConfigValue &object, std::string_view name)
-{
-    const ConfigValue &member = memberOf(object, name);
-    return member.type == ConfigValue::Type::String ? member.text : std::string();
 }
 
 Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize)

@@ -27,20 +27,12 @@ using JsonMembers = std::map<std::string, ConfigValue>;
 
 /// Returns a string for JSON, which must be UTF-8. Other bytes become U+FFFD.
 ConfigValue jsonString(std::string_view bytes);
-ConfigValue jsonNumber(int number);
-ConfigValue jsonBoolean(bool isTrue);
 ConfigValue jsonArray(const std::vector<std::string> &strings);
 /// Returns an object whose members are sorted by their keys. The keys become UTF-8 as in jsonString().
 ConfigValue jsonObject(const JsonMembers &members);
 
-/// Parses the body of a response, and keeps order and spelling. Returns null if it is not JSON.
-ConfigValue parseResponse(std::string_view body);
-
 /// Returns the member of an object, or null if there is none.
 const ConfigValue &memberOf(const ConfigValue &object, std::string_view name);
-
-/// Returns the string member of an object, or an empty string if there is none.
-std::string stringMember(const ConfigValue &object, std::string_view name);
 
 /// Returns the text of a file. "-" is the standard input.
 Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/configuration.h"
+#include "config/rollout/hostcause.h"
 
 #include <chrono>
 #include <map>
@@ -34,16 +35,6 @@ struct Offer {
 
 using SharedOffer = std::shared_ptr<const Offer>;
 using Offers = std::map<std::string, SharedOffer>; ///< By the names of their applications; none is null
-
-/// Why an instance does not use a version. Readers of the service see this, so it has nothing of the configuration and
-/// no output of a program.
-struct RefusedVersion {
-    std::string cause; ///< "verify", "exit", "check", "write", "template" or "secret"
-    std::string detail; ///< A fixed sentence
-    std::string version{};
-
-    bool operator==(const RefusedVersion &) const = default;
-};
 
 using Versions = std::map<std::string, std::string>; ///< By the paths of their applications
 using Refusals = std::map<std::string, RefusedVersion>; ///< By the paths of their applications

@@ -82,9 +82,7 @@ std::string entryText(const ConfigValue &entry, std::string_view name)
 /// Returns what is special about an entry, such as " (overwritten)".
 std::string remarksOn(const ConfigValue &entry)
 {
-    std::vector<std::string> approvers;
-    for (const ConfigValue &approver : memberOf(entry, "approved_by").children)
-        approvers.push_back(approver.text);
+    const std::vector<std::string> approvers = elementTexts(entry.at("approved_by"));
     return (approvers.empty() ? "" : " (approved by " + listOf(approvers) + ')')
         + (entryText(entry, "emergency") == "true" ? " (emergency)" : "")
         + (entryText(entry, "overwritten") == "true" ? " (overwritten)" : "")

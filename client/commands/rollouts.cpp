@@ -26,8 +26,7 @@ struct RolloutListOptions {
 
 bool isEntryInProgress(const ConfigValue &entry)
 {
-    const std::string &state = entry.at("rollout").at("state").text;
-    return state == "waiting" || state == "running" || state == "promoting";
+    return isStateInProgress(entry.at("rollout").at("state").text);
 }
 
 /// Returns what a proposal waits for, or why a rollout has failed.
@@ -35,11 +34,10 @@ std::string causeOfEntry(const ConfigValue &entry)
 {
     const ConfigValue &rollout = entry.at("rollout");
     if (const ConfigValue *failure = rollout.find("failure")) {
-        const std::string &host = failure->at("host").text;
-        return (host.empty() ? "" : host + ": ")
-            + describeFailure({host, failure->at("cause").text, failure->at("detail").text});
+        const RolloutHost host = RolloutHost::parse(*failure);
+        return (host.path.empty() ? "" : host.path + ": ") + describeFailure(host);
     }
-    if (rollout.at("state").text == "waiting" && rollout.at("approvals").text != "0")
+    if (parseProposalState(rollout.at("state").text) == ProposalState::Waiting && rollout.at("approvals").text != "0")
         return std::to_string(entry.at("approved_by").children.size()) + " of " + rollout.at("approvals").text
             + " approvals";
     const std::string &reviewer = rollout.at("rejected_by").text;
@@ -56,7 +54,7 @@ void printRolloutEntries(const ConfigValue &entries)
         const std::string &path = entry.at("path").text;
         const std::string &state = rollout.at("state").text;
         rows.push_back({time.substr(0, time.find('.')), path.substr(0, path.rfind("/rollout")),
-                        state == "taken-back" ? "rolled back" : state,
+                        parseRolloutState(state) == RolloutState::TakenBack ? "rolled back" : state,
                         rollout.find("step") != nullptr ? rollout.at("step").text + '/' + rollout.at("steps").text : "",
                         entry.at("by").text, entry.at("reason").text, causeOfEntry(entry)});
     }

@@ -7,9 +7,8 @@
 #include "commands/common/options.h"
 #include "commands/secretparts.h"
 #include "config/formats/configfile.h"
+#include "config/rollout/rolloutrecord.h"
 #include "net/refusal.h"
-#include "rollout/proposalrecord.h"
-#include "rollout/rolloutrecord.h"
 #include "rollout/rolloutstart.h"
 
 #include <algorithm>

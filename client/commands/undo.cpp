@@ -8,11 +8,11 @@
 #include "base/pins.h"
 #include "commands/common/options.h"
 #include "config/formats/configfile.h"
+#include "config/rollout/rolloutrecord.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
-#include "rollout/rolloutrecord.h"
 #include "rollout/rolloutstart.h"
 
 #include <memory>

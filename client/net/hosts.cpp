@@ -16,10 +16,10 @@ std::map<std::string, RefusedVersion> refusedApplications(const ConfigValue &hos
     constexpr std::size_t maxDetail = 200;
     std::map<std::string, RefusedVersion> refusals;
     for (const ConfigValue &refused : memberOf(host, host_attribute::refused).children) {
-        const std::string &version = memberOf(refused, "version").text;
-        if (isVersionOfApplication(refused.key, version))
-            refusals[refused.key]
-                = {memberOf(refused, "cause").text, memberOf(refused, "detail").text.substr(0, maxDetail), version};
+        RefusedVersion refusal = RefusedVersion::parse(refused);
+        refusal.detail = refusal.detail.substr(0, maxDetail);
+        if (isVersionOfApplication(refused.key, refusal.version))
+            refusals[refused.key] = refusal;
     }
     return refusals;
 }

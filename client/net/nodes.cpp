@@ -32,21 +32,10 @@ constexpr std::chrono::milliseconds catchUpInterval = 200ms;
 constexpr int maxTokenRetries = 4; ///< For one request
 constexpr std::chrono::milliseconds issuerKeysInterval = 500ms;
 
-/// Returns whether the disk of a node has refused a write that other nodes may have stored.
-bool isNotStoredHere(const HttpResponse &response)
-{
-    return response.status == 500 && stringMember(parseResponse(response.body), "subtype") == "not-stored-here";
-}
-
 bool hasFailed(const HttpResponse &response)
 {
-    return response.status == 0 || isUnavailable(response) || isNotStoredHere(response);
-}
-
-/// Returns whether an error comes from a node, and not from a proxy.
-bool isFromNode(const HttpResponse &response)
-{
-    return response.body.find("urn:nesoi:") != std::string::npos;
+    // "not-stored-here": The disk of the node has refused a write that other nodes may have stored.
+    return response.status == 0 || isUnavailable(response) || hasProblemType(response, "not-stored-here");
 }
 
 std::string outdatedText(const std::string &url, Freshness freshness)
@@ -85,18 +74,17 @@ bool isRefusedAccess(const HttpResponse &response)
 
 bool isUnknownRoute(const HttpResponse &response)
 {
-    if (response.status != 404)
-        return false;
-    const ConfigValue problem = parseResponse(response.body);
-    if (const ConfigValue *subtype = problem.find("subtype"))
-        return subtype->text == "unknown-path";
-    // Compat(0.2.0): These nodes send no subtype.
-    return memberOf(problem, "detail").text.starts_with("Nothing is here");
+    return hasProblemType(response, "unknown-path");
 }
 
-bool hasProblemType(const HttpResponse &response, const std::string &type)
+bool isProblemOfNode(const HttpResponse &response)
 {
-    return response.status >= 400 && memberOf(parseResponse(response.body), "type").text == "urn:nesoi:problem:" + type;
+    return !ApiProblem::parse(response.body).type.empty();
+}
+
+bool hasProblemType(const HttpResponse &response, ProblemName type)
+{
+    return response.status >= 400 && ApiProblem::parse(response.body).is(type);
 }
 
 std::string problemOf(const HttpResponse &response)
@@ -104,13 +92,12 @@ std::string problemOf(const HttpResponse &response)
     if (response.status == 0 || !response.error.empty())
         return response.error;
     const std::string hint = response.hint.empty() ? "" : ' ' + response.hint;
-    const ConfigValue problem = parseResponse(response.body);
-    const std::string detail = stringMember(problem, "detail");
-    if (detail.empty())
+    const ApiProblem problem = ApiProblem::parse(response.body);
+    if (problem.detail.empty())
         return "The node responded with HTTP status " + std::to_string(response.status) + '.' + hint;
-    const std::string place = stringMember(problem, "pointer");
-    const bool isUnsafe = hasProblemType(response, "too-few-copies") && !isNotStoredHere(response);
-    return (isUnsafe ? "The change is stored, but not safe. " : "") + detail.substr(0, 1000)
+    const std::string place = problem.pointer.value_or("");
+    const bool isUnsafe = problem.is("too-few-copies") && !problem.is("not-stored-here");
+    return (isUnsafe ? "The change is stored, but not safe. " : "") + problem.detail.substr(0, 1000)
         + (place.empty() ? "" : " (at " + place.substr(0, 200) + ')') + hint;
 }
 
@@ -281,7 +268,7 @@ void NodeRequest::extendRace()
         HttpRequest request = probeRequest(node, "/livez", m_request.timeout);
         request.node += "/livez"; // A pool of its own, so that the additional connection does not stay open.
         m_silentNodeProbe.send(std::move(request), [this](const HttpResponse &response) {
-            if (!hasFailed(response) || isFromNode(response))
+            if (!hasFailed(response) || isProblemOfNode(response))
                 stopRace();
         });
     } else if (!m_choice.isTried(node)) {
@@ -326,8 +313,8 @@ void NodeRequest::receive(HttpResponse response)
     } else if (hasFailed(response) || isTooStale(response) || response.status == 401
                || (isConfigPath(m_request.url) && isUnknownRoute(response))) { // Compat(0.1.0): No /config there.
         // A node says itself that it has written nothing. Other errors may come from a proxy.
-        m_failures.isRepeated |= (hasFailed(response) && response.wasSent && !isFromNode(response))
-            || isNotStoredHere(response) || (isTooStale(response) && !canBeRepeated());
+        m_failures.isRepeated |= (hasFailed(response) && response.wasSent && !isProblemOfNode(response))
+            || hasProblemType(response, "not-stored-here") || (isTooStale(response) && !canBeRepeated());
         skipNode(std::move(response));
     } else if (response.mayBeOutdated() && !m_choice.acceptsOutdated() && canBeRepeated()) {
         avoidNode(std::move(response), false);
@@ -362,7 +349,7 @@ void NodeRequest::skipNode(HttpResponse response)
     const std::string &url = m_nodes.urls[m_choice.node()];
     const bool isOld = isUnknownRoute(response); // Compat(0.1.0): These nodes know no configuration files.
     const bool isStale = isTooStale(response);
-    if (isOld || isStale || (hasFailed(response) && isFromNode(response)))
+    if (isOld || isStale || (hasFailed(response) && isProblemOfNode(response)))
         m_failures.kind = std::max(m_failures.kind, isOld ? Failures::Kind::TooOld : Failures::Kind::Unavailable);
     if (isStale) {
         response.error = outdatedText("It", Freshness::Stale)
@@ -474,7 +461,7 @@ void NodeRequest::accept(HttpResponse response)
     const std::string proxy = describeProxy(url);
     if (hasProblemType(response, "bad-syntax") && isConfigPath(m_request.url))
         response.hint = "With nesoi, use --format.";
-    else if (response.status >= 300 && !proxy.empty() && !isFromNode(response))
+    else if (response.status >= 300 && !proxy.empty() && !isProblemOfNode(response))
         response.hint = "The request went" + proxy + '.';
     m_nodes.localAddress = response.localAddress;
     const Freshness freshness = freshnessOf(response);

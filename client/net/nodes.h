@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/problems/apiproblem.h"
 #include "net/credentials.h"
 #include "net/eventloop.h"
 #include "net/login.h"
@@ -67,8 +68,11 @@ bool isRefusedAccess(const HttpResponse &response);
 /// Returns whether a node says that it does not know the path of the request.
 bool isUnknownRoute(const HttpResponse &response);
 
-/// Returns whether the response is an error of this type, such as "no-data".
-bool hasProblemType(const HttpResponse &response, const std::string &type);
+/// Returns whether an error comes from a node, and not from a proxy.
+bool isProblemOfNode(const HttpResponse &response);
+
+/// Returns whether the response is an error of this type or subtype, such as "no-data".
+bool hasProblemType(const HttpResponse &response, ProblemName type);
 
 /// Sends a request to one of several nodes. They are tried in turn until one responds and accepts the token.
 ///

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "net/refusal.h"
-#include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "net/nodes.h"
@@ -17,12 +16,8 @@ int logRefusal(const HttpResponse &response, std::string_view advice)
 {
     const std::string cause = problemOf(response);
     log(cause + (advice.empty() ? "" : " ") + std::string(advice));
-    const ConfigValue problem = parseResponse(response.body);
-    const std::vector<ConfigValue> &errors = memberOf(problem, "errors").children;
-    for (const ConfigValue &error : errors) {
-        const std::string &pointer = memberOf(error, "pointer").text;
-        const std::string &patch = memberOf(error, "for").text;
-        const std::string &detail = memberOf(error, "detail").text;
+    const std::vector<ApiProblem::Finding> errors = ApiProblem::parse(response.body).errors;
+    for (const auto &[pointer, patch, detail] : errors) {
         if (errors.size() == 1 && cause.find((pointer + ' ').append(detail)) != std::string::npos && patch.empty())
             break; // The first line has said all.
         log("  " + (pointer.empty() ? "the whole text" : pointer.substr(0, 1000))
@@ -44,8 +39,7 @@ int reportRefusal(const HttpResponse &response, bool printsJson, std::string_vie
 
 bool needsRollout(const HttpResponse &response)
 {
-    return hasProblemType(response, "protected")
-        && stringMember(parseResponse(response.body), "subtype") == "needs-rollout";
+    return hasProblemType(response, "needs-rollout");
 }
 
 std::string rolloutAdvice(const HttpResponse &response)

@@ -14,7 +14,8 @@ namespace nesoi
 
 BackgroundCommand::BackgroundCommand(EventLoop &loop, Done done)
     : m_done(std::move(done))
-    , m_failureTimer(loop, [this] { finish(m_keeper.process != 0 ? "did not finish in time." : "cannot be started."); })
+    , m_failureTimer(
+          loop, [this] { finish(Fault{m_keeper.process != 0 ? "did not finish in time." : "cannot be started."}); })
 {
 }
 
@@ -52,11 +53,12 @@ void BackgroundCommand::collectResult()
     if (m_keeper.process == 0 || read(m_keeper.exitCodePipe, &code, sizeof code) < 0)
         return;
     m_keeper.process = 0;
-    // Compat(0.2.0): Released and present programs match "with exit code N." at the end.
-    finish(code == 0 ? std::nullopt : std::optional("failed with exit code " + std::to_string(code) + '.'));
+    // Compat(0.3.0): Client and console match "with exit code N." at the end.
+    finish(code == 0 ? std::nullopt
+                     : std::optional(Fault{"failed with exit code " + std::to_string(code) + '.', code}));
 }
 
-void BackgroundCommand::finish(std::optional<std::string> failure)
+void BackgroundCommand::finish(std::optional<Fault> failure)
 {
     cancel();
     m_done(std::move(failure));

@@ -17,8 +17,11 @@ namespace nesoi
 class BackgroundCommand
 {
 public:
-    /// Gets nothing after a success. Otherwise it gets the end of a sentence, such as "failed with exit code 1.".
-    using Done = std::function<void(std::optional<std::string> failure)>;
+    struct Fault {
+        std::string text; ///< The end of a sentence, such as "failed with exit code 1."
+        std::optional<int> exitCode{};
+    };
+    using Done = std::function<void(std::optional<Fault> failure)>; ///< Gets nothing after a success.
 
     /// start() never calls the function itself.
     BackgroundCommand(EventLoop &loop, Done done);
@@ -35,7 +38,7 @@ public:
     void collectResult();
 
 private:
-    void finish(std::optional<std::string> failure);
+    void finish(std::optional<Fault> failure);
 
     Done m_done;
     Keeper m_keeper;

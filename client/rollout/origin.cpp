@@ -17,23 +17,21 @@ namespace nesoi
 namespace
 {
 
-/// record: a rollout or a proposal.
-std::string authorLine(const std::string &verb, const std::string &time, const ConfigValue &record)
+std::string authorLine(const std::string &verb, const std::string &time, const ChangeRecord &record)
 {
-    const std::string &reason = memberOf(record, "reason").text;
-    return verb + " at " + time.substr(0, time.find('.')) + " UTC by " + memberOf(record, "client").text
-        + (reason.empty() ? "." : ": " + reason);
+    return verb + " at " + time.substr(0, time.find('.')) + " UTC by " + record.client
+        + (record.reason.empty() ? "." : ": " + record.reason);
 }
 
-Origin withDifferences(Origin origin, Nodes &nodes, const std::string &path, const ConfigValue &record,
+Origin withDifferences(Origin origin, Nodes &nodes, const std::string &path, const ChangeRecord &record,
                        bool showsSecrets)
 {
     EventLoop loop;
-    const std::string base = versionName(memberOf(record, "base_tag").text).value_or("unknown");
+    const std::string base = versionName(record.baseTag).value_or("unknown");
     HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", path + "/history/" + base));
     if (response.status == 200)
         std::ranges::move(ResourceChanges(nodes, path, showsSecrets)
-                              .describe(parseResponse(response.body), memberOf(record, "application")),
+                              .describe(parseResponse(response.body), parseResponse(record.text).at("application")),
                           std::back_inserter(origin.lines));
     else
         origin.failure = std::move(response);
@@ -44,22 +42,33 @@ Origin withDifferences(Origin origin, Nodes &nodes, const std::string &path, con
 
 Origin describeOrigin(Nodes &nodes, const std::string &path, const RolloutRecord &rollout, bool showsSecrets)
 {
-    const ConfigValue record = parseResponse(rollout.text);
     Origin origin;
-    origin.lines = {authorLine("Started", rollout.version, record)};
+    origin.lines = {authorLine("Started", rollout.version, rollout)};
     if (!rollout.approvedBy.empty())
         origin.lines.push_back("Approved by " + listOf(rollout.approvedBy) + '.');
-    return withDifferences(std::move(origin), nodes, path, record, showsSecrets);
+    return withDifferences(std::move(origin), nodes, path, rollout, showsSecrets);
 }
 
 Origin describeOrigin(Nodes &nodes, const std::string &path, const ProposalRecord &proposal, bool showsSecrets)
 {
-    const ConfigValue record = parseResponse(proposal.text);
     Origin origin;
-    origin.lines = {authorLine("Proposed", proposal.createdAt, record)};
-    if (const std::string options = proposal.describeOptions(); !options.empty())
-        origin.lines.push_back("Options: " + options);
-    return withDifferences(std::move(origin), nodes, path, record, showsSecrets);
+    origin.lines = {authorLine("Proposed", proposal.createdAt, proposal)};
+    std::string options;
+    for (const ConfigValue &option : proposal.options) {
+        options += ' ' + optionOfParameter(option.key);
+        if (option.key != "allow_untested")
+            options
+                += ' ' + (option.text.find_first_of(" \"{") == std::string::npos ? option.text : printCompact(option));
+    }
+    if (!options.empty())
+        origin.lines.push_back("Options:" + options);
+    return withDifferences(std::move(origin), nodes, path, proposal, showsSecrets);
+}
+
+std::string optionOfParameter(std::string name)
+{
+    std::ranges::replace(name, '_', '-');
+    return "--" + name;
 }
 
 } // namespace nesoi

@@ -3,9 +3,8 @@
 
 #pragma once
 
+#include "config/rollout/rolloutrecord.h"
 #include "net/nodes.h"
-#include "rollout/proposalrecord.h"
-#include "rollout/rolloutrecord.h"
 
 #include <optional>
 #include <string>
@@ -23,5 +22,8 @@ struct Origin {
 /// Both read the version of the application that the candidate replaces. path: that of the application.
 Origin describeOrigin(Nodes &nodes, const std::string &path, const RolloutRecord &rollout, bool showsSecrets);
 Origin describeOrigin(Nodes &nodes, const std::string &path, const ProposalRecord &proposal, bool showsSecrets);
+
+/// Converts "max_unavailable" to "--max-unavailable".
+std::string optionOfParameter(std::string name);
 
 } // namespace nesoi

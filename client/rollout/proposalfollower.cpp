@@ -39,7 +39,7 @@ int ProposalFollower::follow()
 {
     printApprovals();
     if (m_proposal.isWaiting() && m_proposal.missingApprovals() > 0)
-        print(m_proposal.stateLine(m_follower.application()));
+        print(describeProposal(m_proposal, m_follower.application()));
     if (const std::optional<int> code = awaitEnd())
         return *code;
     // Whatever the proposal says, a leader may have started its rollout at the same time.
@@ -51,7 +51,7 @@ int ProposalFollower::follow()
         m_follower.warn(*rollout);
         return m_follower.follow(*rollout);
     }
-    if (m_proposal.state == ProposalRecord::State::Started) {
+    if (m_proposal.state == ProposalState::Started) {
         log("The leader has started the rollout, but it has not arrived. It may be lost with its node. Repeat the "
             "command: it follows the rollout if there is one.");
         return m_follower.interruption() != 0 ? m_follower.interruption() : NoNode;
@@ -76,7 +76,7 @@ std::optional<RolloutRecord> ProposalFollower::findRollout()
         std::optional<RolloutRecord> rollout = RolloutRecord::parse(m_follower.fetch().body);
         if (rollout && !isOwn(*rollout))
             rollout = rollout->version > m_proposal.createdAt ? m_follower.findInHistory(isOwn) : std::nullopt;
-        const bool isExpected = m_proposal.state == ProposalRecord::State::Started;
+        const bool isExpected = m_proposal.state == ProposalState::Started;
         if (rollout || !isExpected || Clock::now() > end || m_follower.interruption() != 0)
             return rollout;
         m_progress.show("waiting for the rollout to arrive");
@@ -152,8 +152,8 @@ void ProposalFollower::print(const std::string &line)
 
 int ProposalFollower::finish()
 {
-    using enum ProposalRecord::State;
-    print(m_proposal.stateLine(m_follower.application()));
+    using enum ProposalState;
+    print(describeProposal(m_proposal, m_follower.application()));
     if (m_follower.printsJson())
         printBody(m_proposal.text);
     return m_proposal.state == Waiting || m_proposal.state == Started || m_proposal.state == Stored ? Success : Failure;

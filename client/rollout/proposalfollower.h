@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/progress.h"
-#include "rollout/proposalrecord.h"
+#include "config/rollout/rolloutrecord.h"
 #include "rollout/rolloutfollower.h"
 
 #include <chrono>

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "config/rollout/rolloutrecord.h"
+
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -25,18 +27,9 @@ public:
     [[nodiscard]] std::string explainHold(std::size_t step) const;
 
 private:
-    struct Reading {
-        std::size_t step = 0;
-        std::string name;
-        std::string limit;
-        std::string verdict;
-        double value = 0;
-        std::string problem; ///< Why the value is missing
-    };
+    [[nodiscard]] std::vector<RolloutReading> lastOf(std::size_t step, bool hasPassed) const;
 
-    [[nodiscard]] std::vector<Reading> lastOf(std::size_t step, bool hasPassed) const;
-
-    std::vector<Reading> m_readings; ///< The oldest first
+    std::vector<RolloutReading> m_readings; ///< The oldest first
 };
 
 } // namespace nesoi

@@ -46,7 +46,7 @@ int reportLateReview(const ProposalRecord &proposal, const std::string &path, bo
 {
     if (printsJson)
         printBody(proposal.text);
-    log("The last proposal of " + path + " is no longer waiting. " + proposal.stateLine(path));
+    log("The last proposal of " + path + " is no longer waiting. " + describeProposal(proposal, path));
     return Failure;
 }
 
@@ -117,7 +117,7 @@ int rejectProposal(Nodes &nodes, const std::string &application, bool printsJson
 
 std::optional<int> withdrawProposal(RolloutFollower &follower, const ProposalRecord &proposal)
 {
-    using enum ProposalRecord::State;
+    using enum ProposalState;
     const std::string &path = follower.application();
     const HttpResponse response = sendReview(follower, "reject", proposal);
     if (response.status != 200 && !hasProblemType(response, "proposal-ended"))
@@ -138,7 +138,7 @@ std::optional<int> withdrawProposal(RolloutFollower &follower, const ProposalRec
     follower.printLine(last.isWaiting()
                            ? "The rejection is stored, but the leader has not seen it yet. Check it: nesoi rollout "
                                + path
-                           : last.stateLine(path));
+                           : describeProposal(last, path));
     if (follower.printsJson())
         printBody(last.text);
     return response.status != 200 || confirmCopies(response, follower.nodes()) ? Success : Failure;

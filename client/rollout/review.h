@@ -3,8 +3,8 @@
 
 #pragma once
 
+#include "config/rollout/rolloutrecord.h"
 #include "net/nodes.h"
-#include "rollout/proposalrecord.h"
 #include "rollout/rolloutfollower.h"
 
 #include <optional>

@@ -45,7 +45,7 @@ void printOrigin(const Origin &origin)
 /// Returns whether a proposal has come after the last rollout, and has started none itself.
 bool isLatest(const ProposalRecord &proposal, const std::optional<RolloutRecord> &rollout)
 {
-    if (proposal.state == ProposalRecord::State::Started)
+    if (proposal.state == ProposalState::Started)
         return false;
     return !rollout
         || (rollout->hasEnded() && rollout->proposal != proposal.id
@@ -55,7 +55,7 @@ bool isLatest(const ProposalRecord &proposal, const std::optional<RolloutRecord>
 /// Returns whether instances are still returning in batches. A write of the application ends that.
 bool isRollingBack(RolloutFollower &follower, const std::string &path, const RolloutRecord &state)
 {
-    return state.isRolledBack() && state.hasTurns && follower.readTurns().isReturning(state.version)
+    return state.isRolledBack() && state.maxUnavailable && follower.readTurns().isReturning(state.version)
         && follower.send(commandRequest("GET", path)).etag == state.baseTag;
 }
 
@@ -102,18 +102,16 @@ int promoteInEmergency(Nodes &nodes, const std::string &application, const Rollo
 int reportRolloutRefusal(HttpResponse response, const Nodes &nodes, bool printsJson, const std::string &newOptions,
                          std::string advice)
 {
-    std::string detail = hasProblemType(response, "bad-query") ? problemOf(response) : std::string();
-    // Compat(0.2.0): These nodes do not know the parameters, and say so only with this sentence.
-    const bool isOldNode = detail.starts_with("This request has only the parameters");
-    if (!newOptions.empty() && (isOldNode || hasProblemType(response, "old-member"))) {
+    const ApiProblem problem = ApiProblem::parse(response.body);
+    const bool isOldNode = problem.is("unknown-parameter"); // Compat(0.2.0): These nodes lack the new options.
+    if (!newOptions.empty() && (isOldNode || problem.is("old-member"))) {
         if (isOldNode)
             response.error
                 = "This needs a newer nesoid on all nodes: upgrade " + withoutPassword(nodes.urls[nodes.current]) + '.';
         advice = "Until then, leave out " + newOptions + '.';
-    } else if (detail.starts_with('?')) { // It begins with the name of a parameter.
-        detail.erase(std::min(detail.find(" In a URL"), detail.size()));
-        std::replace(detail.begin(), std::ranges::find(detail, ' '), '_', '-');
-        response.error = "--" + detail.substr(1);
+    } else if (!problem.facts.parameter.empty()) {
+        response.error
+            = (optionOfParameter(problem.facts.parameter) + " must be " + problem.facts.expected + '.').substr(0, 1000);
     }
     return reportRefusal(response, printsJson, advice);
 }

@@ -139,7 +139,7 @@ void RolloutFollower::receiveReadings(const HttpResponse &response)
 std::string RolloutFollower::describeReadings(std::size_t step)
 {
     const bool hasPassed = step < m_state.step || m_state.phase == RolloutState::Promoted;
-    if (!m_state.hasMetrics || m_printsJson || (!hasPassed && m_state.hasEnded()))
+    if (m_state.metrics.empty() || m_printsJson || (!hasPassed && m_state.hasEnded()))
         return {};
     receiveReadings(get(m_application + "/rollout/readings"));
     const std::string readings = m_readings.describe(step, hasPassed);
@@ -186,11 +186,11 @@ int RolloutFollower::follow(RolloutRecord state)
     m_state = std::move(state);
     m_waitingSince = Clock::now();
     printPassedSteps();
-    if (m_state.hasTurns) {
+    if (m_state.maxUnavailable) {
         readTurns(); // After an abort, they soon forget which hosts were absent.
         m_turnsWatch.start();
     }
-    if (m_state.hasMetrics)
+    if (!m_state.metrics.empty())
         m_readingsWatch.start();
     showProgress();
     if (const std::optional<int> code = awaitEnd())
@@ -290,7 +290,7 @@ void RolloutFollower::awaitRecovery()
         // Another node may have promoted it at the same time, and that wins.
         advanceTo(RolloutRecord::parse(poll("/rollout", m_etag, 0s).body));
         const bool isSettled = m_recovery.missing.empty() && (m_recovery.unknown.empty() || m_lacksRights);
-        if (isSettled || Clock::now() > lastProgress + m_state.timeout + (awaitsBatches() ? batchMargin : 0s))
+        if (isSettled || Clock::now() > lastProgress + m_state.healthTimeout() + (awaitsBatches() ? batchMargin : 0s))
             break;
         if (awaitsBatches() && m_turns.isReturning(m_state.version) && m_recovery.missing.size() > 1)
             notify("Healthy instances roll back in batches. To roll all of them back at once: nesoi rollout "
@@ -303,7 +303,7 @@ void RolloutFollower::awaitRecovery()
 
 bool RolloutFollower::awaitsBatches() const
 {
-    return m_state.hasTurns && !m_state.returnsNow && m_turns.version <= m_state.version
+    return m_state.maxUnavailable && !m_state.returnsNow && m_turns.version <= m_state.version
         && !m_turns.hasReturned(m_state.version);
 }
 
@@ -330,9 +330,9 @@ Recovery RolloutFollower::inspectHosts()
             continue;
         const ConfigValue &refusal = memberOf(memberOf(host, host_attribute::refused), m_application);
         const bool hasRefused = memberOf(refusal, "version").text == m_state.version;
-        if (hasRefused && path == m_state.failure.host)
-            recovery.refusal = {path, memberOf(refusal, "cause").text, memberOf(refusal, "detail").text};
-        if (host.type == ConfigValue::Type::Null && path != m_state.failure.host) {
+        if (hasRefused && path == m_state.failedHost())
+            recovery.refusal = RolloutHost::parse(refusal);
+        if (host.type == ConfigValue::Type::Null && path != m_state.failedHost()) {
             absent.push_back(path);
             continue;
         }
@@ -347,7 +347,7 @@ Recovery RolloutFollower::inspectHosts()
 /// Skips the hosts that were gone at their turn, or were stopped. Returns the others, which may be restarting.
 std::vector<std::string> RolloutFollower::skipGoneHosts(const std::vector<std::string> &absent)
 {
-    if (!m_state.hasTurns)
+    if (!m_state.maxUnavailable)
         return absent;
     std::set<std::string> dead;
     if (m_lastTrial.version == m_state.version)
@@ -360,7 +360,7 @@ std::vector<std::string> RolloutFollower::skipGoneHosts(const std::vector<std::s
     std::vector<std::string> others;
     for (const std::string &host : absent) {
         if (dead.contains(host) || wasStopped(host))
-            m_state.skipped.push_back({host, dead.contains(host) ? "dead" : "stopped", {}});
+            m_state.skipped.push_back({host, dead.contains(host) ? HostCause::Dead : HostCause::Stopped});
         else
             others.push_back(host);
     }
@@ -430,11 +430,11 @@ void RolloutFollower::printLine(const std::string &line)
 }
 
 /// Returns the hosts that are not printed yet.
-std::vector<RolloutRecord::HostCause> RolloutFollower::takeUnnamed(const std::vector<RolloutRecord::HostCause> &hosts)
+std::vector<RolloutHost> RolloutFollower::takeUnnamed(const std::vector<RolloutHost> &hosts)
 {
-    std::vector<RolloutRecord::HostCause> unnamed;
-    for (const RolloutRecord::HostCause &entry : hosts) {
-        if (m_named.insert(entry.host + ' ' + entry.cause).second)
+    std::vector<RolloutHost> unnamed;
+    for (const RolloutHost &entry : hosts) {
+        if (m_named.insert(entry.path + ' ' + entry.cause.name()).second)
             unnamed.push_back(entry);
     }
     return unnamed;

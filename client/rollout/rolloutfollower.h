@@ -5,11 +5,10 @@
 
 #include "base/document.h"
 #include "base/progress.h"
+#include "config/rollout/rolloutrecord.h"
 #include "config/rollout/rolloutturns.h"
 #include "net/nodes.h"
-#include "rollout/proposalrecord.h"
 #include "rollout/readings.h"
-#include "rollout/rolloutrecord.h"
 #include "rollout/rolloutreport.h"
 
 #include <chrono>
@@ -93,7 +92,7 @@ private:
     [[nodiscard]] std::string describeWaiting() const;
     void showProgress();
     void notify(const std::string &message);
-    std::vector<RolloutRecord::HostCause> takeUnnamed(const std::vector<RolloutRecord::HostCause> &hosts);
+    std::vector<RolloutHost> takeUnnamed(const std::vector<RolloutHost> &hosts);
     void printPassedSteps();
     int finish(const Recovery &recovery);
     void logHowToGoOn() const;

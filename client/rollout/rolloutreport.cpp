@@ -14,48 +14,56 @@
 namespace nesoi
 {
 
-std::string describeFailure(const RolloutRecord::HostCause &failure)
+std::string describeFailure(const RolloutHost &failure)
 {
-    static const std::map<std::string, std::string> phrases{
-        {"verify", "its --verify command refuses the change"},
-        {"exit", "its program has exited since the change"},
-        {"check", "its health check has been failing since the change"},
-        {"write", "it cannot write the new file"},
-        {"template", "its template cannot be rendered with the change"},
-        {"expired", "it has expired since the change"},
-    };
-    if (failure.cause == "secret")
-        return "it cannot deliver a secret. " + failure.detail.substr(0, 1000);
-    const auto found = phrases.find(failure.cause);
-    if (found == phrases.end()) // "silent" has several meanings.
-        return failure.detail.starts_with("It ") ? 'i' + failure.detail.substr(1, 1000)
-                                                 : failure.detail.substr(0, 1000);
-    const std::size_t exitCode = failure.detail.find("with exit code");
-    return exitCode == std::string::npos ? found->second + '.'
-                                         : found->second + ", " + failure.detail.substr(exitCode, 30);
+    const std::string clause(failure.cause.row().clause);
+    const std::string detail = failure.detail.substr(0, 1000);
+    if (clause.empty() || failure.cause.row().group == HostCause::Group::Skipped)
+        return detail.starts_with("It ") ? 'i' + detail.substr(1) : detail; // Names keep their capitals.
+    if (failure.cause == HostCause::Secret)
+        return clause + ". " + detail;
+    return clause + (failure.exitCode ? ", with exit code " + std::to_string(*failure.exitCode) : "") + '.';
+}
+
+std::string describeProposal(const ProposalRecord &proposal, const std::string &application)
+{
+    const std::string end = proposal.detail.empty() ? "." : ": " + proposal.detail.substr(0, 1000);
+    const std::size_t missing = proposal.missingApprovals();
+    switch (proposal.state) {
+    case ProposalState::Waiting:
+        if (missing == 0)
+            return "Waiting for the leader, which checks the instances and asks Prometheus for any metric: nesoi "
+                   "rollout "
+                + application;
+        return "Waiting for " + std::to_string(missing) + (proposal.approvedBy.empty() ? "" : " more")
+            + (missing == 1 ? " approval" : " approvals") + ": nesoi approve " + application;
+    case ProposalState::Started:
+        return "The rollout has started. To follow it: nesoi rollout " + application;
+    case ProposalState::Stored:
+        return "The change is stored untested.";
+    case ProposalState::Rejected:
+        return "Rejected by " + proposal.rejectedBy + end;
+    case ProposalState::Superseded:
+        return "Superseded by another change of the application.";
+    case ProposalState::Failed:
+        break;
+    }
+    return "The rollout cannot start" + end;
 }
 
 namespace
 {
 
-std::string describeToleratedFailure(const RolloutRecord::HostCause &failure)
+std::string describeToleratedFailure(const RolloutHost &failure)
 {
     const std::string sentence = describeFailure(failure);
     return sentence.substr(0, sentence.find_last_not_of('.') + 1);
 }
 
-std::string describeSkipping(const RolloutRecord::HostCause &skipped)
+std::string describeSkipping(const RolloutHost &skipped)
 {
-    static const std::map<std::string, std::string> phrases{
-        {"old-client", "nesoi is too old for rollouts"}, // Compat(0.1.0): Its `nesoi run` tries no candidates.
-        {"no-reload", "the program does not reload its configuration"},
-        {"dead", "not alive"},
-        {"stopped", "stopped during the rollout"},
-        {"maintenance", "out of service"},
-        {"no-permission", "its token may not read the application"},
-    };
-    const auto found = phrases.find(skipped.cause);
-    return found != phrases.end() ? found->second : skipped.cause;
+    const HostCause::Row &row = skipped.cause.row();
+    return row.group == HostCause::Group::Skipped ? std::string(row.clause) : skipped.cause.name();
 }
 
 } // namespace
@@ -68,8 +76,8 @@ RolloutReport::RolloutReport(const RolloutRecord &state)
         for (const std::string &host : hosts)
             services.insert(nameInPath(host));
     }
-    for (const RolloutRecord::HostCause &skipped : state.skipped)
-        services.insert(nameInPath(skipped.host));
+    for (const RolloutHost &skipped : state.skipped)
+        services.insert(nameInPath(skipped.path));
     m_hasOneService = services.size() == 1;
 }
 
@@ -88,8 +96,8 @@ std::string RolloutReport::namesOf(const std::vector<std::string> &hosts) const
 std::vector<std::string> RolloutReport::skippedServices() const
 {
     std::set<std::string> services;
-    for (const RolloutRecord::HostCause &skipped : m_state.skipped)
-        services.insert("/srv/" + nameInPath(skipped.host));
+    for (const RolloutHost &skipped : m_state.skipped)
+        services.insert("/srv/" + nameInPath(skipped.path));
     for (const std::vector<std::string> &hosts : m_state.steps) {
         for (const std::string &host : hosts)
             services.erase("/srv/" + nameInPath(host));
@@ -104,7 +112,7 @@ std::vector<std::string> RolloutReport::warnings() const
         lines.push_back("The rollout skips all instances of " + listOf(services)
                         + ". They get the change untested when it is promoted.");
     // Compat(0.2.0): Its nodes give no turns, and its instances take none.
-    if (!m_state.hasTurns)
+    if (!m_state.maxUnavailable)
         lines.emplace_back("A node runs an older release, so the rollout uses the old rules: the instances of a step "
                            "change at once, and so do all instances in a rollback. Upgrade nesoid on all nodes.");
     if (!m_state.oldClients.empty())
@@ -119,13 +127,12 @@ std::vector<std::string> RolloutReport::warnings() const
     return lines;
 }
 
-std::vector<std::string> RolloutReport::linesByCause(const std::string &title,
-                                                     const std::vector<RolloutRecord::HostCause> &hosts,
-                                                     std::string (*describe)(const RolloutRecord::HostCause &)) const
+std::vector<std::string> RolloutReport::linesByCause(const std::string &title, const std::vector<RolloutHost> &hosts,
+                                                     std::string (*describe)(const RolloutHost &)) const
 {
     std::map<std::pair<std::string, std::string>, std::vector<std::string>> hostsByCause;
-    for (const RolloutRecord::HostCause &entry : hosts)
-        hostsByCause[{entry.cause, describe(entry)}].push_back(entry.host);
+    for (const RolloutHost &entry : hosts)
+        hostsByCause[{entry.cause.name(), describe(entry)}].push_back(entry.path);
     std::vector<std::string> lines;
     lines.reserve(hostsByCause.size());
     for (const auto &[cause, paths] : hostsByCause)
@@ -133,12 +140,12 @@ std::vector<std::string> RolloutReport::linesByCause(const std::string &title,
     return lines;
 }
 
-std::vector<std::string> RolloutReport::skippedLines(const std::vector<RolloutRecord::HostCause> &hosts) const
+std::vector<std::string> RolloutReport::skippedLines(const std::vector<RolloutHost> &hosts) const
 {
     return linesByCause("Skipped: ", hosts, describeSkipping);
 }
 
-std::vector<std::string> RolloutReport::toleratedLines(const std::vector<RolloutRecord::HostCause> &hosts) const
+std::vector<std::string> RolloutReport::toleratedLines(const std::vector<RolloutHost> &hosts) const
 {
     return linesByCause("Tolerated: ", hosts, describeToleratedFailure);
 }
@@ -169,12 +176,12 @@ std::string RolloutReport::outcomeOfLastStep(const Recovery &recovery) const
         return m_state.phase == Promoting ? "being promoted." : "running.";
     if (m_state.phase != TakenBack)
         return m_state.phase == Promoted && m_state.step == m_state.steps.size() ? "done." : "not finished.";
-    if (m_state.hasFailedByMetric())
+    if (m_state.failure.cause.isOfMetric())
         return m_state.failure.detail.substr(0, 1000);
     // The leader may have seen only that the host was gone. The host knows why.
-    const RolloutRecord::HostCause &failure = recovery.refusal.cause.empty() ? m_state.failure : recovery.refusal;
-    const bool isOnlyHost = m_state.steps[m_state.step - 1] == std::vector{m_state.failure.host};
-    return (isOnlyHost ? "" : nameOf(m_state.failure.host) + ": ") + describeFailure(failure);
+    const RolloutHost &failure = recovery.refusal.cause.name().empty() ? m_state.failure : recovery.refusal;
+    const bool isOnlyHost = m_state.steps[m_state.step - 1] == std::vector{m_state.failedHost()};
+    return (isOnlyHost ? "" : nameOf(m_state.failedHost()) + ": ") + describeFailure(failure);
 }
 
 std::string RolloutReport::healthOf(const Recovery &recovery) const
@@ -183,7 +190,7 @@ std::string RolloutReport::healthOf(const Recovery &recovery) const
         return namesOf(hosts) + (hosts.size() == 1 ? " is" : " are");
     };
     std::string text;
-    if (!recovery.healthy.empty() && !m_state.hasFailedByMetric()) // Otherwise they have never been unhealthy.
+    if (!recovery.healthy.empty() && !m_state.failure.cause.isOfMetric()) // Otherwise they have never been unhealthy.
         text += ' ' + subject(recovery.healthy) + " healthy again.";
     if (!recovery.missing.empty())
         text += ' ' + subject(recovery.missing) + " not back with the old version yet.";
@@ -195,8 +202,9 @@ std::string RolloutReport::healthOf(const Recovery &recovery) const
 std::string RolloutReport::endLine(const Recovery &recovery) const
 {
     using enum RolloutState;
-    const auto isAlive
-        = [](const RolloutRecord::HostCause &skipped) { return skipped.cause != "dead" && skipped.cause != "stopped"; };
+    const auto isAlive = [](const RolloutHost &skipped) {
+        return skipped.cause != HostCause::Dead && skipped.cause != HostCause::Stopped;
+    };
     const auto isReached = [this](const std::string &host) { return m_state.reached.contains(host); };
     const std::vector<std::string> hosts = m_state.remainingHosts();
     const auto instances = std::ssize(hosts) + std::ranges::count_if(m_state.skipped, isAlive);

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/rolloutrecord.h"
+#include "config/rollout/rolloutrecord.h"
 
 #include <cstddef>
 #include <string>
@@ -17,11 +17,14 @@ struct Recovery {
     std::vector<std::string> healthy; ///< Alive with another version than the candidate
     std::vector<std::string> missing; ///< Have not reported that, or are gone
     std::vector<std::string> unknown; ///< Their service cannot be read.
-    RolloutRecord::HostCause refusal; ///< What the host that has failed says itself; may be empty
+    RolloutHost refusal; ///< What the host that has failed says itself; may be empty
 };
 
 /// Returns why a host has failed, such as "it has expired since the change.".
-std::string describeFailure(const RolloutRecord::HostCause &failure);
+std::string describeFailure(const RolloutHost &failure);
+
+/// Returns a sentence that says what a proposal waits for, or how it has ended. application: such as "/app/shop".
+std::string describeProposal(const ProposalRecord &proposal, const std::string &application);
 
 /// Makes the lines that describe a rollout. They contain texts from nodes, so they need printable().
 class RolloutReport
@@ -33,8 +36,8 @@ public:
     /// Returns what weakens the trial, and what to do about it.
     [[nodiscard]] std::vector<std::string> warnings() const;
     /// Return a line for each cause for which some of these hosts are skipped, or have failed.
-    [[nodiscard]] std::vector<std::string> skippedLines(const std::vector<RolloutRecord::HostCause> &hosts) const;
-    [[nodiscard]] std::vector<std::string> toleratedLines(const std::vector<RolloutRecord::HostCause> &hosts) const;
+    [[nodiscard]] std::vector<std::string> skippedLines(const std::vector<RolloutHost> &hosts) const;
+    [[nodiscard]] std::vector<std::string> toleratedLines(const std::vector<RolloutHost> &hosts) const;
     /// Returns which host stands in for a step whose hosts are gone, or an empty text. turns: RolloutTurns::count.
     [[nodiscard]] std::string substituteLine(std::size_t turns) const;
     /// Returns the line of a step that has begun. It counts from 1.
@@ -45,9 +48,8 @@ public:
 private:
     [[nodiscard]] std::string nameOf(const std::string &host) const;
     [[nodiscard]] std::string namesOf(const std::vector<std::string> &hosts) const;
-    [[nodiscard]] std::vector<std::string>
-    linesByCause(const std::string &title, const std::vector<RolloutRecord::HostCause> &hosts,
-                 std::string (*describe)(const RolloutRecord::HostCause &)) const;
+    [[nodiscard]] std::vector<std::string> linesByCause(const std::string &title, const std::vector<RolloutHost> &hosts,
+                                                        std::string (*describe)(const RolloutHost &)) const;
     [[nodiscard]] std::vector<std::string> skippedServices() const;
     [[nodiscard]] std::string outcomeOfLastStep(const Recovery &recovery) const;
     [[nodiscard]] std::string healthOf(const Recovery &recovery) const;

@@ -252,7 +252,7 @@ std::optional<RolloutResult> RolloutStarter::refuseUntested(const HttpResponse &
 {
     // Compat(0.2.0): These nodes do not say whether only the label is wrong. They also refuse the dry run.
     const bool mayLackLabel = !m_options.label.empty() && !hasProblemType(m_preview, "no-instances");
-    if (mayLackLabel || stringMember(parseResponse(response.body), "subtype") == "no-label")
+    if (mayLackLabel || hasProblemType(response, "no-label"))
         return report(response, "Check --label, or leave it out.");
     if (m_options.allowsUntested)
         return std::nullopt;

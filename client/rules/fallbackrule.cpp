@@ -48,7 +48,7 @@ bool FallbackRule::fallBack(RefusedVersion failure, Time now)
 {
     advanceTo(now);
     auto &[current, earlier, refusal] = m_state;
-    if (earlier.empty() || (failure.cause != "exit" && isAcquitted()))
+    if (earlier.empty() || (failure.cause != HostCause::Exit && isAcquitted()))
         return false;
     failure.version = current->version();
     refusal = refusal.value_or(std::move(failure));
@@ -61,7 +61,7 @@ bool FallbackRule::fallBack(RefusedVersion failure, Time now)
 
 bool FallbackRule::acquit(const RefusedVersion &failure, Time now)
 {
-    const bool isEarlyExit = failure.cause == "exit" && m_end && now < *m_end;
+    const bool isEarlyExit = failure.cause == HostCause::Exit && m_end && now < *m_end;
     if (!m_state.refusal || !(m_isReturning || isEarlyExit))
         return false;
     m_acquitted = std::exchange(m_state.refusal, std::nullopt)->version;

@@ -17,7 +17,7 @@ void VersionRule::setApplication(SharedOffer application)
 {
     m_application = m_unverified = std::move(application);
     if (!m_application->secretFailure.empty())
-        refuseApplication({"secret", m_application->secretFailure, m_application->version()});
+        refuseApplication({HostCause::Secret, m_application->secretFailure, m_application->version()});
 }
 
 void VersionRule::setRollout(std::string base, SharedOffer candidate)
@@ -137,7 +137,8 @@ void VersionRule::cancelFallback()
 
 bool VersionRule::hasFallenBack() const
 {
-    return m_applicationRefusal && (m_applicationRefusal->cause == "exit" || m_applicationRefusal->cause == "check");
+    return m_applicationRefusal
+        && (m_applicationRefusal->cause == HostCause::Exit || m_applicationRefusal->cause == HostCause::Check);
 }
 
 void VersionRule::prepareStart()
@@ -189,7 +190,7 @@ std::optional<std::string> VersionRule::versionToBlame(Time now) const
 bool VersionRule::needsRetry() const
 {
     // The cause may lie outside the configuration, and go away.
-    return m_applicationRefusal && (!m_good || m_applicationRefusal->cause == "write");
+    return m_applicationRefusal && (!m_good || m_applicationRefusal->cause == HostCause::Write);
 }
 
 std::optional<RefusedVersion> VersionRule::refusal() const

@@ -193,7 +193,7 @@ std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
         if (!bytes && !concerns(file))
             continue;
         if (!bytes) {
-            endTrial(RefusedVersion{"template", "The template cannot be rendered."}, file.file().path(),
+            endTrial(RefusedVersion{HostCause::Template, "The template cannot be rendered."}, file.file().path(),
                      bytes.error().text);
             return std::nullopt;
         }
@@ -293,7 +293,7 @@ void Admission::refuse(const Change &change, const RefusedVersion &refusal)
         m_basis = accepted();
     // The cause may lie outside the configuration and go away, as a name that did not resolve.
     const bool isOfTemplate = !change.watch || m_options.isInTemplate(change.watch->application());
-    if ((isOfTemplate && refusal.cause != "template") || (change.watch && change.watch->rule().needsRetry()))
+    if ((isOfTemplate && refusal.cause != HostCause::Template) || (change.watch && change.watch->rule().needsRetry()))
         m_retry.start(10s);
 }
 

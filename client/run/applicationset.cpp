@@ -134,7 +134,7 @@ bool ApplicationSet::blame(const RefusedVersion &failure)
 {
     m_admission.update();
     // A program that has not reloaded since a rollback may still exit because of the candidate.
-    if ((failure.cause == "exit" || triedCandidate()) && refuseTriedCandidates(failure))
+    if ((failure.cause == HostCause::Exit || triedCandidate()) && refuseTriedCandidates(failure))
         return true;
     bool fallsBack = false;
     for (ApplicationWatch &watch : m_watches)

@@ -110,7 +110,7 @@ void ApplicationWatch::offerApplication()
                 + " The program gets the last good version.");
         m_rule.fallBack(state.current, *state.refusal);
     } else if (!offer->secretFailure.empty()) {
-        keepGoodVersion({"secret", offer->secretFailure, offer->version()});
+        keepGoodVersion({HostCause::Secret, offer->secretFailure, offer->version()});
     }
     choose();
 }
@@ -161,7 +161,7 @@ SharedOffer ApplicationWatch::resolveCandidate()
     const SharedOffer &candidate = m_candidateSecrets.result();
     if (!candidate || candidate->secretFailure.empty())
         return candidate;
-    refuseCandidate({"secret", candidate->secretFailure, candidate->version()});
+    refuseCandidate({HostCause::Secret, candidate->secretFailure, candidate->version()});
     return nullptr;
 }
 
@@ -310,7 +310,7 @@ std::optional<Error> ApplicationWatch::apply(bool isStart)
 
 bool ApplicationWatch::failDelivery()
 {
-    const RefusedVersion failure{"write", "The file cannot be written.", m_rule.chosen()->version()};
+    const RefusedVersion failure{HostCause::Write, "The file cannot be written.", m_rule.chosen()->version()};
     const bool isCandidate = m_rule.chosen()->isCandidate();
     if (isCandidate)
         refuseCandidate(failure);

@@ -53,7 +53,7 @@ FallbackRule::State FallbackFile::read()
             state.earlier.push_back(std::move(offer));
     }
     if (const ConfigValue *refusal = stored.find("refused"))
-        state.refusal = {refusal->at("cause").text, refusal->at("detail").text, refusal->at("version").text};
+        state.refusal = RefusedVersion::parse(*refusal);
     return m_written = state;
 }
 

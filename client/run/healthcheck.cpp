@@ -14,8 +14,9 @@ HealthCheck::HealthCheck(EventLoop &loop, Options options, std::chrono::millisec
     , m_timeout(timeout)
     , m_done(std::move(done))
     , m_request(loop)
-    , m_command(loop, [this](const std::optional<std::string> &failure) {
-        m_done(failure ? std::optional("The health check is failing: The --check-command " + *failure) : std::nullopt);
+    , m_command(loop, [this](const std::optional<BackgroundCommand::Fault> &failure) {
+        m_done(failure ? std::optional("The health check is failing: The --check-command " + failure->text)
+                       : std::nullopt);
     })
 {
 }

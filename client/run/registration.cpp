@@ -109,9 +109,12 @@ ConfigValue refusalsAttribute(const Refusals &refusals)
 
 ConfigValue refusalEntry(const RefusedVersion &refusal)
 {
-    return jsonObject({{"cause", jsonString(refusal.cause)},
-                       {"detail", jsonString(refusal.detail)},
-                       {"version", jsonString(refusal.version)}});
+    JsonMembers members{{"cause", jsonString(refusal.cause.name())},
+                        {"detail", jsonString(refusal.detail)},
+                        {"version", jsonString(refusal.version)}};
+    if (refusal.exitCode)
+        members["exit_code"] = jsonString(std::to_string(*refusal.exitCode));
+    return jsonObject(members);
 }
 
 std::string withAddress(const std::string &endpoint, const std::string &address)

@@ -226,8 +226,8 @@ void Supervisor::processEndOfProgram(int code)
         m_restartRule.restart();
     } else if (m_restartRule.blamesConfiguration()
                && m_applications.blame(
-                   // Compat(0.2.0): Released and present programs match "with exit code N." at the end.
-                   {"exit", "The program exited with exit code " + std::to_string(code) + '.'})) {
+                   // Compat(0.3.0): Client and console match "with exit code N." at the end.
+                   {HostCause::Exit, "The program exited with exit code " + std::to_string(code) + '.', {}, code})) {
         m_restartRule.restart();
     } else if (m_restartRule.isRunning() && !m_restartRule.blamesConfiguration()) {
         noteStop();
@@ -301,7 +301,7 @@ void Supervisor::processFailedTrial()
 {
     m_trialRule->setCandidate(nullptr, Clock::now());
     if (m_restartRule.blamesConfiguration()
-        && m_applications.blame({"check", "The health check has been failing since the change."}))
+        && m_applications.blame({HostCause::Check, "The health check has been failing since the change."}))
         applyChange();
 }
 
@@ -336,7 +336,7 @@ void Supervisor::noteStop()
     if (!m_reporter)
         return;
     if (m_restartRule.isRunning() && m_applications.isUnhealthyWithCandidate())
-        m_applications.refuseTriedCandidates({"check", "It was stopped while its health check was failing."});
+        m_applications.refuseTriedCandidates({HostCause::Check, "It was stopped while its health check was failing."});
     m_reporter->noteStop();
 }
 
@@ -364,7 +364,7 @@ void Supervisor::startProgram()
     if (m_options.roleSignal != 0)
         start.defaultSignals.push_back(m_options.roleSignal);
     if (const std::optional<StartFailure> failure = m_tree.start(std::move(start))) {
-        if (m_applications.blame({"exit", "The program cannot be started."}))
+        if (m_applications.blame({HostCause::Exit, "The program cannot be started."}))
             startProgram();
         else
             exitWith(*failure);

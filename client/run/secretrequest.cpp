@@ -20,17 +20,11 @@ constexpr std::size_t maxPinsPerRequest = 50;
 /// Returns the secret that a refusal names, or else some of those that were requested.
 std::string secretsInRefusal(const HttpResponse &response, const SecretPins &pins)
 {
-    const std::string detail = stringMember(parseResponse(response.body), "detail") + ' ';
+    if (const std::string secret = ApiProblem::parse(response.body).facts.secret; pins.contains(secret))
+        return "The secret " + secret;
     std::vector<std::string> names;
-    for (const auto &[name, id] : pins) {
-        for (const char *before : {"/secrets/", "he secret "}) {
-            for (const char *after : {" ", "/", ":"}) {
-                if (detail.find(before + name + after) != std::string::npos)
-                    return "The secret " + name;
-            }
-        }
+    for (const auto &[name, id] : pins)
         names.push_back(name);
-    }
     return (names.size() == 1 ? "The secret " : "One of the secrets ") + listOf(names, 3);
 }
 

@@ -17,7 +17,7 @@ Verifier::Verifier(EventLoop &loop, const RunOptions &options, Done done)
     : m_timeout(toDuration(options.verifyTimeout))
     , m_done(std::move(done))
     , m_begin(loop, [this] { placeFiles(); })
-    , m_command(loop, [this](const std::optional<std::string> &failure) { processResult(failure); })
+    , m_command(loop, [this](const std::optional<BackgroundCommand::Fault> &failure) { processResult(failure); })
 {
     const auto addCopy = [this](const RunOptions::Application &output) {
         if (!output.verifyCommand.empty() && !output.file.empty())
@@ -49,7 +49,7 @@ void Verifier::placeFiles()
         const std::optional<Error> problem = one.isPlaced() ? one.file->place(one.bytes) : std::nullopt;
         if (problem && one.output->verifiesInPlace) { // For other files, the later write reports the problem.
             log(problem->text);
-            finish(RefusedVersion{"write", "The file cannot be written."}, one.output->file);
+            finish(RefusedVersion{HostCause::Write, "The file cannot be written."}, one.output->file);
             return;
         }
     }
@@ -73,7 +73,7 @@ void Verifier::verifyNext()
     } else if (const auto copy = m_copies.find(next.output); copy != m_copies.end()) {
         if (const std::optional<Error> problem = copy->second.create(next.bytes)) {
             log(problem->text);
-            finish(RefusedVersion{"write", "The file for --verify cannot be written."}, next.output->file);
+            finish(RefusedVersion{HostCause::Write, "The file for --verify cannot be written."}, next.output->file);
             return;
         }
         temporaryFile = copy->second.path();
@@ -82,13 +82,13 @@ void Verifier::verifyNext()
     m_command.start({.command = std::move(command), .variables = m_variables}, m_timeout, temporaryFile);
 }
 
-void Verifier::processResult(const std::optional<std::string> &failure)
+void Verifier::processResult(const std::optional<BackgroundCommand::Fault> &failure)
 {
     const std::string &file = m_files.front().output->file;
     m_files.pop_front();
     cancel();
     if (failure)
-        finish(RefusedVersion{"verify", "The --verify command " + *failure}, file);
+        finish(RefusedVersion{HostCause::Verify, "The --verify command " + failure->text, {}, failure->exitCode}, file);
     else
         verifyNext();
 }

@@ -58,7 +58,7 @@ public:
 private:
     void placeFiles();
     void verifyNext();
-    void processResult(const std::optional<std::string> &failure);
+    void processResult(const std::optional<BackgroundCommand::Fault> &failure);
     void finish(std::optional<RefusedVersion> refusal, const std::string &file);
 
     Clock::duration m_timeout;

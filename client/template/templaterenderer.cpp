@@ -190,8 +190,7 @@ const ConfigValue *TemplateRenderer::findPosition(const Frame &frame, std::strin
     if (name == "index")
         m_position = {ConfigValue::Type::Number, std::to_string(frame.index)};
     else if (name == "first" || name == "last")
-        m_position
-            = {ConfigValue::Type::Boolean, frame.index == (name == "first" ? 0 : frame.count - 1) ? "true" : "false"};
+        m_position = jsonBoolean(frame.index == (name == "first" ? 0 : frame.count - 1));
     else
         return nullptr;
     return &m_position;

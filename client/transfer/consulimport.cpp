@@ -60,14 +60,12 @@ std::string exportedResource(const MappedApplication &application, ConfigValue d
 /// Returns why a node refuses an application, with each place that violates its schema.
 std::string describeRefusal(const std::string &path, const HttpResponse &response)
 {
-    const ConfigValue problem = parseResponse(response.body);
-    const std::vector<ConfigValue> &errors = memberOf(problem, "errors").children;
+    const std::vector<ApiProblem::Finding> errors = ApiProblem::parse(response.body).errors;
     if (errors.empty())
         return "The node refuses " + path + ". " + problemOf(response) + " This concerns";
     std::string places;
-    for (const ConfigValue &error : errors)
-        places += (places.empty() ? "" : "; ") + memberOf(error, "pointer").text.substr(0, 200) + ' '
-            + memberOf(error, "detail").text.substr(0, 200);
+    for (const ApiProblem::Finding &error : errors)
+        places += (places.empty() ? "" : "; ") + error.pointer.substr(0, 200) + ' ' + error.detail.substr(0, 200);
     return path + " would violate its schema (" + places
         + "). The value of a key is always a string. Change the keys or " + path + "/schema";
 }

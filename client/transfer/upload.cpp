@@ -254,8 +254,7 @@ Attempt attemptUpload(Nodes &nodes, const UploadFile &file, const Upload &upload
     Attempt attempt{.response = reader.resultOf(sendAndWait(loop, nodes, std::move(request)))};
     HttpResponse &response = attempt.response;
     // A node says itself what it has written. Other errors may come from a proxy.
-    const bool isUnclear = response.status == 0
-        || (response.status >= 500 && response.body.find("urn:nesoi:problem:") == std::string::npos);
+    const bool isUnclear = response.status == 0 || (response.status >= 500 && !isProblemOfNode(response));
     attempt.mayHaveWritten = isSent && !upload.isDryRun && (response.status == 0 || response.status >= 500);
     attempt.needsRepeatHint = attempt.mayHaveWritten && isUnclear;
     attempt.allowsNextNode = isUnavailable(response) && !reader.hasChanges();

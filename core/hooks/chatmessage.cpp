@@ -143,23 +143,11 @@ private:
     /// Returns the end of the sentence about a rollback.
     [[nodiscard]] QString causeOf(const ChatNote &note) const
     {
-        if (note.cause == "metric")
-            return u", because a metric is above its limit"_s;
-        if (note.cause == "no-data")
-            return u", because Prometheus has given no value for a metric"_s;
-        return note.names.empty() ? QString() : u", because "_s + listOf(note.names) + failureOf(note);
-    }
-
-    /// The sentence that the host has reported is not used, because it could quote the configuration.
-    [[nodiscard]] static QString failureOf(const ChatNote &note)
-    {
-        return note.cause == "verify" ? u" has refused the file"_s
-            : note.cause == "write"   ? u" cannot write the file"_s
-            : note.cause == "secret"  ? u" cannot use a secret"_s
-            : note.cause == "exit"    ? u" has exited"_s
-            : note.cause == "check"   ? u" is failing its health check"_s
-            : note.cause == "expired" ? u" has expired"_s
-                                      : u" has not become healthy"_s;
+        // The sentence that the host has reported is not used, because it could quote the configuration.
+        const QString predicate = QString::fromUtf8(QByteArrayView(note.cause.row().predicate));
+        if (note.cause.isOfMetric())
+            return u", because "_s + predicate;
+        return note.names.empty() ? QString() : u", because "_s + listOf(note.names) + u' ' + predicate;
     }
 
     const bool m_isMarkdown;

@@ -126,7 +126,7 @@ std::optional<ChatNote> noteOfRollout(const Store &store, const Record &record)
         note.names = changedKeys(store, path, textIfLive(application), rollout->candidate.text);
         note.approvers = rollout->approvedBy;
     } else if (rollout->failure) {
-        note.names = {rollout->failure->path};
+        note.names = {toByteArray(rollout->failure->path)};
         note.cause = rollout->failure->cause;
     }
     return note;

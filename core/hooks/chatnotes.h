@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/rollout/hostcause.h"
 #include "store/store.h"
 
 #include <QByteArrayList>
@@ -38,7 +39,7 @@ struct ChatNote {
     QByteArray client{}; ///< Empty: none, or several.
     QByteArray reason{};
     std::set<QByteArray> names{}; ///< Hosts; for an application, changed keys, or the host that has failed.
-    QByteArray cause{}; ///< RolloutHost::cause of that host.
+    HostCause cause{}; ///< Why that host has failed.
     bool isOfHosts = false;
     QByteArrayList approvers{};
     bool isEmergency = false;

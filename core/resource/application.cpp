@@ -39,11 +39,14 @@ Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &lim
     auto source = parseSource(file.format, file.text, fileParseLimits(limits));
     if (source)
         return ParsedFile{std::move(file), *std::move(source)};
-    // Compat(0.2.0): The console matches ". Or name another format:".
-    return Problem{400, "bad-syntax",
-                   "Correct the " + toByteArray(formatName(file.format)) + " file at "
-                       + toByteArray(source.error().message()) + ". Or name another format: "
-                       + toByteArray(formatNames()) + ". format=text stores any file without parsing it."};
+    // Compat(0.3.0): The console matches ". Or name another format:".
+    const std::string hint
+        = "Or name another format: " + std::string(formatNames()) + ". format=text stores any file without parsing it.";
+    const std::string place = std::string(formatName(file.format)) + " file at " + source.error().message();
+    return Problem{.status = 400,
+                   .type = "bad-syntax",
+                   .detail = toByteArray("Correct the " + place + ". " + hint),
+                   .facts = {.hint = hint}};
 }
 
 Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObject &&object, const FileMembers &members)
@@ -110,7 +113,7 @@ Problem jsonTooLarge(const DocumentLimits &limits)
 /// Adds the way out for a user who has sent a bare file instead of a document.
 Problem suggestFileRoute(Problem problem, const ResourcePath &path)
 {
-    if (problem.type == "bad-json" || problem.type == "not-an-object" || problem.type == "missing-member")
+    if (problem.is("bad-json") || problem.is("not-an-object") || problem.is("missing-member"))
         problem.detail += " To store a configuration file as it is, send it to " + path.text() + "/config.";
     return problem;
 }
@@ -137,8 +140,7 @@ Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayV
     if (config && (!file || limits.acceptsMismatch))
         return printDocument(path, *std::move(object));
     if (!file)
-        // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
-        return Problem{400, "missing-member", "Add the field `config`: any JSON, such as {}.", ""};
+        return missingMember("config", "any JSON, such as {}");
     const auto members = parseMarkedFile(*file, config, limits);
     if (!members)
         return members.error();

@@ -26,16 +26,17 @@ constexpr qsizetype maxEndpointBytes = 2048;
 
 using Type = JsonMember::Type;
 
-Problem missingMember(QByteArrayView key, QByteArrayView what)
+/// Compat(0.3.0): The console takes the first word in backquotes of the detail for the member's name.
+Problem badMember(const char *type, QByteArrayView key, const QByteArray &detail, const QByteArray &innerPointer = {})
 {
-    // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
-    return {400, "missing-member", "Add the field `" + key.toByteArray() + "`: " + what.toByteArray() + ".", ""};
+    Problem problem{400, type, detail, pointerStep(key) + innerPointer};
+    problem.facts.field = asStd(key);
+    return problem;
 }
 
 Problem wrongType(QByteArrayView key, QByteArrayView what)
 {
-    // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
-    return {400, "wrong-type", "`" + key.toByteArray() + "` must be " + what.toByteArray() + ".", pointerStep(key)};
+    return badMember("wrong-type", key, "`" + key.toByteArray() + "` must be " + what.toByteArray() + ".");
 }
 
 /// Finds a required member of a type. what: the type in words, "a string".
@@ -62,9 +63,8 @@ std::optional<Problem> checkEndpoints(const CanonicalObject &object, const Docum
                                     [](const JsonMember &entry) { return entry.type != Type::String; });
     if (wrong == entries->members.end())
         return std::nullopt;
-    // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
-    return Problem{400, "wrong-type", "Every value in `endpoints` must be a string.",
-                   "/endpoints" + pointerStep(wrong->key)};
+    return badMember("wrong-type", "endpoints", "Every value in `endpoints` must be a string.",
+                     pointerStep(wrong->key));
 }
 
 /// Seconds: a number above 0, at most 10 years.
@@ -79,10 +79,8 @@ std::optional<Problem> checkSeconds(const CanonicalObject &object, QByteArrayVie
     std::from_chars(member->text.cbegin(), member->text.cend(), seconds);
     if (seconds > 0 && seconds <= maxSeconds)
         return std::nullopt;
-    // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
-    return Problem{400, "bad-number",
-                   "`" + key.toByteArray() + "` must be above 0 and at most 315360000 seconds (10 years).",
-                   pointerStep(key)};
+    return badMember("bad-number", key,
+                     "`" + key.toByteArray() + "` must be above 0 and at most 315360000 seconds (10 years).");
 }
 
 std::optional<Problem> checkHost(const CanonicalObject &object, const DocumentLimits &limits)

@@ -135,8 +135,7 @@ Result<Document, Problem> parsePolicyDocument(const ResourcePath &path, QByteArr
             return *std::move(problem);
     }
     if (policy.covers.isEmpty())
-        return Problem{400, "missing-member",
-                       R"(Add the field `covers`: the applications to protect, such as "/app/prod-*".)", ""};
+        return missingMember("covers", R"(the applications to protect, such as "/app/prod-*")");
     return printDocument(path, *std::move(object));
 }
 

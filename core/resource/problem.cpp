@@ -8,20 +8,33 @@
 namespace nesoi
 {
 
+bool Problem::is(ProblemName name) const
+{
+    return asStd(type) == name.text || asStd(subtype) == name.text;
+}
+
 QByteArray Problem::toJson() const
 {
     QByteArray json;
     json.reserve(128 + detail.size() + pointer.size() + type.size());
+    const auto addUnlessEmpty = [&json](const char *key, QByteArrayView text) {
+        if (!text.isEmpty())
+            json.append(",\n  \"").append(key).append("\": ").append(jsonString(text));
+    };
     json.append("{\n  \"detail\": ").append(jsonString(detail));
     if (!errors.isEmpty())
         json.append(",\n  \"errors\": ").append(errors);
+    addUnlessEmpty("expected", facts.expected);
+    addUnlessEmpty("field", facts.field);
+    addUnlessEmpty("hint", facts.hint);
+    addUnlessEmpty("parameter", facts.parameter);
     if (!pointer.isNull())
         json.append(",\n  \"pointer\": ").append(jsonString(pointer));
+    addUnlessEmpty("secret", facts.secret);
     json.append(",\n  \"status\": ").append(QByteArray::number(status));
-    if (!subtype.isEmpty())
-        json.append(",\n  \"subtype\": ").append(jsonString(subtype));
-    json.append(",\n  \"title\": ").append(jsonString(reasonPhrase(status)));
-    json.append(",\n  \"type\": ").append(jsonString("urn:nesoi:problem:" + type));
+    addUnlessEmpty("subtype", subtype);
+    addUnlessEmpty("title", reasonPhrase(status));
+    addUnlessEmpty("type", toByteArray(problemTypePrefix).append(type));
     json.append("\n}\n");
     return json;
 }
@@ -33,6 +46,25 @@ Problem unknownPath(const char *advice)
             .type = "not-found",
             .detail = QByteArray("Nothing is here; ") + advice,
             .subtype = "unknown-path"};
+}
+
+Problem badParameter(std::string_view name, const std::string &expected, const std::string &hint)
+{
+    // Compat(0.3.0): The client matches the "?" at the start, and cuts the sentence at " In a URL".
+    const std::string detail = '?' + std::string(name) + " must be " + expected + (hint.empty() ? "." : ". ") + hint;
+    return {.status = 400,
+            .type = "bad-query",
+            .detail = toByteArray(detail),
+            .facts = {.parameter = std::string(name), .expected = expected, .hint = hint}};
+}
+
+Problem missingMember(QByteArrayView key, QByteArrayView what)
+{
+    // Compat(0.3.0): The console takes the first word in backquotes for the member's name.
+    Problem problem{400, "missing-member", "Add the field `" + key.toByteArray() + "`: " + what.toByteArray() + ".",
+                    ""};
+    problem.facts.field = asStd(key);
+    return problem;
 }
 
 QByteArrayView reasonPhrase(int status)

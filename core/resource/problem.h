@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "config/problems/apiproblem.h"
+
 #include <QByteArray>
 
 namespace nesoi
@@ -17,7 +19,9 @@ struct Problem {
                           ///< An empty but not null pointer ("") names the whole body.
     QByteArray errors{}; ///< The member `errors`: a JSON array, indented as a member. Empty: none.
     QByteArray subtype{}; ///< Stable slug for a case of the type that clients must tell apart. Empty: none.
+    ProblemFacts facts{};
 
+    [[nodiscard]] bool is(ProblemName name) const; ///< Returns whether that is its type or its subtype.
     /// Returns the body of the response: application/problem+json with two spaces and sorted keys.
     [[nodiscard]] QByteArray toJson() const;
 
@@ -26,6 +30,12 @@ struct Problem {
 
 /// Returns the 404 Problem of a path that the API does not have. advice: the end of the sentence.
 [[nodiscard]] Problem unknownPath(const char *advice);
+
+/// Returns the 400 Problem "?NAME must be EXPECTED. HINT".
+[[nodiscard]] Problem badParameter(std::string_view name, const std::string &expected, const std::string &hint = {});
+
+/// Returns the 400 Problem of a body that lacks a field. what: its meaning in words.
+[[nodiscard]] Problem missingMember(QByteArrayView key, QByteArrayView what);
 
 /// Returns the reason phrase of an HTTP status ("Not Found"), or "Unknown" for a status that Nesoi never sends.
 [[nodiscard]] QByteArrayView reasonPhrase(int status);

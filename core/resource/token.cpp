@@ -50,9 +50,7 @@ std::optional<Problem> checkMembers(const CanonicalObject &object)
                        "others.",
                        pointerStep(unknown->key)};
     if (!object.find("allow"))
-        // Compat(0.2.0): The console takes the first word in backquotes for the member's name.
-        return Problem{400, "missing-member",
-                       "Add the field `allow`: the permissions of the token, such as {\"/app/shop\": \"read\"}.", ""};
+        return missingMember("allow", R"(the permissions of the token, such as {"/app/shop": "read"})");
     const JsonMember *expires = object.find("expires");
     if (expires && !parseTime(expires->string))
         return Problem{400, "bad-time", "`expires` must be a UTC time such as \"2027-01-31 12:00:00\", or be left out.",

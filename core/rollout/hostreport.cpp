@@ -19,38 +19,26 @@ namespace
 
 constexpr qsizetype maxRefusalDetail = 300; // Characters.
 
-const ConfigValue *attributeFor(const ConfigValue &host, std::string_view key, const ResourcePath &application)
+RolloutHost parseRefusal(const ResourcePath &host, const RefusedVersion &refusal)
 {
-    const ConfigValue *all = host.find(key);
-    return all ? all->find(asStd(application.text())) : nullptr;
-}
-
-QByteArray reportedText(const ConfigValue *value)
-{
-    return value && value->type == ConfigValue::Type::String ? toByteArray(value->text) : QByteArray();
-}
-
-RolloutHost parseRefusal(const ResourcePath &host, const ConfigValue &refused)
-{
-    const QByteArray cause = reportedText(refused.find("cause"));
-    QString detail = QString::fromUtf8(reportedText(refused.find("detail"))).left(maxRefusalDetail);
+    QString detail = QString::fromStdString(refusal.detail).left(maxRefusalDetail);
     if (!detail.isEmpty() && detail.back().isHighSurrogate())
         detail.chop(1);
-    return {host.text(), ResourcePath::isName(cause) ? cause : QByteArray("verify"),
-            detail.isEmpty() ? QByteArray("It has refused the change.") : detail.toUtf8()};
+    return {host.text().toStdString(), ResourcePath::isName(refusal.cause.name()) ? refusal.cause : HostCause::Verify,
+            detail.isEmpty() ? "It has refused the change." : detail.toStdString(), refusal.exitCode};
 }
 
 /// value: a number for all applications of the host, or the paths of those whose candidates it tries.
-HostReport::Support parseRolloutSupport(const ConfigValue *value, const ResourcePath &application)
+HostReport::Support parseRolloutSupport(const ConfigValue &value, const ResourcePath &application)
 {
     using enum HostReport::Support;
-    if (value && value->type == ConfigValue::Type::Number)
-        return toByteArray(value->text).toInt() >= 1 ? TriesCandidates : NoReload;
+    if (value.type == ConfigValue::Type::Number)
+        return toByteArray(value.text).toInt() >= 1 ? TriesCandidates : NoReload;
     // Compat(0.1.0): Its `nesoi run` does not set the attribute.
-    if (!value || value->type != ConfigValue::Type::Array)
+    if (value.type != ConfigValue::Type::Array)
         return OldClient;
     const auto isApplication = [&](const ConfigValue &path) { return path.text == asStd(application.text()); };
-    return std::ranges::any_of(value->children, isApplication) ? TriesCandidates : NoReload;
+    return std::ranges::any_of(value.children, isApplication) ? TriesCandidates : NoReload;
 }
 
 } // namespace
@@ -70,27 +58,27 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
 {
     if (!host.body().contains(QByteArray('"' + application.text() + "\": ")))
         return std::nullopt;
-    const auto document = parseStrictJson(asStd(host.body()));
-    const ConfigValue *used = document ? attributeFor(*document, host_attribute::used, application) : nullptr;
-    const ConfigValue *refused = document ? attributeFor(*document, host_attribute::refused, application) : nullptr;
-    const ConfigValue *stopped = document ? attributeFor(*document, host_attribute::stopped, application) : nullptr;
+    const ConfigValue document = parseJsonOrNull(asStd(host.body()));
+    const std::string key = application.text().toStdString();
+    const ConfigValue &used = document.at(host_attribute::used);
+    const ConfigValue &stopped = document.at(host_attribute::stopped);
+    const ConfigValue *refused = document.at(host_attribute::refused).find(key);
     const bool isReport = host.pathKind() == ResourceKind::Report;
-    if (!used && !refused && !(isReport && stopped))
+    if (!used.find(key) && !refused && !(isReport && stopped.find(key)))
         return std::nullopt;
 
-    HostReport report{.takesTurns = document->at(host_attribute::turnSupport).text == "1",
-                      .isUnproven = document->at(host_attribute::unproven).text == "true",
-                      .usedVersion = reportedText(used),
-                      .trialId = reportedText(document->find(host_attribute::trial)),
-                      .stoppedVersion = reportedText(stopped)};
-    report.support = parseRolloutSupport(document->find(host_attribute::rolloutSupport), application);
-    if (const ConfigValue *names = document->find("labels")) {
-        for (const ConfigValue &label : names->children)
-            report.labels.push_back(reportedText(&label));
-    }
+    HostReport report{.support = parseRolloutSupport(document.at(host_attribute::rolloutSupport), application),
+                      .takesTurns = document.at(host_attribute::turnSupport).text == "1",
+                      .isUnproven = flagMember(document, host_attribute::unproven),
+                      .usedVersion = toByteArray(stringMember(used, key)),
+                      .trialId = toByteArray(stringMember(document, host_attribute::trial)),
+                      .stoppedVersion = toByteArray(stringMember(stopped, key))};
+    for (const ConfigValue &label : document.at("labels").children)
+        report.labels.push_back(label.type == ConfigValue::Type::String ? toByteArray(label.text) : QByteArray());
     if (refused) {
-        report.refusedVersion = reportedText(refused->find("version"));
-        report.refusal = parseRefusal(isReport ? host.path().collection() : host.path(), *refused);
+        const RefusedVersion refusal = RefusedVersion::parse(*refused);
+        report.refusedVersion = toByteArray(refusal.version);
+        report.refusal = parseRefusal(isReport ? host.path().collection() : host.path(), refusal);
     }
     return report;
 }

@@ -151,15 +151,18 @@ void MetricWatch::note(Gate &gate, MetricReading reading, qint64 clusterNow)
 
 RolloutHost MetricWatch::failureOf(const Gate &gate) const
 {
+    const auto failure = [this](HostCause::Kind cause, const QByteArray &detail) {
+        return RolloutHost{m_firstHost.toStdString(), cause, detail.toStdString()};
+    };
     const std::optional<double> value = gate.last.value;
     if (value && *value > gate.limit)
-        return {m_firstHost, "metric",
-                gate.name + ' ' + QByteArray::number(*value, 'g', 4) + ", limit "
-                    + QByteArray::number(gate.limit, 'g', 15) + '.'};
+        return failure(HostCause::Metric,
+                       gate.name + ' ' + QByteArray::number(*value, 'g', 4) + ", limit "
+                           + QByteArray::number(gate.limit, 'g', 15) + '.');
     if (value && gate.goodReadings < decisiveReadings)
-        return {m_firstHost, "no-data", "There are too few good readings of " + gate.name + '.'};
+        return failure(HostCause::NoData, "There are too few good readings of " + gate.name + '.');
     const QByteArray why = gate.last.problem.isEmpty() ? "Prometheus has not responded in time." : gate.last.problem;
-    return {m_firstHost, "no-data", "There is no reading of " + gate.name + ". " + why};
+    return failure(HostCause::NoData, "There is no reading of " + gate.name + ". " + why);
 }
 
 std::optional<WriteRequest> MetricWatch::takeReadings(const Store &store, const Rollout &rollout)

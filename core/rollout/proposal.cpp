@@ -3,13 +3,13 @@
 
 #include "rollout/proposal.h"
 
+#include "config/rollout/rolloutrecord.h"
 #include "resource/token.h"
 #include "rollout/recordmembers.h"
 #include "rollout/rollout.h"
 #include "store/entitytag.h"
 
 #include <algorithm>
-#include <array>
 
 namespace nesoi
 {
@@ -17,8 +17,6 @@ namespace nesoi
 namespace
 {
 
-constexpr std::array<QByteArrayView, 6> proposalStateNames{"waiting",  "superseded", "failed",
-                                                           "rejected", "stored",     "started"};
 constexpr qsizetype proposalIdSize = 32;
 constexpr qsizetype timeDigitsOfId = 15;
 /// The leader rewrites a waiting proposal at the next tick of its clock, which stays far below the next rank.
@@ -36,10 +34,10 @@ QByteArray printProposalOptions(const RolloutOptions::Parameters &options)
 }
 
 /// Returns nothing if a later release has added one, because that may be a restriction.
-std::optional<RolloutOptions::Parameters> parseProposalOptions(const ConfigValue &object)
+std::optional<RolloutOptions::Parameters> parseProposalOptions(const std::vector<ConfigValue> &values)
 {
     RolloutOptions::Parameters options;
-    for (const ConfigValue &value : object.children) {
+    for (const ConfigValue &value : values) {
         const auto *known
             = std::ranges::find_if(RolloutOptions::names, [&value](const auto &one) { return value.key == one.first; });
         if (known == RolloutOptions::names.end())
@@ -58,43 +56,35 @@ QByteArrayView proposalStateName(ProposalState state)
 
 std::optional<ProposalState> proposalStateOf(QByteArrayView text)
 {
-    const QByteArrayView name = plainStringIn(text, "state");
-    const auto *found = std::ranges::find(proposalStateNames, name);
-    return found == proposalStateNames.end() ? std::nullopt
-                                             : std::optional(ProposalState(found - proposalStateNames.begin()));
+    return parseProposalState(asStd(plainStringIn(text, "state")));
 }
 
 std::optional<RolloutProposal> RolloutProposal::parse(const Record &record)
 {
-    const std::optional<ProposalState> knownState = proposalStateOf(record.body());
-    const auto object = parseCanonicalObject(record.body(), maxStoredDepth + 1, KeyOrder::Kept);
-    auto document = knownState && object ? candidateIn(*object, record) : std::nullopt;
-    if (!document)
+    auto object = parseCanonicalObject(record.body(), maxStoredDepth + 1, KeyOrder::Kept);
+    auto document = object && proposalStateOf(record.body()) ? takeCandidate(*object, record) : std::nullopt;
+    const auto fields = document ? ProposalRecord::parse(asStd(object->print())) : std::nullopt;
+    if (!fields || std::ssize(fields->id) != proposalIdSize || std::ssize(fields->client) > Record::maxClientSize)
         return std::nullopt;
-    const auto baseVersion = parseRecordTag(stringIn(*object, "base_tag"));
-    const auto moment = momentIn(*object, "created_at");
-    const auto parameters = parseProposalOptions(valueIn(*object, "options"));
-    const JsonMember *needed = object->find("approvals");
-    if (!baseVersion || !moment || !parameters || !needed)
+    const auto baseVersion = parseRecordTag(toByteArray(fields->baseTag));
+    const auto moment = parseMoment(toByteArray(fields->createdAt));
+    const auto parameters = parseProposalOptions(fields->options);
+    if (!baseVersion || !moment || !parameters || !object->find("approvals"))
         return std::nullopt;
-    const std::vector<QByteArray> approvers = stringsIn(*object, "approved_by");
-    RolloutProposal proposal{.candidate = *std::move(document),
-                             .base = *baseVersion,
-                             .options = *parameters,
-                             .client = stringIn(*object, "client"),
-                             .reason = stringIn(*object, "reason"),
-                             .policy = stringIn(*object, "policy"),
-                             .approvals = needed->text.toInt(),
-                             .createdAt = *moment,
-                             .id = stringIn(*object, "id"),
-                             .state = *knownState,
-                             .approvedBy = {approvers.begin(), approvers.end()},
-                             .rejectedBy = stringIn(*object, "rejected_by"),
-                             .detail = stringIn(*object, "detail"),
-                             .rollout = stringIn(*object, "rollout")};
-    const bool isValid = proposal.id.size() == proposalIdSize && ResourcePath::isName(proposal.id)
-        && proposal.client.size() <= Record::maxClientSize;
-    return isValid ? std::optional(std::move(proposal)) : std::nullopt;
+    return RolloutProposal{.candidate = *std::move(document),
+                           .base = *baseVersion,
+                           .options = *parameters,
+                           .client = toByteArray(fields->client),
+                           .reason = toByteArray(fields->reason),
+                           .policy = toByteArray(fields->policy),
+                           .approvals = int(fields->approvals),
+                           .createdAt = *moment,
+                           .id = toByteArray(fields->id),
+                           .state = fields->state,
+                           .approvedBy = toByteArrays<QByteArrayList>(fields->approvedBy),
+                           .rejectedBy = toByteArray(fields->rejectedBy),
+                           .detail = toByteArray(fields->detail),
+                           .rollout = toByteArray(fields->rollout)};
 }
 
 Document RolloutProposal::print() const

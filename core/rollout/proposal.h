@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/rollout/rolloutstate.h"
 #include "resource/document.h"
 #include "rollout/rolloutoptions.h"
 #include "store/record.h"
@@ -13,16 +14,6 @@
 
 namespace nesoi
 {
-
-/// Of two records of one proposal, all nodes keep the one with the later state.
-enum class ProposalState : quint8 {
-    Waiting, ///< For approvals, or for the trial of its metrics.
-    Superseded, ///< The application has changed, or another rollout has started.
-    Failed,
-    Rejected,
-    Stored, ///< No instance could try it, so it has become the application without a rollout.
-    Started,
-};
 
 [[nodiscard]] QByteArrayView proposalStateName(ProposalState state);
 /// Returns the state in the text of a proposal without parsing all of it, or nothing if it is unknown.

@@ -165,7 +165,7 @@ ProposalWatch::prepareStart(RolloutProposal next, const RecordPointer &applicati
     }
     // The instances may only be restarting, or have expired because the last leader has failed.
     m_unplannedSince = m_unplannedSince.value_or(moment.now);
-    if (plan.error().type == "no-instances" && moment.now < *m_unplannedSince + StepWatch::expiryGrace)
+    if (plan.error().is("no-instances") && moment.now < *m_unplannedSince + StepWatch::expiryGrace)
         return std::nullopt;
     if (!options || !mayStoreUntested(*options, plan.error()))
         return Finding{endedAs(std::move(next), ProposalState::Failed, plan.error().detail)};
@@ -188,7 +188,7 @@ std::optional<ProposalWatch::Finding> ProposalWatch::start(RolloutProposal next,
     const MetricWatch::Verdict verdict = m_trial->update(
         m_trialSince, [&plan] { return hostsForTrial(plan); }, moment.now, moment.clusterNow);
     if (verdict.failure)
-        return Finding{endedAs(std::move(next), ProposalState::Failed, verdict.failure->detail)};
+        return Finding{endedAs(std::move(next), ProposalState::Failed, toByteArray(verdict.failure->detail))};
     if (!verdict.hasPassed)
         return std::nullopt;
     plan.startedAt = startTimeAfter(previous, plan, moment.clusterNow);

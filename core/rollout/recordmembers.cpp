@@ -3,7 +3,6 @@
 
 #include "rollout/recordmembers.h"
 
-#include "config/formats/format.h"
 #include "config/values/jsonsyntax.h"
 #include "rollout/rollout.h"
 
@@ -23,17 +22,6 @@ QByteArrayView plainStringIn(QByteArrayView text, QByteArrayView key)
     return quoted.size() >= 2 && quoted.startsWith('"') ? quoted.sliced(1, quoted.size() - 2) : quoted;
 }
 
-QByteArray stringIn(const CanonicalObject &object, QByteArrayView key)
-{
-    const JsonMember *member = object.find(key);
-    return member ? member->string : QByteArray();
-}
-
-std::optional<qint64> momentIn(const CanonicalObject &object, QByteArrayView key)
-{
-    return parseMoment(stringIn(object, key));
-}
-
 std::optional<qint64> parseMoment(const QByteArray &text)
 {
     const auto number = [&text](qsizetype at, qsizetype size) { return text.mid(at, size).toInt(); };
@@ -44,28 +32,13 @@ std::optional<qint64> parseMoment(const QByteArray &text)
     return hasRoom && momentText(moment) == text ? std::optional(moment) : std::nullopt;
 }
 
-ConfigValue valueIn(const CanonicalObject &object, QByteArrayView key)
-{
-    const JsonMember *member = object.find(key);
-    return parseJsonOrNull(member ? asStd(member->text) : "null");
-}
-
-std::vector<QByteArray> stringsIn(const CanonicalObject &object, QByteArrayView key)
-{
-    const ConfigValue array = valueIn(object, key);
-    std::vector<QByteArray> strings;
-    strings.reserve(array.children.size());
-    for (const ConfigValue &string : array.children)
-        strings.push_back(toByteArray(string.text));
-    return strings;
-}
-
-std::optional<Document> candidateIn(const CanonicalObject &object, const Record &record)
+std::optional<Document> takeCandidate(CanonicalObject &object, const Record &record)
 {
     const JsonMember *application = object.find("application");
     if (!application)
         return std::nullopt;
     auto document = parseDocument(record.path().subject(), application->text, storedLimits);
+    object.remove("application");
     return document ? std::optional(*std::move(document)) : std::nullopt;
 }
 

@@ -3,11 +3,13 @@
 
 #pragma once
 
-#include "config/values/value.h"
 #include "resource/document.h"
 #include "store/record.h"
 
+#include <algorithm>
+#include <iterator>
 #include <optional>
+#include <string>
 #include <vector>
 
 // Reads and writes the members of the records around a rollout. Moments are microseconds since 1970.
@@ -21,13 +23,16 @@ namespace nesoi
 /// Returns a top-level string that needs no escaping, such as a state or a time, without parsing all of the text.
 [[nodiscard]] QByteArrayView plainStringIn(QByteArrayView text, QByteArrayView key);
 
-// These return an empty value if the member is missing or has another type.
-[[nodiscard]] QByteArray stringIn(const CanonicalObject &object, QByteArrayView key);
-[[nodiscard]] std::vector<QByteArray> stringsIn(const CanonicalObject &object, QByteArrayView key);
-[[nodiscard]] std::optional<qint64> momentIn(const CanonicalObject &object, QByteArrayView key);
-[[nodiscard]] ConfigValue valueIn(const CanonicalObject &object, QByteArrayView key);
-/// Returns the member `application`. record: the one whose text the object is.
-[[nodiscard]] std::optional<Document> candidateIn(const CanonicalObject &object, const Record &record);
+/// Removes the member `application`, and returns it. record: the one whose text the object is.
+[[nodiscard]] std::optional<Document> takeCandidate(CanonicalObject &object, const Record &record);
+
+template <typename List>
+[[nodiscard]] List toByteArrays(const std::vector<std::string> &texts)
+{
+    List list;
+    std::ranges::transform(texts, std::back_inserter(list), toByteArray);
+    return list;
+}
 
 void setString(CanonicalObject &object, const char *key, QByteArrayView text);
 void setCompact(CanonicalObject &object, const char *key, JsonMember::Type type, const QByteArray &compactJson);

@@ -4,6 +4,7 @@
 #include "rollout/rollout.h"
 
 #include "config/formats/format.h"
+#include "config/rollout/rolloutrecord.h"
 #include "resource/policy.h"
 #include "rollout/recordmembers.h"
 #include "store/entitytag.h"
@@ -22,7 +23,6 @@ namespace
 {
 
 using JsonType = JsonMember::Type;
-using ValueType = ConfigValue::Type;
 
 constexpr std::array<QByteArrayView, 26> rolloutMembers{
     "application", "approved_by", "metrics",         "proposal", "bake",        "base",      "base_tag",   "client",
@@ -30,35 +30,25 @@ constexpr std::array<QByteArrayView, 26> rolloutMembers{
     "state",       "step",        "steps",           "timeout",  "tolerate",    "tolerated", "turns_step", "unproven",
     "updated_at",  "version"};
 
-std::optional<qint64> durationIn(const CanonicalObject &object, QByteArrayView key)
+std::optional<qint64> parseRolloutDuration(std::string_view seconds)
 {
-    const JsonMember *member = object.find(key);
-    const double duration = member && member->type == JsonType::Number ? member->text.toDouble() * 1e6 : -1;
+    const double duration = seconds.empty() ? -1 : toByteArray(seconds).toDouble() * 1e6;
     return duration >= 0 && duration <= double(Rollout::maxDuration) ? std::optional(qint64(std::llround(duration)))
                                                                      : std::nullopt;
 }
 
-RolloutHost parseRolloutHost(const ConfigValue &object)
-{
-    const auto text = [&object](std::string_view key) {
-        const ConfigValue *member = object.find(key);
-        return member ? toByteArray(member->text) : QByteArray();
-    };
-    return {text("host"), text("cause"), text("detail")};
-}
-
 /// Returns no steps if one of them is invalid.
-RolloutSteps parseRolloutSteps(const ConfigValue &array)
+RolloutSteps parseRolloutSteps(const RolloutRecord &fields)
 {
     RolloutSteps steps;
     std::set<std::string_view> seen;
-    for (const ConfigValue &step : array.children) {
-        if (array.type != ValueType::Array || step.type != ValueType::Array || step.children.empty())
+    for (const std::vector<std::string> &step : fields.steps) {
+        if (step.empty())
             return {};
         std::vector<ResourcePath> &hosts = steps.emplace_back();
-        for (const ConfigValue &host : step.children) {
-            auto path = ResourcePath::fromKnownRecordText(QByteArrayView(host.text));
-            if (!path || path->kind() != ResourceKind::Host || !seen.insert(host.text).second)
+        for (const std::string &host : step) {
+            auto path = ResourcePath::fromKnownRecordText(QByteArrayView(host));
+            if (!path || path->kind() != ResourceKind::Host || !seen.insert(host).second)
                 return {};
             hosts.push_back(*std::move(path));
         }
@@ -66,69 +56,61 @@ RolloutSteps parseRolloutSteps(const ConfigValue &array)
     return steps;
 }
 
-void parsePace(const CanonicalObject &object, Rollout &rollout)
+bool isWithinRolloutLimits(const RolloutRecord &fields)
 {
-    if (rollout.maxUnavailable)
-        rollout.tolerate = InstanceShare::parse(asStd(stringIn(object, "tolerate"))).value_or(InstanceShare());
-    const ConfigValue tolerated = valueIn(object, "tolerated");
-    std::ranges::transform(tolerated.children, std::back_inserter(rollout.tolerated), parseRolloutHost);
-    rollout.oldClients = stringsIn(object, "old_clients");
-    rollout.unproven = stringsIn(object, "unproven");
-    if (const JsonMember *reached = object.find("reached"))
-        rollout.reached = reached->text.toUInt();
-    rollout.returnsNow = valueIn(object, "now").text == "true";
+    const auto isClient = [](const std::string &name) { return std::ssize(name) <= Record::maxClientSize; };
+    return fields.step >= 1 && fields.step <= fields.steps.size() && std::ssize(fields.steps) <= Rollout::maxSteps
+        && isClient(fields.client) && std::ssize(fields.approvedBy) <= Policy::maxApprovals
+        && std::ranges::all_of(fields.approvedBy, isClient);
 }
 
-/// Returns whether all metrics are valid.
-bool parseProtection(const CanonicalObject &object, Rollout &rollout)
+/// Converts the fields to the types of a node. Returns nothing if one of them is invalid.
+std::optional<Rollout> makeRollout(Document candidate, RolloutState state, const RolloutRecord &fields)
 {
-    rollout.proposal = stringIn(object, "proposal");
-    const std::vector<QByteArray> approvers = stringsIn(object, "approved_by");
-    rollout.approvedBy = {approvers.begin(), approvers.end()};
-    const ConfigValue metrics = valueIn(object, "metrics");
-    for (const ConfigValue &metric : metrics.children) {
+    const auto startedAt = parseMoment(toByteArray(fields.version));
+    const auto endedAt = parseMoment(toByteArray(fields.endedAt));
+    const auto base = parseRecordTag(toByteArray(fields.baseTag));
+    const auto bake = parseRolloutDuration(fields.bake);
+    if (!startedAt || !base || !bake || base->time >= HybridTime::fromMicroseconds(*startedAt))
+        return std::nullopt;
+    Rollout rollout{.candidate = std::move(candidate),
+                    .startedAt = *startedAt,
+                    .base = *base,
+                    .state = state,
+                    .step = int(fields.step),
+                    .steps = parseRolloutSteps(fields),
+                    .skipped = fields.skipped,
+                    .bake = *bake,
+                    .timeout = parseRolloutDuration(fields.timeout),
+                    .maxUnavailable = fields.maxUnavailable,
+                    .tolerate = fields.tolerate,
+                    .tolerated = fields.tolerated,
+                    .oldClients = toByteArrays<std::vector<QByteArray>>(fields.oldClients),
+                    .unproven = toByteArrays<std::vector<QByteArray>>(fields.unproven),
+                    .reached = fields.turnsAtEnd,
+                    .returnsNow = fields.returnsNow,
+                    .client = toByteArray(fields.client),
+                    .reason = toByteArray(fields.reason),
+                    .proposal = toByteArray(fields.proposal),
+                    .approvedBy = toByteArrays<QByteArrayList>(fields.approvedBy),
+                    .failure = fields.failure == RolloutHost() ? std::nullopt : std::optional(fields.failure),
+                    .endedAt = endedAt.value_or(0)};
+    for (const ConfigValue &metric : fields.metrics) {
         auto gate = MetricGate::parse(metric);
         if (!gate)
-            return false;
+            return std::nullopt;
         rollout.metrics.push_back(*std::move(gate));
     }
-    return rollout.approvedBy.size() <= Policy::maxApprovals
-        && std::ranges::all_of(approvers, [](const QByteArray &name) { return name.size() <= Record::maxClientSize; });
-}
-
-/// Reads all but the candidate and `max_unavailable`. Returns whether it is valid.
-bool parseProgress(const CanonicalObject &object, Rollout &rollout)
-{
-    const auto startedAt = momentIn(object, "version");
-    const auto endedAt = momentIn(object, "ended_at");
-    const auto base = parseRecordTag(stringIn(object, "base_tag"));
-    const auto bake = durationIn(object, "bake");
-    const JsonMember *step = object.find("step");
-    if (!startedAt || !base || !bake || !step || rollout.hasEnded() != endedAt.has_value())
-        return false;
-    rollout.startedAt = *startedAt;
-    rollout.endedAt = endedAt.value_or(0);
-    rollout.base = *base;
-    rollout.bake = *bake;
-    rollout.timeout = durationIn(object, "timeout");
-    rollout.step = step->text.toInt();
-    rollout.steps = parseRolloutSteps(valueIn(object, "steps"));
-    rollout.client = stringIn(object, "client");
-    rollout.reason = stringIn(object, "reason");
-    const ConfigValue skipped = valueIn(object, "skipped");
-    std::ranges::transform(skipped.children, std::back_inserter(rollout.skipped), parseRolloutHost);
-    parsePace(object, rollout);
-    if (object.find("failure"))
-        rollout.failure = parseRolloutHost(valueIn(object, "failure"));
-    return rollout.step >= 1 && rollout.step <= std::ssize(rollout.steps)
-        && std::ssize(rollout.steps) <= Rollout::maxSteps && rollout.client.size() <= Record::maxClientSize
-        && rollout.base.time < HybridTime::fromMicroseconds(rollout.startedAt);
+    if (!isWithinRolloutLimits(fields) || rollout.steps.empty() || rollout.hasEnded() != endedAt.has_value())
+        return std::nullopt;
+    return rollout;
 }
 
 QByteArray printRolloutHost(const RolloutHost &host)
 {
-    const QByteArray detail = host.detail.isEmpty() ? QByteArray() : R"(,"detail":)" + jsonString(host.detail);
-    return R"({"cause":)" + jsonString(host.cause) + detail + R"(,"host":)" + jsonString(host.path) + '}';
+    ConfigValue object = host.toJson();
+    object.remove("subcause"); // Compat(0.3.0): The record keeps its form, in which the detail stands for the subcause.
+    return toByteArray(printCompact(object));
 }
 
 QByteArray printStep(const std::vector<ResourcePath> &hosts)
@@ -145,8 +127,7 @@ QByteArray printDuration(qint64 duration)
 
 QByteArrayView rolloutStateName(RolloutState state)
 {
-    const std::string_view name = rolloutStateNames.at(size_t(state));
-    return {name.data(), qsizetype(name.size())};
+    return rolloutStateNames.at(size_t(state));
 }
 
 std::optional<RecordVersion> rolloutBaseOf(QByteArrayView text)
@@ -166,16 +147,16 @@ std::optional<Rollout> Rollout::parse(const Record &record)
     if (!knownState)
         return std::nullopt;
     auto object = parseCanonicalObject(record.body(), maxStoredDepth + 1, KeyOrder::Kept);
-    auto document = object ? candidateIn(*object, record) : std::nullopt;
+    auto document = object ? takeCandidate(*object, record) : std::nullopt;
     if (!document)
         return std::nullopt;
-    Rollout rollout{.candidate = *std::move(document), .state = *knownState};
-    rollout.maxUnavailable = rolloutTurnLimitOf(record.body());
-    if (!parseProgress(*object, rollout) || !parseProtection(*object, rollout))
+    const RolloutRecord fields = RolloutRecord::read(parseResponse(asStd(object->print())));
+    std::optional<Rollout> rollout = makeRollout(*std::move(document), *knownState, fields);
+    if (!rollout)
         return std::nullopt;
     for (const QByteArrayView member : rolloutMembers)
         object->remove(member);
-    rollout.otherMembers = *std::move(object);
+    rollout->otherMembers = *std::move(object);
     return rollout;
 }
 
@@ -267,8 +248,7 @@ qint64 momentAfterRanks(const RecordPointer &record)
 
 RolloutTurns turnsIn(const RecordPointer &record)
 {
-    const auto value = parseStrictJson(record ? asStd(record->body()) : "");
-    return value ? RolloutTurns::parse(*value) : RolloutTurns();
+    return RolloutTurns::parse(parseJsonOrNull(record ? asStd(record->body()) : ""));
 }
 
 Document printTurns(const ResourcePath &rollout, const RolloutTurns &turns)

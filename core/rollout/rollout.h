@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/rollout/hostcause.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/rollout/rolloutturns.h"
 #include "resource/document.h"
@@ -25,15 +26,6 @@ namespace nesoi
 
 /// Returns whether this version of an application has the content of a candidate.
 [[nodiscard]] bool hasContentOf(const Record &application, const Document &candidate);
-
-/// A host that a rollout does not wait for, or the host that has ended it.
-struct RolloutHost {
-    QByteArray path;
-    QByteArray cause;
-    QByteArray detail{}; ///< Only of a failure.
-
-    bool operator==(const RolloutHost &) const = default;
-};
 
 using RolloutSteps = std::vector<std::vector<ResourcePath>>; ///< The hosts that each step adds.
 

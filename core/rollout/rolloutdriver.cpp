@@ -338,9 +338,9 @@ void RolloutDriver::beginNextStep(Rollout &rollout) const
         for (const ResourcePath &host : *next) {
             const RecordPointer record = m_store.find(host);
             if (!record || !m_isAlive(host))
-                rollout.skipped.push_back({host.text(), "dead"});
+                rollout.skipped.push_back({host.text().toStdString(), HostCause::Dead});
             else if (!WriterCheck().passes(m_store, *record, host, rollout.candidate.path))
-                rollout.skipped.push_back({host.text(), "no-permission"});
+                rollout.skipped.push_back({host.text().toStdString(), HostCause::NoPermission});
             else
                 alive.push_back(host);
         }

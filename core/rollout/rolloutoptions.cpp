@@ -20,12 +20,8 @@ namespace
 
 constexpr qsizetype maxStepSizes = 50;
 constexpr qsizetype maxLabelBytes = 256;
+constexpr const char *percentHint = "In a URL, write %25 for %.";
 static_assert(maxStepSizes + 2 <= Rollout::maxSteps);
-
-Problem badRolloutOption(const QByteArray &detail)
-{
-    return {400, "bad-query", detail};
-}
 
 bool hasOnlyDigits(QByteArrayView text)
 {
@@ -80,40 +76,41 @@ Result<RolloutOptions, Problem> RolloutOptions::parse(const Parameters &paramete
                            .allowsUntested = parameters.allowUntested == "true",
                            .given = parameters};
     if (options.sizes.empty())
-        return badRolloutOption("?steps must be up to 50 growing counts or percentages, such as 1,25%,100%. Each "
-                                "says how many instances have the change after that step. In a URL, write %25 for %.");
+        return badParameter("steps",
+                            "up to 50 growing counts or percentages, such as 1,25%,100%. Each says how many instances "
+                            "have the change after that step",
+                            percentHint);
     if (parameters.label
         && (options.label.isEmpty() || options.label.size() > maxLabelBytes || !isUtf8(asStd(options.label))))
-        return badRolloutOption("?label must be a label of instances, of 1 to 256 bytes.");
+        return badParameter("label", "a label of instances, of 1 to 256 bytes");
     const std::optional<qint64> bakeTime = parameters.bake ? parseRolloutSeconds(*parameters.bake) : options.bake;
     if (!bakeTime)
-        return badRolloutOption("?bake must be a number of seconds from 0 to 604800 (a week).");
+        return badParameter("bake", "a number of seconds from 0 to 604800 (a week)");
     options.bake = *bakeTime;
     if (parameters.timeout) {
         options.timeout = parseRolloutSeconds(*parameters.timeout);
         if (options.timeout.value_or(0) < 1'000'000)
-            return badRolloutOption("?timeout must be a number of seconds from 1 to 604800 (a week).");
+            return badParameter("timeout", "a number of seconds from 1 to 604800 (a week)");
     }
     if (parameters.maxUnavailable)
         options.maxUnavailable = InstanceShare::parse(asStd(*parameters.maxUnavailable));
     if (!options.maxUnavailable || options.maxUnavailable->number == 0)
-        return badRolloutOption("?max_unavailable must be a number of instances or a percentage above 0, such as 2 or "
-                                "25%. In a URL, write %25 for %.");
+        return badParameter("max_unavailable", "a number of instances or a percentage above 0, such as 2 or 25%",
+                            percentHint);
     const std::optional<InstanceShare> tolerance = InstanceShare::parse(asStd(parameters.tolerate.value_or("0")));
     if (!tolerance)
-        return badRolloutOption("?tolerate must be a number of instances or a percentage, such as 2 or 10%. In a URL, "
-                                "write %25 for %.");
+        return badParameter("tolerate", "a number of instances or a percentage, such as 2 or 10%", percentHint);
     options.tolerate = *tolerance;
     if (parameters.metric || parameters.metricLimit || parameters.metricName) {
         auto gate
             = MetricGate::make(parameters.metricName.value_or(QByteArray()), parameters.metric.value_or(QByteArray()),
                                parameters.metricLimit.value_or(QByteArray()));
         if (!gate)
-            return badRolloutOption(gate.error());
+            return Problem{400, "bad-query", gate.error()};
         options.metric = *std::move(gate);
     }
     if (!options.allowsUntested && parameters.allowUntested.value_or("false") != "false")
-        return badRolloutOption("?allow_untested must be true or false.");
+        return badParameter("allow_untested", "true or false");
     return options;
 }
 

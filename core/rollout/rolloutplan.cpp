@@ -124,29 +124,21 @@ RolloutSteps divideIntoSteps(const std::vector<PlannedHost> &hosts, const Rollou
     return steps;
 }
 
-/// Returns an empty text if the host can try a candidate.
-QByteArray causeToSkip(const HostReport &report, bool isAlive)
+/// Returns nothing if the host can try a candidate.
+std::optional<HostCause::Kind> causeToSkip(const HostReport &report, bool isAlive)
 {
     if (!isAlive)
-        return "dead";
+        return HostCause::Dead;
     if (report.support == HostReport::Support::TriesCandidates)
-        return {};
-    // Compat(0.1.0): Only a client of that release is an "old-client".
-    return report.support == HostReport::Support::OldClient ? "old-client" : "no-reload";
+        return std::nullopt;
+    return report.support == HostReport::Support::OldClient ? HostCause::OldClient : HostCause::NoReload;
 }
 
 Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped, bool isProtected)
 {
     SomeNames<10> names;
-    for (const RolloutHost &host : skipped) {
-        // Compat(0.1.0): Only a client of that release is an "old-client".
-        const char *why = host.cause == "dead" ? " has expired"
-            : host.cause == "maintenance"      ? " is out of service"
-            : host.cause == "no-permission"    ? " was registered with a token that may not read the application"
-            : host.cause == "old-client"       ? " has an older nesoi"
-                                               : " does not reload its configuration";
-        names.add(host.path + why);
-    }
+    for (const RolloutHost &host : skipped)
+        names.add(toByteArray((host.path + ' ').append(host.cause.row().predicate)));
     return {409, "no-instances",
             "Nothing was changed, because no instance " + what + " could try the change"
                 + (names.isEmpty() ? "" : " (" + names.toText() + ')')
@@ -171,12 +163,12 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
         const ResourcePath path = host->path();
         if (!WriterCheck().passes(store, *host, path, candidate.path)) {
             if (++withoutPermission <= maxWithoutPermission)
-                plan.skipped.push_back({path.text(), "no-permission"});
+                plan.skipped.push_back({path.text().toStdString(), HostCause::NoPermission});
             continue;
         }
-        const QByteArray cause = store.maintenanceOf(path) ? "maintenance" : causeToSkip(*report, isAlive(path));
-        if (!cause.isEmpty()) {
-            plan.skipped.push_back({path.text(), cause});
+        const auto cause = store.maintenanceOf(path) ? HostCause::Maintenance : causeToSkip(*report, isAlive(path));
+        if (cause) {
+            plan.skipped.push_back({path.text().toStdString(), *cause});
             continue;
         }
         if (options.maxUnavailable && !report->takesTurns)

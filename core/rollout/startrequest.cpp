@@ -142,7 +142,7 @@ Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isA
 
 bool mayStoreUntested(const RolloutOptions &options, const Problem &problem)
 {
-    return options.allowsUntested && problem.type == "no-instances" && problem.subtype != "no-label";
+    return options.allowsUntested && problem.is("no-instances") && !problem.is("no-label");
 }
 
 Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive &isAlive, const RolloutStart &start,

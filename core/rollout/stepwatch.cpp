@@ -26,13 +26,13 @@ StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince)
     , m_stepEnd(m_stepBegin + rollout.steps.at(size_t(m_step) - 1).size())
     , m_turns{.version = m_version.toStdString(), .step = size_t(m_step), .count = m_stepBegin}
 {
-    std::set<QByteArray> tolerated;
+    std::set<std::string_view> tolerated;
     for (const RolloutHost &host : rollout.tolerated)
         tolerated.insert(host.path);
     for (WatchedHost &watched : WatchedHost::allOf(rollout)) {
         Host &host = m_hosts.emplace_back(Host{std::move(watched)});
         host.hasTurn = host.step < m_step || (host.step == m_step && !host.takesTurns);
-        host.isTolerated = tolerated.contains(host.path.text());
+        host.isTolerated = tolerated.contains(asStd(host.path.text()));
     }
     m_tolerance = m_step > 1 ? std::max(rollout.tolerate.of(m_hosts.size()), tolerated.size()) : 0;
 }
@@ -156,21 +156,22 @@ void StepWatch::noteRecord(Host &host, const RecordPointer &before, qint64 now)
 std::optional<RolloutHost> StepWatch::failureOf(const Host &host, qint64 now) const
 {
     if (hasExpired(host, now))
-        return RolloutHost{host.path.text(), "expired", "Its heartbeats have stopped."};
-    // Compat(0.2.0): Released and present clients and consoles match "It " at the start of each "silent" sentence,
-    // "again and again" only in this one, and "has ended" only in the first one of silence().
+        return RolloutHost{host.path.text().toStdString(), HostCause::Expired, "Its heartbeats have stopped."};
+    // Compat(0.3.0): Clients and consoles match "It " at the start of each HostCause::Silent sentence. Like
+    // subcauseInOldSentence(), they match "again and again" in this one, and "has ended" in silence().
     if (host.restarts > maxRestarts)
-        return RolloutHost{host.path.text(), "silent", "It has restarted again and again since the change."};
+        return RolloutHost{host.path.text().toStdString(), HostCause::Restarts,
+                           "It has restarted again and again since the change."};
     const qint64 timeout = m_timeout + (host.takesTurns ? reportGrace : 0);
     return host.missingSince && now >= *host.missingSince + timeout ? std::optional(silence(host)) : std::nullopt;
 }
 
 RolloutHost StepWatch::silence(const Host &host) const
 {
-    const QByteArray time = " within " + QByteArray::number(double(m_timeout) / 1e6) + " s.";
+    const std::string time = " within " + QByteArray::number(double(m_timeout) / 1e6).toStdString() + " s.";
     if (!host.record)
-        return {host.path.text(), "silent", "It has ended, and has not registered again" + time};
-    return {host.path.text(), "silent", "It has not become healthy with the change" + time};
+        return {host.path.text().toStdString(), HostCause::Ended, "It has ended, and has not registered again" + time};
+    return {host.path.text().toStdString(), HostCause::Silent, "It has not become healthy with the change" + time};
 }
 
 /// Returns nothing unless more hosts have failed than the rollout tolerates.
@@ -292,7 +293,8 @@ void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const
         if (host.failure && host.failure != verdict.failure && rollout.tolerated.size() < m_tolerance)
             rollout.tolerated.push_back(*host.failure);
         if (host.isGone && (!host.isSkipped || host.step >= m_step))
-            rollout.skipped.push_back({host.path.text(), host.hasStopped(m_version) ? "stopped" : "dead"});
+            rollout.skipped.push_back(
+                {host.path.text().toStdString(), host.hasStopped(m_version) ? HostCause::Stopped : HostCause::Dead});
     }
     if (!verdict.hasSucceeded)
         return;

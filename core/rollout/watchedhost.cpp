@@ -13,7 +13,7 @@ namespace nesoi
 std::vector<WatchedHost> WatchedHost::allOf(const Rollout &rollout)
 {
     const std::set<QByteArray> oldClients(rollout.oldClients.begin(), rollout.oldClients.end());
-    std::set<QByteArray> skipped;
+    std::set<std::string_view> skipped;
     for (const RolloutHost &host : rollout.skipped)
         skipped.insert(host.path);
     std::vector<WatchedHost> hosts;
@@ -23,7 +23,7 @@ std::vector<WatchedHost> WatchedHost::allOf(const Rollout &rollout)
                              .service = path.collection().name().toByteArray(),
                              .step = int(step) + 1,
                              .takesTurns = rollout.maxUnavailable && !oldClients.contains(path.text()),
-                             .isSkipped = skipped.contains(path.text())});
+                             .isSkipped = skipped.contains(asStd(path.text()))});
     }
     return hosts;
 }

@@ -93,8 +93,8 @@ Result<Document, Problem> newSecretVersion(const Store &store, const SecretKeys 
     const ResourcePath path = *secret.member(NodeId{id}.toHex());
     const std::vector<SecretVersion> earlier = secretVersionsOf(store, asStd(secret.name()));
     // It must become the latest one, even if the clock of another node was ahead.
-    if (const auto latest = parseCanonicalObject(earlier.empty() ? "" : earlier.front().record->body(), maxStoredDepth))
-        now = std::max(now, momentIn(*latest, "created_at").value_or(0) + 1);
+    if (!earlier.empty())
+        now = std::max(now, parseMoment(earlier.front().createdAt.toByteArray()).value_or(0) + 1);
     CanonicalObject object;
     setString(object, "created_at", momentText(now));
     setString(object, "name", secret.name());

@@ -39,7 +39,7 @@ ExportError noObject(QByteArrayView beginning, TextPosition origin)
         return syntaxError(
             {400, "bad-export", "This is a backup, not an export: use `nesoi restore` or POST /restore."});
     ExportError error = syntaxError(parseCanonicalObject(beginning, 1, KeyOrder::Sorted, origin).error());
-    if (error.problem.type == "not-an-object")
+    if (error.problem.is("not-an-object"))
         error.problem.detail = "Send what GET /export has returned: a JSON object. Exports of other programs, such "
                                "as the list of `consul kv export`, cannot be imported.";
     return error;

@@ -6,6 +6,7 @@
 #include "config/differences/changedkeys.h"
 #include "config/formats/configfile.h"
 #include "config/formats/format.h"
+#include "config/rollout/rolloutrecord.h"
 #include "history/historyaccess.h"
 #include "resource/canonicaljson.h"
 #include "store/entitytag.h"
@@ -33,18 +34,20 @@ constexpr size_t maxMaskingSchemas = 20;
 QJsonObject summarizeRollout(const ConfigValue &record, bool isCurrent)
 {
     ConfigValue members{ConfigValue::Type::Object};
-    for (const char *name : {"approvals", "approved_by", "base_tag", "client", "detail", "ended_at", "failure",
-                             "reason", "rejected_by", "state", "step"}) {
+    for (const char *name : {"approvals", "approved_by", "base_tag", "client", "detail", "ended_at", "reason",
+                             "rejected_by", "state", "step"}) {
         if (const ConfigValue *member = record.find(name))
             members.children.push_back(*member);
     }
+    if (const ConfigValue *failure = record.find("failure"))
+        members.set("failure", RolloutHost::parse(*failure).toJson());
     QJsonObject summary = QJsonDocument::fromJson(toByteArray(printCompact(members))).object();
     if (const ConfigValue *steps = record.find("steps"))
         summary[u"steps"_s] = qint64(steps->children.size());
     const std::string &state = record.at("state").text;
-    if (!isCurrent && state == "waiting")
+    if (!isCurrent && parseProposalState(state) == ProposalState::Waiting)
         summary[u"state"_s] = u"superseded"_s;
-    else if (state.empty() || (!isCurrent && (state == "running" || state == "promoting")))
+    else if (state.empty() || (!isCurrent && isStateInProgress(state)))
         summary[u"state"_s] = u"unknown"_s;
     return summary;
 }
@@ -122,7 +125,7 @@ std::optional<QJsonObject> PageDescriber::describeRollout(const Version &version
     if (version.isOverwritten || version.record->isTombstone())
         return std::nullopt;
     const ConfigValue record = read(version.record->path(), version.record->version()).value_or(ConfigValue());
-    if (record.at("state").text == "started") // The rollout stands for its proposal.
+    if (parseProposalState(record.at("state").text) == ProposalState::Started) // The rollout stands for its proposal.
         return std::nullopt;
     QJsonObject details;
     if (m_findsKeys) {

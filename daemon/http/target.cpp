@@ -97,7 +97,7 @@ Result<bool, Problem> Target::flag(QByteArrayView name) const
         return false;
     if (*given == "true")
         return true;
-    return badQuery('?' + name.toByteArray() + " must be true or false.");
+    return badParameter(name.toByteArray().toStdString(), "true or false");
 }
 
 Result<Selection, Problem> Target::selection() const
@@ -107,7 +107,7 @@ Result<Selection, Problem> Target::selection() const
         bool ok = false;
         selection.limit = given->toLongLong(&ok);
         if (!ok || selection.limit < 1)
-            return badQuery("?limit must be a whole number of at least 1.");
+            return badParameter("limit", "a whole number of at least 1");
     }
     return selection;
 }

@@ -164,7 +164,7 @@ std::optional<Problem> parseServiceView(const Target &target, Read &read)
     if (const auto name = target.value("election")) {
         auto host = read.path.member(*name);
         if (!host)
-            return Problem{400, "bad-query", "?election must be the name of a host."};
+            return badParameter("election", "the name of a host");
         read.electionFor = *std::move(host);
     }
     const bool isFiltered = read.onlyMaster || read.selection != Selection();
@@ -195,7 +195,7 @@ Result<Read, Problem> Read::of(const ResourcePath &path, const Request &request)
     } else if (const auto tag = target.value("seen")) {
         read.seen = parseRecordTag(*tag);
         if (!read.seen)
-            return Problem{400, "bad-query", "?seen must be the ETag of an application, a host or a web-hook."};
+            return badParameter("seen", "the ETag of an application, a host or a web-hook");
     }
     if (auto problem = parseRolloutQuery(target, read))
         return *std::move(problem);

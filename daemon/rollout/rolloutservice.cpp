@@ -42,12 +42,12 @@ void logRollout(const Record &record)
     const QByteArray name = "The rollout of " + rollout->candidate.path.text();
     if (rollout->state == RolloutState::Running)
         qCInfo(lcRollout, "%s begins step %d of %zu.", name.constData(), rollout->step, rollout->steps.size());
-    else if (rollout->failure && (rollout->failure->cause == "metric" || rollout->failure->cause == "no-data"))
+    else if (rollout->failure && rollout->failure->cause.isOfMetric())
         qCWarning(lcRollout, "%s is rolled back, because a metric has no good reading (%s). See %s.", name.constData(),
-                  rollout->failure->cause.constData(), rollout->path().text().constData());
+                  rollout->failure->cause.name().c_str(), rollout->path().text().constData());
     else if (rollout->failure)
         qCWarning(lcRollout, "%s is rolled back, because %s has failed (%s). See %s.", name.constData(),
-                  rollout->failure->path.constData(), rollout->failure->cause.constData(),
+                  rollout->failure->path.c_str(), rollout->failure->cause.name().c_str(),
                   rollout->path().text().constData());
     else
         qCInfo(lcRollout, "%s is %s.", name.constData(), rolloutStateName(rollout->state).toByteArray().constData());

@@ -18,9 +18,7 @@ std::map<ResourcePath, InstanceIndex::Versions> parseReportedVersions(const Reco
 {
     if (!host.body().contains("\"/app/"))
         return {};
-    const auto document = parseStrictJson(asStd(host.body()));
-    if (!document)
-        return {};
+    const ConfigValue document = parseJsonOrNull(asStd(host.body()));
     std::map<ResourcePath, InstanceIndex::Versions> reported;
     const auto add = [&](const std::string &key, const std::string &version, qint64 InstanceIndex::Versions::*field) {
         const auto path = ResourcePath::fromKnownRecordText(toByteArray(key));
@@ -28,9 +26,9 @@ std::map<ResourcePath, InstanceIndex::Versions> parseReportedVersions(const Reco
         if (path && moment && path->kind() == ResourceKind::Application)
             reported[*path].*field = *moment;
     };
-    for (const ConfigValue &used : document->at(host_attribute::used).children)
+    for (const ConfigValue &used : document.at(host_attribute::used).children)
         add(used.key, used.text, &InstanceIndex::Versions::used);
-    for (const ConfigValue &refused : document->at(host_attribute::refused).children)
+    for (const ConfigValue &refused : document.at(host_attribute::refused).children)
         add(refused.key, refused.at("version").text, &InstanceIndex::Versions::refused);
     return reported;
 }

@@ -9,6 +9,8 @@
 #include "rollout/recordmembers.h"
 #include "store/recordfields.h"
 
+#include <QJsonDocument>
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -32,9 +34,7 @@ QJsonObject withAuthor(QJsonObject details, QByteArrayView client, QByteArrayVie
 
 QJsonObject detailsOfFailure(const RolloutHost &failure)
 {
-    return {{u"host"_s, QString::fromUtf8(failure.path)},
-            {u"cause"_s, QString::fromUtf8(failure.cause)},
-            {u"detail"_s, QString::fromUtf8(failure.detail)}};
+    return QJsonDocument::fromJson(toByteArray(printCompact(failure.toJson()))).object();
 }
 
 qint64 endOfTtl(const Record &host)

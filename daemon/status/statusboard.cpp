@@ -16,8 +16,8 @@ StatusBoard::Row printStatusRow(StatusEntry entry)
     StatusBoard::Row row{entry, entry.print()};
     row.host = entry.details.take(u"host").toString().toLatin1();
     if (!row.host.isEmpty()) {
-        entry.details.remove(u"cause");
-        entry.details.remove(u"detail");
+        for (const QStringView key : {u"cause", u"subcause", u"detail", u"exit_code"})
+            entry.details.remove(key);
         row.textWithoutHost = entry.print();
     }
     return row;

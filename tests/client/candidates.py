@@ -240,6 +240,7 @@ class FailingCandidates(CandidateTest):
         self.run_shop("--env SHOP_ --on-change restart", 'test "$SHOP_PORT" = 80 || exit 0', program="", app="shop")
         self.await_refusal(self.roll_out(b"PORT=0\n"), "exit")
         self.assertEqual(self.await_state("taken-back")["failure"]["detail"], "The program exited with exit code 0.")
+        self.assertEqual(self.await_state("taken-back")["failure"]["exit_code"], "0")
         self.assertEqual(self.await_event("started", 2)["variables"], {"SHOP_PORT": "80"})
 
     def test_going_back_needs_no_node_and_happens_once(self):
@@ -313,6 +314,7 @@ class FailingCandidates(CandidateTest):
 
         eventually("the rollout ends", kill_until_the_end, LIMIT)  # After a stall, the leader counts none for a while.
         self.assertIn("restarted again and again", self.await_state("taken-back")["failure"]["detail"])
+        self.assertEqual(self.node.get("/history?rollouts=only")[0]["rollout"]["failure"]["subcause"], "restarts")
         eventually("the trial has ended", lambda: "nesoi_trial" not in self.host(), LIMIT)
 
     @needs_mounts

@@ -58,7 +58,8 @@ class Verifying(RunTest):
         good = self.node.get(SHOP)["updated_at"]
         bad = self.node.put(SHOP, {"config": "bad secret"})["updated_at"]
         self.assertEqual(self.await_refusal(bad), {
-            "version": bad, "cause": "verify", "detail": "The --verify command failed with exit code 1."})
+            "version": bad, "cause": "verify", "detail": "The --verify command failed with exit code 1.",
+            "exit_code": "1"})
         self.assertEqual(self.host()["using"], {SHOP: good})
         self.assertEqual(json.loads(self.file.read_text()), 1)
         self.assertIn("bad secret", client.output())

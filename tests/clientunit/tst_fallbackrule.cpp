@@ -42,9 +42,9 @@ struct Guarded {
     /// Returns the version that the program gets, "acquitted" or "nothing".
     std::string fail(const std::string &cause = "exit")
     {
-        if (rule.fallBack({cause, ""}, now))
+        if (rule.fallBack({HostCause(cause), ""}, now))
             return rule.state().current->version();
-        return rule.acquit({cause, ""}, now) ? "acquitted" : "nothing";
+        return rule.acquit({HostCause(cause), ""}, now) ? "acquitted" : "nothing";
     }
 
     [[nodiscard]] std::string refused() const { return rule.state().refusal ? rule.state().refusal->version : "none"; }

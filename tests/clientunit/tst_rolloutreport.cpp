@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rollout/rolloutrecord.h"
+#include "config/rollout/rolloutrecord.h"
 #include "rollout/rolloutreport.h"
 
 #include <QTest>

@@ -65,7 +65,7 @@ struct Driver {
     /// Returns whether the refusal is new.
     bool failVerification(const std::string &cause = "verify")
     {
-        const RefusedVersion refusal{cause, "", rule.toVerify()->version()};
+        const RefusedVersion refusal{HostCause(cause), "", rule.toVerify()->version()};
         const bool isNew
             = rule.toVerify()->isCandidate() ? rule.refuseCandidate(refusal) : rule.refuseApplication(refusal);
         choose();
@@ -77,7 +77,7 @@ struct Driver {
         rule.confirmDelivery(true, now);
     }
     void reload() { rule.confirmDelivery(false, now); }
-    void crash() { rule.refuseCandidate({"exit", "", blamed()}); }
+    void crash() { rule.refuseCandidate({HostCause::Exit, "", blamed()}); }
 
     [[nodiscard]] std::string chosen() const { return textOf(rule.chosen()); }
     [[nodiscard]] std::string toVerify() const { return textOf(rule.toVerify()); }
@@ -85,7 +85,7 @@ struct Driver {
     [[nodiscard]] std::string refused() const
     {
         const std::optional<RefusedVersion> refusal = rule.refusal();
-        return refusal ? refusal->version + ' ' + refusal->cause : "none";
+        return refusal ? refusal->version + ' ' + refusal->cause.name() : "none";
     }
 };
 
@@ -119,7 +119,7 @@ Driver fallenBack()
     instance.put("v2", "bad");
     instance.passVerification();
     instance.reload();
-    instance.rule.fallBack(good, {"exit", "", "v2"});
+    instance.rule.fallBack(good, {HostCause::Exit, "", "v2"});
     instance.start();
     return instance;
 }
@@ -189,7 +189,7 @@ private Q_SLOTS:
     {
         Driver instance = running();
         instance.put("v2", "next");
-        instance.rule.failDelivery({"write", "", "v2"});
+        instance.rule.failDelivery({HostCause::Write, "", "v2"});
         QCOMPARE(instance.refused(), "v2 write");
         QCOMPARE(instance.chosen(), "next");
         instance.reload();
@@ -274,7 +274,7 @@ private Q_SLOTS:
         instance.failVerification();
         QVERIFY(instance.rule.needsRetry());
         QCOMPARE(textOf(instance.rule.unaccepted()), "bad");
-        QVERIFY(!instance.rule.refuseApplication({"verify", "", "v1"}));
+        QVERIFY(!instance.rule.refuseApplication({HostCause::Verify, "", "v1"}));
     }
 
     void localCopyTakesThePlaceOfARefusedFirstVersion()
@@ -493,7 +493,7 @@ private Q_SLOTS:
         instance.put("v2", "bad");
         instance.reload();
         instance.put("v3", "repair");
-        instance.rule.fallBack(good, {"exit", "", "v2"});
+        instance.rule.fallBack(good, {HostCause::Exit, "", "v2"});
         QCOMPARE(instance.chosen(), "repair");
         QCOMPARE(instance.refused(), "none");
     }
@@ -566,8 +566,8 @@ private Q_SLOTS:
     void firstCauseOfARefusalStays()
     {
         Driver instance = trying();
-        QVERIFY(instance.rule.refuseCandidate({"check", "", "v2"}));
-        QVERIFY(!instance.rule.refuseCandidate({"exit", "", "v2"}));
+        QVERIFY(instance.rule.refuseCandidate({HostCause::Check, "", "v2"}));
+        QVERIFY(!instance.rule.refuseCandidate({HostCause::Exit, "", "v2"}));
         QCOMPARE(instance.refused(), "v2 check");
     }
 
@@ -605,7 +605,7 @@ private Q_SLOTS:
         Driver instance = trying();
         instance.crash();
         instance.rule.prepareStart();
-        instance.rule.failDelivery({"write", "", "v1"});
+        instance.rule.failDelivery({HostCause::Write, "", "v1"});
         QCOMPARE(instance.blamed(), "none");
         QCOMPARE(instance.refused(), "v2 exit");
     }

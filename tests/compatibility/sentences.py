@@ -115,6 +115,12 @@ ROWS = [
         [detail("not-found", "GET", path) for path in ("/app/shop/rollout", "/app/none/rollout")]),
     Row('"urn:nesoi:problem:', f"{CLIENT}nodes.cpp and upload.cpp", [body("GET", "/app/none")]),
 
+    # The client turns a parameter into its option, and names the secret that it cannot read.
+    Row(r"^\?tolerate must .*\. In a URL", "nesoi 0.3.0: client/rollout/rollout.cpp",
+        [detail("bad-query", "POST", "/app/shop/rollout?tolerate=x", b"1")]),
+    Row("(/secrets/|he secret )db[ /:]", "nesoi 0.3.0: client/run/secretrequest.cpp",
+        [detail("no-secret", "GET", "/secret-values?pin=db:0123456789abcdef")]),
+
     # The console replaces these sentences by translated ones.
     Row("Latin-1 lacks", ERROR_TEXT, [detail("bad-file", "PUT", "/app/a", EURO_IN_LATIN_1)]),
     Row(r"\. Or name another format:", ERROR_TEXT, [detail("bad-syntax", "PUT", "/app/a/config?format=yaml", b"[")]),

@@ -146,7 +146,8 @@ void ApiRequestTest::subtypesComeFromTheMemberOrTheSentence()
     QCOMPARE(subtypeOf({404, "not-found", "/app/shop has no rollout."}), "no-rollout");
     QCOMPARE(subtypeOf({400, "bad-file", "`text` of `config_file` has a character that Latin-1 lacks."}),
              "unencodable");
-    QVERIFY(subtypeOf({404, "not-found", "Nothing is here."}).isEmpty());
+    QCOMPARE(subtypeOf({404, "not-found", "Nothing is here."}), "unknown-path");
+    QVERIFY(subtypeOf({404, "not-found", "/app/shop does not exist."}).isEmpty());
 }
 
 void ApiRequestTest::parsesTimes_data()

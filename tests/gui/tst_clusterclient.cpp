@@ -402,7 +402,7 @@ void ClusterClientTest::responsesContainEtagBodyAndReason()
 
     const ApiResponse again = responseTo(client, ApiRequest::create(path, applicationBody("dm")));
     QVERIFY(again.isConflict());
-    QCOMPARE(again.problemType(), QByteArray("precondition-failed"));
+    QCOMPARE(again.problem.value().type, QByteArray("precondition-failed"));
     QVERIFY(!again.reason().isEmpty());
     const ApiResponse replaced
         = responseTo(client, ApiRequest::replace(path, applicationBody("dm", "{\"a\": 1}"), created.etag));

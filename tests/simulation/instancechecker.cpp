@@ -111,7 +111,7 @@ void InstanceChecker::moved(const RolloutMove &move)
         checkPassedStep(from, to, candidate);
     if (!m_isHealthy)
         return;
-    if (to.failure && to.failure->cause != "metric" && to.failure->cause != "no-data") // No instance is the cause.
+    if (to.failure && !to.failure->cause.isOfMetric()) // No instance is the cause.
         checkCause(from, turnsIn(move.turns), *to.failure, candidate);
     for (size_t i = from.tolerated.size(); i < to.tolerated.size(); ++i)
         checkCause(from, turnsIn(move.turns), to.tolerated[i], candidate);
@@ -138,7 +138,9 @@ void InstanceChecker::checkPassedStep(const Rollout &from, const Rollout &to, in
 void InstanceChecker::checkCause(const Rollout &rollout, const RolloutTurns &turns, const RolloutHost &failure,
                                  int candidate)
 {
-    if (m_candidates[candidate].causes.contains({failure.path, failure.cause}))
+    const QByteArray path = toByteArray(failure.path);
+    const QByteArray cause = toByteArray(failure.cause.name());
+    if (m_candidates[candidate].causes.contains({path, cause}))
         return;
     const SimulatedConfig &config = m_rollouts.config(candidate);
     bool hasSubstitute = false;
@@ -146,7 +148,7 @@ void InstanceChecker::checkCause(const Rollout &rollout, const RolloutTurns &tur
         const Instance &instance = m_instances.at(host.path);
         // An instance without turns writes no report, so the leader has to guess.
         const bool wasStopped = instance.stoppedAt > 0 && instance.stoppedAt + 2 * timeout > now();
-        if (!host.takesTurns && host.path.text() == failure.path
+        if (!host.takesTurns && host.path.text() == path
             && (std::ranges::count(config.hits, host.path) > 0 || (!rollout.maxUnavailable && wasStopped)))
             return;
         const bool isAbsent = turns.isTrying(asStd(rollout.version()), size_t(rollout.step))
@@ -154,11 +156,11 @@ void InstanceChecker::checkCause(const Rollout &rollout, const RolloutTurns &tur
         hasSubstitute |= host.takesTurns && !host.isSkipped && !isAbsent && instance.healthySince
             && *instance.healthySince + newsTime < now() && std::ranges::count(config.hits, host.path) == 0;
     }
-    if (failure.cause == "silent" && rollout.maxUnavailable && !hasSubstitute)
+    if (cause == "silent" && rollout.maxUnavailable && !hasSubstitute)
         return;
     violated(candidate,
-             (config.hits.empty() ? "is good, and fails because of " : "fails with a wrong cause: ") + failure.path
-                 + ' ' + failure.cause);
+             (config.hits.empty() ? "is good, and fails because of " : "fails with a wrong cause: ") + path + ' '
+                 + cause);
 }
 
 void InstanceChecker::violated(int candidate, const QByteArray &what)

@@ -124,7 +124,7 @@ void RolloutChecker::checkReach(const Rollout &rollout, const SimulatedConfig &c
     for (int step = 0; step < passed && !config.hasMetWrongClock; ++step) {
         for (const ResourcePath &host : rollout.steps.at(size_t(step))) {
             const auto isIn = [&host](const std::vector<RolloutHost> &hosts) {
-                return std::ranges::count(hosts, host.text(), &RolloutHost::path) > 0;
+                return std::ranges::count(hosts, asStd(host.text()), &RolloutHost::path) > 0;
             };
             if (std::ranges::count(config.hits, host) > 0 && !isIn(rollout.skipped)
                 && (step == 0 || !isIn(rollout.tolerated)))

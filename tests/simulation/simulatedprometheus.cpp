@@ -104,7 +104,7 @@ bool SimulatedPrometheus::provesStep(const Query &query, const Rollout &next, in
     const int candidate = RolloutChecker::numberIn(next.candidate.text);
     return std::ranges::all_of(WatchedHost::allOf(next), [&](const WatchedHost &host) {
         if (host.step > step || host.isSkipped
-            || std::ranges::count(next.tolerated, host.path.text(), &RolloutHost::path) > 0)
+            || std::ranges::count(next.tolerated, asStd(host.path.text()), &RolloutHost::path) > 0)
             return true;
         const QByteArray name = host.path.name().toByteArray();
         const std::map<int, VirtualTime> &runs = m_series[name].firstRunAt;

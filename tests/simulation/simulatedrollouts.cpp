@@ -26,7 +26,8 @@ QByteArray describeMove(const RolloutMove &move)
         return "deletes the rollout";
     if (move.toTurns)
         return "gives turns: " + toByteArray(move.toTurns->print());
-    const QByteArray failure = move.to->failure ? ": " + move.to->failure->path + ' ' + move.to->failure->cause : "";
+    const QByteArray failure
+        = move.to->failure ? toByteArray(": " + move.to->failure->path + ' ' + move.to->failure->cause.name()) : "";
     return "moves the candidate " + QByteArray::number(RolloutChecker::numberIn(move.to->candidate.text)) + " to "
         + rolloutStateName(move.to->state).toByteArray() + ", step " + QByteArray::number(move.to->step) + failure;
 }

@@ -172,7 +172,7 @@ struct Node {
         const Rollout current = rollout();
         const QByteArray name = rolloutStateName(current.state).toByteArray();
         if (current.failure)
-            return name + ' ' + current.failure->path + ' ' + current.failure->cause;
+            return name + ' ' + toByteArray(current.failure->path + ' ' + current.failure->cause.name());
         return current.state == RolloutState::Running ? name + ' ' + QByteArray::number(current.step) : name;
     }
     [[nodiscard]] QByteArray plan(const RolloutOptions::Parameters &parameters, const QByteArray &config = "2",

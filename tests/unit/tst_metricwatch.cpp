@@ -63,7 +63,7 @@ struct Step {
             verdict = watch.update(
                 bakingSince, [] { return MetricHosts(); }, now, epoch + now);
         if (verdict.failure)
-            return verdict.failure->cause + ": " + verdict.failure->detail;
+            return toByteArray(verdict.failure->cause.name() + ": " + verdict.failure->detail);
         return verdict.hasPassed ? "passed" : "open";
     }
     /// The same, while Prometheus has this value for the first metric.

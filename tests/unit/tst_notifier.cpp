@@ -849,7 +849,7 @@ private Q_SLOTS:
     void aChatBlamesNoHostForAMetric()
     {
         for (const auto &[cause, words] : {std::pair("metric", "above its limit"), {"no-data", "no value"}}) {
-            const ChatNote note{.kind = ChatNote::Kind::RolloutTakenBack, .names = {host}, .cause = cause};
+            const ChatNote note{.kind = ChatNote::Kind::RolloutTakenBack, .names = {host}, .cause = HostCause(cause)};
             const QByteArray text = ChatMessage{"nesoi", at(app), {{note}}}.print(ChatService::Slack);
             QVERIFY2(text.contains(words) && !text.contains(host), text);
         }

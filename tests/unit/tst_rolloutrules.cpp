@@ -79,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(topLevelMember(text, "bake").toByteArray(), "0.25");
         QCOMPARE(topLevelMember(text, "timeout").toByteArray(), "604800");
         QCOMPARE(topLevelMember(text, "version").toByteArray(), topLevelMember(text, "updated_at").toByteArray());
-        QCOMPARE(node.rollout().skipped, (std::vector<RolloutHost>{{"/srv/web/old", "old-client"}}));
+        QCOMPARE(node.rollout().skipped, (std::vector<RolloutHost>{{"/srv/web/old", HostCause::OldClient}}));
     }
 
     void anInvalidRecordIsLeftAloneAndCanBeReplaced_data()
@@ -378,7 +378,7 @@ private Q_SLOTS:
         QCOMPARE(node.state(), "running 1");
         refuse("a", node.rollout().version());
         QCOMPARE(node.state(), "taken-back /srv/web/a exit");
-        QCOMPARE(node.rollout().failure.value().detail.size(), 300);
+        QCOMPARE(node.rollout().failure.value().detail.size(), 300U);
     }
 
     void aRestartBeginsTheBakeAgain_data()
@@ -448,7 +448,8 @@ private Q_SLOTS:
         node.run(12, {"a"});
         QCOMPARE(node.state(), "running 2");
         QCOMPARE(namesIn(node.rollout().steps), "a | d");
-        QCOMPARE(node.rollout().skipped, (std::vector<RolloutHost>{{"/srv/web/b", "dead"}, {"/srv/web/c", "dead"}}));
+        QCOMPARE(node.rollout().skipped,
+                 (std::vector<RolloutHost>{{"/srv/web/b", HostCause::Dead}, {"/srv/web/c", HostCause::Dead}}));
     }
 
     void aNewLeaderForgivesAnExpiryAndBakesAgain()

@@ -89,7 +89,7 @@ QByteArray causesIn(const std::vector<RolloutHost> &hosts)
 {
     QByteArrayList texts;
     for (const RolloutHost &host : hosts)
-        texts.append(host.path.right(1) + ' ' + host.cause);
+        texts.append(toByteArray(host.path).right(1) + ' ' + toByteArray(host.cause.name()));
     return texts.join(", ");
 }
 

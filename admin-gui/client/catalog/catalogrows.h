@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/rollout/hostcause.h"
 #include "resource/resourcepath.h"
 
 #include <QByteArray>
@@ -47,8 +48,7 @@ struct ApplicationUse {
     QByteArray application; ///< Its name.
     qint64 version = 0; ///< The version that the host uses: of the application or of a rollout. 0: none.
     qint64 refusedVersion = 0;
-    QByteArray cause{}; ///< Of the refusal, such as "verify".
-    QByteArray detail{};
+    RolloutHost refusal{}; ///< Without a path.
 
     bool operator==(const ApplicationUse &) const = default;
 };

@@ -4,6 +4,7 @@
 #include "client/catalog/rowparser.h"
 
 #include "client/transport/timeparser.h"
+#include "config/formats/format.h"
 #include "config/instances/instanceconfig.h"
 #include "config/rollout/rolloutstate.h"
 
@@ -46,9 +47,7 @@ QList<ApplicationUse> parseUses(const QJsonObject &host)
     for (const QString &key : std::as_const(paths)) {
         const QJsonObject refusal = refused.value(key).toObject();
         const ApplicationUse use{key.section(u'/', 2).toUtf8(), versionOfApplication(key, used.value(key)),
-                                 versionOfApplication(key, refusal.value("version"_L1)),
-                                 refusal.value("cause"_L1).toString().toUtf8(),
-                                 refusal.value("detail"_L1).toString().toUtf8()};
+                                 versionOfApplication(key, refusal.value("version"_L1)), parseHostFailure(refusal)};
         if (use.version != 0 || use.refusedVersion != 0)
             uses.append(use);
     }
@@ -56,6 +55,12 @@ QList<ApplicationUse> parseUses(const QJsonObject &host)
 }
 
 } // namespace
+
+RolloutHost parseHostFailure(const QJsonObject &object)
+{
+    return object.isEmpty() ? RolloutHost()
+                            : RolloutHost::parse(parseResponse(QJsonDocument(object).toJson().toStdString()));
+}
 
 std::optional<HostRow> parseHostRow(const QByteArray &service, QByteArrayView json)
 {

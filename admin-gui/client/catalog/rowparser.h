@@ -9,6 +9,8 @@
 
 #include <optional>
 
+class QJsonObject;
+
 namespace nesoi
 {
 
@@ -17,5 +19,8 @@ namespace nesoi
 /// Does not set isAlive and isTrustedMaster, because the text does not contain them.
 [[nodiscard]] std::optional<HostRow> parseHostRow(const QByteArray &service, QByteArrayView json);
 [[nodiscard]] std::optional<HookRow> parseHookRow(const QByteArray &path, QByteArrayView json);
+
+/// object: one with the field `cause`, such as an entry of the attribute `refused`.
+[[nodiscard]] RolloutHost parseHostFailure(const QJsonObject &object);
 
 } // namespace nesoi

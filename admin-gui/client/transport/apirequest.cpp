@@ -3,9 +3,9 @@
 
 #include "client/transport/apirequest.h"
 
+#include "resource/canonicaljson.h"
+
 #include <QCoreApplication>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 #include <algorithm>
 
@@ -51,14 +51,6 @@ QByteArray escapeInvisible(const QByteArray &json)
             escaped += c;
     }
     return escaped.toUtf8();
-}
-
-/// Compat(0.2.0): such nodes send no `subtype`, so only the sentence tells these cases apart.
-QByteArray subtypeOfSentence(const Problem &problem)
-{
-    if (problem.status == 404 && problem.detail.contains("has no rollout"))
-        return "no-rollout";
-    return problem.type == "bad-file" && problem.detail.contains("Latin-1 lacks") ? "unencodable" : "";
 }
 
 } // namespace
@@ -153,18 +145,15 @@ QString ApiResponse::reason() const
 
 std::optional<Problem> parseProblem(const QByteArray &body)
 {
-    static constexpr auto prefix = "urn:nesoi:problem:"_L1;
-    const QJsonObject object = QJsonDocument::fromJson(body).object();
-    const QString type = object.value("type"_L1).toString();
-    if (!type.startsWith(prefix))
+    const ApiProblem problem = ApiProblem::parse(asStd(body));
+    if (problem.type.empty())
         return std::nullopt;
-    Problem problem{object.value("status"_L1).toInt(), type.sliced(prefix.size()).toUtf8(),
-                    object.value("detail"_L1).toString().toUtf8()};
-    if (const QJsonValue pointer = object.value("pointer"_L1); pointer.isString())
-        problem.pointer = QByteArray("").append(pointer.toString().toUtf8());
-    const QJsonValue subtype = object.value("subtype"_L1);
-    problem.subtype = subtype.isString() ? subtype.toString().toUtf8() : subtypeOfSentence(problem);
-    return problem;
+    return Problem{.status = problem.status,
+                   .type = toByteArray(problem.type),
+                   .detail = toByteArray(problem.detail),
+                   .pointer = problem.pointer ? QByteArray::fromStdString(*problem.pointer) : QByteArray(),
+                   .subtype = toByteArray(problem.subtype),
+                   .facts = problem.facts};
 }
 
 QString toCurl(const ApiRequest &request, const NodeAddress &node, bool needsToken)

@@ -96,7 +96,7 @@ struct ApiResponse {
     /// translated.
     [[nodiscard]] QString reason() const;
     /// Returns the problem type, such as "bad-name". Empty if there is no Problem.
-    [[nodiscard]] QByteArray problemType() const { return problem ? problem->type : QByteArray(); }
+    [[nodiscard]] bool hasProblem(ProblemName name) const { return problem && problem->is(name); }
 };
 
 /// Parses the body of an application/problem+json response. Returns nothing if it is invalid.

@@ -227,7 +227,7 @@ RequestHandle ClusterClient::send(const ApiRequest &request, const QObject *cont
                               std::move(callback));
     }
     auto receive = [this, callback = std::move(callback)](const ApiResponse &response) {
-        if (response.problemType() == "no-data")
+        if (response.hasProblem("no-data"))
             searchForBetterNode(response.reason());
         callback(response);
     };
@@ -315,7 +315,7 @@ void ClusterClient::processProbeResponse(const NodeAddress &node, const ApiRespo
     if (reason.isEmpty() && !m_outdatedNode)
         m_outdatedNode.emplace(node, *std::move(status));
     m_isTokenRefused |= response.status == 401;
-    m_isPlainHttpRefused |= response.problemType() == "https-required";
+    m_isPlainHttpRefused |= response.hasProblem("https-required");
     if (m_searchReason.isEmpty())
         m_searchReason = reason;
     probeNext();

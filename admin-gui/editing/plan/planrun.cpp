@@ -31,7 +31,7 @@ std::optional<Problem> findSchemaViolation(const ResourcePath &path, const QByte
     const auto document = parseDocument(path, text, storedLimits);
     SchemaBudget budget;
     const auto problem = compiled && document ? findViolations(*compiled, path, document->text, budget) : std::nullopt;
-    return problem && problem->type == "schema-violation" ? problem : std::nullopt;
+    return problem && problem->is("schema-violation") ? problem : std::nullopt;
 }
 
 bool isAllLeftOut(const ChangeSet &set)

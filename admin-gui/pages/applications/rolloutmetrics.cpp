@@ -5,11 +5,9 @@
 
 #include "charts/plots/timeplot.h"
 #include "client/transport/timeparser.h"
+#include "config/rollout/rolloutrecord.h"
 #include "shell/look/boxes.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 #include <QLocale>
 
 #include <algorithm>
@@ -23,23 +21,23 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-void plotRolloutMetric(TimePlot &plot, const MetricGate &metric, const QJsonArray &readings, qint64 startedAt)
+void plotRolloutMetric(TimePlot &plot, const MetricGate &metric, const std::vector<RolloutReading> &readings,
+                       qint64 startedAt)
 {
     // A negative limit is a lower bound with a negated query. The plot begins at 0, so it shows the original values.
     const double sign = metric.limit < 0 ? -1 : 1;
     const double limit = sign * metric.limit;
     TimeSeries series{metric.name, QString::fromUtf8(metric.name)};
     QString title = series.name;
-    for (const auto &value : readings) {
-        const QJsonObject reading = value.toObject();
-        const auto time = parseTime(reading["at"_L1].toString().toLatin1());
-        if (!time || reading["name"_L1].toString() != series.name
-            || !qFuzzyCompare(reading["limit"_L1].toDouble(), metric.limit))
+    for (const RolloutReading &reading : readings) {
+        const auto time = parseTime(toByteArray(reading.at));
+        if (!time || reading.name != asStd(metric.name)
+            || !qFuzzyCompare(toByteArray(reading.limit).toDouble(), metric.limit))
             continue;
-        const Sample sample{*time / 1000, sign * reading["value"_L1].toDouble(Sample().value)};
+        const Sample sample{*time / 1000, sign * reading.value.value_or(Sample().value)};
         series.samples << sample;
         title = series.name + u": "_s
-            + (sample.isKnown() ? QLocale().toString(sample.value) : reading["problem"_L1].toString());
+            + (sample.isKnown() ? QLocale().toString(sample.value) : QString::fromStdString(reading.problem));
     }
     std::ranges::sort(series.samples, {}, &Sample::atMs);
     TimePlot::Style style{.title = title, .threshold = limit, .timeAxis = true};
@@ -69,9 +67,8 @@ RolloutMetrics::RolloutMetrics(QWidget *parent)
 
 void RolloutMetrics::setReadings(const Rollout &rollout, const QByteArray &record)
 {
-    const QJsonDocument document = QJsonDocument::fromJson(record);
-    const bool isCurrent = document["version"_L1].toString().toLatin1() == rollout.version();
-    const QJsonArray readings = isCurrent ? document["readings"_L1].toArray() : QJsonArray();
+    const auto readings
+        = RolloutReading::parseAll(asStd(record), asStd(rollout.version())).value_or(std::vector<RolloutReading>());
     size_t index = 0;
     for (TimePlot *plot : findChildren<TimePlot *>()) {
         plot->setVisible(index < rollout.metrics.size());

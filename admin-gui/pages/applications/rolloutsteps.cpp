@@ -79,7 +79,7 @@ double RolloutStepBars::showCurrentStep(const Rollout &rollout)
     QSet<QByteArray> leftOut;
     for (const auto *list : {&rollout.skipped, &rollout.tolerated}) {
         for (const RolloutHost &host : *list)
-            leftOut << host.path;
+            leftOut << toByteArray(host.path);
     }
     const SortedTable<HostRow> &hosts = m_context.catalog.hosts();
     std::vector<const HostRow *> ready;

@@ -26,28 +26,28 @@ namespace
 constexpr qsizetype maxNamedHosts = 6;
 
 /// Converts "/srv/shop/web1" to "shop/web1".
-QString nameOfHostPath(const QByteArray &path)
+QString nameOfHostPath(QByteArrayView path)
 {
     return QString::fromUtf8(path).section(u'/', 2);
 }
 
 QStringList skippedHostTexts(const Rollout &rollout)
 {
-    // Compat(0.1.0): only a client of that release is an "old-client".
     //: %1: names of hosts.
-    const QHash<QByteArray, QString> texts{
-        {"dead", RolloutView::tr("Skipped because not alive: %1")},
-        {"stopped", RolloutView::tr("Skipped because stopped: %1")},
-        {"maintenance", RolloutView::tr("Skipped because out of service: %1")},
-        {"no-permission", RolloutView::tr("Skipped because its token may not read the application: %1")},
-        {"old-client", RolloutView::tr("Skipped because nesoi is too old: %1")},
-        {"no-reload", RolloutView::tr("Skipped because it does not reload: %1")}};
-    std::map<QByteArray, QStringList> namesByCause;
+    const QHash<HostCause::Kind, QString> texts{
+        {HostCause::Dead, RolloutView::tr("Skipped because not alive: %1")},
+        {HostCause::Stopped, RolloutView::tr("Skipped because stopped: %1")},
+        {HostCause::Maintenance, RolloutView::tr("Skipped because out of service: %1")},
+        {HostCause::NoPermission, RolloutView::tr("Skipped because its token may not read the application: %1")},
+        {HostCause::OldClient, RolloutView::tr("Skipped because nesoi is too old: %1")},
+        {HostCause::NoReload, RolloutView::tr("Skipped because it does not reload: %1")}};
+    std::map<std::string, QStringList> namesByCause;
     for (const RolloutHost &host : rollout.skipped)
-        namesByCause[host.cause] << nameOfHostPath(host.path);
+        namesByCause[host.cause.name()] << nameOfHostPath(host.path);
     QStringList lines;
     for (const auto &[cause, names] : namesByCause)
-        lines << texts.value(cause, RolloutView::tr("Skipped: %1")).arg(joinFirst(names, u", "_s, maxNamedHosts));
+        lines << texts.value(HostCause(cause).row().kind, RolloutView::tr("Skipped: %1"))
+                     .arg(joinFirst(names, u", "_s, maxNamedHosts));
     return lines;
 }
 
@@ -55,9 +55,9 @@ QStringList skippedHostTexts(const Rollout &rollout)
 QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostRow> &hosts)
 {
     QStringList lines;
-    const auto add = [&lines](const QString &text, const std::vector<QByteArray> &paths) {
+    const auto add = [&lines](const QString &text, const auto &paths) {
         QStringList names;
-        for (const QByteArray &path : paths)
+        for (const auto &path : paths)
             names << nameOfHostPath(path);
         if (!names.isEmpty())
             lines << text.arg(joinFirst(names, u", "_s, maxNamedHosts));
@@ -71,7 +71,7 @@ QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostR
                 waiting.push_back(path.text());
         }
     }
-    std::vector<QByteArray> tolerated(rollout.tolerated.size());
+    std::vector<std::string> tolerated(rollout.tolerated.size());
     std::ranges::transform(rollout.tolerated, tolerated.begin(), &RolloutHost::path);
     //: %1: names of hosts.
     add(RolloutView::tr("Not rolled back yet: %1"), waiting);
@@ -89,18 +89,17 @@ QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostR
 
 QString takeBackText(const Rollout &rollout, const SortedTable<HostRow> &hosts)
 {
-    RolloutHost failure = rollout.failure.value_or(RolloutHost());
-    if (failure.cause == "metric" || failure.cause == "no-data") // A metric is about all hosts with the change.
-        return instanceFailureText(failure.cause, failure.detail);
+    const RolloutHost failure = rollout.failure.value_or(RolloutHost());
+    if (failure.cause.isOfMetric())
+        return instanceFailureText(failure);
     // The leader may have seen only that the host was gone. The host knows why.
-    const QByteArrayList parts = failure.path.split('/');
+    const QByteArrayList parts = toByteArray(failure.path).split('/');
     const qsizetype row = hosts.find({parts.value(2), parts.value(3)});
     const ApplicationUse *use = row < 0 ? nullptr : hosts.at(row).useOf(rollout.candidate.path.name());
-    if (use && use->refusedVersion == rollout.startedAt)
-        failure = {failure.path, use->cause, use->detail};
+    const bool hasRefused = use && use->refusedVersion == rollout.startedAt;
     //: %1: name of a host; %2: a sentence about it, such as "Its check fails since the change."
     return RolloutView::tr("%1 has failed. %2")
-        .arg(nameOfHostPath(failure.path), instanceFailureText(failure.cause, failure.detail));
+        .arg(nameOfHostPath(failure.path), instanceFailureText(hasRefused ? use->refusal : failure));
 }
 
 RolloutTexts rolloutStateTexts(const Rollout &rollout, const SortedTable<HostRow> &hosts)

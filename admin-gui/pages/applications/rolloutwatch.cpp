@@ -84,7 +84,7 @@ void RolloutWatch::processRollout(const ApiResponse &response)
     m_reading.etag = response.etag;
     m_reading.failure
         = response.ok() ? tr("Showing this rollout requires a newer release of the console.") : response.reason();
-    if (m_rollout || (response.problem && response.problem->subtype == "no-rollout"))
+    if (m_rollout || response.hasProblem("no-rollout"))
         m_reading.status = Status::Read;
     else if (response.status == 404) // Compat(0.1.0): such nodes do not know the path.
         m_reading.status = Status::Unsupported;

@@ -71,4 +71,7 @@ struct SyntaxError {
 /// Returns the value of parseStrictJson(), or null if the text is not valid.
 [[nodiscard]] ConfigValue parseJsonOrNull(std::string_view text, const ParseLimits &limits = {});
 
+/// Parses the body of a response, and keeps order and spelling. Returns null if it is not JSON.
+[[nodiscard]] ConfigValue parseResponse(std::string_view body);
+
 } // namespace nesoi

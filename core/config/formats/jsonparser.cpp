@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "config/formats/parsers.h"
+#include "config/text/encoding.h"
 #include "config/text/linenumbers.h"
 #include "config/values/jsonscanner.h"
 
@@ -183,6 +184,15 @@ ConfigValue parseJsonOrNull(std::string_view text, const ParseLimits &limits)
 {
     ParsedConfig value = parseStrictJson(text, limits);
     return value ? *std::move(value) : ConfigValue();
+}
+
+ConfigValue parseResponse(std::string_view body)
+{
+    if (!isUtf8(body))
+        return {};
+    ParseLimits limits;
+    limits.maxDepth += 2; // Collections and exports enclose the deepest documents.
+    return parseJsonOrNull(body, limits);
 }
 
 } // namespace nesoi

@@ -3,10 +3,9 @@
 
 #include "config/rollout/rolloutpart.h"
 
-#include "config/rollout/rolloutstate.h"
+#include "config/rollout/rolloutrecord.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 
 namespace nesoi
@@ -14,26 +13,6 @@ namespace nesoi
 
 namespace
 {
-
-std::size_t countIn(const ConfigValue &object, std::string_view key)
-{
-    return std::strtoul(object.at(key).text.c_str(), nullptr, 10);
-}
-
-bool flagIn(const ConfigValue &object, std::string_view key)
-{
-    return object.at(key).text == "true";
-}
-
-ConfigValue countValue(std::size_t count)
-{
-    return {ConfigValue::Type::Number, std::to_string(count)};
-}
-
-ConfigValue flagValue(bool isTrue)
-{
-    return {ConfigValue::Type::Boolean, isTrue ? "true" : "false"};
-}
 
 std::string_view serviceOfHost(std::string_view host)
 {
@@ -48,13 +27,12 @@ bool isUnendedState(std::string_view name)
 /// Parses the keys that a part has in common with the record of its rollout.
 RolloutPart parseCommonPart(const ConfigValue &object)
 {
-    const ConfigValue &timeout = object.at("timeout");
     return {.version = object.at("version").text,
             .base = object.at("base").text,
             .state = object.at("state").text,
-            .step = countIn(object, "step"),
-            .timeout = timeout.type == ConfigValue::Type::Number ? timeout.text : std::string(),
-            .returnsNow = flagIn(object, "now")};
+            .step = countMember(object, "step"),
+            .timeout = numberMember(object, "timeout"),
+            .returnsNow = flagMember(object, "now")};
 }
 
 } // namespace
@@ -63,10 +41,11 @@ RolloutPart RolloutPart::parse(const ConfigValue &object)
 {
     RolloutPart part = parseCommonPart(object);
     if (const ConfigValue *place = object.find("seat"))
-        part.seat = Seat{countIn(*place, "index"), flagIn(*place, "takes_turns"), countIn(*place, "batches_ahead")};
-    part.mayTry = flagIn(object, "may_try");
-    part.mayReturn = flagIn(object, "may_return");
-    part.released = countIn(object, "released");
+        part.seat = Seat{countMember(*place, "index"), flagMember(*place, "takes_turns"),
+                         countMember(*place, "batches_ahead")};
+    part.mayTry = flagMember(object, "may_try");
+    part.mayReturn = flagMember(object, "may_return");
+    part.released = countMember(object, "released");
     return part;
 }
 
@@ -76,20 +55,20 @@ std::string RolloutPart::print(std::string_view candidate) const
     object.set("version", ConfigValue::string(version));
     object.set("base", ConfigValue::string(base));
     object.set("state", ConfigValue::string(state));
-    object.set("step", countValue(step));
+    object.set("step", jsonNumber(step));
     if (!timeout.empty())
         object.set("timeout", {ConfigValue::Type::Number, timeout});
-    object.set("now", flagValue(returnsNow));
+    object.set("now", jsonBoolean(returnsNow));
     if (seat) {
         ConfigValue place{ConfigValue::Type::Object};
-        place.set("index", countValue(seat->index));
-        place.set("takes_turns", flagValue(seat->takesTurns));
-        place.set("batches_ahead", countValue(seat->batchesAhead));
+        place.set("index", jsonNumber(seat->index));
+        place.set("takes_turns", jsonBoolean(seat->takesTurns));
+        place.set("batches_ahead", jsonNumber(seat->batchesAhead));
         object.set("seat", std::move(place));
     }
-    object.set("may_try", flagValue(mayTry));
-    object.set("may_return", flagValue(mayReturn));
-    object.set("released", countValue(released));
+    object.set("may_try", jsonBoolean(mayTry));
+    object.set("may_return", jsonBoolean(mayReturn));
+    object.set("released", jsonNumber(released));
     std::string text = printCompact(object);
     if (mayTry && isUnendedState(state)) {
         text.back() = ',';
@@ -114,27 +93,26 @@ std::string RolloutPart::meaning() const
 
 RolloutSeats::RolloutSeats(const ConfigValue &rollout)
     : m_common(parseCommonPart(rollout))
-    , m_limit(turnLimitOf(rollout))
 {
-    std::size_t step = 0;
-    for (const ConfigValue &hosts : rollout.at("steps").children) {
-        ++step;
-        for (const ConfigValue &host : hosts.children) {
+    const RolloutRecord record = RolloutRecord::read(rollout);
+    for (std::size_t step = 1; step <= record.steps.size(); ++step) {
+        for (const std::string &host : record.steps[step - 1]) {
             const std::size_t index = m_places.size();
-            const Place &place = m_places.emplace_back(Place{host.text, step});
+            const Place &place = m_places.emplace_back(Place{host, step});
             m_indexOfHost.emplace(place.host, index);
             m_indexesOfService[serviceOfHost(place.host)].push_back(index);
         }
     }
-    const auto mark = [this](const ConfigValue &host, bool Place::*flag) {
-        if (const auto index = m_indexOfHost.find(host.text); index != m_indexOfHost.end())
+    const auto mark = [this](const std::string &host, bool Place::*flag) {
+        if (const auto index = m_indexOfHost.find(host); index != m_indexOfHost.end())
             m_places[index->second].*flag = true;
     };
-    for (const ConfigValue &entry : rollout.at("skipped").children)
-        mark(entry.at("host"), &Place::isSkipped);
+    for (const RolloutHost &entry : record.skipped)
+        mark(entry.path, &Place::isSkipped);
     // Compat(0.2.0): These hosts have run that release at the start.
-    for (const ConfigValue &host : rollout.at("old_clients").children)
+    for (const std::string &host : record.oldClients)
         mark(host, &Place::isOldClient);
+    m_limit = record.maxUnavailable;
 }
 
 void RolloutSeats::setTurns(RolloutTurns turns)

@@ -7,10 +7,20 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string_view>
 
 namespace nesoi
 {
+
+/// names: those of all values of the enum, in their order.
+template <typename Enum>
+[[nodiscard]] constexpr std::optional<Enum> parseEnumName(std::span<const std::string_view> names,
+                                                          std::string_view name)
+{
+    const auto found = std::ranges::find(names, name);
+    return found == names.end() ? std::nullopt : std::optional(static_cast<Enum>(found - names.begin()));
+}
 
 /// A rollout moves through its states only in this order. Of two records of it, all nodes keep the one with the later
 /// state.
@@ -21,10 +31,25 @@ inline constexpr std::array<std::string_view, 6> rolloutStateNames{"running", "p
 
 [[nodiscard]] constexpr std::optional<RolloutState> parseRolloutState(std::string_view name)
 {
-    const auto *found = std::ranges::find(rolloutStateNames, name);
-    return found == rolloutStateNames.end()
-        ? std::nullopt
-        : std::optional(static_cast<RolloutState>(found - rolloutStateNames.begin()));
+    return parseEnumName<RolloutState>(rolloutStateNames, name);
+}
+
+/// Of two records of one proposal, all nodes keep the one with the later state.
+enum class ProposalState : std::uint8_t {
+    Waiting, ///< For approvals, or for the trial of its metrics.
+    Superseded, ///< The application has changed, or another rollout has started.
+    Failed,
+    Rejected,
+    Stored, ///< No instance could try it, so it has become the application without a rollout.
+    Started,
+};
+
+inline constexpr std::array<std::string_view, 6> proposalStateNames{"waiting",  "superseded", "failed",
+                                                                    "rejected", "stored",     "started"};
+
+[[nodiscard]] constexpr std::optional<ProposalState> parseProposalState(std::string_view name)
+{
+    return parseEnumName<ProposalState>(proposalStateNames, name);
 }
 
 inline constexpr int defaultRolloutTimeout = 60; ///< In seconds.

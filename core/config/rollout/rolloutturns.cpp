@@ -3,10 +3,11 @@
 
 #include "config/rollout/rolloutturns.h"
 
+#include "config/rollout/rolloutstate.h"
+
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <cstdlib>
 #include <utility>
 
 namespace nesoi
@@ -53,23 +54,16 @@ std::optional<InstanceShare> turnLimitOf(std::string_view maxUnavailable, std::s
     return turnsStep.empty() || turnsStep == step ? InstanceShare::parse(maxUnavailable) : std::nullopt;
 }
 
-std::optional<InstanceShare> turnLimitOf(const ConfigValue &rollout)
-{
-    return turnLimitOf(rollout.at("max_unavailable").text, rollout.at("step").text, rollout.at("turns_step").text);
-}
-
 RolloutTurns RolloutTurns::parse(const ConfigValue &record)
 {
-    const auto phase = std::ranges::find(turnPhaseNames, record.at("phase").text) - turnPhaseNames.begin();
-    if (phase == std::ssize(turnPhaseNames))
+    const std::optional<Phase> phase = parseEnumName<Phase>(turnPhaseNames, record.at("phase").text);
+    if (!phase)
         return {};
-    RolloutTurns turns{.version = record.at("version").text,
-                       .phase = static_cast<Phase>(phase),
-                       .step = std::strtoul(record.at("step").text.c_str(), nullptr, 10),
-                       .count = std::strtoul(record.at("count").text.c_str(), nullptr, 10)};
-    for (const ConfigValue &host : record.at("absent").children)
-        turns.absent.push_back(host.text);
-    return turns;
+    return {.version = record.at("version").text,
+            .phase = *phase,
+            .step = countMember(record, "step"),
+            .count = countMember(record, "count"),
+            .absent = elementTexts(record.at("absent"))};
 }
 
 std::string RolloutTurns::print() const
@@ -78,13 +72,13 @@ std::string RolloutTurns::print() const
     record.set("version", ConfigValue::string(version));
     record.set("phase", ConfigValue::string(std::string(turnPhaseNames.at(static_cast<std::size_t>(phase)))));
     if (phase != Phase::Returned)
-        record.set("count", {ConfigValue::Type::Number, std::to_string(count)});
+        record.set("count", jsonNumber(count));
     if (phase == Phase::Trying) {
         ConfigValue hosts{ConfigValue::Type::Array};
         for (const std::string &host : absent)
             hosts.children.push_back(ConfigValue::string(host));
         record.set("absent", std::move(hosts));
-        record.set("step", {ConfigValue::Type::Number, std::to_string(step)});
+        record.set("step", jsonNumber(step));
     }
     return printCompact(record);
 }

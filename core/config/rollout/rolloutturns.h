@@ -35,7 +35,6 @@ struct InstanceShare {
 /// arguments are the texts of the fields with these names, and are empty if a field is missing.
 [[nodiscard]] std::optional<InstanceShare> turnLimitOf(std::string_view maxUnavailable, std::string_view step,
                                                        std::string_view turnsStep);
-[[nodiscard]] std::optional<InstanceShare> turnLimitOf(const ConfigValue &rollout);
 
 /// Says which hosts a rollout had reached when it ended.
 struct RolloutReach {

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstdlib>
 #include <map>
 #include <random>
 #include <utility>
@@ -118,6 +119,40 @@ void ObjectBuilder::set(std::string key, ConfigValue value)
     }
     value.key = std::move(key);
     members[place - 1] = std::move(value);
+}
+
+ConfigValue jsonBoolean(bool isTrue)
+{
+    return {Type::Boolean, isTrue ? "true" : "false"};
+}
+
+std::string stringMember(const ConfigValue &object, std::string_view name)
+{
+    const ConfigValue &member = object.at(name);
+    return member.type == Type::String ? member.text : std::string();
+}
+
+std::string numberMember(const ConfigValue &object, std::string_view name)
+{
+    const ConfigValue &member = object.at(name);
+    return member.type == Type::Number ? member.text : std::string();
+}
+
+std::size_t countMember(const ConfigValue &object, std::string_view name)
+{
+    return std::strtoul(object.at(name).text.c_str(), nullptr, 10);
+}
+
+bool flagMember(const ConfigValue &object, std::string_view name)
+{
+    return object.at(name).text == "true";
+}
+
+std::vector<std::string> elementTexts(const ConfigValue &array)
+{
+    std::vector<std::string> texts(array.children.size());
+    std::ranges::transform(array.children, texts.begin(), &ConfigValue::text);
+    return texts;
 }
 
 std::string printCompact(const ConfigValue &value)

@@ -38,6 +38,21 @@ struct ConfigValue {
     void remove(std::string_view name);
 };
 
+[[nodiscard]] ConfigValue jsonBoolean(bool isTrue);
+template <typename Integer>
+[[nodiscard]] ConfigValue jsonNumber(Integer number)
+{
+    return {ConfigValue::Type::Number, std::to_string(number)};
+}
+
+// These return an empty value, 0 or false if the object has no such member.
+[[nodiscard]] std::string stringMember(const ConfigValue &object, std::string_view name);
+[[nodiscard]] std::string numberMember(const ConfigValue &object, std::string_view name); ///< As it was written.
+[[nodiscard]] std::size_t countMember(const ConfigValue &object, std::string_view name);
+[[nodiscard]] bool flagMember(const ConfigValue &object, std::string_view name);
+
+[[nodiscard]] std::vector<std::string> elementTexts(const ConfigValue &array);
+
 /// Builds an object of any size. It finds a member in constant time.
 class ObjectBuilder
 {

@@ -21,7 +21,7 @@ Result<ConfigFormat, Problem> chooseFormat(const Request &request, const RecordP
     if (const auto name = request.target.value("format")) {
         if (const auto format = parseFormat(asStd(*name)))
             return *format;
-        return Problem{400, "bad-query", "?format must be " + toByteArray(formatNames()) + '.'};
+        return badParameter("format", formatNames());
     }
     if (const auto format = formatOfMediaType(asStd(request.message.value("Content-Type"))))
         return *format;

@@ -88,7 +88,7 @@ Result<ProposedChange, Problem> parseProposedChange(const ApiCall &call)
 {
     const auto part = call.target.value("part");
     if (part && (call.target.value("format") || (*part != "schema" && *part != "both")))
-        return Problem{400, "bad-query", "?part must be schema or both, and cannot be combined with ?format."};
+        return badParameter("part", "schema or both, and cannot be combined with ?format");
     // Such a check is compared with the stored schema, for example by its conditions.
     if (const ResourcePath schema = call.resource->part(ResourceKind::Schema); part && call.access) {
         if (const auto missing = missingRightTo(Right::Read, call.access->rules, schema))

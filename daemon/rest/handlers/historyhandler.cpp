@@ -124,7 +124,7 @@ Result<HistoryKinds, Problem> parseHistoryKinds(const Target &target)
     const qsizetype rollouts
         = QByteArrayList{"false", "true", "only"}.indexOf(target.value("rollouts").value_or("false"));
     if (rollouts < 0)
-        return badQuery("?rollouts must be true, false or only.");
+        return badParameter("rollouts", "true, false or only");
     return HistoryKinds{*hosts || !target.value("hosts"), HistoryKinds::Rollouts(rollouts)};
 }
 
@@ -142,7 +142,7 @@ std::optional<Response> listVersions(const ApiCall &call, std::vector<QByteArray
     if (const auto before = call.target.value("before")) {
         query.before = parseRecordTag(*before);
         if (!query.before)
-            return Response::of(badQuery("?before must be the `etag` of a version."));
+            return Response::of(badParameter("before", "the `etag` of a version"));
     }
     QByteArray next = "?limit=" + QByteArray::number(query.limit);
     for (const auto &[name, value] : call.target.query) {
@@ -263,7 +263,7 @@ std::optional<Response> stateAt(const ApiCall &call, const QByteArray &time, std
 {
     const auto at = parseMoment(time);
     if (!at)
-        return Response::of(badQuery("?at must be a UTC time such as 2026-11-24T21:13:33Z."));
+        return Response::of(badParameter("at", "a UTC time such as 2026-11-24T21:13:33Z"));
     const auto isPartial = call.target.flag("partial");
     if (!isPartial)
         return Response::of(isPartial.error());

@@ -52,7 +52,10 @@ Result<RolloutCaller, Problem> parseRolloutCaller(const ApiCall &call, const QBy
 {
     const auto isKnown = [&parameters](const auto &parameter) { return parameters.contains(parameter.first); };
     if (!std::ranges::all_of(call.target.query, isKnown))
-        return Problem{400, "bad-query", "This request has only the parameters ?" + parameters.join(", ?") + '.'};
+        return Problem{.status = 400,
+                       .type = "bad-query",
+                       .detail = "This request has only the parameters ?" + parameters.join(", ?") + '.',
+                       .subtype = "unknown-parameter"};
     if (auto problem = checkLevelFor(call.node, *call.resource))
         return *std::move(problem);
     if (const auto fields = parseRecordFields(call.request); !fields)
@@ -160,7 +163,7 @@ std::optional<Response> endRollout(const ApiCall &call, const QByteArrayList &pa
         return Response::of(caller.error());
     const std::optional<QByteArray> version = call.target.value("version");
     if (version && version->isEmpty()) // A client that has lost the version must not end another rollout.
-        return Response::of({400, "bad-query", "?version must be the `version` of a rollout."});
+        return Response::of(badParameter("version", "the `version` of a rollout"));
     return submitRollout(call, makeWrite(call.node.store, *call.resource, version.value_or(QByteArray()), *caller),
                          status);
 }
@@ -173,7 +176,7 @@ std::optional<Response> submitReview(const ApiCall &call, bool approves)
     const ResourcePath application = call.resource->subject();
     const QByteArray proposal = call.target.value("proposal").value_or(QByteArray());
     if (proposal.isEmpty())
-        return Response::of({400, "bad-query", "?proposal must be the `id` of the proposal that you have read."});
+        return Response::of(badParameter("proposal", "the `id` of the proposal that you have read"));
     if (!approves && caller->reason.isEmpty())
         return Response::of({400, "bad-reason", "Tell the author why, in the header Nesoi-Reason."});
     if (approves && !call.access)

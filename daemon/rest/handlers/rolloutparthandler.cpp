@@ -54,8 +54,7 @@ std::optional<Problem> parseRolloutQuery(const Target &target, Read &read)
         return std::nullopt;
     const auto host = ResourcePath::parse(*value);
     if (!host || host->kind() != ResourceKind::Host)
-        return Problem{400, "bad-query",
-                       '?' + QByteArray(name) + " must be the path of a host, such as /srv/shop/web1."};
+        return badParameter(name, "the path of a host, such as /srv/shop/web1");
     read.rolloutHost = host->text();
     read.rolloutTag = target.value("rollout_tag");
     return std::nullopt;

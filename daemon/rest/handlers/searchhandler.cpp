@@ -66,7 +66,7 @@ std::optional<Response> getSearch(const ApiCall &call)
     if (!selection->after.isEmpty()) {
         const auto after = ResourcePath::fromKnownRecordText(selection->after);
         if (!after || after->isPart())
-            return Response::of({400, "bad-query", "?after must be the path of a resource: the value of `next`."});
+            return Response::of(badParameter("after", "the path of a resource: the value of `next`"));
         search.collection = after->kind() == Kind::Hook ? ResourcePath::allHooks() : after->collection();
         search.after = search.collection.keyOf(after->text()).toByteArray();
     }

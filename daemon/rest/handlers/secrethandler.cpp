@@ -47,12 +47,15 @@ Result<std::vector<QByteArray>, Problem> readSecrets(const ApiCall &call, const 
     std::vector<RecordPointer> records;
     for (const auto &[name, id] : versions) {
         const ResourcePath secret = *ResourcePath::secrets().member(QByteArrayView(name));
-        if (const auto missing = missingRightTo(Right::Read, call.access->rules, secret))
-            return forbidden(*call.access, *missing);
-        const auto record = findSecretVersion(call.node.store, name, id);
+        const auto missing = missingRightTo(Right::Read, call.access->rules, secret);
+        const auto record = missing ? forbidden(*call.access, *missing) : findSecretVersion(call.node.store, name, id);
         auto value = record ? decryptSecret(*keys, *record) : record.error();
-        if (!value)
-            return value.error();
+        if (!value) {
+            // Compat(0.3.0): `nesoi run` matches "/secrets/NAME" or "he secret NAME" in the detail.
+            Problem problem = value.error();
+            problem.facts.secret = name;
+            return problem;
+        }
         values.push_back(*std::move(value));
         records.push_back(*record);
     }

@@ -136,9 +136,7 @@ Result<QByteArray, Problem> parseStatusScope(const Target &target)
     const auto path = ResourcePath::parse(scope);
     const bool isKnown = path ? std::ranges::count(kinds, path->kind()) > 0 : scope == "/" || scope == "/cluster";
     if (!isKnown || std::ranges::count_if(target.query, [](const auto &pair) { return pair.first == "path"; }) > 1)
-        return Problem{
-            400, "bad-query",
-            "?path must be one application, service, web-hook or token, or /app, /srv, /tokens or /cluster."};
+        return badParameter("path", "one application, service, web-hook or token, or /app, /srv, /tokens or /cluster");
     return path ? path->text() : scope;
 }
 

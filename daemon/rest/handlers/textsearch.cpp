@@ -66,9 +66,7 @@ Result<TextSearch, Problem> TextSearch::of(const Target &target)
 {
     const QByteArray text = target.value("q").value_or(QByteArray());
     if (text.isEmpty() || !text.isValidUtf8() || QString::fromUtf8(text).toUcs4().size() > maxCharacters)
-        return Problem{400, "bad-query",
-                       "?q must be the text to find: 1 to " + QByteArray::number(maxCharacters)
-                           + " characters in UTF-8."};
+        return badParameter("q", "the text to find: 1 to " + std::to_string(maxCharacters) + " characters in UTF-8");
     const auto isCaseSensitive = target.flag("case");
     if (!isCaseSensitive)
         return isCaseSensitive.error();

@@ -35,9 +35,9 @@ Result<EventFilter, Problem> EventFilter::of(const Target &target)
             continue;
         auto path = canonical(value);
         if (!path)
-            return Problem{400, "bad-query",
-                           "?path must be the path of a resource or a collection, such as /app/NAME or /srv/NAME, or "
-                           "end in a slash for all that is below, such as /srv/."};
+            return badParameter("path",
+                                "the path of a resource or a collection, such as /app/NAME or /srv/NAME, or end in a "
+                                "slash for all that is below, such as /srv/");
         filter.paths.push_back(*std::move(path));
         if (filter.paths.size() > maxPaths)
             return Problem{400, "bad-query",

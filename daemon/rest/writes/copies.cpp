@@ -21,8 +21,7 @@ Result<int, Problem> requiredCopies(const NodeContext &node, const Target &targe
         return 0;
     const std::optional<Copies> copies = text ? Copies::parse(*text) : node.copies;
     if (!copies)
-        return Problem{400, "bad-query",
-                       "?copies must be majority, or a number from 1 to " + QByteArray::number(Copies::max) + '.'};
+        return badParameter("copies", "majority, or a number from 1 to " + std::to_string(Copies::max));
     auto required = node.gossip.writes().roster()->require(*copies);
     if (!required && !text && isEmergency)
         return 0;

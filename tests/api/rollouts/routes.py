@@ -175,6 +175,8 @@ class OneNode(RoutesTest):
         self.start_with_turns(self.node)
         self.assert_refused(self.node, 400, "bad-query", f"{ROLLOUT}/abort?now=maybe", None)
         self.assert_refused(self.node, 400, "bad-query", f"{ROLLOUT}/promote?now=true", None)
+        self.assertEqual(self.send(self.node, 400, "POST", f"{ROLLOUT}/abort?now=maybe").json()["parameter"], "now")
+        self.assertEqual(self.send(self.node, 400, "POST", f"{ROLLOUT}/abort?x").json()["subtype"], "unknown-parameter")
         aborted = self.send(self.node, 200, "POST", f"{ROLLOUT}/abort?now=true").json()
         self.assertEqual((aborted["state"], aborted["now"], aborted["reached"]), ("aborted", True, 1))
 

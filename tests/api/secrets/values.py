@@ -69,6 +69,8 @@ class Versions(SecretTest):
                       "pin=s0:none", f"pin=:{NO_VERSION}", f"pin=..:{NO_VERSION}", f"pin=s0:{NO_VERSION.upper()}"):
             self.refuse(400, "bad-pin", "GET", f"/secret-values?{query}")
         self.assertIn("s7", self.refuse(404, "no-secret", "GET", f"/secret-values?{pins[0]}&pin=s7:{NO_VERSION}"))
+        problem = self.ask("admin", 404, "GET", f"/secret-values?{pins[0]}&pin=s7:{NO_VERSION}").json()
+        self.assertEqual(problem["secret"], "s7")
 
     def test_a_destroyed_version_stays_destroyed(self):
         first, second = self.store(value=b"one"), self.store(value=b"two")
