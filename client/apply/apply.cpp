@@ -137,12 +137,12 @@ public:
     bool checkRights()
     {
         const ConfigValue index = parseResponse(sendAndWait(m_loop, m_nodes, commandRequest("GET", "/")).body);
-        const ConfigValue *rules = memberOf(index, "token").find("allow");
+        const ConfigValue *rules = index.at("token").find("allow");
         bool hasAll = true;
         for (const PlannedChange &change : m_changes) {
             if (rules && permissionOn(*rules, change.path) != "write") {
-                log("The token " + memberOf(memberOf(index, "token"), "name").text + " has no write permission on "
-                    + change.path + '.');
+                log("The token " + index.at("token").at("name").text + " has no write permission on " + change.path
+                    + '.');
                 hasAll = false;
             }
         }

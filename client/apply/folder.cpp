@@ -168,7 +168,7 @@ Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile
                      + std::string(formatName(patch.format))
                      + ". Use one format for both, or rename one of them if it belongs to another application."};
     // In YAML, `port:80` is a string.
-    if (!memberOf(base.document, "config").children.empty() && !memberOf(patch.document, "config").text.empty())
+    if (!base.document.at("config").children.empty() && !patch.document.at("config").text.empty())
         return Error{patch.path + " has a single value instead of keys, so it would replace the whole configuration."};
     const Result<ConfigFile, EditError> merged = mergeFiles(base.decoded(), patch.decoded());
     if (!merged)
@@ -179,8 +179,8 @@ Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile
 /// Only the values of a schema are stored, so JSON and YAML can be mixed.
 std::string mergeSchemas(const FolderFile &base, const FolderFile &patch)
 {
-    ConfigValue schema = memberOf(base.document, "config");
-    applyMergePatch(schema, memberOf(patch.document, "config"));
+    ConfigValue schema = base.document.at("config");
+    applyMergePatch(schema, patch.document.at("config"));
     return printIndented(schema);
 }
 

@@ -121,7 +121,7 @@ private:
         HttpResponse response = send(comparisonRequest("/export?path=/app"));
         ConfigValue list = parseResponse(response.body);
         if (response.status == 200 && list.find("resources")) {
-            for (const ConfigValue &resource : memberOf(list, "resources").children) {
+            for (const ConfigValue &resource : list.at("resources").children) {
                 if (matchesPath(resource.key, {"/app/*", "/app/*/schema"}))
                     names.insert(nameInPath(resource.key));
             }
@@ -163,7 +163,7 @@ private:
         const FolderApplication &files = found != m_folder.applications.end() ? found->second : none;
         if (files.config.exists() && !files.config.isValid()) {
             if (files.schema.isValid()) // It may have errors of its own.
-                acceptUnlessInvalid(files.schema.path, checkSchema(name, memberOf(files.schema.document, "config")));
+                acceptUnlessInvalid(files.schema.path, checkSchema(name, files.schema.document.at("config")));
             return;
         }
         if (files.schema.exists() && !files.schema.isValid())
@@ -194,7 +194,7 @@ private:
         const auto &[config, schema] = application.files;
         const bool deletes = isPruned(application.name, application.stored, config, "");
         if (schema.exists())
-            application.schema = memberOf(schema.document, "config");
+            application.schema = schema.document.at("config");
         else if (!isPruned(application.name, application.storedSchema, schema, ".schema"))
             application.schema = application.storedSchema.value;
         // A file with null, or an empty one, must not pass as a missing schema.

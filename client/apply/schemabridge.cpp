@@ -49,7 +49,7 @@ void moveReferences(ConfigValue &schema, const std::string &id, const std::strin
             keyword.text.insert(1, place);
     };
     forEachKeyword(schema, move, [](const ConfigValue &inner) { // References below an `$id` are relative to it.
-        const std::string &ownId = memberOf(inner, "$id").text;
+        const std::string &ownId = inner.at("$id").text;
         return ownId.empty() || ownId.starts_with('#');
     });
 }
@@ -73,7 +73,7 @@ ConfigValue branchOfBridge(ConfigValue schema, const std::string &index)
     schema.key.clear();
     if (schema.type != ConfigValue::Type::Object)
         return schema;
-    const std::string id = memberOf(schema, "$id").text;
+    const std::string id = schema.at("$id").text;
     schema.remove("$id");
     const bool isDraft7 = isOfDraft7(schema);
     moveReferences(schema, id.substr(0, id.find('#')), isDraft7 ? "/anyOf/" + index : "");

@@ -62,11 +62,6 @@ ConfigValue jsonObject(const JsonMembers &members)
     return std::move(object).finish();
 }
 
-const ConfigValue &memberOf(const ConfigValue &object, std::string_view name)
-{
-    return object.at(name);
-}
-
 Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize)
 {
     const int file = path == "-" ? dup(STDIN_FILENO) : open(path.c_str(), O_RDONLY | O_CLOEXEC);

@@ -31,9 +31,6 @@ ConfigValue jsonArray(const std::vector<std::string> &strings);
 /// Returns an object whose members are sorted by their keys. The keys become UTF-8 as in jsonString().
 ConfigValue jsonObject(const JsonMembers &members);
 
-/// Returns the member of an object, or null if there is none.
-const ConfigValue &memberOf(const ConfigValue &object, std::string_view name);
-
 /// Returns the text of a file. "-" is the standard input.
 Result<std::string, Error> readFile(const std::string &path, std::size_t maxSize);
 

@@ -36,7 +36,7 @@ NewFileFormat formatOfNewFile(const std::string &file, std::string_view bytes, c
         return {ConfigFormat::Text};
     const FormatFit fit = checkFormatFit(present->storedFormat, decodeText(bytes).text);
     const ConfigFormat format = fit.fits ? present->storedFormat : ConfigFormat::Text;
-    if (format != ConfigFormat::Text || memberOf(current, "config").children.empty())
+    if (format != ConfigFormat::Text || current.at("config").children.empty())
         return {format};
     const std::string name(formatName(present->storedFormat));
     const std::string cause
@@ -55,7 +55,7 @@ bool isEmptyInput(const std::string &file, std::string_view bytes)
 std::optional<Error> checkEmptyInput(const std::string &file, std::string_view bytes, const ConfigValue &current)
 {
     const std::optional<EffectiveFile> present = isEmptyInput(file, bytes) ? effectiveFile(current) : std::nullopt;
-    const ConfigValue &config = memberOf(current, "config");
+    const ConfigValue &config = current.at("config");
     const bool hasValues = !config.children.empty() || !isBlankText(config.text);
     if (!present || (present->source == EffectiveFile::Source::File ? isBlankText(present->file.text) : !hasValues))
         return std::nullopt;

@@ -298,7 +298,7 @@ bool EditCommand::isCurrent(const std::string &text, const ConfigValue *config) 
         return !m_etag.empty() && haveSameValues(m_document, parseResponse(text));
     if (config == nullptr)
         return hasFile() && m_current.file.format == m_draft.format && m_current.file.bytes() == text;
-    return !m_etag.empty() && !hasFile() && haveSameValues(memberOf(m_document, "config"), *config);
+    return !m_etag.empty() && !hasFile() && haveSameValues(m_document.at("config"), *config);
 }
 
 int EditCommand::store(const std::string &text)
@@ -339,7 +339,7 @@ int EditCommand::store(const std::string &text)
     // Compat(0.1.0): Its `nesoi run` delivers only JSON, and its nodes sort the keys.
     if (isFile)
         affected.warnOfOldHosts(m_path);
-    else if (printCompact(memberOf(parseResponse(response.body), "config")) != printCompact(*json))
+    else if (printCompact(parseResponse(response.body).at("config")) != printCompact(*json))
         log("Warning: the node has sorted the keys, as release 0.1.0 does. To keep their order, use a newer node.");
     return confirmCopies(response, m_common.nodes) ? Success : Failure;
 }

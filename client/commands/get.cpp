@@ -136,8 +136,7 @@ int ResourcePrinter::printCollection(const std::string &path)
     std::vector<std::vector<std::string>> rows{isApp ? std::vector<std::string>{"APPLICATION", "UPDATED (UTC)"}
                                                      : std::vector<std::string>{"SERVICE", "HOSTS"}};
     const auto addRow = [&](const ConfigValue &value) {
-        rows.push_back(
-            {value.key, isApp ? shortTime(memberOf(value, "updated_at").text) : joinedArray(memberOf(value, "hosts"))});
+        rows.push_back({value.key, isApp ? shortTime(value.at("updated_at").text) : joinedArray(value.at("hosts"))});
     };
     if (const std::optional<int> exitCode = forEachMember(path, addRow))
         return *exitCode;
@@ -161,7 +160,7 @@ std::optional<int> ResourcePrinter::markDisabledHosts(const std::string &path,
     }
     std::map<std::string, std::string> reasons;
     for (const ConfigValue &entry : parseResponse(response.body).children)
-        reasons[entry.key] = memberOf(entry, "reason").text;
+        reasons[entry.key] = entry.at("reason").text;
     for (auto row = rows.begin() + 1; row != rows.end(); ++row) {
         if (const auto reason = reasons.find(prefix + row->front() + "/maintenance"); reason != reasons.end()) {
             (*row)[1] = "out of service";
@@ -199,13 +198,7 @@ int ResourcePrinter::printHosts(const std::string &path)
         for (const auto &[application, refusal] : refusedApplications(host))
             refusals += (refusals.empty() ? "" : " ") + application + " of " + shortTime(refusal.version) + ": "
                 + refusal.detail;
-        rows.push_back({host.key,
-                        {},
-                        joined(memberOf(host, "endpoints")),
-                        joinedArray(memberOf(host, "labels")),
-                        {},
-                        refusals,
-                        {}});
+        rows.push_back({host.key, {}, joined(host.at("endpoints")), joinedArray(host.at("labels")), {}, refusals, {}});
     };
     if (const std::optional<int> exitCode = forEachMember(path, addRow))
         return *exitCode;

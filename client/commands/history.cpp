@@ -76,7 +76,7 @@ private:
 
 std::string entryText(const ConfigValue &entry, std::string_view name)
 {
-    return memberOf(entry, name).text;
+    return entry.at(name).text;
 }
 
 /// Returns what is special about an entry, such as " (overwritten)".
@@ -150,7 +150,7 @@ const ResourceChanges &HistoryCommand::changesOf(const std::string &path)
 std::string HistoryCommand::summarize(const ConfigValue &entry)
 {
     constexpr std::size_t maxLength = 40;
-    const std::string &event = memberOf(entry, "event").text;
+    const std::string &event = entry.at("event").text;
     if (!m_options.filter.key.empty() && event == "replaced")
         return listOf(m_options.filter.wantedKeysOf(entry), 3);
     const std::optional<Texts> texts = event == "replaced" ? fetchTexts(entry) : std::nullopt;

@@ -68,7 +68,7 @@ int tryLogin(CommonOptions &common, const Login &login)
                                                  : "The login is saved. Ask an administrator for a token with --issuer "
                                   + login.issuer + " --audience " + login.clientId + '.');
     }
-    const ConfigValue token = memberOf(parseResponse(response.body), "token");
+    const ConfigValue token = parseResponse(response.body).at("token");
     const std::string identity
         = " as " + stringMember(token, "subject") + ", with the token " + stringMember(token, "name");
     if (!common.printsJson)

@@ -50,13 +50,12 @@ int showMembers(CommonOptions &common, bool showsIds)
         printBody(*text);
         return Success;
     }
-    const std::string leader = memberOf(cluster, "leader").text;
-    const std::string self = memberOf(memberOf(cluster, "self"), "id").text;
+    const std::string leader = cluster.at("leader").text;
+    const std::string self = cluster.at("self").at("id").text;
     std::vector<std::vector<std::string>> rows{{"ID", "ADDRESS", "STATE", "VERSION", "ROLE"}};
-    for (const ConfigValue &node : memberOf(cluster, "members").children) {
-        const std::string id = memberOf(node, "id").text;
-        rows.push_back({id, memberOf(node, "address").text, memberOf(node, "state").text,
-                        memberOf(node, "version").text,
+    for (const ConfigValue &node : cluster.at("members").children) {
+        const std::string id = node.at("id").text;
+        rows.push_back({id, node.at("address").text, node.at("state").text, node.at("version").text,
                         std::string(id == leader ? "leader" : "") + (id == leader && id == self ? ", " : "")
                             + (id == self ? "sends this list" : "")});
     }
@@ -66,10 +65,10 @@ int showMembers(CommonOptions &common, bool showsIds)
             row.erase(row.begin());
     }
     printTable(rows);
-    for (const ConfigValue &node : memberOf(cluster, "members").children) {
+    for (const ConfigValue &node : cluster.at("members").children) {
         // A node that is not ready announces the lowest priority.
-        if (memberOf(node, "state").text == "alive" && memberOf(node, "priority").text == "-1000")
-            log(memberOf(node, "address").text + " does not seem to be ready: its /readyz says why.");
+        if (node.at("state").text == "alive" && node.at("priority").text == "-1000")
+            log(node.at("address").text + " does not seem to be ready: its /readyz says why.");
     }
     return Success;
 }

@@ -40,8 +40,7 @@ std::optional<Error> checkPut(const CommonOptions &common, const PutOptions &opt
 bool isApplicationDocument(std::string_view body, const std::string &name)
 {
     const ConfigValue json = parseResponse(normalizeUnicode(body));
-    return memberOf(json, "name").text == name
-        && (json.find("config") != nullptr || hasFileMarker(memberOf(json, "config_file")));
+    return json.at("name").text == name && (json.find("config") != nullptr || hasFileMarker(json.at("config_file")));
 }
 
 /// Returns a schema as the strict JSON that nodes need. Its file may have comments or be YAML, as for `nesoi apply`.
@@ -111,7 +110,7 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
         return requester.exitCode();
     }
     std::printf("%s %s\n", requester.status() == 201 ? "created" : "replaced", path.c_str());
-    const std::string token = matchesPath(path, {"/tokens/*"}) ? memberOf(parseResponse(*text), "token").text : "";
+    const std::string token = matchesPath(path, {"/tokens/*"}) ? parseResponse(*text).at("token").text : "";
     if (!token.empty())
         std::printf("Its token, which is shown only now: %s\n", printable(token).c_str());
     return requester.exitCode();

@@ -20,14 +20,14 @@ namespace
 /// Returns the addresses of the nodes that have said that they lack a key, if that key is in use.
 std::string nodesLackingKey(const ConfigValue &survey, const ConfigValue &key)
 {
-    if (const std::string state = memberOf(key, "state").text; state != "needed" && state != "encrypting")
+    if (const std::string state = key.at("state").text; state != "needed" && state != "encrypting")
         return {};
-    const std::string id = memberOf(key, "id").text;
+    const std::string id = key.at("id").text;
     std::string addresses;
-    for (const ConfigValue &node : memberOf(survey, "members").children) {
-        const ConfigValue &keys = memberOf(node, "keys");
+    for (const ConfigValue &node : survey.at("members").children) {
+        const ConfigValue &keys = node.at("keys");
         if (keys.type == ConfigValue::Type::Array && std::ranges::count(keys.children, id, &ConfigValue::text) == 0)
-            addresses += (addresses.empty() ? "" : ", ") + memberOf(node, "address").text;
+            addresses += (addresses.empty() ? "" : ", ") + node.at("address").text;
     }
     return addresses;
 }
@@ -36,20 +36,20 @@ std::string nodesLackingKey(const ConfigValue &survey, const ConfigValue &key)
 std::vector<std::string> adviseOnSecretKeys(const ConfigValue &survey)
 {
     std::vector<std::string> lines;
-    for (const ConfigValue &node : memberOf(survey, "members").children) {
-        const std::string name = "Node " + memberOf(node, "address").text;
-        if (const ConfigValue &error = memberOf(node, "error"); error.type == ConfigValue::Type::String)
+    for (const ConfigValue &node : survey.at("members").children) {
+        const std::string name = "Node " + node.at("address").text;
+        if (const ConfigValue &error = node.at("error"); error.type == ConfigValue::Type::String)
             lines.push_back(name + ' ' + error.text + ", so it may need any key. Keep all keys for now.");
-        else if (memberOf(node, "state").text == "left")
+        else if (node.at("state").text == "left")
             lines.push_back(name + " has left. If it returns, give it the present key file first.");
     }
-    const std::vector<ConfigValue> &keys = memberOf(survey, "keys").children;
-    const auto encrypts = [](const ConfigValue &key) { return memberOf(key, "state").text == "encrypting"; };
+    const std::vector<ConfigValue> &keys = survey.at("keys").children;
+    const auto encrypts = [](const ConfigValue &key) { return key.at("state").text == "encrypting"; };
     if (std::ranges::count_if(keys, encrypts) > 1)
         lines.emplace_back("The nodes encrypt with different keys. Put the new key at the top of each key file.");
     for (const ConfigValue &key : keys) {
-        const std::string id = memberOf(key, "id").text;
-        const std::string state = memberOf(key, "state").text;
+        const std::string id = key.at("id").text;
+        const std::string state = key.at("state").text;
         const std::string lacking = nodesLackingKey(survey, key);
         if (!lacking.empty())
             lines.push_back(
@@ -68,11 +68,11 @@ std::vector<std::string> adviseOnSecretKeys(const ConfigValue &survey)
 void printSecretKeys(const ConfigValue &survey)
 {
     std::vector<std::vector<std::string>> keys{{"KEY", "STATE", "VERSIONS"}};
-    for (const ConfigValue &key : memberOf(survey, "keys").children)
-        keys.push_back({memberOf(key, "id").text, memberOf(key, "state").text, memberOf(key, "versions").text});
+    for (const ConfigValue &key : survey.at("keys").children)
+        keys.push_back({key.at("id").text, key.at("state").text, key.at("versions").text});
     std::vector<std::vector<std::string>> nodes{{"NODE", "STATE", "ENCRYPTS WITH", "ALSO HAS"}};
-    for (const ConfigValue &node : memberOf(survey, "members").children) {
-        const ConfigValue &own = memberOf(node, "keys");
+    for (const ConfigValue &node : survey.at("members").children) {
+        const ConfigValue &own = node.at("keys");
         std::string first = own.type == ConfigValue::Type::Array ? "none" : "unknown";
         std::string others;
         for (const ConfigValue &key : own.children) {
@@ -81,8 +81,7 @@ void printSecretKeys(const ConfigValue &survey)
             else
                 others += (others.empty() ? "" : ",") + key.text;
         }
-        nodes.push_back(
-            {memberOf(node, "address").text, memberOf(node, "state").text, first, others.empty() ? "-" : others});
+        nodes.push_back({node.at("address").text, node.at("state").text, first, others.empty() ? "-" : others});
     }
     printTable(keys);
     printLines({""});
@@ -105,8 +104,8 @@ int showSecretKeys(CommonOptions &common)
     else
         printSecretKeys(survey);
     const auto isMissing = [&survey](const ConfigValue &key) { return !nodesLackingKey(survey, key).empty(); };
-    const bool isComplete = memberOf(survey, "complete").text == "true";
-    return isComplete && std::ranges::none_of(memberOf(survey, "keys").children, isMissing) ? Success : Failure;
+    const bool isComplete = survey.at("complete").text == "true";
+    return isComplete && std::ranges::none_of(survey.at("keys").children, isMissing) ? Success : Failure;
 }
 
 int reencryptSecrets(CommonOptions &common)

@@ -116,7 +116,7 @@ Result<SetRequest, Error> requestForAssignments(const SetOptions &options, const
     if (stored && stored->source == EffectiveFile::Source::File)
         return requestForFile(options, before, stored->file);
     Result<AssignmentPatch, Error> change
-        = patchOfAssignments(isApplication ? memberOf(before, "config") : before, options.assignments);
+        = patchOfAssignments(isApplication ? before.at("config") : before, options.assignments);
     if (!change)
         return change.error();
     const ConfigValue patch = isApplication ? jsonObject({{"config", change->patch}}) : change->patch;
@@ -154,7 +154,7 @@ void acceptIfStored(HttpResponse &response, const HttpResponse &current, ConfigV
     ConfigValue stored = parseResponse(current.body);
     for (ConfigValue *document : {&stored, &after})
         std::erase_if(document->children, isPinsMember);
-    after.set("updated_at", memberOf(stored, "updated_at"));
+    after.set("updated_at", stored.at("updated_at"));
     if (current.status == 200 && haveSameValues(stored, after)) {
         response.status = current.status;
         response.body = current.body;

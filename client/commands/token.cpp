@@ -145,7 +145,7 @@ ConfigValue readLeftovers(Requester &requester, Nodes &nodes, const std::string 
 /// Returns "1 host" or "12 hosts", or an empty text if there is none. leftovers: those of one token.
 std::string describeLeftHosts(const ConfigValue &leftovers)
 {
-    const std::string &count = memberOf(leftovers, "hosts").text;
+    const std::string &count = leftovers.at("hosts").text;
     return count.empty() || count == "0" ? "" : count + (count == "1" ? " host" : " hosts");
 }
 
@@ -155,9 +155,9 @@ void logLeftovers(const ConfigValue &leftovers)
     const std::string beginning = "The token " + leftovers.key + " has left ";
     if (const std::string hosts = describeLeftHosts(leftovers); !hosts.empty())
         log(beginning + hosts + " behind.");
-    for (const ConfigValue &path : memberOf(leftovers, "web_hooks").children)
+    for (const ConfigValue &path : leftovers.at("web_hooks").children)
         log(beginning + "a web-hook behind. To remove it: nesoi delete " + path.text);
-    for (const ConfigValue &path : memberOf(leftovers, "rollouts").children)
+    for (const ConfigValue &path : leftovers.at("rollouts").children)
         log(beginning + "a running rollout behind. To roll it back: nesoi rollout --abort " + path.text);
 }
 
@@ -171,7 +171,7 @@ int revokeToken(CommonOptions &common, const std::string &name, bool isConfirmed
 {
     Requester requester(common);
     // Afterwards, the caller may have revoked its own token.
-    ConfigValue leftovers = memberOf(readLeftovers(requester, common.nodes, "?token=" + name), name);
+    ConfigValue leftovers = readLeftovers(requester, common.nodes, "?token=" + name).at(name);
     if (const std::string hosts = describeLeftHosts(leftovers); !hosts.empty()) {
         log("Warning: The token " + name + " has registered " + hosts + ". Instances that still use it will expire. "
             + "To replace its secret without an outage, use `nesoi token rotate " + name + "`.");
@@ -213,7 +213,7 @@ int listTokens(CommonOptions &common)
     for (const ConfigValue &token : tokens.children) {
         const auto cell = [&token](const char *name) { return token.find(name) ? token.at(name).text : "-"; };
         std::vector<std::string> rules;
-        for (const ConfigValue &rule : memberOf(token, "allow").children)
+        for (const ConfigValue &rule : token.at("allow").children)
             rules.push_back(rule.key + '=' + rule.text);
         rows.push_back({token.key, describeSignIn(token), cell("expires"), cell("quota"), listOf(rules)});
     }

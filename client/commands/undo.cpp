@@ -225,7 +225,7 @@ void UndoCommand::printResult(const HttpResponse &response, bool isNew)
     printBody(m_common.printsJson ? response.body : (isNew ? "created " : "replaced ") + m_path + '\n');
     const ConfigValue stored = parseResponse(response.body);
     if (!m_common.printsJson && matchesPath(m_path, {"/tokens/*"}) && stored.find("token") != nullptr)
-        printLines({"Its new token, which is shown only now: " + memberOf(stored, "token").text});
+        printLines({"Its new token, which is shown only now: " + stored.at("token").text});
     if (isNew && matchesPath(m_path, {"/*/*/web-hooks/*"}))
         log("Warning: a web-hook is restored without its secret. If it had one, set a new one.");
     logWarnings(response.warning);

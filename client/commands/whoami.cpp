@@ -26,7 +26,7 @@ int showCaller(CommonOptions &common)
         printBody(*text);
         return Success;
     }
-    const ConfigValue token = memberOf(parseResponse(*text), "token");
+    const ConfigValue token = parseResponse(*text).at("token");
     if (token.type != ConfigValue::Type::Object) {
         log("The node names no token. A node without a cluster key is open, and allows everything.");
         return Success;
@@ -42,7 +42,7 @@ int showCaller(CommonOptions &common)
     printTable(rows);
     printLines({""});
     rows = {{"PATH", "PERMISSION"}};
-    for (const ConfigValue &rule : memberOf(token, "allow").children)
+    for (const ConfigValue &rule : token.at("allow").children)
         rows.push_back({rule.key, rule.text});
     printTable(rows);
     return Success;

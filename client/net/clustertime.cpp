@@ -22,12 +22,12 @@ std::time_t clusterClockOffset(const ConfigValue &cluster)
     constexpr double maxOffsetMs = 1e13;
     std::vector<double> offsets;
     const auto addOffsetOf = [&](const ConfigValue &object) {
-        if (const ConfigValue &offset = memberOf(object, "clock_offset_ms"); offset.type == ConfigValue::Type::Number)
+        if (const ConfigValue &offset = object.at("clock_offset_ms"); offset.type == ConfigValue::Type::Number)
             offsets.push_back(std::clamp(std::strtod(offset.text.c_str(), nullptr), -maxOffsetMs, maxOffsetMs));
     };
     addOffsetOf(cluster);
     if (offsets.empty()) // Compat(0.3.0): Such a node lists only the clocks, and follows their median.
-        std::ranges::for_each(memberOf(cluster, "members").children, addOffsetOf);
+        std::ranges::for_each(cluster.at("members").children, addOffsetOf);
     std::ranges::sort(offsets);
     return offsets.empty() ? 0 : std::lround(offsets[offsets.size() / 2] / 1000);
 }

@@ -54,13 +54,13 @@ std::filesystem::path settingsPath()
 Context parseContext(const ConfigValue &object)
 {
     Context context;
-    for (const ConfigValue &node : memberOf(object, "nodes").children)
+    for (const ConfigValue &node : object.at("nodes").children)
         context.nodes.push_back(node.text);
     for (const auto &[key, text] : contextTexts)
         context.*text = stringMember(object, key);
     for (const auto &[key, text] : loginTexts)
         context.login.*text = stringMember(object, key);
-    context.login.renewAt = std::strtoll(memberOf(object, "renew_at").text.c_str(), nullptr, 10);
+    context.login.renewAt = std::strtoll(object.at("renew_at").text.c_str(), nullptr, 10);
     return context;
 }
 
@@ -146,7 +146,7 @@ Result<ClientSettings, Error> readSettings()
     if (!text)
         return text.error();
     const ConfigValue json = parseResponse(*text);
-    const ConfigValue &contexts = memberOf(json, "contexts");
+    const ConfigValue &contexts = json.at("contexts");
     if (contexts.type != ConfigValue::Type::Object)
         return Error{path + " is not JSON with the field `contexts`. Correct or remove it."};
     ClientSettings settings{stringMember(json, "current"), {}};

@@ -17,7 +17,7 @@ namespace
 
 bool isValidDifference(const ConfigValue &difference)
 {
-    const ConfigValue &hosts = memberOf(difference, "hosts");
+    const ConfigValue &hosts = difference.at("hosts");
     return isName(stringMember(difference, "state")) && difference.find("since") != nullptr
         && hosts.type == ConfigValue::Type::Object && std::ranges::all_of(hosts.children, [](const ConfigValue &host) {
                return isName(host.key) && (host.type == ConfigValue::Type::Null || host.find("updated_at") != nullptr);
@@ -46,7 +46,7 @@ bool HostDifferences::existFor(const std::string &path)
 
 bool HostDifferences::isDifference(const ConfigValue &body)
 {
-    return memberOf(body, "state").type == ConfigValue::Type::String; // A host with this name is an object.
+    return body.at("state").type == ConfigValue::Type::String; // A host with this name is an object.
 }
 
 std::string HostDifferences::nextPath(const std::string &path) const
@@ -56,20 +56,20 @@ std::string HostDifferences::nextPath(const std::string &path) const
 
 bool HostDifferences::apply(const ConfigValue &difference)
 {
-    const bool isWhole = memberOf(difference, "since").type == ConfigValue::Type::Null;
+    const bool isWhole = difference.at("since").type == ConfigValue::Type::Null;
     const bool fits = isValidDifference(difference) && (isWhole || stringMember(difference, "since") == m_state);
     if (isWhole || !fits)
         *this = {};
     if (!fits)
         return false;
     m_state = stringMember(difference, "state");
-    for (const ConfigValue &host : memberOf(difference, "hosts").children) {
+    for (const ConfigValue &host : difference.at("hosts").children) {
         if (host.type == ConfigValue::Type::Null)
             m_hosts.erase(host.key);
         else
             m_hosts[host.key] = {printListedHost(host), versionOfTime(stringMember(host, "updated_at"))};
     }
-    const ConfigValue &latest = memberOf(difference, "latest");
+    const ConfigValue &latest = difference.at("latest");
     m_latest = latestVersion(stringMember(latest, "host"), stringMember(latest, "time"));
     return true;
 }

@@ -15,7 +15,7 @@ std::map<std::string, RefusedVersion> refusedApplications(const ConfigValue &hos
 {
     constexpr std::size_t maxDetail = 200;
     std::map<std::string, RefusedVersion> refusals;
-    for (const ConfigValue &refused : memberOf(host, host_attribute::refused).children) {
+    for (const ConfigValue &refused : host.at(host_attribute::refused).children) {
         RefusedVersion refusal = RefusedVersion::parse(refused);
         refusal.detail = refusal.detail.substr(0, maxDetail);
         if (isVersionOfApplication(refused.key, refusal.version))

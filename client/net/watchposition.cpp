@@ -130,12 +130,12 @@ MemberVersions WatchPosition::versionsIn(const HttpResponse &response) const
     if (response.status == 200 && m_isSingle) {
         std::string version = versionOfTag(response.etag);
         if (version.empty() && !isConfigPath(m_path)) // A proxy has removed or replaced the ETag.
-            version = versionOfTime(memberOf(parseResponse(response.body), "updated_at").text);
+            version = versionOfTime(parseResponse(response.body).at("updated_at").text);
         add(singleName, std::move(version));
     } else if (response.status == 200 && matchesPath(m_path, {"/app", "/srv/*", "/tokens", "/policies"})) {
         const ConfigValue collection = parseResponse(response.body);
         for (const ConfigValue &member : collection.children)
-            add(member.key, versionOfTime(memberOf(member, "updated_at").text));
+            add(member.key, versionOfTime(member.at("updated_at").text));
     }
     return members;
 }

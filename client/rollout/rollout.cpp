@@ -86,7 +86,7 @@ int promoteInEmergency(Nodes &nodes, const std::string &application, const Rollo
     if (response.status != 200 && response.status != 404)
         return reportRefusal(response, options.printsJson);
     const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
-    const ConfigValue document = memberOf(parseResponse(response.body), "application");
+    const ConfigValue document = parseResponse(response.body).at("application");
     const std::optional<EffectiveFile> file = effectiveFile(document);
     if (!state || !file || state->hasEnded()) {
         log(path + " has no running rollout. To write a file directly, name it instead of --promote.");

@@ -253,7 +253,7 @@ std::optional<RolloutRecord> RolloutFollower::findInHistory(const std::function<
     const std::string history = m_application + "/rollout/history";
     const ConfigValue versions = parseResponse(get(history + "?limit=50").body);
     for (const ConfigValue &version : versions.children) {
-        const std::optional<std::string> name = versionName(memberOf(version, "etag").text);
+        const std::optional<std::string> name = versionName(version.at("etag").text);
         std::optional<RolloutRecord> state
             = name ? RolloutRecord::parse(get(history + '/' + *name).body) : std::nullopt;
         if (state && accepts(*state))
@@ -328,8 +328,8 @@ Recovery RolloutFollower::inspectHosts()
             m_state.reached.insert(path);
         if (!m_state.reached.contains(path))
             continue;
-        const ConfigValue &refusal = memberOf(memberOf(host, host_attribute::refused), m_application);
-        const bool hasRefused = memberOf(refusal, "version").text == m_state.version;
+        const ConfigValue &refusal = host.at(host_attribute::refused).at(m_application);
+        const bool hasRefused = refusal.at("version").text == m_state.version;
         if (hasRefused && path == m_state.failedHost())
             recovery.refusal = RolloutHost::parse(refusal);
         if (host.type == ConfigValue::Type::Null && path != m_state.failedHost()) {
@@ -337,7 +337,7 @@ Recovery RolloutFollower::inspectHosts()
             continue;
         }
         // A host that fails sends nothing, so its record from before the change is alive until the ttl has passed.
-        const bool isRecent = hasRefused || memberOf(host, "updated_at").text > m_state.endedAt;
+        const bool isRecent = hasRefused || host.at("updated_at").text > m_state.endedAt;
         (isRecent && !used.empty() && used != m_state.version ? recovery.healthy : recovery.missing).push_back(path);
     }
     std::ranges::copy(skipGoneHosts(absent), std::back_inserter(recovery.missing));

@@ -89,7 +89,7 @@ RolloutResult RolloutStarter::run()
     const HttpResponse earlier = m_follower.fetch();
     if (earlier.status != 200 && earlier.status != 404)
         return {m_follower.reportMissingRollout(earlier)};
-    m_earlierVersion = memberOf(parseResponse(earlier.body), "version").text;
+    m_earlierVersion = parseResponse(earlier.body).at("version").text;
     preview(); // If the dry run fails, the real request tells why.
     if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body))
         m_follower.warn(*plan);
@@ -170,7 +170,7 @@ HttpResponse RolloutStarter::sendStart(bool isDryRun)
 /// record: the text of a rollout or a proposal.
 bool RolloutStarter::triesCandidate(const std::string &record) const
 {
-    return hasCandidate(memberOf(parseResponse(record), "application"), m_candidate);
+    return hasCandidate(parseResponse(record).at("application"), m_candidate);
 }
 
 /// Returns whether a rollout replaces the same version as the candidate, or has just done so.
@@ -348,7 +348,7 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
     const std::string path = "/app/" + candidate.application;
     if (!options.printsJson)
         printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(current, *after));
-    if (!hasFileMarker(memberOf(current, "config_file")))
+    if (!hasFileMarker(current.at("config_file")))
         log("A rollout distributes a file, so " + path + " will have one.");
     return startRollout(nodes, candidate, options);
 }

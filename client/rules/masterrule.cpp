@@ -21,11 +21,11 @@ MasterRule::MasterRule(std::string name, std::string instance, std::chrono::seco
 MasterRule::Host MasterRule::parseHost(const ConfigValue &entry)
 {
     const auto isTrue = [](const ConfigValue &object, std::string_view key) {
-        return haveSameValues(memberOf(object, key), jsonBoolean(true));
+        return haveSameValues(object.at(key), jsonBoolean(true));
     };
     Host host;
     host.name = entry.key;
-    const ConfigValue &election = memberOf(entry, "election");
+    const ConfigValue &election = entry.at("election");
     host.instance = stringMember(election, "instance");
     host.since = stringMember(election, "since");
     // If a user sets `master` in the host of an instance, the next heartbeat replaces it. So it does not count.

@@ -166,14 +166,14 @@ void CandidateWatch::followRule()
 SharedOffer CandidateWatch::parseCandidate() const
 {
     Result<Configuration, Error> configuration
-        = configurationFor(m_instance, printCompact(memberOf(m_rollout, "application")));
+        = configurationFor(m_instance, printCompact(m_rollout.at("application")));
     if (!configuration) {
         log(m_path + " is ignored: " + configuration.error().text);
         return nullptr;
     }
     Offer offer{*std::move(configuration), Offer::Source::Rollout};
-    offer.configuration.version = memberOf(m_rollout, "version").text;
-    if (const double timeout = std::strtod(memberOf(m_rollout, "timeout").text.c_str(), nullptr); timeout > 0)
+    offer.configuration.version = m_rollout.at("version").text;
+    if (const double timeout = std::strtod(m_rollout.at("timeout").text.c_str(), nullptr); timeout > 0)
         offer.timeout = std::min(timeout, maxRolloutTimeout);
     if (const std::optional<Clock::duration> timeout = m_rule.timeout())
         offer.dueAt = Clock::now() + *timeout;

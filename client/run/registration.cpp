@@ -349,11 +349,11 @@ bool Registration::isOwnHeartbeat(const HttpResponse &response) const
 bool Registration::belongsToOtherInstance(const ConfigValue &entry)
 {
     const std::string writtenAt = stringMember(entry, "updated_at");
-    const ConfigValue &ttl = memberOf(entry, "ttl");
+    const ConfigValue &ttl = entry.at("ttl");
     if (writtenAt <= m_writtenAt || ttl.type != ConfigValue::Type::Number) // It was deleted, or the node is behind.
         return false;
     // One write with the same endpoints may be the edit of a user, or a heartbeat whose response was lost.
-    if (m_otherWrittenAt.empty() && haveSameValues(memberOf(entry, "endpoints"), endpoints())
+    if (m_otherWrittenAt.empty() && haveSameValues(entry.at("endpoints"), endpoints())
         && (m_writtenAt.empty() || !std::exchange(m_wasOverwritten, true)))
         return false;
     if (writtenAt != std::exchange(m_otherWrittenAt, writtenAt))
@@ -407,7 +407,7 @@ void Registration::deleteIfOwn(const HttpResponse &response)
     }
     const ConfigValue entry = entryOf(response);
     const bool isNewer = !m_writtenAt.empty() && stringMember(entry, "updated_at") > m_writtenAt;
-    if (!isOwnHeartbeat(response) && (isNewer || !haveSameValues(memberOf(entry, "endpoints"), endpoints()))) {
+    if (!isOwnHeartbeat(response) && (isNewer || !haveSameValues(entry.at("endpoints"), endpoints()))) {
         log("The host " + m_path + " is not deleted, because another instance or a user has written it.");
         finishRemoval({});
         return;

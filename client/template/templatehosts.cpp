@@ -151,7 +151,7 @@ void addAttribute(ObjectBuilder &attributes, const std::string &key, const Confi
 ConfigValue checkHost(const ConfigValue &document, bool isMaster)
 {
     ObjectBuilder endpoints;
-    for (const ConfigValue &endpoint : memberOf(document, "endpoints").children) {
+    for (const ConfigValue &endpoint : document.at("endpoints").children) {
         if (std::optional<ConfigValue> checked = parseCheckedEndpoint(endpoint.text))
             endpoints.set(endpoint.key, *std::move(checked));
     }
@@ -163,7 +163,7 @@ ConfigValue checkHost(const ConfigValue &document, bool isMaster)
     ConfigValue host{ConfigValue::Type::Object};
     host.set("name", encodeWord(document.key));
     host.set("master", {ConfigValue::Type::Boolean, isMaster ? "true" : "false"});
-    host.set("labels", encodeAttribute(memberOf(document, "labels")));
+    host.set("labels", encodeAttribute(document.at("labels")));
     host.set("endpoints", std::move(endpoints).finish());
     host.set("attributes", std::move(attributes).finish());
     return host;
@@ -171,9 +171,9 @@ ConfigValue checkHost(const ConfigValue &document, bool isMaster)
 
 bool hasSelectedRole(const ConfigValue &host, const HostSelection &selection)
 {
-    return (!selection.needsMaster || memberOf(host, "master").text == "true")
+    return (!selection.needsMaster || host.at("master").text == "true")
         && (selection.label.empty()
-            || std::ranges::count(memberOf(host, "labels").children, selection.label, &ConfigValue::text) > 0);
+            || std::ranges::count(host.at("labels").children, selection.label, &ConfigValue::text) > 0);
 }
 
 std::string describeLeftOutHosts(const std::vector<std::string> &names, const HostSelection &selection)
@@ -229,12 +229,12 @@ void HostReader::chooseMaster(const ConfigValue &hosts)
     std::set<std::string> claimants;
     std::tuple<bool, bool, std::string, std::string> best; // Is new, is the present one, time, name
     for (const ConfigValue &host : hosts.children) {
-        if (printCompact(memberOf(host, "master")) != "true")
+        if (printCompact(host.at("master")) != "true")
             continue;
         claimants.insert(host.key);
-        best = std::max(best,
-                        std::tuple(!m_claimants.contains(host.key), host.key == m_master,
-                                   memberOf(host, "updated_at").text, host.key));
+        best = std::max(
+            best,
+            std::tuple(!m_claimants.contains(host.key), host.key == m_master, host.at("updated_at").text, host.key));
     }
     m_claimants = std::move(claimants);
     m_master = std::get<3>(best);
@@ -247,11 +247,11 @@ SelectedHosts selectHosts(const ConfigValue &hosts, const HostSelection &selecti
     for (const ConfigValue &host : hosts.children) {
         if (!hasSelectedRole(host, selection))
             continue;
-        const ConfigValue &endpoint = memberOf(memberOf(host, "endpoints"), selection.endpoint);
+        const ConfigValue &endpoint = host.at("endpoints").at(selection.endpoint);
         if (selection.endpoint.empty()) {
             selected.hosts.children.push_back(host);
-        } else if (memberOf(endpoint, selection.needsIp ? "ip" : "address").text.empty()) {
-            leftOut.push_back(memberOf(host, "name").text);
+        } else if (endpoint.at(selection.needsIp ? "ip" : "address").text.empty()) {
+            leftOut.push_back(host.at("name").text);
         } else {
             std::vector<ConfigValue> &members = selected.hosts.children.emplace_back(host).children;
             members.insert(members.end(), endpoint.children.begin(), endpoint.children.end());

@@ -202,7 +202,7 @@ std::string TemplateRenderer::hostPhrase() const
     std::string phrase;
     for (const Frame &frame : m_frames) {
         if (frame.value->find("master") != nullptr && frame.value->find("endpoints") != nullptr)
-            phrase = " for the host " + memberOf(*frame.value, "name").text;
+            phrase = " for the host " + frame.value->at("name").text;
     }
     return phrase;
 }

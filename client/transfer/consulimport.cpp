@@ -47,12 +47,12 @@ std::string exportedResource(const MappedApplication &application, ConfigValue d
     document.type = ConfigValue::Type::Object;
     document.remove("config");
     document.remove("updated_at");
-    if (hasFileMarker(memberOf(document, "config_file")))
+    if (hasFileMarker(document.at("config_file")))
         document.remove("config_file");
     document.set("name", ConfigValue::string(application.name));
     // Without `config`, the node parses the file and checks that it fits the other members.
     const ConfigValue *file = application.members.find("config_file");
-    const ConfigValue &member = file != nullptr ? *file : memberOf(application.members, "config");
+    const ConfigValue &member = file != nullptr ? *file : application.members.at("config");
     document.set(member.key, member);
     return "\"/app/" + application.name + "\":" + printCompact(document);
 }
@@ -134,7 +134,7 @@ std::vector<ConfigValue> ImportComparison::fetchAll(std::span<const MappedApplic
         }
     }
     HttpResponse response = post("/batch", R"({"requests":[)" + requests + "]}");
-    std::vector<ConfigValue> results = memberOf(parseResponse(response.body), "responses").children;
+    std::vector<ConfigValue> results = parseResponse(response.body).at("responses").children;
     if (response.status == 0)
         m_failure = std::move(response);
     results.resize(paths.size());
@@ -146,12 +146,12 @@ std::vector<ConfigValue> ImportComparison::fetchAll(std::span<const MappedApplic
 /// batched: the response in a batch. The request is repeated if that is missing or an error, as after 16 MiB.
 ConfigValue ImportComparison::fetch(const std::string &path, const ConfigValue &batched)
 {
-    const std::string &status = memberOf(batched, "status").text;
+    const std::string &status = batched.at("status").text;
     if (status == "404")
         return {};
     HttpResponse response;
     response.status = 200;
-    response.body = memberOf(batched, "body").text;
+    response.body = batched.at("body").text;
     if (status != "200")
         response = sendAndWait(m_loop, m_nodes, comparisonRequest(path));
     ConfigValue value = response.status == 200 ? parseResponse(response.body) : ConfigValue();
@@ -204,7 +204,7 @@ void printMapping(const ConsulMapping &mapping)
 {
     std::vector<std::vector<std::string>> rows{{"IN CONSUL", "KEYS", "APPLICATION", "STORED AS", "IN /v1/kv"}};
     for (const MappedApplication &application : mapping.applications) {
-        const std::string &format = memberOf(memberOf(application.members, "config_file"), "format").text;
+        const std::string &format = application.members.at("config_file").at("format").text;
         const auto addRow = [&](const std::string &before, std::size_t count, const std::string &after) {
             rows.push_back({before, std::to_string(count), "/app/" + application.name,
                             format.empty() ? "strings" : format + " file", before == after ? "the same" : after});

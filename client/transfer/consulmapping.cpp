@@ -35,7 +35,7 @@ KeyValues shownValues(const ConfigValue &document)
     const std::optional<EffectiveFile> stored = effectiveFile(document);
     if (!stored)
         return values;
-    visitConsulKeys({}, memberOf(document, "config"),
+    visitConsulKeys({}, document.at("config"),
                     [&](const std::string &key, const std::string &value) { values.try_emplace(key, value); });
     if (stored->file.format == ConfigFormat::Yaml || stored->file.format == ConfigFormat::Properties)
         values.try_emplace(springDataKey, stored->file.bytes());
@@ -126,7 +126,7 @@ ConfigValue membersOfLoneKey(const MappedApplication &application)
     ConfigValue members = guess == Text
         ? ConfigValue()
         : chooseFileFormat(application, decoded, {guess == Yaml || guess == Json ? Yaml : Properties});
-    return memberOf(members, "config").children.empty() ? ConfigValue() : std::move(members);
+    return members.at("config").children.empty() ? ConfigValue() : std::move(members);
 }
 
 class KeyMapper
@@ -291,10 +291,10 @@ std::vector<std::string> MappedApplication::lossesOf(const ConfigValue &document
         losses.emplace_back("its file");
     if (!hasFile && getsFile && oldFile != nullptr)
         losses.emplace_back("its field config_file");
-    if (!getsFile && !hasOnlyStrings(memberOf(document, "config")))
+    if (!getsFile && !hasOnlyStrings(document.at("config")))
         losses.emplace_back("the types of its values, which become strings");
     const KeyValues kept = shownValues(members);
-    visitConsulKeys({}, memberOf(document, "config"), [&](const std::string &key, const std::string &value) {
+    visitConsulKeys({}, document.at("config"), [&](const std::string &key, const std::string &value) {
         const auto next = kept.lower_bound(key);
         const bool isFilledFolder
             = key.ends_with('/') && value.empty() && next != kept.end() && next->first.starts_with(key);

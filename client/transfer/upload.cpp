@@ -125,7 +125,7 @@ bool UploadResponse::consume(HttpResponse &response)
 bool UploadResponse::parseLine(std::string_view text)
 {
     const ConfigValue line = parseResponse(text);
-    const auto number = [&](std::string_view name) { return std::strtod(memberOf(line, name).text.c_str(), nullptr); };
+    const auto number = [&](std::string_view name) { return std::strtod(line.at(name).text.c_str(), nullptr); };
     if (line.type != ConfigValue::Type::Object || m_lastLine)
         return false;
     if (line.find("status") != nullptr) {
@@ -135,15 +135,15 @@ bool UploadResponse::parseLine(std::string_view text)
     }
     if (line.find("change") != nullptr) {
         if (const ConfigValue *document = line.find("document"); document && m_upload.previewed)
-            m_upload.previewed(memberOf(line, "path").text, *document);
-        addChange({memberOf(line, "path").text, memberOf(line, "change").text});
+            m_upload.previewed(line.at("path").text, *document);
+        addChange({line.at("path").text, line.at("change").text});
     } else if (line.find("phase") != nullptr) {
         const double share = number("done") / number("total");
         const bool isKnown = share >= 0 && share <= 1;
-        m_progress.show(memberOf(line, "phase").text.substr(0, 40)
+        m_progress.show(line.at("phase").text.substr(0, 40)
                         + (isKnown ? ", " + std::to_string(static_cast<int>(100 * share)) + '%' : ""));
     } else {
-        warn(memberOf(line, "warning").text);
+        warn(line.at("warning").text);
     }
     return true;
 }
@@ -181,9 +181,9 @@ HttpResponse UploadResponse::resultOf(HttpResponse response)
     if (!m_lastLine && !response.body.empty() && !parseLine(response.body)) // It has no line end.
         m_lastLine.reset();
     if (m_lastLine) {
-        response.status = std::strtol(memberOf(*m_lastLine, "status").text.c_str(), nullptr, 10);
+        response.status = std::strtol(m_lastLine->at("status").text.c_str(), nullptr, 10);
         response.body = printIndented(*m_lastLine);
-        response.copies = memberOf(*m_lastLine, "copies").text; // The fields were sent before the first write.
+        response.copies = m_lastLine->at("copies").text; // The fields were sent before the first write.
     } else if (!m_object.isComplete()) {
         response = {};
         response.error = "The response ended before the result was sent.";

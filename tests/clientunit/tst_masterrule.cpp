@@ -285,7 +285,7 @@ private Q_SLOTS:
         b.see();
         QCOMPARE(stateOf(b.heartbeat()), State::Candidate);
         b.win();
-        const Host host = MasterRule::parseHost(memberOf(jsonObject({{"b", jsonObject(b.rule.attributes())}}), "b"));
+        const Host host = MasterRule::parseHost(jsonObject({{"b", jsonObject(b.rule.attributes())}}).at("b"));
         QCOMPARE(host.state, State::Master);
         QCOMPARE(host.name, "b");
         QCOMPARE(host.instance, "instance-b");
