@@ -8,6 +8,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <array>
 
 using namespace Qt::StringLiterals;
 
@@ -16,14 +17,6 @@ namespace nesoi
 
 namespace
 {
-
-ApiRequest onPath(ApiRequest::Method method, QByteArray path)
-{
-    ApiRequest request;
-    request.method = method;
-    request.path = std::move(path);
-    return request;
-}
 
 /// Quotes the text for POSIX shells if necessary.
 QByteArray shellQuoted(QByteArray text)
@@ -57,47 +50,37 @@ QByteArray escapeInvisible(const QByteArray &json)
 
 ApiRequest ApiRequest::get(const ResourcePath &path, Query query)
 {
-    ApiRequest request = onPath(Method::Get, path.text());
-    request.query = std::move(query);
-    return request;
+    return {.path = path.text(), .query = std::move(query)};
 }
 
 ApiRequest ApiRequest::create(const ResourcePath &path, QByteArray body)
 {
-    ApiRequest request = onPath(Method::Put, path.text());
-    request.body = std::move(body);
-    request.ifNoneMatch = "*";
-    return request;
+    return {.method = Method::Put, .path = path.text(), .body = std::move(body), .ifNoneMatch = "*"};
 }
 
 ApiRequest ApiRequest::replace(const ResourcePath &path, QByteArray body, QByteArray etag)
 {
-    ApiRequest request = onPath(Method::Put, path.text());
-    request.body = std::move(body);
-    request.ifMatch = std::move(etag);
-    return request;
+    return {.method = Method::Put, .path = path.text(), .body = std::move(body), .ifMatch = std::move(etag)};
 }
 
 ApiRequest ApiRequest::remove(const ResourcePath &path, QByteArray etag)
 {
-    ApiRequest request = onPath(Method::Delete, path.text());
-    request.ifMatch = std::move(etag);
-    return request;
+    return {.method = Method::Delete, .path = path.text(), .ifMatch = std::move(etag)};
 }
 
 ApiRequest ApiRequest::earlier(const ResourcePath &path, const QByteArray &version)
 {
-    return onPath(Method::Get, path.text() + "/history/" + QByteArray(version).replace('"', ""));
+    return {.path = path.text() + "/history/" + QByteArray(version).replace('"', "")};
 }
 
 ApiRequest ApiRequest::deliveries(const ResourcePath &hook)
 {
-    return onPath(Method::Get, hook.text() + "/deliveries");
+    return {.path = hook.text() + "/deliveries"};
 }
 
 ApiRequest ApiRequest::testHook(const ResourcePath &hook)
 {
-    return onPath(Method::Post, hook.text() + "/test");
+    return {.method = Method::Post, .path = hook.text() + "/test"};
 }
 
 QUrl ApiRequest::url(const NodeAddress &node) const
@@ -117,19 +100,8 @@ QUrl ApiRequest::url(const NodeAddress &node) const
 
 QByteArray ApiRequest::methodName() const
 {
-    switch (method) {
-    case Method::Get:
-        return "GET";
-    case Method::Head:
-        return "HEAD";
-    case Method::Put:
-        return "PUT";
-    case Method::Post:
-        return "POST";
-    case Method::Delete:
-        return "DELETE";
-    }
-    Q_UNREACHABLE();
+    constexpr std::array names{"GET", "HEAD", "PUT", "POST", "DELETE"}; // In the order of Method.
+    return names.at(static_cast<size_t>(method));
 }
 
 QString ApiResponse::reason() const

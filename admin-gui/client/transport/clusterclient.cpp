@@ -27,13 +27,6 @@ constexpr size_t maxProbes = 8; ///< Maximum number of requests in flight during
 constexpr qsizetype maxStatusBytes = 8 << 20;
 constexpr int maxIndexDepth = 8; ///< Of the JSON that GET / returns.
 
-ApiRequest statusRequest()
-{
-    ApiRequest request;
-    request.path = "/cluster";
-    return request;
-}
-
 void addOnce(QList<NodeAddress> &list, const NodeAddress &node)
 {
     if (!list.contains(node))
@@ -297,7 +290,7 @@ void ClusterClient::probeNext()
     m_candidates.pop_front();
     m_probes.push_back(
         {node,
-         m_control.send(node, statusRequest(), this,
+         m_control.send(node, {.path = "/cluster"}, this,
                         [this, node](const ApiResponse &response) { processProbeResponse(node, response); },
                         {.timeout = searchTimeout, .maxResponseBytes = maxStatusBytes})});
     m_nextProbe.start(probeDelay);
@@ -377,7 +370,7 @@ void ClusterClient::setEntryNode(const NodeAddress &node, ClusterStatus status)
 void ClusterClient::poll()
 {
     m_nextPoll.stop();
-    m_poll = m_control.send(m_state.node, statusRequest(), this,
+    m_poll = m_control.send(m_state.node, {.path = "/cluster"}, this,
                             [this](const ApiResponse &response) { processPollResponse(response); },
                             {.timeout = pollTimeout, .maxResponseBytes = maxStatusBytes});
 }

@@ -25,11 +25,7 @@ namespace
 
 QString line(const char *path, const char *body, const NodeAddress &node)
 {
-    ApiRequest request;
-    request.method = ApiRequest::Method::Put;
-    request.path = path;
-    request.body = body;
-    return toCurl(request, node);
+    return toCurl({.method = ApiRequest::Method::Put, .path = path, .body = body}, node);
 }
 
 } // namespace
