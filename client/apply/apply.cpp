@@ -351,8 +351,7 @@ int printFolderFile(const ApplyOptions &options, const std::string &name)
             return Success;
         }
     }
-    log("There is no file for " + name + ". For shop.yaml, write --print shop.");
-    return WrongUsage;
+    return logError("There is no file for " + name + ". For shop.yaml, write --print shop.", WrongUsage);
 }
 
 int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
@@ -380,10 +379,8 @@ int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
         printPlan(plan);
     if (plan.exitCode == Success && (!isPlanAcceptable(plan, options) || !writer.checkPolicies()))
         plan.exitCode = Failure;
-    if (plan.exitCode != Success || std::fflush(stdout) != 0 || std::ferror(stdout) != 0) {
-        log("Nothing was written.");
-        return plan.exitCode != Success ? plan.exitCode : Failure;
-    }
+    if (plan.exitCode != Success || std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
+        return logError("Nothing was written.", plan.exitCode != Success ? plan.exitCode : Failure);
     const int exitCode = writer.run();
     if (printsJson)
         printChangesAsJson(plan, writer.written());

@@ -113,6 +113,12 @@ void log(std::string_view message)
     std::fputs(line.c_str(), stderr);
 }
 
+int logError(std::string_view message, ExitCode exitCode)
+{
+    log(message);
+    return exitCode;
+}
+
 void logWarnings(std::string_view header, const std::string &subject)
 {
     const std::string beginning = "Warning: " + subject + (subject.empty() ? "" : ": ");

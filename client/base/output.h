@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "base/exitcode.h"
+
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -33,6 +35,9 @@ void printLines(const std::vector<std::string> &lines);
 
 /// Prints a message on the standard error output.
 void log(std::string_view message);
+
+/// Logs why a command fails, and returns this exit code.
+[[nodiscard]] int logError(std::string_view message, ExitCode exitCode = Failure);
 
 /// Prints each message in the header Nesoi-Warning. subject: what they are about, if that is not obvious.
 void logWarnings(std::string_view header, const std::string &subject = {});

@@ -124,10 +124,8 @@ constexpr std::array<ShellScript, 3> shellScripts{{{"bash", bashScript}, {"zsh",
 int printScript(const std::string &shell)
 {
     const auto *script = std::ranges::find(shellScripts, shell, &ShellScript::shell);
-    if (script == shellScripts.end()) {
-        log(wrongValue("SHELL must be bash, zsh or fish", shell).text);
-        return WrongUsage;
-    }
+    if (script == shellScripts.end())
+        return logError(wrongValue("SHELL must be bash, zsh or fish", shell).text, WrongUsage);
     printBody(script->text);
     return Success;
 }

@@ -33,10 +33,8 @@ Option contextArgument(const char *synopsis, std::string &name)
 /// Returns the exit code. result: printed after a success.
 int changeContexts(const std::string &result, const std::function<std::optional<Error>(ClientSettings &)> &change)
 {
-    if (const std::optional<Error> problem = changeSettings(change)) {
-        log(problem->text);
-        return Failure;
-    }
+    if (const std::optional<Error> problem = changeSettings(change))
+        return logError(problem->text);
     printLines({result});
     return Success;
 }
@@ -59,10 +57,8 @@ std::optional<Error> readContextOptions(CommonOptions &common)
 
 int setContext(CommonOptions &common, const std::string &name)
 {
-    if (const std::optional<Error> problem = readContextOptions(common)) {
-        log(problem->text);
-        return WrongUsage;
-    }
+    if (const std::optional<Error> problem = readContextOptions(common))
+        return logError(problem->text, WrongUsage);
     return changeContexts("saved the context " + name, [&](ClientSettings &settings) -> std::optional<Error> {
         Context &context = settings.contexts[name];
         if (!common.nodes.urls.empty())
@@ -117,10 +113,8 @@ std::string describeCredentials(const Context &context)
 int listContexts(bool printsJson)
 {
     const Result<ClientSettings, Error> settings = readSettings();
-    if (!settings) {
-        log(settings.error().text);
-        return WrongUsage;
-    }
+    if (!settings)
+        return logError(settings.error().text, WrongUsage);
     JsonMembers json;
     std::vector<std::vector<std::string>> rows{{"CURRENT", "NAME", "NODES", "CREDENTIALS"}};
     for (const auto &[name, context] : settings->contexts) {

@@ -128,10 +128,8 @@ int EditCommand::run()
         return code;
     if (m_options.rollsOut && m_etag.empty())
         return refuseNewApplication(m_path, "To create it, leave out --rollout.");
-    if (const std::optional<Error> problem = prepareDraft()) {
-        log(problem->text);
-        return m_options.keptFile.empty() ? Failure : WrongUsage;
-    }
+    if (const std::optional<Error> problem = prepareDraft())
+        return logError(problem->text, m_options.keptFile.empty() ? Failure : WrongUsage);
     int code = runEditor();
     const Result<std::string, Error> text = readFile(m_draft.file, maxBodyBytes);
     const bool isEdited = !text || *text != m_current.file.bytes();
@@ -202,10 +200,8 @@ int EditCommand::fail(const HttpResponse &response) const
 {
     if (m_common.printsJson)
         printBody(response.body);
-    logRefusal(response);
-    if (m_signal != 0)
-        return 128 + m_signal;
-    return response.status == 0 ? NoNode : Failure;
+    const int code = logRefusal(response);
+    return m_signal != 0 ? 128 + m_signal : code;
 }
 
 /// Reads the current version of the application.
@@ -223,10 +219,8 @@ int EditCommand::fetch()
     const std::optional<EffectiveFile> current = exists && m_options.isSchema
         ? EffectiveFile{.file = {.text = response.body}, .source = EffectiveFile::Source::File}
         : effectiveFile(m_document);
-    if (exists && (!current || m_etag.empty())) {
-        log("The response is not an application with an ETag. Check --node, and any proxy in front of the node.");
-        return Failure;
-    }
+    if (exists && (!current || m_etag.empty()))
+        return logUnexpectedResponse("is not an application with an ETag");
     m_current = current.value_or(EffectiveFile());
     // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (m_current.source == EffectiveFile::Source::Mismatch)
@@ -266,9 +260,8 @@ int EditCommand::runEditor()
         return 128 + m_signal;
     if (status == 0)
         return Success;
-    log("Nothing was stored, because the editor exited with code " + std::to_string(exitCode(status))
-        + ". To use another editor, set VISUAL or EDITOR.");
-    return Failure;
+    return logError("Nothing was stored, because the editor exited with code " + std::to_string(exitCode(status))
+                    + ". To use another editor, set VISUAL or EDITOR.");
 }
 
 /// config: the values of the text if they replace only the member `config`; null if the text becomes the file.

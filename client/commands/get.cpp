@@ -113,8 +113,7 @@ std::optional<int> ResourcePrinter::forEachMember(const std::string &path,
     }
     if (splitter.add(*rest) && splitter.isComplete())
         return std::nullopt;
-    log("The response is not a complete JSON object. Repeat the command.");
-    return NoNode;
+    return logError("The response is not a complete JSON object. Repeat the command.", NoNode);
 }
 
 int ResourcePrinter::print(const std::string &path)
@@ -154,10 +153,8 @@ std::optional<int> ResourcePrinter::markDisabledHosts(const std::string &path,
     const std::string prefix = "/srv/" + nameInPath(path) + '/';
     const HttpResponse response
         = sendAndWait(m_requester.loop(), m_common.nodes, commandRequest("GET", "/maintenance?prefix=" + prefix));
-    if (response.status != 200 && response.status != 404) { // Compat(0.1.0): these nodes do not have the list.
-        logRefusal(response, "");
-        return response.status == 0 ? NoNode : Failure;
-    }
+    if (response.status != 200 && response.status != 404) // Compat(0.1.0): these nodes do not have the list.
+        return logRefusal(response);
     std::map<std::string, std::string> reasons;
     for (const ConfigValue &entry : parseResponse(response.body).children)
         reasons[entry.key] = entry.at("reason").text;
@@ -231,18 +228,14 @@ int ResourcePrinter::printConfiguration(const std::string &path, const Instance 
     std::string document = path; // Only the document has the patches.
     if (isConfigPath(path))
         document.erase(("/app/" + nameInPath(path)).size(), std::string_view("/config").size());
-    if (!matchesPath(document, {"/app/*", "/app/*/history/*"})) {
-        log("--label and --host need an application, such as /app/shop.");
-        return Failure;
-    }
+    if (!matchesPath(document, {"/app/*", "/app/*/history/*"}))
+        return logError("--label and --host need an application, such as /app/shop.");
     const std::optional<std::string> text = m_requester.read(document);
     if (!text)
         return m_requester.exitCode();
     const Result<Configuration, Error> configuration = configurationFor(instance, *text);
-    if (!configuration) {
-        log(configuration.error().text);
-        return Failure;
-    }
+    if (!configuration)
+        return logError(configuration.error().text);
     if (!configuration->warning.empty())
         log("Warning: " + configuration->warning);
     printBody(configuration->bytes);

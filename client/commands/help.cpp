@@ -18,10 +18,8 @@ int printHelp(std::vector<std::string> words)
     std::string name;
     for (const std::string &word : words)
         name += (name.empty() ? "" : " ") + word;
-    if (!words.empty() && line.find(name) == nullptr) {
-        log(line.describeUnknownCommand(name));
-        return WrongUsage;
-    }
+    if (!words.empty() && line.find(name) == nullptr)
+        return logError(line.describeUnknownCommand(name), WrongUsage);
     words.emplace_back("--help");
     return line.parse(words).value_or(Success);
 }

@@ -257,10 +257,8 @@ int HistoryCommand::list()
     if (response.status != 200)
         return reportRefusal(response, m_common.printsJson);
     const ConfigValue entries = parseResponse(response.body);
-    if (entries.type != ConfigValue::Type::Array) {
-        log("The response is not a history. Check --node, and any proxy in front of the node.");
-        return Failure;
-    }
+    if (entries.type != ConfigValue::Type::Array)
+        return logUnexpectedResponse("is not a history");
     if (m_common.printsJson)
         printBody(response.body);
     else
@@ -314,10 +312,8 @@ Command makeHistoryCommand(CommonOptions &common)
             const std::optional<std::time_t> now = requestClusterTime(common.nodes);
             if (!now)
                 return NoNode;
-            if (const std::optional<Error> error = options->filter.normalize(now)) {
-                log(error->text);
-                return WrongUsage;
-            }
+            if (const std::optional<Error> error = options->filter.normalize(now))
+                return logError(error->text, WrongUsage);
         }
         return HistoryCommand(common, *options).run();
     };

@@ -79,17 +79,12 @@ int tryLogin(CommonOptions &common, const Login &login)
 int logIn(CommonOptions &common, const Login &options)
 {
     Result<Login, Error> login = completeLoginOptions(common.context, options);
-    if (!login) {
-        log(login.error().text);
-        return WrongUsage;
-    }
-    std::optional<Error> problem = signIn(*login);
-    if (!problem)
-        problem = saveLogin(common, *login);
-    if (problem) {
-        log(problem->text);
-        return Failure;
-    }
+    if (!login)
+        return logError(login.error().text, WrongUsage);
+    if (const std::optional<Error> problem = signIn(*login))
+        return logError(problem->text);
+    if (const std::optional<Error> problem = saveLogin(common, *login))
+        return logError(problem->text);
     if (login->refreshToken.empty())
         log("Warning: The issuer has sent no refresh token, so you must sign in again when the ID token expires.");
     warnOfVariables({"NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_TOKEN"});

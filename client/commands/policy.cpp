@@ -96,10 +96,8 @@ int setPolicy(CommonOptions &common, const PolicyArguments &arguments)
             return reportRefusal(current, common.printsJson);
         const ConfigValue before = exists ? parseResponse(current.body) : ConfigValue();
         const Result<ConfigValue, Error> after = changePolicy(before, arguments);
-        if (!after) {
-            log(after.error().text);
-            return WrongUsage;
-        }
+        if (!after)
+            return logError(after.error().text, WrongUsage);
         HttpRequest request = commandRequest("PUT", withCopies(path, common.nodes));
         request.fields = {exists ? "If-Match: " + current.etag : "If-None-Match: *"};
         request.body = printCompact(*after);

@@ -61,16 +61,12 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
 {
     Requester requester(common);
     Result<std::string, Error> body = readFile(file, maxBodyBytes);
-    if (!body) {
-        log(body.error().text);
-        return WrongUsage;
-    }
+    if (!body)
+        return logError(body.error().text, WrongUsage);
     if (isSchemaPath(path))
         body = strictSchemaText(file, *body);
-    if (!body) {
-        log(body.error().text);
-        return Failure;
-    }
+    if (!body)
+        return logError(body.error().text);
     const bool lacksFormat = isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format");
     ConfigValue current;
     if ((lacksFormat && hasUnknownExtension(file)) || (isConfigPath(path) && isEmptyInput(file, *body))) {
@@ -80,10 +76,8 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
             return requester.exitCode();
         current = requester.status() == 200 ? parseResponse(*document) : ConfigValue();
     }
-    if (const std::optional<Error> problem = checkEmptyInput(file, *body, current)) {
-        log(problem->text);
-        return Failure;
-    }
+    if (const std::optional<Error> problem = checkEmptyInput(file, *body, current))
+        return logError(problem->text);
     const NewFileFormat chosen = lacksFormat ? formatOfNewFile(file, *body, current) : NewFileFormat();
     if (lacksFormat)
         format = chosen.format;

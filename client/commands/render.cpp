@@ -37,10 +37,8 @@ Result<Configuration, Error> withFetchedSecrets(EventLoop &loop, Nodes &nodes, c
 int printRendered(Nodes nodes, const RenderOptions &options)
 {
     const Result<Template, Error> source = loadTemplate(options.file);
-    if (!source) {
-        log(source.error().text);
-        return WrongUsage;
-    }
+    if (!source)
+        return logError(source.error().text, WrongUsage);
     EventLoop loop;
     TemplateSources sources(loop, nodes, [] {});
     sources.follow(*source, {});
@@ -57,19 +55,16 @@ int printRendered(Nodes nodes, const RenderOptions &options)
             = response.status == 200 ? configurationFor(options.instance, response.body) : problem;
         if (options.showsSecrets && configuration && !configuration->pins.empty())
             configuration = withFetchedSecrets(loop, nodes, *configuration);
-        if (!configuration) {
-            log("A template needs /app/" + name + ": " + configuration.error().text);
-            return failureOfSource(response);
-        }
+        if (!configuration)
+            return logError("A template needs /app/" + name + ": " + configuration.error().text,
+                            failureOfSource(response));
         if (!configuration->warning.empty())
             log("/app/" + name + ": " + configuration->warning);
         values["app/" + name] = templateValueOf(*configuration);
     }
     const Result<std::string, Error> bytes = renderTemplate(*source, values);
-    if (!bytes) {
-        log(bytes.error().text);
-        return Failure;
-    }
+    if (!bytes)
+        return logError(bytes.error().text);
     printBody(*bytes);
     return Success;
 }

@@ -49,10 +49,9 @@ int printSecretValue(CommonOptions &common, const SecretArguments &arguments)
     const HttpResponse response = sendToNodeWithSecret(common.nodes, commandRequest("GET", path));
     if (response.status != 200)
         return reportRefusal(response, common.printsJson);
-    if (!isSecretVersionId(response.secretVersion)) {
-        log("The response is not a secret. Check --node, and that proxies pass on the Nesoi-Secret-Version header.");
-        return Failure;
-    }
+    if (!isSecretVersionId(response.secretVersion))
+        return logError(
+            "The response is not a secret. Check --node, and that proxies pass on the Nesoi-Secret-Version header.");
     if (common.printsJson)
         printBody(printIndented(jsonObject({{"name", jsonString(arguments.name)},
                                             {"value", jsonString(response.body)},

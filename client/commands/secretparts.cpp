@@ -74,10 +74,8 @@ std::optional<Error> checkSecretInput(const CommonOptions &common)
 Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::string &name)
 {
     Result<std::string, Error> value = readSecretValue(name);
-    if (!value) {
-        log("Nothing is stored. " + value.error().text);
-        return static_cast<int>(WrongUsage);
-    }
+    if (!value)
+        return logError("Nothing is stored. " + value.error().text, WrongUsage);
     EventLoop loop;
     HttpRequest request = commandRequest("PUT", withCopies("/secrets/" + name, common.nodes));
     request.contentType = "text/plain; charset=utf-8";
@@ -95,14 +93,11 @@ Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::
     if (response.isRepeated)
         log("Warning: the response of a node was lost, so a second version may have the same value. " + listing);
     ConfigValue version = parseResponse(response.body);
-    if (!isSecretVersionId(stringMember(version, "version"))) {
-        log("The response names no version. Check --node, and any proxy in front of the node.");
-        return static_cast<int>(Failure);
-    }
+    if (!isSecretVersionId(stringMember(version, "version")))
+        return logUnexpectedResponse("names no version");
     if (confirmCopies(response, common.nodes))
         return version;
-    log(listing);
-    return static_cast<int>(Failure);
+    return logError(listing);
 }
 
 std::size_t hiddenUsesOf(const ConfigValue &secret)

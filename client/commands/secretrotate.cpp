@@ -116,24 +116,22 @@ int SecretRotation::readSecret()
         m_version = m_latest;
     for (const ConfigValue &version : secret.at("versions").children)
         m_liveVersions.insert(version.at("version").text);
-    if (secret.find("versions") == nullptr) {
-        log("The response is not a secret. Check --node, and any proxy in front of the node.");
-    } else if (!m_version.empty() && !m_liveVersions.contains(m_version)) {
-        log(m_name + " has no version " + m_version + ", or it is destroyed. To see the versions: nesoi secret list "
-            + m_name);
-    } else if (m_version.empty() && m_hiddenUses > 0) {
-        log("Applications that the token cannot read also use " + m_name
+    if (secret.find("versions") == nullptr)
+        return logUnexpectedResponse("is not a secret");
+    if (!m_version.empty() && !m_liveVersions.contains(m_version))
+        return logError(m_name + " has no version " + m_version
+                        + ", or it is destroyed. To see the versions: nesoi secret list " + m_name);
+    if (m_version.empty() && m_hiddenUses > 0)
+        return logError(
+            "Applications that the token cannot read also use " + m_name
             + ", and would keep the old value. Use a token that may write all of them. Or store the value with `nesoi "
               "secret put`, and "
               "run this command with --to latest for each token.");
-    } else {
-        for (const ConfigValue &use : secret.at("used_by").children) {
-            if (namesApplication(use.at("application").text))
-                m_users.insert(use.at("application").text);
-        }
-        return Success;
+    for (const ConfigValue &use : secret.at("used_by").children) {
+        if (namesApplication(use.at("application").text))
+            m_users.insert(use.at("application").text);
     }
-    return Failure;
+    return Success;
 }
 
 Result<SecretRotation::Application, int> SecretRotation::readApplication(const std::string &path)
@@ -173,9 +171,9 @@ int SecretRotation::check(const std::string &path)
         // That is the rollout of an interrupted rotation, or one that keeps the right version.
         if (*pending == m_version && !m_version.empty())
             return Success;
-        log("Another change of " + path + " is being rolled out, or waits for approvals. To follow it: nesoi rollout "
-            + path + ". To roll it back, add --abort.");
-        return Failure;
+        return logError("Another change of " + path
+                        + " is being rolled out, or waits for approvals. To follow it: nesoi rollout " + path
+                        + ". To roll it back, add --abort.");
     }
     if (pin.empty() || isDone)
         return Success;

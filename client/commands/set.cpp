@@ -75,10 +75,8 @@ int rollOutValues(CommonOptions &common, const SetOptions &options, const Config
 {
     const Result<ConfigFile, Error> file
         = fileWithAssignments(options, effectiveFile(before).value_or(EffectiveFile()).file);
-    if (!file) {
-        log(file.error().text);
-        return Failure;
-    }
+    if (!file)
+        return logError(file.error().text);
     RolloutOptions rollout = options.rollout;
     rollout.printsJson = common.printsJson;
     rollout.showsSecrets = options.showsSecrets;
@@ -176,10 +174,8 @@ int setValues(CommonOptions &common, const SetOptions &options)
         if (options.rollsOut)
             return rollOutValues(common, options, before, current.etag);
         Result<SetRequest, Error> set = requestForAssignments(options, before);
-        if (!set) {
-            log(set.error().text);
-            return Failure;
-        }
+        if (!set)
+            return logError(set.error().text);
         if (!affected)
             affected.emplace(nodes, std::vector{options.path});
         set->request.url = withCopies(set->request.url, nodes);

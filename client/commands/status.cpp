@@ -87,10 +87,8 @@ int showStatus(CommonOptions &common, const std::string &path)
     if (!text)
         return requester.exitCode();
     const ConfigValue status = parseResponse(*text);
-    if (status.find("entries") == nullptr) { // Compat(0.2.0): These nodes respond with 404.
-        log("This node has no status: upgrade it to 0.3.0, or ask another one.");
-        return Failure;
-    }
+    if (status.find("entries") == nullptr) // Compat(0.2.0): These nodes respond with 404.
+        return logError("This node has no status: upgrade it to 0.3.0, or ask another one.");
     if (status.at("entries").children.empty() && !confirmStatusPath(requester, path))
         return std::max<int>(requester.exitCode(), Failure);
     if (common.printsJson)

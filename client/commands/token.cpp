@@ -81,11 +81,11 @@ int createToken(CommonOptions &common, const ConfigValue &document)
     if (response.status == 412) {
         if (common.printsJson)
             printBody(response.body);
-        log("The token " + name + " already exists"
-            + (response.isRepeated ? ", perhaps from this command, because the response of a node was lost. "
-                                   : ", and is unchanged. ")
-            + rotation + " To change its permissions, use `nesoi put /tokens/" + name + "`.");
-        return Failure;
+        return logError("The token " + name + " already exists"
+                        + (response.isRepeated
+                               ? ", perhaps from this command, because the response of a node was lost. "
+                               : ", and is unchanged. ")
+                        + rotation + " To change its permissions, use `nesoi put /tokens/" + name + "`.");
     }
     // Compat(0.2.0): These nodes know neither `quota` nor `trust`.
     if (hasProblemType(response, "unknown-member"))
@@ -99,10 +99,8 @@ int createExpiringToken(CommonOptions &common, ConfigValue document, const std::
     if (!now)
         return NoNode;
     const Result<ConfigValue, Error> expiry = makeExpiry(expires, *now);
-    if (!expiry) {
-        log(expiry.error().text);
-        return WrongUsage;
-    }
+    if (!expiry)
+        return logError(expiry.error().text, WrongUsage);
     document.set("expires", *expiry);
     return createToken(common, document);
 }
@@ -113,11 +111,10 @@ int rotateToken(CommonOptions &common, const std::string &name, int overlap)
     request.body = printCompact(jsonObject({{"overlap", jsonNumber(overlap)}}));
     const HttpResponse response = writeToken(common.nodes, std::move(request));
     // Compat(0.2.0): These nodes cannot rotate tokens.
-    if (isUnknownRoute(response) || response.status == 405) {
-        log("The node is too old to rotate tokens, and nothing has changed. Upgrade nesoid on all nodes. Until then, "
+    if (isUnknownRoute(response) || response.status == 405)
+        return logError(
+            "The node is too old to rotate tokens, and nothing has changed. Upgrade nesoid on all nodes. Until then, "
             "create a token with another name, give it to the clients, and revoke this one.");
-        return Failure;
-    }
     if (response.status / 100 != 2)
         return reportTokenRefusal(
             common, response,
@@ -175,10 +172,8 @@ int revokeToken(CommonOptions &common, const std::string &name, bool isConfirmed
     if (const std::string hosts = describeLeftHosts(leftovers); !hosts.empty()) {
         log("Warning: The token " + name + " has registered " + hosts + ". Instances that still use it will expire. "
             + "To replace its secret without an outage, use `nesoi token rotate " + name + "`.");
-        if (!isConfirmed && isInteractive() && !confirm(STDIN_FILENO, "Revoke it?")) {
-            log("The token is unchanged.");
-            return Failure;
-        }
+        if (!isConfirmed && isInteractive() && !confirm(STDIN_FILENO, "Revoke it?"))
+            return logError("The token is unchanged.");
     }
     if (!requester.write("DELETE", "/tokens/" + name))
         return requester.exitCode();

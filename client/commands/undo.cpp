@@ -97,10 +97,8 @@ int UndoCommand::run()
     m_earlier = get(m_path + "/history/" + (m_options.version.empty() ? "previous" : m_options.version));
     if (m_earlier.status != 200)
         return reportMissingVersion(exists);
-    if (exists && current.etag.empty()) {
-        log("The response has no ETag. Check --node, and any proxy in front of the node.");
-        return Failure;
-    }
+    if (exists && current.etag.empty())
+        return logUnexpectedResponse("has no ETag");
     if (hasEarlierText(current)) {
         printBody(m_common.printsJson ? current.body : "Nothing differs.\n");
         return m_options.isDryRun ? Success : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
@@ -172,10 +170,8 @@ bool UndoCommand::checkLastRollout(const HttpResponse &current)
 int UndoCommand::rollOut(const HttpResponse &current)
 {
     const std::optional<EffectiveFile> earlier = effectiveFile(parseResponse(m_earlier.body));
-    if (!earlier) {
-        log("The response is not an application. Check --node, and any proxy in front of the node.");
-        return Failure;
-    }
+    if (!earlier)
+        return logUnexpectedResponse("is not an application");
     RolloutOptions rollout = m_options.rollout;
     rollout.printsJson = m_common.printsJson;
     rollout.showsSecrets = m_options.showsSecrets;
@@ -205,8 +201,8 @@ int UndoCommand::store(const HttpResponse &current)
     if (response.status == 412) {
         if (m_common.printsJson)
             printBody(response.body);
-        log(m_path + " has changed in the meantime, so the node has refused the undo. See: nesoi history " + m_path);
-        return Failure;
+        return logError(m_path + " has changed in the meantime, so the node has refused the undo. See: nesoi history "
+                        + m_path);
     }
     if (response.status / 100 != 2) {
         return reportRefusal(

@@ -69,8 +69,7 @@ int confirmUnchangedCopies(Nodes nodes, std::size_t node)
         log("Warning: " + problem);
         return Success;
     }
-    log(problem);
-    return response.status == 0 ? NoNode : Failure;
+    return logError(problem, response.status == 0 ? NoNode : Failure);
 }
 
 } // namespace nesoi

@@ -33,10 +33,8 @@ int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string
         if (page.children.empty())
             return Success;
         for (const ConfigValue &entry : page.children) {
-            if (!attribute.empty() && entry.find(attribute) == nullptr) { // Compat(0.2.0): It ignores the parameters.
-                log("The node is too old for this search. Upgrade nesoid.");
-                return Failure;
-            }
+            if (!attribute.empty() && entry.find(attribute) == nullptr) // Compat(0.2.0): It ignores the parameters.
+                return logError("The node is too old for this search. Upgrade nesoid.");
             if (!function(entry))
                 return Success;
         }
@@ -45,8 +43,7 @@ int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string
             break;
         position = std::move(next);
     }
-    log("The response is not a history. Check --node, and any proxy in front of the node.");
-    return Failure;
+    return logUnexpectedResponse("is not a history");
 }
 
 } // namespace nesoi

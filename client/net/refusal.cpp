@@ -33,8 +33,12 @@ int reportRefusal(const HttpResponse &response, bool printsJson, std::string_vie
     if (response.status != 405 && !isUnknownRoute(response))
         return logRefusal(response, advice);
     // Compat(0.1.0): These nodes lack the routes and methods of later commands.
-    log("The node is too old for this command, and nothing has changed. Upgrade nesoid.");
-    return Failure;
+    return logError("The node is too old for this command, and nothing has changed. Upgrade nesoid.");
+}
+
+int logUnexpectedResponse(const std::string &fault)
+{
+    return logError("The response " + fault + ". Check --node, and any proxy in front of the node.");
 }
 
 bool needsRollout(const HttpResponse &response)

@@ -17,6 +17,9 @@ int logRefusal(const HttpResponse &response, std::string_view advice = {});
 /// Like logRefusal(), for a request that older nodes do not know. printsJson: also prints the response.
 int reportRefusal(const HttpResponse &response, bool printsJson, std::string_view advice = {});
 
+/// Logs that a response cannot be that of a node, and returns the exit code. fault: such as "has no ETag".
+int logUnexpectedResponse(const std::string &fault);
+
 /// Returns whether a policy has refused a write that a rollout could make.
 bool needsRollout(const HttpResponse &response);
 

@@ -58,8 +58,7 @@ int ProposalFollower::follow()
     }
     if (!m_isReplaced)
         return finish();
-    log("A later proposal has replaced this one. To see it: nesoi rollout " + m_follower.application());
-    return Failure;
+    return logError("A later proposal has replaced this one. To see it: nesoi rollout " + m_follower.application());
 }
 
 void ProposalFollower::awaitLeader(const std::function<bool(const ProposalRecord &)> &hasReacted)

@@ -30,8 +30,7 @@ Result<ProposalRecord, int> readProposal(Nodes &nodes, const std::string &path, 
         return *std::move(proposal);
     if (response.status / 100 != 2)
         return reportRefusal(response, printsJson);
-    log("The response is not a proposal. Check --node, and any proxy in front of the node.");
-    return static_cast<int>(Failure);
+    return logUnexpectedResponse("is not a proposal");
 }
 
 /// verdict: "approve" or "reject".
@@ -46,8 +45,7 @@ int reportLateReview(const ProposalRecord &proposal, const std::string &path, bo
 {
     if (printsJson)
         printBody(proposal.text);
-    log("The last proposal of " + path + " is no longer waiting. " + describeProposal(proposal, path));
-    return Failure;
+    return logError("The last proposal of " + path + " is no longer waiting. " + describeProposal(proposal, path));
 }
 
 } // namespace
@@ -58,10 +56,9 @@ int approveProposal(Nodes &nodes, const std::string &application, const ReviewOp
     const Result<ProposalRecord, int> shown = readProposal(nodes, path, options.printsJson);
     if (!shown)
         return shown.error();
-    if (!options.proposal.empty() && options.proposal != shown->id) {
-        log("Nothing is approved, because the latest proposal is another one. To see it: nesoi approve " + path);
-        return Failure;
-    }
+    if (!options.proposal.empty() && options.proposal != shown->id)
+        return logError("Nothing is approved, because the latest proposal is another one. To see it: nesoi approve "
+                        + path);
     if (!shown->isWaiting())
         return reportLateReview(*shown, path, options.printsJson);
     const Origin origin = describeOrigin(nodes, path, *shown, options.showsSecrets);
@@ -70,15 +67,12 @@ int approveProposal(Nodes &nodes, const std::string &application, const ReviewOp
     std::fflush(stdout);
     if (origin.failure)
         return logRefusal(*origin.failure, "Nothing is approved, because the differences are unknown.");
-    if (!options.isConfirmed && isatty(STDIN_FILENO) == 0) {
-        log("Nothing is approved, because there is no terminal to ask on. To approve this change, add --yes --proposal "
+    if (!options.isConfirmed && isatty(STDIN_FILENO) == 0)
+        return logError(
+            "Nothing is approved, because there is no terminal to ask on. To approve this change, add --yes --proposal "
             + shown->id);
-        return Failure;
-    }
-    if (!options.isConfirmed && !confirm(STDIN_FILENO, "Approve this change of " + path + '?')) {
-        log("Nothing is approved. To reject the change: nesoi reject " + path + " --reason TEXT");
-        return Failure;
-    }
+    if (!options.isConfirmed && !confirm(STDIN_FILENO, "Approve this change of " + path + '?'))
+        return logError("Nothing is approved. To reject the change: nesoi reject " + path + " --reason TEXT");
 
     RolloutFollower follower(nodes, application, options.printsJson); // Not earlier: Ctrl+C must end the question.
     const HttpResponse response = sendReview(follower, "approve", *shown);
@@ -91,10 +85,8 @@ int approveProposal(Nodes &nodes, const std::string &application, const ReviewOp
         = [&client](const ProposalRecord &state) { return std::ranges::count(state.approvedBy, client) > 0; };
     ProposalFollower proposal(follower, *shown);
     proposal.awaitLeader([&](const ProposalRecord &state) { return isCounted(state) && state.missingApprovals() > 0; });
-    if (proposal.isReplaced()) {
-        log("A later proposal has replaced this one, and needs its own approvals.");
-        return Failure;
-    }
+    if (proposal.isReplaced())
+        return logError("A later proposal has replaced this one, and needs its own approvals.");
     if (proposal.proposal().isWaiting() && !isCounted(proposal.proposal()))
         log("The approval is stored, but the leader has not counted it yet.");
     const int code = proposal.show();
@@ -110,9 +102,8 @@ int rejectProposal(Nodes &nodes, const std::string &application, bool printsJson
     RolloutFollower follower(nodes, application, printsJson);
     if (const std::optional<int> code = withdrawProposal(follower, *proposal))
         return *code;
-    log("The rejection comes too late, because the rollout has started. To roll it back: nesoi rollout " + path
-        + " --abort");
-    return Failure;
+    return logError("The rejection comes too late, because the rollout has started. To roll it back: nesoi rollout "
+                    + path + " --abort");
 }
 
 std::optional<int> withdrawProposal(RolloutFollower &follower, const ProposalRecord &proposal)
@@ -127,10 +118,9 @@ std::optional<int> withdrawProposal(RolloutFollower &follower, const ProposalRec
     const ProposalRecord &last = rejected.proposal();
     if (rejected.findRollout() || last.state == Started)
         return std::nullopt;
-    if (rejected.isReplaced()) {
-        log("A later proposal has replaced this one, and is not rejected. To see it: nesoi rollout " + path);
-        return Failure;
-    }
+    if (rejected.isReplaced())
+        return logError("A later proposal has replaced this one, and is not rejected. To see it: nesoi rollout "
+                        + path);
     if (last.isWaiting() && response.status != 200)
         return follower.reportRefusal(response);
     if (!last.isWaiting() && last.state != Rejected)

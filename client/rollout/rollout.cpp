@@ -88,10 +88,8 @@ int promoteInEmergency(Nodes &nodes, const std::string &application, const Rollo
     const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
     const ConfigValue document = parseResponse(response.body).at("application");
     const std::optional<EffectiveFile> file = effectiveFile(document);
-    if (!state || !file || state->hasEnded()) {
-        log(path + " has no running rollout. To write a file directly, name it instead of --promote.");
-        return Failure;
-    }
+    if (!state || !file || state->hasEnded())
+        return logError(path + " has no running rollout. To write a file directly, name it instead of --promote.");
     const Candidate candidate{application, file->file.bytes(), file->file.format, state->baseTag,
                               pinsOfReferences(document)};
     return startRollout(nodes, candidate, options).exitCode;

@@ -97,10 +97,8 @@ std::optional<ProposalRecord> RolloutFollower::fetchProposal()
 
 int RolloutFollower::reportMissingRollout(const HttpResponse &response) const
 {
-    if (response.status / 100 == 2) {
-        log("The response is not a rollout. Check --node, and any proxy in front of the node.");
-        return Failure;
-    }
+    if (response.status / 100 == 2)
+        return logUnexpectedResponse("is not a rollout");
     return reportRefusal(response);
 }
 
@@ -234,11 +232,9 @@ std::optional<int> RolloutFollower::awaitEnd()
 int RolloutFollower::giveUp(const HttpResponse &response, bool isReplaced)
 {
     m_progress.clear();
-    if (m_signal == 0 && isReplaced) {
-        log("A later rollout has replaced this one. To see whether the change was stored: nesoi history "
-            + m_application);
-        return Failure;
-    }
+    if (m_signal == 0 && isReplaced)
+        return logError("A later rollout has replaced this one. To see whether the change was stored: nesoi history "
+                        + m_application);
     if (m_signal == 0)
         log(response.status == 200 || response.status == 304 ? "The node does not know this rollout."
                                                              : problemOf(response));

@@ -339,11 +339,9 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
         return {reportNoChange(options)};
     // The message of a node about a syntax error may quote a secret.
     Result<ConfigValue, Error> after = withConfigFile(current, candidate.bytes, candidate.format);
-    if (!after) {
-        log(name + " is not valid " + std::string(formatName(candidate.format)) + ": " + after.error().text
-            + " If it has another format, use --format.");
-        return {Failure};
-    }
+    if (!after)
+        return {logError(name + " is not valid " + std::string(formatName(candidate.format)) + ": " + after.error().text
+                         + " If it has another format, use --format.")};
     setPins(*after, candidate.pins);
     const std::string path = "/app/" + candidate.application;
     if (!options.printsJson)
@@ -357,10 +355,8 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
                 std::optional<ConfigFormat> format, const RolloutOptions &options)
 {
     Result<std::string, Error> bytes = readFile(file, maxBodyBytes);
-    if (!bytes) {
-        log(bytes.error().text);
-        return WrongUsage;
-    }
+    if (!bytes)
+        return logError(bytes.error().text, WrongUsage);
     EventLoop loop;
     const std::string path = "/app/" + application;
     const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(path));
@@ -369,10 +365,8 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     if (current.status != 200)
         return reportRefusal(current, options.printsJson);
     const ConfigValue before = parseResponse(current.body);
-    if (const std::optional<Error> problem = checkEmptyInput(file, *bytes, before)) {
-        log(problem->text);
-        return Failure;
-    }
+    if (const std::optional<Error> problem = checkEmptyInput(file, *bytes, before))
+        return logError(problem->text);
     if (!format) {
         const NewFileFormat chosen = formatOfNewFile(file, *bytes, before);
         format = chosen.format;
@@ -384,8 +378,7 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
 
 int refuseNewApplication(const std::string &path, const std::string &advice)
 {
-    log(path + " does not exist, so there is no version to roll back to. " + advice);
-    return Failure;
+    return logError(path + " does not exist, so there is no version to roll back to. " + advice);
 }
 
 } // namespace nesoi

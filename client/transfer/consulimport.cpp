@@ -252,10 +252,8 @@ std::size_t logRefusedKeys(const RefusedKeys &refused)
 int importConsulExport(Nodes &nodes, const UploadFile &file, const ImportOptions &options, bool printsJson)
 {
     Result<std::vector<ConsulKey>, Error> keys = readConsulExport(file);
-    if (!keys) {
-        log(keys.error().text);
-        return Failure;
-    }
+    if (!keys)
+        return logError(keys.error().text);
     if (keys->empty())
         log("Warning: the file has no keys. Check the prefix and the token of `consul kv export`.");
     ConsulMapping mapping = mapConsulKeys(*std::move(keys));
@@ -269,10 +267,9 @@ int importConsulExport(Nodes &nodes, const UploadFile &file, const ImportOptions
     for (const std::string &warning : comparison.warnings())
         log("Warning: " + warning);
     if (const std::size_t refused = logRefusedKeys(mapping.refused); refused > 0) {
-        if (!options.isPartial) {
-            log("Nothing was imported because of " + countedKeys(refused) + ". --partial imports all others.");
-            return Failure;
-        }
+        if (!options.isPartial)
+            return logError("Nothing was imported because of " + countedKeys(refused)
+                            + ". --partial imports all others.");
         log("Warning: the import leaves out " + countedKeys(refused) + '.');
     }
     UploadFile converted;

@@ -21,10 +21,8 @@ int importResources(Nodes &nodes, const std::string &path, const ImportOptions &
         return importConsulExport(nodes, file, options, printsJson);
     if (!problem && (options.isPartial || options.replaces))
         problem = {"--partial and --replace are only for a file from `consul kv export`."};
-    if (problem) {
-        log(problem->text);
-        return WrongUsage;
-    }
+    if (problem)
+        return logError(problem->text, WrongUsage);
     return sendAndPrintChanges(
         nodes, file, {.target = "/import", .isDryRun = options.isDryRun, .printsJson = printsJson, .changed = {}});
 }

@@ -288,9 +288,9 @@ int rollOutBackup(Nodes &nodes, const UploadFile &file, Upload upload, const Res
     const std::optional<EffectiveFile> earlier = effectiveFile(after);
     if (!earlier || (!kind.empty() && !hasDocument)) {
         // Compat(0.2.0): These nodes send no documents.
-        log(kind == "kept" ? "The backup does not have " + path + ". Use another backup."
-                           : "The node is too old to roll out a backup. Upgrade nesoid, or leave out --rollout.");
-        return Failure;
+        return logError(kind == "kept"
+                            ? "The backup does not have " + path + ". Use another backup."
+                            : "The node is too old to roll out a backup. Upgrade nesoid, or leave out --rollout.");
     }
     if (!canBeRolledOut(before, after))
         return Failure;
@@ -308,10 +308,8 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
 {
     constexpr std::size_t maxListedOnTerminal = 20;
     UploadFile file;
-    if (const std::optional<Error> problem = openBackup(options.backup, file)) {
-        log(problem->text);
-        return WrongUsage;
-    }
+    if (const std::optional<Error> problem = openBackup(options.backup, file))
+        return logError(problem->text, WrongUsage);
     Upload upload{.target = restoreTarget(options), .isDryRun = true, .printsJson = printsJson, .changed = {}};
     upload.previewsRollout = options.rollsOut;
     const int terminal = options.isDryRun || options.isConfirmed ? -1 : openTerminal(options);
@@ -324,10 +322,8 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
                 std::puts("{}");
             return Success;
         }
-        if (!confirm(terminal, "Restore this?")) {
-            log("Nothing was restored.");
-            return Failure;
-        }
+        if (!confirm(terminal, "Restore this?"))
+            return logError("Nothing was restored.");
     }
     if (options.rollsOut && !options.isDryRun)
         return rollOutBackup(nodes, file, upload, options);

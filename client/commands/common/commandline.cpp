@@ -264,15 +264,11 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
                 + ". `nesoi --help` and `nesoi COMMAND --help` list the commands and options.");
         return WrongUsage;
     }
-    if (app.get_subcommands().empty()) {
-        log("Name a command, such as `nesoi members`. `nesoi --help` lists all of them.");
-        return WrongUsage;
-    }
+    if (app.get_subcommands().empty())
+        return logError("Name a command, such as `nesoi members`. `nesoi --help` lists all of them.", WrongUsage);
     m_chosen = find(selectedName(&app));
-    if (const std::optional<Error> problem = check()) {
-        log(problem->text);
-        return WrongUsage;
-    }
+    if (const std::optional<Error> problem = check())
+        return logError(problem->text, WrongUsage);
     return std::nullopt;
 }
 
@@ -312,8 +308,7 @@ int CommandLine::run() const
     const int exitCode = m_chosen->run();
     if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0)
         return exitCode;
-    log("The output cannot be written.");
-    return m_chosen->outputFailure;
+    return logError("The output cannot be written.", m_chosen->outputFailure);
 }
 
 const Command *CommandLine::find(const std::string &name) const

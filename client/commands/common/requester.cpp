@@ -87,10 +87,8 @@ int Requester::printResponse(const std::string &path, std::size_t maxHeld, bool 
         return m_exitCode;
     // A proxy that speaks HTTP/1.0 with the node cannot tell a broken connection from the end of the response.
     isIndentedObject |= !hasPrinted && rest->starts_with("{\n  \"");
-    if (isIndentedObject && !isConfigPath(path) && !rest->ends_with(objectEnd)) {
-        log("The response was interrupted. Do not use the output; repeat the command.");
-        return NoNode;
-    }
+    if (isIndentedObject && !isConfigPath(path) && !rest->ends_with(objectEnd))
+        return logError("The response was interrupted. Do not use the output; repeat the command.", NoNode);
     const ConfigValue json = indents && !hasPrinted ? parseResponse(*rest) : ConfigValue();
     printBody(json.type == ConfigValue::Type::Object ? printIndented(json) : *rest);
     return Success;
