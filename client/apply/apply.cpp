@@ -264,9 +264,8 @@ private:
         if (change.format)
             target
                 = withPinParameters(target + "/config?format=" + std::string(formatName(*change.format)), change.pins);
-        HttpRequest request
-            = commandRequest(change.action == PlannedAction::Delete ? "DELETE" : "PUT", withCopies(target, m_nodes));
-        request.body = change.body;
+        HttpRequest request = commandRequest(change.action == PlannedAction::Delete ? "DELETE" : "PUT",
+                                             withCopies(target, m_nodes), change.body);
         request.fields.push_back(change.action == PlannedAction::Create ? "If-None-Match: *"
                                                                         : "If-Match: " + change.etag);
         const HttpResponse response = sendToNewNode(m_loop, m_nodes, request);

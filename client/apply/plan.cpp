@@ -389,8 +389,8 @@ private:
 
     HttpResponse check(const std::string &name, const std::string &query, std::string body, const SecretPins &pins = {})
     {
-        HttpRequest request = commandRequest("POST", withPinParameters("/app/" + name + "/check?" + query, pins));
-        request.body = std::move(body);
+        HttpRequest request
+            = commandRequest("POST", withPinParameters("/app/" + name + "/check?" + query, pins), std::move(body));
         request.isRepeatable = true;
         request.needsCurrentData = true;
         if (query.starts_with("format="))

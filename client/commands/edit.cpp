@@ -94,7 +94,6 @@ public:
 
 private:
     [[nodiscard]] std::string resumeCommand() const;
-    void catchSignals();
     void receiveSignal(const signalfd_siginfo &info);
     HttpResponse send(HttpRequest request);
     [[nodiscard]] int fail(const HttpResponse &response) const;
@@ -123,7 +122,9 @@ private:
 
 int EditCommand::run()
 {
-    catchSignals();
+    std::signal(SIGCHLD, SIG_DFL); // If it was inherited as ignored, there would be no exit code.
+    m_loop.handleSignals(signalSet({SIGCHLD, SIGINT, SIGQUIT, SIGTERM, SIGHUP}),
+                         [this](const signalfd_siginfo &info) { receiveSignal(info); });
     if (const int code = fetch(); code != Success)
         return code;
     if (m_options.rollsOut && m_etag.empty())
@@ -160,16 +161,6 @@ std::string EditCommand::resumeCommand() const
         + quotedForShell(m_draft.file);
 }
 
-void EditCommand::catchSignals()
-{
-    sigset_t signals;
-    sigemptyset(&signals);
-    for (const int signal : {SIGCHLD, SIGINT, SIGQUIT, SIGTERM, SIGHUP})
-        sigaddset(&signals, signal);
-    std::signal(SIGCHLD, SIG_DFL); // If it was inherited as ignored, there would be no exit code.
-    m_loop.handleSignals(signals, [this](const signalfd_siginfo &info) { receiveSignal(info); });
-}
-
 void EditCommand::receiveSignal(const signalfd_siginfo &info)
 {
     const int signal = static_cast<int>(info.ssi_signo);
@@ -185,15 +176,9 @@ void EditCommand::receiveSignal(const signalfd_siginfo &info)
 /// Sends a request and waits for the response or a signal.
 HttpResponse EditCommand::send(HttpRequest request)
 {
-    HttpResponse result;
-    result.error = "A signal has interrupted the request.";
     request.timeout = commandTimeout;
     request.maxResponse = maxBodyBytes;
-    NodeRequest nodeRequest(m_loop, m_common.nodes);
-    nodeRequest.send(std::move(request), [&](HttpResponse response) { result = std::move(response); });
-    while (nodeRequest.isInFlight() && m_signal == 0)
-        m_loop.processEvents();
-    return result;
+    return sendAndWait(m_loop, m_common.nodes, std::move(request), m_signal);
 }
 
 int EditCommand::fail(const HttpResponse &response) const

@@ -57,8 +57,7 @@ std::optional<Error> saveLogin(const CommonOptions &common, const Login &login)
 int tryLogin(CommonOptions &common, const Login &login)
 {
     common.nodes.login.emplace(common.context, common.nodes.urls, login);
-    EventLoop loop;
-    HttpResponse response = sendAndWait(loop, common.nodes, commandRequest("GET", "/"));
+    HttpResponse response = sendAndWait(common.nodes, commandRequest("GET", "/"));
     if (common.printsJson)
         printBody(response.body);
     if (response.status != 200) {

@@ -52,8 +52,7 @@ void printPolicies(const ConfigValue &policies)
 /// Prints /policies as a table, and one policy as JSON. Returns the exit code.
 int showPolicies(CommonOptions &common, const std::string &path)
 {
-    EventLoop loop;
-    const HttpResponse response = sendAndWait(loop, common.nodes, commandRequest("GET", path));
+    const HttpResponse response = sendAndWait(common.nodes, commandRequest("GET", path));
     if (response.status != 200)
         return reportRefusal(response, common.printsJson);
     const ConfigValue json = parseResponse(response.body);
@@ -98,9 +97,8 @@ int setPolicy(CommonOptions &common, const PolicyArguments &arguments)
         const Result<ConfigValue, Error> after = changePolicy(before, arguments);
         if (!after)
             return logError(after.error().text, WrongUsage);
-        HttpRequest request = commandRequest("PUT", withCopies(path, common.nodes));
+        HttpRequest request = commandRequest("PUT", withCopies(path, common.nodes), printCompact(*after));
         request.fields = {exists ? "If-Match: " + current.etag : "If-None-Match: *"};
-        request.body = printCompact(*after);
         const HttpResponse response = sendAndWait(loop, common.nodes, std::move(request));
         if (response.status / 100 == 2)
             return reportSetPolicy(common, path, before, response);
@@ -111,9 +109,7 @@ int setPolicy(CommonOptions &common, const PolicyArguments &arguments)
 
 int deletePolicy(CommonOptions &common, const std::string &path)
 {
-    EventLoop loop;
-    const HttpResponse response
-        = sendAndWait(loop, common.nodes, commandRequest("DELETE", withCopies(path, common.nodes)));
+    const HttpResponse response = sendAndWait(common.nodes, commandRequest("DELETE", withCopies(path, common.nodes)));
     const bool isDeletedAlready = response.status == 404 && response.isRepeated && !isUnknownRoute(response);
     if (response.status / 100 != 2 && !isDeletedAlready)
         return reportRefusal(response, common.printsJson);

@@ -33,9 +33,7 @@ int putSecret(CommonOptions &common, const std::string &name)
         printBody(printIndented(*stored));
     else
         printLines({"stored version " + stringMember(*stored, "version") + " of " + name});
-    EventLoop loop;
-    const ConfigValue secret
-        = parseResponse(sendAndWait(loop, common.nodes, commandRequest("GET", "/secrets/" + name)).body);
+    const ConfigValue secret = parseResponse(sendAndWait(common.nodes, commandRequest("GET", "/secrets/" + name)).body);
     if (!secret.at("used_by").children.empty())
         log("Applications keep the version that they have. To roll this one out: nesoi secret rotate " + name
             + " --to latest");

@@ -76,11 +76,9 @@ Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::
     Result<std::string, Error> value = readSecretValue(name);
     if (!value)
         return logError("Nothing is stored. " + value.error().text, WrongUsage);
-    EventLoop loop;
-    HttpRequest request = commandRequest("PUT", withCopies("/secrets/" + name, common.nodes));
+    HttpRequest request = commandRequest("PUT", withCopies("/secrets/" + name, common.nodes), *std::move(value));
     request.contentType = "text/plain; charset=utf-8";
-    request.body = *std::move(value);
-    const HttpResponse response = sendAndWait(loop, common.nodes, std::move(request));
+    const HttpResponse response = sendAndWait(common.nodes, std::move(request));
     const std::string listing = "To see the versions: nesoi secret list " + name;
     if (response.status / 100 != 2) {
         const bool isUnsafe = hasProblemType(response, "too-few-copies");

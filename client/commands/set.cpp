@@ -97,10 +97,9 @@ Result<SetRequest, Error> requestForFile(const SetOptions &options, const Config
     const Result<ConfigFile, Error> file = fileWithAssignments(options, stored);
     if (!file)
         return file.error();
-    HttpRequest request
-        = commandRequest("PUT", options.path + "/config?format=" + std::string(formatName(file->format)));
+    HttpRequest request = commandRequest(
+        "PUT", options.path + "/config?format=" + std::string(formatName(file->format)), file->bytes());
     request.contentType = "application/octet-stream"; // It names no format.
-    request.body = file->bytes();
     Result<ConfigValue, Error> after = withConfigFile(before, request.body, file->format);
     if (!after)
         return after.error();
@@ -118,9 +117,8 @@ Result<SetRequest, Error> requestForAssignments(const SetOptions &options, const
     if (!change)
         return change.error();
     const ConfigValue patch = isApplication ? jsonObject({{"config", change->patch}}) : change->patch;
-    SetRequest set{commandRequest("PATCH", options.path), before, change->copiesArray};
+    SetRequest set{commandRequest("PATCH", options.path, printCompact(patch)), before, change->copiesArray};
     set.request.contentType = "application/merge-patch+json";
-    set.request.body = printCompact(patch);
     applyMergePatch(set.after, patch);
     return set;
 }

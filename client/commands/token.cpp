@@ -41,9 +41,8 @@ Option tokenNameArgument(std::string &name, bool exists)
 
 HttpResponse writeToken(Nodes &nodes, HttpRequest request)
 {
-    EventLoop loop;
     request.url = withCopies(request.url, nodes);
-    HttpResponse response = sendAndWait(loop, nodes, std::move(request));
+    HttpResponse response = sendAndWait(nodes, std::move(request));
     logWarnings(response.warning);
     return response;
 }
@@ -68,9 +67,8 @@ int reportTokenRefusal(const CommonOptions &common, const HttpResponse &response
 int createToken(CommonOptions &common, const ConfigValue &document)
 {
     const std::string name = stringMember(document, "name");
-    HttpRequest request = commandRequest("PUT", "/tokens/" + name);
+    HttpRequest request = commandRequest("PUT", "/tokens/" + name, printCompact(document));
     request.fields = {"If-None-Match: *"};
-    request.body = printCompact(document);
     const HttpResponse response = writeToken(common.nodes, std::move(request));
     if (response.status / 100 == 2) {
         const bool hasSecret = parseResponse(response.body).find("token") != nullptr;
@@ -107,8 +105,8 @@ int createExpiringToken(CommonOptions &common, ConfigValue document, const std::
 
 int rotateToken(CommonOptions &common, const std::string &name, int overlap)
 {
-    HttpRequest request = commandRequest("POST", "/tokens/" + name + "/rotate");
-    request.body = printCompact(jsonObject({{"overlap", jsonNumber(overlap)}}));
+    HttpRequest request = commandRequest("POST", "/tokens/" + name + "/rotate",
+                                         printCompact(jsonObject({{"overlap", jsonNumber(overlap)}})));
     const HttpResponse response = writeToken(common.nodes, std::move(request));
     // Compat(0.2.0): These nodes cannot rotate tokens.
     if (isUnknownRoute(response) || response.status == 405)

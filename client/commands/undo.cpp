@@ -182,10 +182,9 @@ int UndoCommand::rollOut(const HttpResponse &current)
 
 HttpResponse UndoCommand::write(const HttpResponse &current)
 {
-    HttpRequest request
-        = commandRequest("PUT", withCopies(withPinParameters(m_path, earlierPins(current)), m_common.nodes));
+    HttpRequest request = commandRequest(
+        "PUT", withCopies(withPinParameters(m_path, earlierPins(current)), m_common.nodes), m_earlier.body);
     request.fields = {current.status == 200 ? "If-Match: " + current.etag : "If-None-Match: *"};
-    request.body = m_earlier.body;
     return sendAndWait(m_loop, m_common.nodes, std::move(request));
 }
 

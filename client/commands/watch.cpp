@@ -97,15 +97,9 @@ private:
 
 int WatchCommand::run()
 {
-    sigset_t signals;
-    sigemptyset(&signals);
-    sigaddset(&signals, SIGCHLD);
     std::signal(SIGCHLD, SIG_DFL); // If it was inherited as ignored, there would be no exit codes.
-    if (getpid() == 1) { // The system drops signals that process 1 does not handle.
-        for (const int signal : {SIGTERM, SIGINT, SIGHUP, SIGQUIT})
-            sigaddset(&signals, signal);
-    }
-    m_loop.handleSignals(signals,
+    // The system drops signals that process 1 does not handle.
+    m_loop.handleSignals(getpid() == 1 ? signalSet({SIGCHLD, SIGTERM, SIGINT, SIGHUP, SIGQUIT}) : signalSet({SIGCHLD}),
                          [this](const signalfd_siginfo &info) { receiveSignal(static_cast<int>(info.ssi_signo)); });
     m_watch.setMaxResponse(maxBodyBytes);
     m_watch.start(m_position.read().value_or(""));

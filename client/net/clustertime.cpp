@@ -36,8 +36,7 @@ std::time_t clusterClockOffset(const ConfigValue &cluster)
 
 std::optional<std::time_t> requestClusterTime(Nodes &nodes)
 {
-    EventLoop loop;
-    const HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", "/cluster"));
+    const HttpResponse response = sendAndWait(nodes, commandRequest("GET", "/cluster"));
     if (response.status == 0) {
         logRefusal(response);
         return std::nullopt;

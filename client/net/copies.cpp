@@ -55,11 +55,9 @@ int confirmUnchangedCopies(Nodes nodes, std::size_t node)
     nodes.urls = {nodes.urls[node]};
     nodes.current = 0;
     // After an import, even an empty one, a node waits until enough other nodes have all of its data.
-    HttpRequest request = commandRequest("POST", withCopies("/import", nodes));
-    request.body = R"({"nesoi_export":1,"resources":{}})";
+    HttpRequest request = commandRequest("POST", withCopies("/import", nodes), R"({"nesoi_export":1,"resources":{}})");
     request.needsCurrentData = true;
-    EventLoop loop;
-    const HttpResponse response = sendAndWait(loop, nodes, std::move(request));
+    const HttpResponse response = sendAndWait(nodes, std::move(request));
     if (response.status == 200)
         return confirmCopies(response, nodes) ? Success : Failure;
     const std::string problem

@@ -25,6 +25,15 @@ Clock::duration randomDelay(Clock::duration max)
     return Clock::duration(std::uniform_int_distribution<Clock::rep>(0, max.count())(generator));
 }
 
+sigset_t signalSet(const std::vector<int> &signals)
+{
+    sigset_t set;
+    sigemptyset(&set);
+    for (const int signal : signals)
+        sigaddset(&set, signal);
+    return set;
+}
+
 EventLoop::EventLoop()
     : m_transfers(curl_multi_init())
 {

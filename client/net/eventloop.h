@@ -27,6 +27,8 @@ using Clock = std::chrono::steady_clock;
 /// Returns a random time from 0 to `max`. It keeps the clients of a fleet from acting at the same moment.
 [[nodiscard]] Clock::duration randomDelay(Clock::duration max);
 
+[[nodiscard]] sigset_t signalSet(const std::vector<int> &signals);
+
 class Timer;
 class UploadFile;
 struct HttpResponse;

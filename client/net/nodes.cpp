@@ -485,14 +485,23 @@ void NodeRequest::finish(HttpResponse response)
     done(std::move(response));
 }
 
-HttpResponse sendAndWait(EventLoop &loop, Nodes &nodes, HttpRequest request)
+HttpResponse sendAndWait(EventLoop &loop, Nodes &nodes, HttpRequest request, const int &signal)
 {
     std::optional<HttpResponse> result;
     NodeRequest nodeRequest(loop, nodes);
-    nodeRequest.send(std::move(request), [&](HttpResponse response) { result = std::move(response); });
-    while (!result)
+    if (signal == 0)
+        nodeRequest.send(std::move(request), [&](HttpResponse response) { result = std::move(response); });
+    while (!result && signal == 0)
         loop.processEvents();
+    if (!result)
+        result.emplace().error = "A signal has interrupted the request.";
     return *std::move(result);
+}
+
+HttpResponse sendAndWait(Nodes &nodes, HttpRequest request)
+{
+    EventLoop loop;
+    return sendAndWait(loop, nodes, std::move(request));
 }
 
 HttpResponse sendToNodesInTurn(EventLoop &loop, Nodes &nodes, const HttpRequest &request,
@@ -573,11 +582,12 @@ void ResourceWatch::receive(const HttpResponse &response)
         m_function(response);
 }
 
-HttpRequest commandRequest(std::string method, std::string path)
+HttpRequest commandRequest(std::string method, std::string path, std::string body)
 {
     HttpRequest request;
     request.method = std::move(method);
     request.url = std::move(path);
+    request.body = std::move(body);
     request.timeout = commandTimeout;
     request.progressRestartsTimeout = true;
     request.maxResponse = maxBodyBytes;

@@ -148,8 +148,10 @@ private:
     HttpTransfer m_silentNodeProbe; ///< To the node that has the request
 };
 
-/// Sends a request and waits for the response.
-HttpResponse sendAndWait(EventLoop &loop, Nodes &nodes, HttpRequest request);
+/// Sends a request and waits for the response, or until a signal handler of the loop has set `signal`.
+HttpResponse sendAndWait(EventLoop &loop, Nodes &nodes, HttpRequest request, const int &signal = 0);
+/// Like the above, for a single request. It closes its connection.
+HttpResponse sendAndWait(Nodes &nodes, HttpRequest request);
 
 /// Like sendAndWait(), but goes on to the next node as long as the function says that another one may know more.
 HttpResponse sendToNodesInTurn(EventLoop &loop, Nodes &nodes, const HttpRequest &request,
@@ -202,7 +204,7 @@ private:
 inline constexpr std::chrono::seconds commandTimeout{60}; ///< For one request to one node
 
 /// Returns a request that may take any time, and fails after commandTimeout without progress.
-HttpRequest commandRequest(std::string method, std::string path);
+HttpRequest commandRequest(std::string method, std::string path, std::string body = {});
 
 /// Returns a commandRequest() that reads what a command compares with. See HttpRequest::needsCurrentData.
 HttpRequest comparisonRequest(std::string path);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "process/jobcontrol.h"
+#include "net/eventloop.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -18,14 +19,6 @@ namespace
 int openControllingTerminal()
 {
     return open("/dev/tty", O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-}
-
-sigset_t setOfSignal(int signal)
-{
-    sigset_t set;
-    sigemptyset(&set);
-    sigaddset(&set, signal);
-    return set;
 }
 
 } // namespace
@@ -65,12 +58,12 @@ void reclaimTerminal()
 
 void suspendThisProcess()
 {
-    const sigset_t stop = setOfSignal(SIGTSTP);
+    const sigset_t stop = signalSet({SIGTSTP});
     raise(SIGTSTP);
     sigprocmask(SIG_UNBLOCK, &stop, nullptr);
     sigprocmask(SIG_BLOCK, &stop, nullptr);
 
-    const sigset_t continuation = setOfSignal(SIGCONT); // It is consumed here.
+    const sigset_t continuation = signalSet({SIGCONT}); // It is consumed here.
     const timespec noWait{};
     sigtimedwait(&continuation, nullptr, &noWait);
 }

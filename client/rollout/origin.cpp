@@ -26,9 +26,8 @@ std::string authorLine(const std::string &verb, const std::string &time, const C
 Origin withDifferences(Origin origin, Nodes &nodes, const std::string &path, const ChangeRecord &record,
                        bool showsSecrets)
 {
-    EventLoop loop;
     const std::string base = versionName(record.baseTag).value_or("unknown");
-    HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", path + "/history/" + base));
+    HttpResponse response = sendAndWait(nodes, commandRequest("GET", path + "/history/" + base));
     if (response.status == 200)
         std::ranges::move(ResourceChanges(nodes, path, showsSecrets)
                               .describe(parseResponse(response.body), parseResponse(record.text).at("application")),

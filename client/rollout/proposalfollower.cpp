@@ -54,7 +54,7 @@ int ProposalFollower::follow()
     if (m_proposal.state == ProposalState::Started) {
         log("The leader has started the rollout, but it has not arrived. It may be lost with its node. Repeat the "
             "command: it follows the rollout if there is one.");
-        return m_follower.interruption() != 0 ? m_follower.interruption() : NoNode;
+        return m_follower.exitCodeOr(NoNode);
     }
     if (!m_isReplaced)
         return finish();
@@ -64,7 +64,7 @@ int ProposalFollower::follow()
 void ProposalFollower::awaitLeader(const std::function<bool(const ProposalRecord &)> &hasReacted)
 {
     const Clock::time_point end = Clock::now() + maxReactionTime;
-    while (isWaiting() && !hasReacted(m_proposal) && Clock::now() < end && m_follower.interruption() == 0)
+    while (isWaiting() && !hasReacted(m_proposal) && Clock::now() < end && !m_follower.isInterrupted())
         poll(1s);
 }
 
@@ -76,7 +76,7 @@ std::optional<RolloutRecord> ProposalFollower::findRollout()
         if (rollout && !isOwn(*rollout))
             rollout = rollout->version > m_proposal.createdAt ? m_follower.findInHistory(isOwn) : std::nullopt;
         const bool isExpected = m_proposal.state == ProposalState::Started;
-        if (rollout || !isExpected || Clock::now() > end || m_follower.interruption() != 0)
+        if (rollout || !isExpected || Clock::now() > end || m_follower.isInterrupted())
             return rollout;
         m_progress.show("waiting for the rollout to arrive");
         m_follower.waitUntil(Clock::now() + proposalRequestInterval);
@@ -117,20 +117,17 @@ std::optional<int> ProposalFollower::awaitEnd()
         printApprovals();
         if (m_isKnown)
             lastContact = Clock::now();
-        const int interruption = m_follower.interruption();
         const bool givesUp
-            = interruption != 0 || isRefusedAccess(response) || Clock::now() > lastContact + commandTimeout;
+            = m_follower.isInterrupted() || isRefusedAccess(response) || Clock::now() > lastContact + commandTimeout;
         if (!givesUp || !isWaiting())
             continue;
         m_progress.clear();
-        if (interruption == 0)
+        if (!m_follower.isInterrupted())
             log(response.status / 100 == 2 || response.status == 304 ? "The node does not know this proposal."
                                                                      : problemOf(response));
         log("The proposal stays in the cluster. To follow it: nesoi rollout " + m_follower.application()
             + ". To withdraw it, add --abort.");
-        if (interruption != 0)
-            return interruption;
-        return isRefusedAccess(response) ? Failure : NoNode;
+        return m_follower.exitCodeOr(isRefusedAccess(response) ? Failure : NoNode);
     }
     return std::nullopt;
 }

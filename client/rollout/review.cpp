@@ -24,8 +24,7 @@ namespace
 /// Returns the last proposal of an application, or reports why there is none and returns the exit code.
 Result<ProposalRecord, int> readProposal(Nodes &nodes, const std::string &path, bool printsJson)
 {
-    EventLoop loop;
-    const HttpResponse response = sendAndWait(loop, nodes, comparisonRequest(path + "/rollout/proposal"));
+    const HttpResponse response = sendAndWait(nodes, comparisonRequest(path + "/rollout/proposal"));
     if (std::optional<ProposalRecord> proposal = ProposalRecord::parse(response.body))
         return *std::move(proposal);
     if (response.status / 100 != 2)

@@ -81,8 +81,7 @@ std::optional<int> abortProposal(RolloutFollower &follower, RolloutEnd end)
 int promoteInEmergency(Nodes &nodes, const std::string &application, const RolloutOptions &options)
 {
     const std::string path = "/app/" + application;
-    EventLoop loop;
-    const HttpResponse response = sendAndWait(loop, nodes, comparisonRequest(path + "/rollout"));
+    const HttpResponse response = sendAndWait(nodes, comparisonRequest(path + "/rollout"));
     if (response.status != 200 && response.status != 404)
         return reportRefusal(response, options.printsJson);
     const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body);
@@ -160,7 +159,7 @@ int endRollout(Nodes &nodes, const std::string &application, RolloutEnd end, con
     if (!state)
         return follower.reportMissingRollout(response);
     const int code = options.returnsAtOnce ? follower.show(*state) : follower.follow(*state);
-    if (!aborts || follower.interruption() != 0)
+    if (!aborts || follower.isInterrupted())
         return code;
     return follower.state().phase == RolloutState::Promoted ? Failure : Success;
 }

@@ -44,11 +44,7 @@ RolloutFollower::RolloutFollower(Nodes &nodes, std::string application, bool pri
                       [this](const HttpResponse &response) { receiveReadings(response); })
 {
     sigprocmask(SIG_SETMASK, nullptr, &m_earlierSignalMask);
-    sigset_t signals;
-    sigemptyset(&signals);
-    sigaddset(&signals, SIGINT);
-    sigaddset(&signals, SIGTERM);
-    m_loop.handleSignals(signals,
+    m_loop.handleSignals(signalSet({SIGINT, SIGTERM}),
                          [this](const signalfd_siginfo &info) { m_signal = static_cast<int>(info.ssi_signo); });
 }
 
@@ -59,15 +55,7 @@ RolloutFollower::~RolloutFollower()
 
 HttpResponse RolloutFollower::send(HttpRequest request)
 {
-    HttpResponse result;
-    result.error = "A signal has interrupted the request.";
-    if (m_signal != 0)
-        return result;
-    NodeRequest nodeRequest(m_loop, m_nodes);
-    nodeRequest.send(std::move(request), [&](HttpResponse response) { result = std::move(response); });
-    while (nodeRequest.isInFlight() && m_signal == 0)
-        m_loop.processEvents();
-    return result;
+    return sendAndWait(m_loop, m_nodes, std::move(request), m_signal);
 }
 
 void RolloutFollower::waitUntil(Clock::time_point time)
@@ -104,8 +92,7 @@ int RolloutFollower::reportMissingRollout(const HttpResponse &response) const
 
 int RolloutFollower::reportRefusal(const HttpResponse &response, std::string_view advice) const
 {
-    const int code = nesoi::reportRefusal(response, m_printsJson, advice);
-    return m_signal != 0 ? interruption() : code;
+    return exitCodeOr(nesoi::reportRefusal(response, m_printsJson, advice));
 }
 
 const RolloutTurns &RolloutFollower::readTurns()
@@ -199,7 +186,7 @@ int RolloutFollower::follow(RolloutRecord state)
     const int code = finish(m_recovery);
     if (!m_recovery.unknown.empty() && m_signal == 0)
         log("The hosts cannot be read: " + m_serviceProblem);
-    return m_signal != 0 ? interruption() : code;
+    return exitCodeOr(code);
 }
 
 /// Returns an exit code if the end is not known.
@@ -239,9 +226,7 @@ int RolloutFollower::giveUp(const HttpResponse &response, bool isReplaced)
         log(response.status == 200 || response.status == 304 ? "The node does not know this rollout."
                                                              : problemOf(response));
     logHowToGoOn();
-    if (m_signal != 0)
-        return interruption();
-    return isRefusedAccess(response) ? Failure : NoNode;
+    return exitCodeOr(isRefusedAccess(response) ? Failure : NoNode);
 }
 
 std::optional<RolloutRecord> RolloutFollower::findInHistory(const std::function<bool(const RolloutRecord &)> &accepts)

@@ -50,8 +50,9 @@ public:
     HttpResponse poll(const std::string &part, std::string &etag, std::chrono::seconds wait);
     /// Waits until this time or a signal.
     void waitUntil(Clock::time_point time);
-    /// Returns the exit code if a signal has come, and otherwise 0.
-    [[nodiscard]] int interruption() const { return m_signal == 0 ? 0 : 128 + m_signal; }
+    [[nodiscard]] bool isInterrupted() const { return m_signal != 0; }
+    /// Returns the exit code for the signal that has come, or else this one.
+    [[nodiscard]] int exitCodeOr(int code) const { return isInterrupted() ? 128 + m_signal : code; }
 
     /// Reads the last rollout of the application.
     HttpResponse fetch();

@@ -100,14 +100,14 @@ RolloutResult RolloutStarter::run()
         return follow(*state);
     if (const std::optional<ProposalRecord> proposal = ProposalRecord::parse(response.body))
         return follow(*proposal);
-    const bool isUnclear = response.isRepeated || response.status == 500 || m_follower.interruption() != 0;
+    const bool isUnclear = response.isRepeated || response.status == 500 || m_follower.isInterrupted();
     if (const std::optional<RolloutResult> result = isUnclear ? followLostStart() : std::nullopt)
         return *result;
     if (!isUnclear && response.status / 100 != 2)
         return handleRefusal(response);
     const int code = logRefusal(response);
     log("The rollout may have started anyway. To find out: nesoi rollout " + m_path);
-    return {m_follower.interruption() != 0 ? m_follower.interruption() : code};
+    return {m_follower.exitCodeOr(code)};
 }
 
 int RolloutStarter::check()
@@ -137,11 +137,10 @@ void RolloutStarter::preview()
 
 HttpRequest RolloutStarter::fileRequest(std::string method, const std::string &path) const
 {
+    const std::string target = path + "?format=" + std::string(formatName(m_candidate.format));
     HttpRequest request
-        = commandRequest(std::move(method), path + "?format=" + std::string(formatName(m_candidate.format)));
-    request.url = withPinParameters(request.url, m_candidate.pins);
+        = commandRequest(std::move(method), withPinParameters(target, m_candidate.pins), m_candidate.bytes);
     request.contentType = "application/octet-stream"; // It names no format.
-    request.body = m_candidate.bytes;
     request.fields.push_back("If-Match: " + m_candidate.etag);
     return request;
 }
@@ -205,7 +204,7 @@ std::optional<ProposalRecord> RolloutStarter::findSameProposal()
 /// Follows the rollout or the proposal of a request whose response was lost. Returns nothing if there is none.
 std::optional<RolloutResult> RolloutStarter::followLostStart()
 {
-    for (int lookup = 0; lookup < maxStartLookups && m_follower.interruption() == 0; ++lookup) {
+    for (int lookup = 0; lookup < maxStartLookups && !m_follower.isInterrupted(); ++lookup) {
         m_follower.waitUntil(Clock::now() + (lookup == 0 ? 0s : 1s));
         const std::optional<RolloutRecord> state = RolloutRecord::parse(m_follower.fetch().body);
         if (state && (state->version > m_earlierVersion || isPending(*state)) && triesCandidate(state->text))
@@ -278,7 +277,7 @@ RolloutResult RolloutStarter::report(const HttpResponse &response, const std::st
             newOptions.append(newOptions.empty() ? "" : " and ").append(name);
     }
     const int code = reportRolloutRefusal(response, m_nodes, m_options.printsJson, newOptions, advice);
-    return {m_follower.interruption() != 0 ? m_follower.interruption() : code};
+    return {m_follower.exitCodeOr(code)};
 }
 
 /// Writes the candidate without a rollout: in an emergency, or because no instance can try it.
@@ -357,9 +356,8 @@ int rollOutFile(Nodes &nodes, const std::string &application, const std::string 
     Result<std::string, Error> bytes = readFile(file, maxBodyBytes);
     if (!bytes)
         return logError(bytes.error().text, WrongUsage);
-    EventLoop loop;
     const std::string path = "/app/" + application;
-    const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(path));
+    const HttpResponse current = sendAndWait(nodes, comparisonRequest(path));
     if (current.status == 404)
         return refuseNewApplication(path, "Create it with: nesoi put " + path + "/config FILE");
     if (current.status != 200)

@@ -192,8 +192,7 @@ std::optional<std::string> ImportComparison::compare(const MappedApplication &ap
 /// Sends a POST that changes nothing.
 HttpResponse ImportComparison::post(const std::string &path, std::string body)
 {
-    HttpRequest request = commandRequest("POST", path);
-    request.body = std::move(body);
+    HttpRequest request = commandRequest("POST", path, std::move(body));
     request.isRepeatable = true;
     request.needsCurrentData = true;
     return sendAndWait(m_loop, m_nodes, std::move(request));

@@ -67,8 +67,7 @@ std::vector<std::string> describeReplacement(Nodes &nodes, const std::string &pa
     // Compat(0.2.0): These nodes send no documents.
     if (document == documents.end())
         return {"The node has not sent the differences. Name fewer paths, or upgrade nesoid."};
-    EventLoop loop;
-    const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(path));
+    const HttpResponse current = sendAndWait(nodes, comparisonRequest(path));
     if (current.status != 200)
         return {"The differences are unknown. " + printable(problemOf(current))};
     ResourceChanges changes(nodes, path, showsSecrets, ResourceChanges::Schemas::WithHistory);
@@ -261,8 +260,7 @@ int sendAndReport(Nodes &nodes, const UploadFile &file, Upload upload, RestoreRe
 int rollOutBackup(Nodes &nodes, const UploadFile &file, Upload upload, const RestoreOptions &options)
 {
     const std::string &path = options.paths.front();
-    EventLoop loop;
-    const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(path));
+    const HttpResponse current = sendAndWait(nodes, comparisonRequest(path));
     if (current.status == 404)
         return refuseNewApplication(path, "To bring it back, leave out --rollout.");
     if (current.status != 200)

@@ -56,9 +56,7 @@ std::optional<std::string> Requester::send(HttpRequest request, bool accepts404)
 
 std::optional<std::string> Requester::write(const std::string &method, const std::string &path, std::string body)
 {
-    HttpRequest request = commandRequest(method, withCopies(path, m_common.nodes));
-    request.body = std::move(body);
-    return send(std::move(request));
+    return send(commandRequest(method, withCopies(path, m_common.nodes), std::move(body)));
 }
 
 int Requester::printResponse(const std::string &path, std::size_t maxHeld, bool indents)
