@@ -31,14 +31,12 @@ namespace nesoi
 namespace
 {
 
-struct EditOptions {
+struct EditOptions : ChangeOptions {
     std::string path;
     std::string format; ///< Empty: the present one
     std::string keptFile; ///< The text of an earlier attempt; may be empty
     std::string application; ///< Follows from the path
     bool isSchema = false; ///< The schema of the application is edited, not its configuration.
-    bool rollsOut = false;
-    RolloutOptions rollout;
 };
 
 std::optional<Error> checkEdit(EditOptions &options)
@@ -324,12 +322,12 @@ int EditCommand::store(const std::string &text)
 
 int EditCommand::rollOut(const std::string &text)
 {
-    m_options.rollout.printsJson = m_common.printsJson;
+    m_options.printsJson = m_common.printsJson;
     // A text that was begun before the application existed conflicts with it.
     RolloutResult result{.exitCode = Failure, .hasConflict = true};
     if (!m_draft.etag.empty())
         result = rollOutChange(m_common.nodes, m_document, {m_options.application, text, m_draft.format, m_draft.etag},
-                               "Your text", m_options.rollout);
+                               "Your text", m_options);
     if (result.hasConflict && fetch() == Success)
         explainConflict();
     return result.exitCode;
@@ -366,11 +364,8 @@ Command makeEditCommand(CommonOptions &common)
          &options->keptFile,
          "Continues with a text that could not be stored",
          {Completion::Kind::Files}},
-        reasonOption(common),
-        emergencyOption(common),
-        copiesOption(common),
     };
-    command.options = joinOptions({own, optionalRolloutOptions(options->rollsOut, options->rollout)});
+    command.options = joinOptions({own, changeOptions(common, *options, false)});
     command.examples = {
         {"Edit a configuration", "nesoi edit /app/shop"},
         {"Try the edits on a few instances first", "nesoi edit /app/shop --rollout"},

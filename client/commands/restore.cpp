@@ -29,12 +29,8 @@ Command makeRestoreCommand(CommonOptions &common)
         {"--ignore-lost-secrets", &options->ignoresLostSecrets,
          "Restores even if a secrets key is lost, or if an\napplication needs a destroyed version"},
         {"--yes", &options->isConfirmed, "Restores without a preview and without asking"},
-        reasonOption(common),
-        emergencyOption(common),
-        copiesOption(common),
-        showSecretsOption(options->showsSecrets),
     };
-    command.options = joinOptions({own, optionalRolloutOptions(options->rollsOut, options->rollout)});
+    command.options = joinOptions({own, changeOptions(common, *options)});
     command.examples = {
         {"Show what the newest backup would change", "nesoi restore /var/backups/nesoi --dry-run"},
         {"Restore one application", "nesoi restore /var/backups/nesoi /app/shop"},
@@ -46,7 +42,10 @@ Command makeRestoreCommand(CommonOptions &common)
                 "--rollout changes only a configuration, so it needs one path such as /app/shop, and no --prune."};
         return checkInput(common, options->backup, "BACKUP");
     };
-    command.run = [options, &common] { return restoreBackup(common.nodes, *options, common.printsJson); };
+    command.run = [options, &common] {
+        options->printsJson = common.printsJson;
+        return restoreBackup(common.nodes, *options);
+    };
     return command;
 }
 

@@ -26,13 +26,10 @@ namespace nesoi
 namespace
 {
 
-struct SetOptions {
+struct SetOptions : ChangeOptions {
     std::string path; ///< Of an application or a host
     std::vector<std::string> texts;
     std::vector<Assignment> assignments; ///< Parsed from the texts
-    bool showsSecrets = false;
-    bool rollsOut = false;
-    RolloutOptions rollout;
 };
 
 std::optional<Error> checkSet(SetOptions &options)
@@ -77,11 +74,8 @@ int rollOutValues(CommonOptions &common, const SetOptions &options, const Config
         = fileWithAssignments(options, effectiveFile(before).value_or(EffectiveFile()).file);
     if (!file)
         return logError(file.error().text);
-    RolloutOptions rollout = options.rollout;
-    rollout.printsJson = common.printsJson;
-    rollout.showsSecrets = options.showsSecrets;
     const Candidate candidate{nameInPath(options.path), file->bytes(), file->format, etag};
-    return rollOutChange(common.nodes, before, candidate, "The result", rollout).exitCode;
+    return rollOutChange(common.nodes, before, candidate, "The result", options).exitCode;
 }
 
 /// The request that carries out the assignments.
@@ -208,12 +202,8 @@ Command makeSetCommand(CommonOptions &common)
          "KEY as nesoi diff prints it. VALUE is JSON or text;\n"
          "a string stays a string. KEY:=JSON changes the type,\n"
          "and KEY=null removes KEY"},
-        reasonOption(common),
-        emergencyOption(common),
-        copiesOption(common),
-        showSecretsOption(options->showsSecrets),
     };
-    command.options = joinOptions({own, optionalRolloutOptions(options->rollsOut, options->rollout)});
+    command.options = joinOptions({own, changeOptions(common, *options)});
     command.examples = {
         {"Change one value and remove another. A file keeps its comments and layout",
          "nesoi set /app/shop pool.max=30 debug=null"},
@@ -222,7 +212,10 @@ Command makeSetCommand(CommonOptions &common)
         {"Replace a string with a number", "nesoi set /app/shop port:=80"},
     };
     command.check = [options] { return checkSet(*options); };
-    command.run = [options, &common] { return setValues(common, *options); };
+    command.run = [options, &common] {
+        options->printsJson = common.printsJson;
+        return setValues(common, *options);
+    };
     return command;
 }
 

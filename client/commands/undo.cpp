@@ -24,13 +24,10 @@ namespace nesoi
 namespace
 {
 
-struct UndoOptions {
+struct UndoOptions : ChangeOptions {
     std::string path; ///< Of a resource, which may have been deleted
     std::string version; ///< As versionName() returns it; empty for the last text that differs from the current one
     bool isDryRun = false;
-    bool showsSecrets = false;
-    bool rollsOut = false;
-    RolloutOptions rollout;
 };
 
 std::optional<Error> checkUndo(UndoOptions &options)
@@ -172,12 +169,9 @@ int UndoCommand::rollOut(const HttpResponse &current)
     const std::optional<EffectiveFile> earlier = effectiveFile(parseResponse(m_earlier.body));
     if (!earlier)
         return logUnexpectedResponse("is not an application");
-    RolloutOptions rollout = m_options.rollout;
-    rollout.printsJson = m_common.printsJson;
-    rollout.showsSecrets = m_options.showsSecrets;
     const Candidate candidate{nameInPath(m_path), earlier->file.bytes(), earlier->file.format, current.etag,
                               earlierPins(current)};
-    return rollOutChange(m_common.nodes, parseResponse(current.body), candidate, "That version", rollout).exitCode;
+    return rollOutChange(m_common.nodes, parseResponse(current.body), candidate, "That version", m_options).exitCode;
 }
 
 HttpResponse UndoCommand::write(const HttpResponse &current)
@@ -242,19 +236,18 @@ Command makeUndoCommand(CommonOptions &common)
          .help = "A version from the history. Default: the previous one",
          .refusesEmptyValue = true},
         dryRunOption(options->isDryRun),
-        reasonOption(common),
-        emergencyOption(common),
-        copiesOption(common),
-        showSecretsOption(options->showsSecrets),
     };
-    command.options = joinOptions({own, optionalRolloutOptions(options->rollsOut, options->rollout)});
+    command.options = joinOptions({own, changeOptions(common, *options)});
     command.examples = {
         {"Show what an undo would change", "nesoi undo /app/shop --dry-run"},
         {"Try the previous version in steps", "nesoi undo /app/shop --rollout"},
         {"Undo the last change", "nesoi undo /app/shop --reason \"pool too large\""},
     };
     command.check = [options] { return checkUndo(*options); };
-    command.run = [options, &common] { return UndoCommand(common, *options).run(); };
+    command.run = [options, &common] {
+        options->printsJson = common.printsJson;
+        return UndoCommand(common, *options).run();
+    };
     return command;
 }
 

@@ -27,6 +27,11 @@ struct RolloutOptions {
     bool printsJson = false; ///< Prints only the last state of the rollout, as the node sends it.
 };
 
+/// The options of a command that either writes its change or rolls it out.
+struct ChangeOptions : RolloutOptions {
+    bool rollsOut = false;
+};
+
 /// Reports why a node has refused to start or end a rollout, in terms of options. Returns the exit code.
 /// newOptions: those of the request that need release 0.3.0 on all nodes; may be empty.
 int reportRolloutRefusal(HttpResponse response, const Nodes &nodes, bool printsJson, const std::string &newOptions,

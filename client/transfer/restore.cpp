@@ -292,23 +292,20 @@ int rollOutBackup(Nodes &nodes, const UploadFile &file, Upload upload, const Res
     }
     if (!canBeRolledOut(before, after))
         return Failure;
-    RolloutOptions rollout = options.rollout;
-    rollout.printsJson = upload.printsJson;
-    rollout.showsSecrets = options.showsSecrets;
     const Candidate candidate{nameInPath(path), earlier->file.bytes(), earlier->file.format, current.etag,
                               changedPins(before, after)};
-    return rollOutChange(nodes, before, candidate, "The backup", rollout).exitCode;
+    return rollOutChange(nodes, before, candidate, "The backup", options).exitCode;
 }
 
 } // namespace
 
-int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
+int restoreBackup(Nodes nodes, const RestoreOptions &options)
 {
     constexpr std::size_t maxListedOnTerminal = 20;
     UploadFile file;
     if (const std::optional<Error> problem = openBackup(options.backup, file))
         return logError(problem->text, WrongUsage);
-    Upload upload{.target = restoreTarget(options), .isDryRun = true, .printsJson = printsJson, .changed = {}};
+    Upload upload{.target = restoreTarget(options), .isDryRun = true, .printsJson = options.printsJson, .changed = {}};
     upload.previewsRollout = options.rollsOut;
     const int terminal = options.isDryRun || options.isConfirmed ? -1 : openTerminal(options);
     if (terminal >= 0) {
@@ -316,7 +313,7 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
         if (const int exitCode = sendAndReport(nodes, file, upload, preview, options.showsSecrets); exitCode != Success)
             return exitCode;
         if (!preview.hasWrites()) {
-            if (printsJson)
+            if (options.printsJson)
                 std::puts("{}");
             return Success;
         }
@@ -326,7 +323,7 @@ int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson)
     if (options.rollsOut && !options.isDryRun)
         return rollOutBackup(nodes, file, upload, options);
     upload.isDryRun = options.isDryRun;
-    if (printsJson)
+    if (options.printsJson)
         return sendAndPrintChanges(nodes, file, upload);
     const bool repeatsPreview = terminal >= 0 && isatty(STDOUT_FILENO) != 0;
     RestoreReport report = repeatsPreview ? RestoreReport(stdout, maxListedOnTerminal) : RestoreReport(stdout);

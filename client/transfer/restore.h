@@ -12,19 +12,16 @@
 namespace nesoi
 {
 
-struct RestoreOptions {
+struct RestoreOptions : ChangeOptions {
     std::string backup; ///< A file, a folder with scheduled backups, or "-"
-    std::vector<std::string> paths; ///< Empty: everything
+    std::vector<std::string> paths; ///< Empty: everything. A rollout has one application.
     bool isDryRun = false;
     bool prunes = false; ///< Also deletes what is not in the backup
     bool ignoresLostSecrets = false;
     bool isConfirmed = false; ///< Does not ask on a terminal
-    bool showsSecrets = false;
-    bool rollsOut = false; ///< `paths` has one application.
-    RolloutOptions rollout{};
 };
 
 /// `nesoi restore`. Returns the exit code.
-int restoreBackup(Nodes nodes, const RestoreOptions &options, bool printsJson);
+int restoreBackup(Nodes nodes, const RestoreOptions &options);
 
 } // namespace nesoi

@@ -265,14 +265,16 @@ std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &n
     return all;
 }
 
-std::vector<Option> optionalRolloutOptions(bool &rollsOut, RolloutOptions &options)
+std::vector<Option> changeOptions(CommonOptions &common, ChangeOptions &options, bool hasShowSecrets)
 {
-    const Option rollout{.synopsis = "--rollout",
-                         .target = &rollsOut,
-                         .help = "Rolls out the change in steps",
-                         .excludes
-                         = {"--emergency", "--copies"}}; // The leader writes the application, and not this client.
-    return joinOptions({{rollout}, rolloutOptions(options, "--rollout")});
+    std::vector<Option> all{reasonOption(common), emergencyOption(common), copiesOption(common)};
+    if (hasShowSecrets)
+        all.push_back(showSecretsOption(options.showsSecrets));
+    all.push_back({.synopsis = "--rollout",
+                   .target = &options.rollsOut,
+                   .help = "Rolls out the change in steps",
+                   .excludes = {"--emergency", "--copies"}}); // The leader writes the application, and not this client.
+    return joinOptions({all, rolloutOptions(options, "--rollout")});
 }
 
 std::vector<Option> folderOptions(ApplyOptions &options)
@@ -328,15 +330,6 @@ std::optional<Error> normalizeResourcePath(const std::string &command, std::stri
         path.pop_back();
     if (matchesPath(path, {"/app/*/config"}))
         path.erase(path.rfind('/'));
-    return std::nullopt;
-}
-
-std::optional<Error> normalizeHostPath(const std::string &command, std::string &path)
-{
-    if (std::optional<Error> problem = normalizeResourcePath(command, path))
-        return problem;
-    if (!namesHost(path))
-        return wrongValue(command + " needs a host, such as /srv/shop/web1", path);
     return std::nullopt;
 }
 

@@ -42,9 +42,9 @@ Option formatOption(std::string &format, const std::string &defaultHelp, std::st
 
 /// Returns the options that say how a rollout runs. Each of them needs another option.
 std::vector<Option> rolloutOptions(RolloutOptions &options, const std::string &needs);
-/// Returns --rollout and rolloutOptions(), for a command that changes one application. Put them after
-/// emergencyOption() and copiesOption().
-std::vector<Option> optionalRolloutOptions(bool &rollsOut, RolloutOptions &options);
+/// Returns --reason, --emergency, --copies, --rollout and rolloutOptions(), for a command that changes one application.
+/// hasShowSecrets: adds --show-secrets.
+std::vector<Option> changeOptions(CommonOptions &common, ChangeOptions &options, bool hasShowSecrets = true);
 /// Returns FOLDER, --prefix, --prune and --strict.
 std::vector<Option> folderOptions(ApplyOptions &options);
 
@@ -56,8 +56,6 @@ std::string checkNumber(const std::string &value); ///< Accepts the numbers of J
 
 /// Refuses a path with parameters, and removes a slash at its end. A configuration file stands for its application.
 std::optional<Error> normalizeResourcePath(const std::string &command, std::string &path);
-/// Like normalizeResourcePath(), and refuses all paths but that of a host.
-std::optional<Error> normalizeHostPath(const std::string &command, std::string &path);
 /// Like normalizeResourcePath(), and refuses all paths but those of an application, its rollout and its proposal. They
 /// become the path of the application.
 std::optional<Error> normalizeRolloutPath(const std::string &command, std::string &path);
