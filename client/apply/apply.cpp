@@ -35,11 +35,6 @@ std::string verbOf(PlannedAction action)
     return std::array{"create", "replace", "delete"}[static_cast<std::size_t>(action)];
 }
 
-void printPlanLine(const std::string &line)
-{
-    std::puts(printable(line).c_str());
-}
-
 /// Logs the errors of the files, and returns the exit code for them.
 ExitCode reportFolderErrors(const Folder &folder)
 {
@@ -89,7 +84,7 @@ bool isPlanAcceptable(const Plan &plan, const ApplyOptions &options)
 void printPlan(const Plan &plan)
 {
     for (const PlannedChange &change : plan.changes) {
-        printPlanLine(verbOf(change.action) + ' ' + change.path + (change.file.empty() ? "" : " from " + change.file));
+        printLines({verbOf(change.action) + ' ' + change.path + (change.file.empty() ? "" : " from " + change.file)});
         for (const std::string &line : change.differences)
             std::printf("  %s\n", line.c_str());
     }
@@ -100,7 +95,7 @@ void printPlan(const Plan &plan)
     }
     if (!plan.unreadable.empty())
         summary += std::to_string(plan.unreadable.size()) + " not compared, ";
-    printPlanLine(summary + std::to_string(plan.unchangedFiles) + " unchanged.");
+    printLines({summary + std::to_string(plan.unchangedFiles) + " unchanged."});
 }
 
 /// Prints the first changes of a plan in the form of the response to an import.
@@ -181,9 +176,8 @@ public:
             if (!(next && !next->bridge.empty() ? writeOverBridge(change, *next) : writeOrRollOut(change)))
                 break;
             ++m_written;
-            if (!m_printsJson)
-                printPlanLine(verbOf(change.action) + "d " + change.path);
-            std::fflush(stdout); // The output is true even if this process is killed.
+            if (!m_printsJson) // At once, so that the output is true even if this process is killed.
+                printLines({verbOf(change.action) + "d " + change.path});
             if (change.leavesJson) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
                 affected().warnOfOldHosts(change.path);
         }
@@ -251,7 +245,7 @@ private:
             return writeDirectly(change);
         m_affected.reset(); // The fleet may change while the rollout runs.
         if (!m_printsJson)
-            printPlanLine("Rollout of " + change.path + ':');
+            printLines({"Rollout of " + change.path + ':'});
         m_exitCode = startRollout(m_nodes, candidateOf(change), *m_options.rollout).exitCode;
         m_isUnknown = m_exitCode > WrongUsage; // The rollout may go on without this process.
         return m_exitCode == Success;

@@ -119,11 +119,10 @@ int logError(std::string_view message, ExitCode exitCode)
     return exitCode;
 }
 
-void logWarnings(std::string_view header, const std::string &subject)
+void logWarnings(std::string_view header)
 {
-    const std::string beginning = "Warning: " + subject + (subject.empty() ? "" : ": ");
     for (const std::string &message : splitWarnings(header))
-        log(beginning + message);
+        log("Warning: " + message);
 }
 
 bool confirm(int terminal, const std::string &question)
@@ -136,6 +135,11 @@ bool confirm(int terminal, const std::string &question)
             answer += c;
     }
     return answer == "y" || answer == "Y" || answer == "yes" || answer == "Yes" || answer == "YES";
+}
+
+std::string shortTime(const std::string &time)
+{
+    return time.substr(0, time.find('.'));
 }
 
 std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed)

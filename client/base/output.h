@@ -39,11 +39,14 @@ void log(std::string_view message);
 /// Logs why a command fails, and returns this exit code.
 [[nodiscard]] int logError(std::string_view message, ExitCode exitCode = Failure);
 
-/// Prints each message in the header Nesoi-Warning. subject: what they are about, if that is not obvious.
-void logWarnings(std::string_view header, const std::string &subject = {});
+/// Prints each message in the header Nesoi-Warning.
+void logWarnings(std::string_view header);
 
 /// Asks a question on the standard error output, and returns whether the user types "yes" on this terminal.
 bool confirm(int terminal, const std::string &question);
+
+/// Returns the time without fractions of a second.
+std::string shortTime(const std::string &time);
 
 /// Returns a list such as "web1, web2 and 3 more".
 std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed = 10);

@@ -7,7 +7,9 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
-#include "net/hosts.h"
+#include "config/instances/instanceconfig.h"
+#include "config/rollout/hostcause.h"
+#include "config/rollout/rolloutstate.h"
 #include "net/refusal.h"
 
 #include <algorithm>
@@ -56,10 +58,21 @@ std::string joinedArray(const ConfigValue &array)
     return text;
 }
 
-/// Returns the time without fractions of a second.
-std::string shortTime(const std::string &time)
+/// Returns the versions that `nesoi run` has refused, with the reasons. A member `refused` of another form is the
+/// user's.
+std::string describeRefusedVersions(const ConfigValue &host)
 {
-    return time.substr(0, time.find('.'));
+    constexpr std::size_t maxDetail = 200;
+    std::vector<ConfigValue> entries = host.at(host_attribute::refused).children;
+    std::ranges::sort(entries, {}, &ConfigValue::key);
+    std::string text;
+    for (const ConfigValue &entry : entries) {
+        if (const RefusedVersion refusal = RefusedVersion::parse(entry);
+            isVersionOfApplication(entry.key, refusal.version))
+            text += (text.empty() ? "" : " ") + entry.key + " of " + shortTime(refusal.version) + ": "
+                + refusal.detail.substr(0, maxDetail);
+    }
+    return text;
 }
 
 /// Prints resources, and collections as tables. Functions that return an int return an exit code.
@@ -191,10 +204,7 @@ int ResourcePrinter::printHosts(const std::string &path)
     std::vector<std::map<std::string, std::string>> used(1); // For each row
     const auto addRow = [&](const ConfigValue &host) {
         used.push_back(usedApplications(host));
-        std::string refusals;
-        for (const auto &[application, refusal] : refusedApplications(host))
-            refusals += (refusals.empty() ? "" : " ") + application + " of " + shortTime(refusal.version) + ": "
-                + refusal.detail;
+        const std::string refusals = describeRefusedVersions(host);
         rows.push_back({host.key, {}, joined(host.at("endpoints")), joinedArray(host.at("labels")), {}, refusals, {}});
     };
     if (const std::optional<int> exitCode = forEachMember(path, addRow))

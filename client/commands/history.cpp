@@ -74,27 +74,21 @@ private:
     std::optional<HttpResponse> m_failure; ///< The first request for a text that has failed, other than with 404
 };
 
-std::string entryText(const ConfigValue &entry, std::string_view name)
-{
-    return entry.at(name).text;
-}
-
 /// Returns what is special about an entry, such as " (overwritten)".
 std::string remarksOn(const ConfigValue &entry)
 {
     const std::vector<std::string> approvers = elementTexts(entry.at("approved_by"));
     return (approvers.empty() ? "" : " (approved by " + listOf(approvers) + ')')
-        + (entryText(entry, "emergency") == "true" ? " (emergency)" : "")
-        + (entryText(entry, "overwritten") == "true" ? " (overwritten)" : "")
-        + (entryText(entry, "follows_gap") == "true" ? " (after a gap)" : "");
+        + (flagMember(entry, "emergency") ? " (emergency)" : "")
+        + (flagMember(entry, "overwritten") ? " (overwritten)" : "")
+        + (flagMember(entry, "follows_gap") ? " (after a gap)" : "");
 }
 
 /// Returns the time, the version and the client.
 std::vector<std::string> originOf(const ConfigValue &entry)
 {
-    const std::string time = entryText(entry, "updated_at");
-    const std::string client = entryText(entry, "by");
-    return {time.substr(0, time.find('.')), versionName(entryText(entry, "etag")).value_or("?"),
+    const std::string &client = entry.at("by").text;
+    return {shortTime(entry.at("updated_at").text), versionName(entry.at("etag").text).value_or("?"),
             client.empty() ? "unknown" : client};
 }
 
@@ -126,14 +120,13 @@ std::optional<ConfigValue> HistoryCommand::fetchVersion(const std::string &path,
 
 std::optional<HistoryCommand::Texts> HistoryCommand::fetchTexts(const ConfigValue &entry)
 {
-    const std::string path = entryText(entry, "path");
-    const std::string event = entryText(entry, "event");
+    const std::string &path = entry.at("path").text;
+    const std::string &event = entry.at("event").text;
     if (!hasOwnHistory(path))
         return std::nullopt;
-    std::optional<ConfigValue> after
-        = event == "deleted" ? ConfigValue() : fetchVersion(path, entryText(entry, "etag"));
+    std::optional<ConfigValue> after = event == "deleted" ? ConfigValue() : fetchVersion(path, entry.at("etag").text);
     std::optional<ConfigValue> before
-        = event == "created" ? ConfigValue() : fetchVersion(path, entryText(entry, "replaces"));
+        = event == "created" ? ConfigValue() : fetchVersion(path, entry.at("replaces").text);
     if (!before || !after)
         return std::nullopt;
     return Texts(*std::move(before), *std::move(after));
@@ -156,7 +149,7 @@ std::string HistoryCommand::summarize(const ConfigValue &entry)
     const std::optional<Texts> texts = event == "replaced" ? fetchTexts(entry) : std::nullopt;
     if (!texts)
         return event;
-    const std::vector<std::string> keys = changesOf(entryText(entry, "path")).changedKeys(texts->first, texts->second);
+    const std::vector<std::string> keys = changesOf(entry.at("path").text).changedKeys(texts->first, texts->second);
     if (keys.empty())
         return "no value";
     std::string summary;
@@ -185,9 +178,9 @@ void HistoryCommand::printEntries(const ConfigValue &entries)
         rows.front().insert(rows.front().begin() + 1, "PATH");
     for (const ConfigValue &entry : entries.children) {
         std::vector<std::string> &row = rows.emplace_back(originOf(entry));
-        row.insert(row.end(), {summarize(entry) + remarksOn(entry), entryText(entry, "reason")});
+        row.insert(row.end(), {summarize(entry) + remarksOn(entry), entry.at("reason").text});
         if (!m_isSingle)
-            row.insert(row.begin() + 1, entryText(entry, "path"));
+            row.insert(row.begin() + 1, entry.at("path").text);
     }
     printTable(rows);
 }
@@ -195,14 +188,14 @@ void HistoryCommand::printEntries(const ConfigValue &entries)
 void HistoryCommand::printDifferences(const ConfigValue &entries)
 {
     for (const ConfigValue &entry : entries.children) {
-        const std::string path = entryText(entry, "path");
+        const std::string &path = entry.at("path").text;
         const std::vector<std::string> origin = originOf(entry);
         if (&entry != &entries.children.front())
             printLines({""});
-        printLines({origin[0] + " UTC: " + origin[2] + ' ' + entryText(entry, "event") + ' ' + path + remarksOn(entry),
+        printLines({origin[0] + " UTC: " + origin[2] + ' ' + entry.at("event").text + ' ' + path + remarksOn(entry),
                     "Version: " + origin[1]});
         if (entry.find("reason") != nullptr)
-            printLines({"Reason: " + entryText(entry, "reason")});
+            printLines({"Reason: " + entry.at("reason").text});
         const std::optional<Texts> texts = fetchTexts(entry);
         if (!texts) {
             printLines({"  The differences are unknown, because one of the two versions is missing."});
@@ -222,7 +215,7 @@ int HistoryCommand::search()
     int unsearched = 0;
     bool hasMore = false;
     const auto add = [&](const ConfigValue &entry) {
-        if (entryText(entry, "updated_at") < filter.since)
+        if (entry.at("updated_at").text < filter.since)
             return false;
         if (!filter.admits(entry))
             return true;

@@ -1,8 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "base/output.h"
+#include "base/uploadfile.h"
 #include "commands/common/options.h"
-#include "transfer/importfile.h"
+#include "transfer/consulexport.h"
+#include "transfer/consulimport.h"
+#include "transfer/upload.h"
 
 #include <memory>
 
@@ -15,6 +19,23 @@ namespace
 struct ImportArguments : ImportOptions {
     std::string file;
 };
+
+int importResources(Nodes &nodes, const ImportArguments &options, bool printsJson)
+{
+    const std::string &path = options.file;
+    UploadFile file;
+    if (const std::optional<Error> problem = file.open(path))
+        return logError(problem->text, WrongUsage);
+    if (file.isDataFile())
+        return logError((path == "-" ? "The input" : path) + " is a backup, not an export. Use: nesoi restore " + path,
+                        WrongUsage);
+    if (isConsulExport(file))
+        return importConsulExport(nodes, file, options, printsJson);
+    if (options.isPartial || options.replaces)
+        return logError("--partial and --replace are only for a file from `consul kv export`.", WrongUsage);
+    return sendAndPrintChanges(
+        nodes, file, {.target = "/import", .isDryRun = options.isDryRun, .printsJson = printsJson, .changed = {}});
+}
 
 } // namespace
 
@@ -41,8 +62,7 @@ Command makeImportCommand(CommonOptions &common)
         {"Show what an import would change", "nesoi import all.json --dry-run"},
         {"Import Consul's keys, and skip those that cannot be imported", "nesoi import consul.json --partial"},
     };
-    command.run
-        = [options, &common] { return importResources(common.nodes, options->file, *options, common.printsJson); };
+    command.run = [options, &common] { return importResources(common.nodes, *options, common.printsJson); };
     return command;
 }
 

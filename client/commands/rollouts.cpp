@@ -50,10 +50,9 @@ void printRolloutEntries(const ConfigValue &entries)
         {"STARTED (UTC)", "APPLICATION", "STATE", "STEP", "BY", "REASON", "CAUSE"}};
     for (const ConfigValue &entry : entries.children) {
         const ConfigValue &rollout = entry.at("rollout");
-        const std::string &time = entry.at("updated_at").text;
         const std::string &path = entry.at("path").text;
         const std::string &state = rollout.at("state").text;
-        rows.push_back({time.substr(0, time.find('.')), path.substr(0, path.rfind("/rollout")),
+        rows.push_back({shortTime(entry.at("updated_at").text), path.substr(0, path.rfind("/rollout")),
                         parseRolloutState(state) == RolloutState::TakenBack ? "rolled back" : state,
                         rollout.find("step") != nullptr ? rollout.at("step").text + '/' + rollout.at("steps").text : "",
                         entry.at("by").text, entry.at("reason").text, causeOfEntry(entry)});

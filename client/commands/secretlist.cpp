@@ -25,12 +25,6 @@ std::string describeSecretUse(const ConfigValue &use)
     return path == application ? path : application + " (" + path.substr(path.rfind('/') + 1) + ')';
 }
 
-std::string creationTimeOf(const ConfigValue &version)
-{
-    const std::string &time = version.at("created_at").text;
-    return time.substr(0, time.find('.'));
-}
-
 std::string listSecretUses(const std::vector<std::string> &uses)
 {
     return uses.empty() ? "-" : listOf(uses);
@@ -49,7 +43,7 @@ void printAllSecrets(const ConfigValue &list)
         for (const ConfigValue &use : secret.at("used_by").children)
             uses.push_back(describeSecretUse(use)
                            + (use.at("version").text == secret.at("latest").text ? "" : " (outdated)"));
-        if (const std::size_t hidden = hiddenUsesOf(secret); hidden > 0)
+        if (const std::size_t hidden = countMember(secret, "hidden_uses"); hidden > 0)
             uses.push_back(std::to_string(hidden) + " hidden");
         rows.push_back({secret.at("name").text, versionOrDash(secret.at("latest")),
                         std::to_string(secret.at("versions").children.size()), listSecretUses(uses)});
@@ -65,14 +59,14 @@ void printSecretVersions(const ConfigValue &secret)
     SecretRows rows{{"VERSION", "STORED (UTC)", "BY", "USED BY", "REASON"}};
     for (const ConfigValue &version : secret.at("versions").children) {
         const std::string &id = version.at("version").text;
-        rows.push_back({id, creationTimeOf(version), version.at("client").text, listSecretUses(uses[id]),
-                        version.at("reason").text});
+        rows.push_back({id, shortTime(version.at("created_at").text), version.at("client").text,
+                        listSecretUses(uses[id]), version.at("reason").text});
         uses.erase(id);
     }
     for (const auto &[id, users] : uses)
         rows.push_back({id, "destroyed or missing", "-", listSecretUses(users)});
     printTable(rows);
-    if (hiddenUsesOf(secret) > 0)
+    if (countMember(secret, "hidden_uses") > 0)
         log("Applications that the token cannot read also use this secret.");
 }
 

@@ -98,11 +98,6 @@ Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::
     return logError(listing);
 }
 
-std::size_t hiddenUsesOf(const ConfigValue &secret)
-{
-    return std::strtoul(secret.at("hidden_uses").text.c_str(), nullptr, 10);
-}
-
 HttpResponse sendToNodeWithSecret(Nodes &nodes, const HttpRequest &request)
 {
     EventLoop loop;

@@ -32,9 +32,6 @@ std::optional<Error> checkSecretInput(const CommonOptions &common);
 /// version, or reports why there is none and returns the exit code.
 Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::string &name);
 
-/// Returns how many uses of a secret are in applications that the token cannot read. secret: as /secrets/NAME has it.
-std::size_t hiddenUsesOf(const ConfigValue &secret);
-
 /// Like sendAndWait(), but goes on to the next node after a 404. A node may lack a secret because it is behind.
 HttpResponse sendToNodeWithSecret(Nodes &nodes, const HttpRequest &request);
 

@@ -74,7 +74,7 @@ private:
     std::string m_version; ///< The one to roll out; empty until a new value is stored
     std::string m_latest;
     std::set<std::string> m_liveVersions;
-    std::size_t m_hiddenUses = 0;
+    std::size_t m_hiddenUses = 0; ///< In applications that the token cannot read
     std::set<std::string> m_users; ///< The paths of the applications, also if only their rollouts use the secret
     std::map<std::string, Outcome> m_outcomes; ///< By the paths of the applications that have a pin
     std::set<std::string> m_oldVersions; ///< The live ones that the applications had at the start
@@ -111,7 +111,7 @@ int SecretRotation::readSecret()
         return reportRefusal(response, m_common.printsJson);
     const ConfigValue secret = parseResponse(response.body);
     m_latest = stringMember(secret, "latest");
-    m_hiddenUses = hiddenUsesOf(secret);
+    m_hiddenUses = countMember(secret, "hidden_uses");
     if (m_version == "latest" && !m_latest.empty())
         m_version = m_latest;
     for (const ConfigValue &version : secret.at("versions").children)

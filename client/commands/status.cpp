@@ -17,9 +17,9 @@ namespace
 
 void printStatusEntry(const ConfigValue &entry)
 {
-    const std::string &since = entry.at("since").text;
     std::vector<std::string> lines{entry.at("severity").text + "  " + entry.at("type").text + "  "
-                                       + entry.at("path").text + "  since " + since.substr(0, since.find('.')) + " UTC",
+                                       + entry.at("path").text + "  since " + shortTime(entry.at("since").text)
+                                       + " UTC",
                                    "  " + entry.at("summary").text};
     const auto addDetail = [&](const char *label, const char *subject, const char *explanation) {
         const std::string &name = entry.at("details").at(subject).text;

@@ -19,7 +19,7 @@ namespace
 
 std::string authorLine(const std::string &verb, const std::string &time, const ChangeRecord &record)
 {
-    return verb + " at " + time.substr(0, time.find('.')) + " UTC by " + record.client
+    return verb + " at " + shortTime(time) + " UTC by " + record.client
         + (record.reason.empty() ? "." : ": " + record.reason);
 }
 

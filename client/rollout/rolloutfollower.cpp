@@ -6,8 +6,8 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "config/instances/instanceconfig.h"
 #include "config/rollout/rolloutstate.h"
-#include "net/hosts.h"
 #include "net/refusal.h"
 
 #include <sys/signalfd.h>

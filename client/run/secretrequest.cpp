@@ -4,6 +4,7 @@
 #include "run/secretrequest.h"
 #include "base/document.h"
 #include "base/output.h"
+#include "base/pins.h"
 
 #include <chrono>
 #include <utility>
@@ -78,9 +79,7 @@ void SecretRequest::requestNextPart()
 void SecretRequest::askNode()
 {
     HttpRequest request;
-    request.url = "/secret-values";
-    for (const auto &[name, id] : m_part)
-        request.url.append(name == m_part.begin()->first ? "?pin=" : "&pin=").append(name).append(":").append(id);
+    request.url = withPinParameters("/secret-values", m_part);
     request.timeout = std::chrono::seconds(5);
     request.progressRestartsTimeout = true;
     request.maxResponse *= 2; // JSON needs six bytes for a control character.

@@ -3,6 +3,7 @@
 
 #include "template/template.h"
 
+#include "config/text/linenumbers.h"
 #include "config/text/names.h"
 
 #include <kainjow/mustache.hpp>
@@ -111,10 +112,9 @@ private:
     Result<Scope, Error> checkName(const std::string &name, Scope scope);
     [[nodiscard]] static bool isMemberOfHost(std::string_view name, const Scope &scope);
     [[nodiscard]] Error syntaxProblem(const std::string &message) const;
-    [[nodiscard]] std::size_t lineAt(std::size_t position) const;
 
     Template &m_result;
-    std::vector<std::size_t> m_lineEnds;
+    LineIndex m_lines{{}, LineIndex::Ends::OfParsers};
 };
 
 std::optional<Error> TemplateParser::parse(const std::string &text)
@@ -122,10 +122,7 @@ std::optional<Error> TemplateParser::parse(const std::string &text)
     if (countSectionSigns(text) > maxSectionSigns)
         return Error{m_result.path + " has more than " + std::to_string(maxSectionSigns)
                      + " sections and comments with #. Split it."};
-    for (std::size_t index = 0; index < text.size(); ++index) {
-        if (text[index] == '\n' || (text[index] == '\r' && text[index + 1] != '\n'))
-            m_lineEnds.push_back(index);
-    }
+    m_lines = LineIndex(text, LineIndex::Ends::OfParsers);
     kainjow::mustache::context<std::string> noData;
     kainjow::mustache::context_internal<std::string> context(noData);
     MustacheComponent root;
@@ -147,7 +144,7 @@ std::optional<Error> TemplateParser::addChildren(const MustacheComponent &parent
     for (const MustacheComponent &child : parent.children) {
         if (child.is_text()) {
             const auto type = child.is_newline() ? LineEnd : child.is_non_newline_whitespace() ? Blank : Text;
-            m_result.tokens.push_back({type, child.text, lineAt(child.position)});
+            m_result.tokens.push_back({type, child.text, m_lines.lineAt(child.position)});
         } else if (child.tag.type == tag_type::comment || child.tag.type == tag_type::set_delimiter) {
             m_result.tokens.push_back({Comment});
         } else if (std::optional<Error> problem = addTag(child, scope)) {
@@ -163,7 +160,7 @@ std::optional<Error> TemplateParser::addTag(const MustacheComponent &component, 
     using kainjow::mustache::tag_type;
     // In a configuration, `srv` may be a key.
     const std::string name = component.tag.name == "srv" && !scope.hasConfiguration ? "srv/*" : component.tag.name;
-    const std::size_t line = lineAt(component.position);
+    const std::size_t line = m_lines.lineAt(component.position);
     if (component.tag.type == tag_type::partial)
         return m_result.problemAt(line, "Partials are not supported. Use a --template for each file.");
     if (name.empty() || name.find_first_of("\r\n") != std::string::npos || name.find("{{") != std::string::npos)
@@ -243,12 +240,7 @@ Error TemplateParser::syntaxProblem(const std::string &message) const
     std::size_t position = 0;
     std::from_chars(message.data() + std::min(end + 4, message.size()), message.data() + message.size(), position);
     const char *hint = message.starts_with("Unclosed section") ? " Its end must repeat the whole name." : "";
-    return m_result.problemAt(lineAt(position), message.substr(0, end) + '.' + hint);
-}
-
-std::size_t TemplateParser::lineAt(std::size_t position) const
-{
-    return static_cast<std::size_t>(std::ranges::lower_bound(m_lineEnds, position) - m_lineEnds.begin()) + 1;
+    return m_result.problemAt(m_lines.lineAt(position), message.substr(0, end) + '.' + hint);
 }
 
 } // namespace

@@ -9,12 +9,12 @@
 #include "base/pins.h"
 #include "base/uploadfile.h"
 #include "config/formats/configfile.h"
+#include "config/text/webencoding.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 #include "rollout/rolloutstart.h"
 #include "transfer/upload.h"
 
-#include <curl/curl.h>
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <unistd.h>
@@ -226,11 +226,8 @@ std::string restoreTarget(const RestoreOptions &options)
     std::string target = options.prunes ? "/restore?prune=true" : "/restore";
     if (options.ignoresLostSecrets)
         target = withParameter(target, "ignore_lost_secrets=true");
-    for (const std::string &path : options.paths) {
-        char *encoded = curl_easy_escape(nullptr, path.c_str(), 0);
-        target = withParameter(target, std::string("path=") + encoded);
-        curl_free(encoded);
-    }
+    for (const std::string &path : options.paths)
+        target = withParameter(target, "path=" + percentEncoded(path));
     return target;
 }
 
