@@ -50,7 +50,7 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
          .help = "Delays each change by a random time up to this limit,\nso that not all instances restart at once",
          .range = {0, 86400}},
         labelsOption(arguments.labels,
-                     "Gets the configuration for instances with this\nlabel; see \"Labels and patches\" in run.md"),
+                     "Gets the configuration for instances with this\nlabel. A later label takes precedence"),
         {"--spread", &arguments.run.spreads,
          "Prefers one node of --node, chosen by the instance's\nname, so that a fleet uses all nodes evenly"},
     };

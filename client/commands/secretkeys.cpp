@@ -147,7 +147,7 @@ Command makeSecretReencryptCommand(CommonOptions &common)
 {
     Command command;
     command.name = "secret reencrypt";
-    command.summary = "Encrypts all secrets with the newest secrets key";
+    command.summary = "Encrypts all secrets with the first key of the secrets key file";
     command.options = {copiesOption(common)};
     command.examples = {{"Replace the old key, once all nodes have the new one", "nesoi secret reencrypt"}};
     command.run = [&common] { return reencryptSecrets(common); };
