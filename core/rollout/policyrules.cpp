@@ -62,20 +62,6 @@ Problem refuseDirectWrite(const Policy &policy, const Record &application, bool 
                            + howToWriteInEmergency);
 }
 
-std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, const QByteArray &client)
-{
-    // The clients of an open node have no tokens, and may do everything.
-    const Account account = store.accountOf(client);
-    if (!account.isOfToken || account.isOfAdministrator() || namesClient(policy.emergency, client))
-        return std::nullopt;
-    return Problem{.status = 403,
-                   .type = "forbidden",
-                   .detail = "The policy \"" + policy.name + "\" does not allow \"" + client
-                       + "\" to write in an emergency: ask an administrator"
-                       + (policy.emergency.isEmpty() ? "." : ", or one of those that the policy names."),
-                   .subtype = "no-emergency"};
-}
-
 bool exceedsUnavailable(const Policy &policy, const Rollout &rollout)
 {
     if (!policy.maxUnavailable)
@@ -136,6 +122,20 @@ std::optional<Problem> checkRolloutOfClient(const Policy &policy, const Document
 }
 
 } // namespace
+
+std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, const QByteArray &client)
+{
+    // The clients of an open node have no tokens, and may do everything.
+    const Account account = store.accountOf(client);
+    if (!account.isOfToken || account.isOfAdministrator() || namesClient(policy.emergency, client))
+        return std::nullopt;
+    return Problem{.status = 403,
+                   .type = "forbidden",
+                   .detail = "The policy \"" + policy.name + "\" does not allow \"" + client
+                       + "\" to write in an emergency: ask an administrator"
+                       + (policy.emergency.isEmpty() ? "." : ", or one of those that the policy names."),
+                   .subtype = "no-emergency"};
+}
 
 std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write)
 {

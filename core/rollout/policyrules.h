@@ -16,6 +16,8 @@
 namespace nesoi
 {
 
+/// Returns why a client may not write in an emergency.
+[[nodiscard]] std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, const QByteArray &client);
 /// Returns why a client's write may not go around the policy of its application. Otherwise it may give the write a
 /// guard, and leaves the mark of an emergency in its fields only if there is such a policy.
 [[nodiscard]] std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write);

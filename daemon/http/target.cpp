@@ -90,6 +90,16 @@ std::optional<QByteArray> Target::value(QByteArrayView name) const
     return found->second;
 }
 
+QByteArrayList Target::values(QByteArrayView name) const
+{
+    QByteArrayList all;
+    for (const auto &[parameter, text] : query) {
+        if (parameter == name)
+            all.append(text);
+    }
+    return all;
+}
+
 Result<bool, Problem> Target::flag(QByteArrayView name) const
 {
     const auto given = value(name);

@@ -8,6 +8,7 @@
 #include "store/store.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 #include <QByteArrayView>
 
 #include <optional>
@@ -28,6 +29,7 @@ struct Target {
 
     /// Returns the value of a parameter. If it occurs more than once, the first one counts.
     [[nodiscard]] std::optional<QByteArray> value(QByteArrayView name) const;
+    [[nodiscard]] QByteArrayList values(QByteArrayView name) const;
     /// Returns the value of ?name=true or ?name=false. A missing parameter is false, any other value is a 400 Problem.
     [[nodiscard]] Result<bool, Problem> flag(QByteArrayView name) const;
     /// Reads ?prefix=, ?after= and ?limit=.

@@ -63,7 +63,7 @@ constexpr auto routeTable = [] {
         {Delete, "/app/{name}/schema", Access::Resource, deleteRecord},
         {Post, "/app/{name}/check", Access::Reading, postCheck, large},
         {Get, "/srv/{name}/{host}/maintenance", Access::Resource, getResource},
-        {Put, "/srv/{name}/{host}/maintenance", Access::Resource, putMaintenance, large},
+        {Put, "/srv/{name}/{host}/maintenance", Access::Resource, putRecord, large},
         {Delete, "/srv/{name}/{host}/maintenance", Access::Resource, deleteRecord},
         {Get, "/v1/{path}", Access::Consul, getConsul},
         {Put, "/v1/{path}", Access::AnyToken, refuseConsulWrite},

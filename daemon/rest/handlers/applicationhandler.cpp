@@ -7,7 +7,6 @@
 #include "http/requestbody.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
-#include "rest/writes/pinning.h"
 
 namespace nesoi
 {
@@ -71,8 +70,9 @@ std::optional<Response> putFile(const ApiCall &call)
     };
     auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
     if (write)
-        write->derivation = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{current, derive});
-    return submitWrite(call.node, pinWrite(call, std::move(write)), call.request.isAlone);
+        write->request.derivation
+            = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{current, derive});
+    return submitWrite(std::move(write), call.request.isAlone);
 }
 
 } // namespace nesoi

@@ -13,7 +13,6 @@
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
-#include "rest/writes/pinning.h"
 #include "rest/writes/writeentrance.h"
 #include "store/batch.h"
 
@@ -149,11 +148,8 @@ std::optional<Problem> checkBatchEntry(const BatchEntry &entry, const TokenPoint
 {
     if (textBytes >= maxBatchTextBytes)
         return Problem{413, "body-too-large", "The resources of this batch are too large: send this request again."};
-    if (!access)
-        return std::nullopt;
-    const auto missing = entry.method == "PUT"
-        ? missingRightToPut(access->rules, entry.path)
-        : missingRightTo(entry.method == "GET" ? Right::Read : Right::Write, access->rules, entry.path);
+    const auto missing
+        = access && entry.method == "GET" ? missingRightTo(Right::Read, access->rules, entry.path) : std::nullopt;
     return missing ? std::optional(forbidden(*access, *missing)) : std::nullopt;
 }
 
@@ -169,15 +165,21 @@ std::map<ResourcePath, QByteArrayView> newSchemasOf(const std::vector<BatchEntry
 }
 
 /// newSchema: empty if the stored one stays.
-Result<WriteRequest, Problem> prepareBatchWrite(const ApiCall &call, const BatchEntry &entry, QByteArrayView newSchema)
+Result<PendingWrite, Problem> prepareBatchWrite(const ApiCall &call, const BatchEntry &entry, QByteArrayView newSchema)
 {
     using enum WriteRequest::Operation;
-    auto write = entry.method == "PUT"
-        ? prepareWrite(call, Put, parseBody(call.node, entry.path, entry.body, documentLimits(call.node)), newSchema)
-        : prepareWrite(call, Delete, Document{.path = entry.path, .text = {}});
-    if (write)
-        write->precondition = entry.conditions;
-    return pinWrite(call, std::move(write));
+    const bool isPut = entry.method == "PUT";
+    PendingWrite write = beginWrite(call, PendingWrite::Way::Batch, entry.path, isPut ? Put : Delete);
+    if (auto problem = write.check(PendingWrite::Stage::Path))
+        return *std::move(problem);
+    auto document
+        = isPut ? parseBody(call.node, entry.path, entry.body, documentLimits(call.node)) : Document{entry.path, {}};
+    if (auto problem = completeWrite(call, write, std::move(document), newSchema))
+        return *std::move(problem);
+    write.request.precondition = entry.conditions;
+    if (auto problem = write.check(PendingWrite::Stage::Pins)) // A refused application makes no pair with its schema.
+        return *std::move(problem);
+    return write;
 }
 
 QByteArray printBatchResponse(const Response &response)
@@ -251,7 +253,7 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
             text = printBatchResponse(getRecord(m_node.store, {.path = entry.path, .conditions = entry.conditions}));
             textBytes += text.size();
         } else if (auto write = prepareBatchWrite(call, entry, newSchemas[entry.path])) {
-            textBytes += write->document.text.size();
+            textBytes += write->request.document.text.size();
             writes.emplace(entry.path, Write{*std::move(write), done});
         } else {
             text = finish(Response::of(write.error()));
@@ -279,12 +281,13 @@ void RequestBatches::submitAll(std::map<ResourcePath, Write> &&writes)
 /// Writes an application and its schema in such a way that only the state after both has to be valid.
 void RequestBatches::submitPair(Write &&application, Write &&schema)
 {
-    schema.request.warning.clear(); // It is about the stored application.
-    if (application.request.isDeletion())
+    schema.pending.request.warning.clear(); // It is about the stored application.
+    if (application.pending.request.isDeletion())
         return submitInOrder(std::move(application), std::move(schema));
-    if (schema.request.isDeletion())
+    if (schema.pending.request.isDeletion())
         return submitInOrder(std::move(schema), std::move(application));
-    const SchemaCheck check = SchemaCheck::ofPair(schema.request.document, application.request.document);
+    const SchemaCheck check
+        = SchemaCheck::ofPair(schema.pending.request.document, application.pending.request.document);
     const auto decide = [this, application = std::move(application),
                          schema = std::move(schema)](const std::optional<Problem> &problem) {
         if (problem && problem->status == 503) { // Single writes would blame a pair that was not checked.
@@ -294,8 +297,8 @@ void RequestBatches::submitPair(Write &&application, Write &&schema)
         if (problem) // The checks of the single writes say why.
             return submitInOrder(schema, application);
         Write checked = application;
-        checked.fitsNewSchema = true;
-        checked.request.guard = requireConditionOf(schema.request);
+        checked.pending.fitsSchema = true;
+        checked.pending.request.addGuard(requireConditionOf(schema.pending.request));
         submitInOrder(std::move(checked), schema);
     };
     const auto done = [mailbox = m_worker.mailbox(), decide](const std::optional<Problem> &problem) {
@@ -316,11 +319,10 @@ void RequestBatches::submitInOrder(Write first, Write second)
 
 void RequestBatches::submit(Write write)
 {
-    const auto mode = write.fitsNewSchema ? WriteEntrance::Mode::Checked : WriteEntrance::Mode::Queued;
-    write.request.listener = this;
-    write.request.token = ++m_lastToken;
+    write.pending.request.listener = this;
+    write.pending.request.token = ++m_lastToken;
     m_inFlight.emplace(m_lastToken, std::move(write.done));
-    if (auto outcome = m_node.writes.submit(std::move(write.request), mode))
+    if (auto outcome = m_node.writes.submit(std::move(write.pending)))
         written({*std::move(outcome)});
 }
 

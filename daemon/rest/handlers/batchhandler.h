@@ -4,7 +4,7 @@
 #pragma once
 
 #include "rest/handlers/handlers.h"
-#include "store/writerequest.h"
+#include "rest/writes/pendingwrite.h"
 
 #include <functional>
 #include <map>
@@ -31,9 +31,8 @@ public:
 private:
     using Done = std::function<void(const WriteOutcome &outcome)>;
     struct Write {
-        WriteRequest request;
+        PendingWrite pending;
         Done done;
-        bool fitsNewSchema = false; ///< The stored schema does not apply, because the next write replaces it.
     };
 
     void submitAll(std::map<ResourcePath, Write> &&writes);

@@ -11,8 +11,8 @@
 #include "rest/read.h"
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/httpwrite.h"
+#include "rest/writes/kindrules.h"
 #include "rest/writes/parsebody.h"
-#include "rest/writes/pinning.h"
 #include "store/batch.h"
 #include "store/entitytag.h"
 #include "store/exportdocument.h"
@@ -49,6 +49,18 @@ Result<Document, Problem> parseProposedApplication(const ApiCall &call)
     return parseBody(call.node, path, call.request.body, limits);
 }
 
+/// Returns an application as a write would store it. A check leaves out the policy, so that it also serves rollouts.
+Result<Document, Problem> asWritten(const ApiCall &call, Result<Document, Problem> &&application)
+{
+    if (!application)
+        return application.error();
+    PendingWrite write = beginWrite(call, PendingWrite::Way::Request, application->path);
+    write.request.document = *std::move(application);
+    if (auto problem = write.check(PendingWrite::Stage::Pins))
+        return *std::move(problem);
+    return std::move(write.request.document);
+}
+
 Result<Document, Problem> parseProposedSchema(const ApiCall &call, QByteArrayView body)
 {
     const ResourcePath path = call.resource->part(ResourceKind::Schema);
@@ -72,8 +84,7 @@ Result<ProposedChange, Problem> parseProposedPair(const ApiCall &call)
     if (!schemaMember || !applicationMember)
         return Problem{400, "missing-member",
                        "With ?part=both, send the fields `application` and `schema`. The schema may be null.", ""};
-    const auto application = pinApplication(call, parseBody(call.node, *call.resource, applicationMember->text, limits),
-                                            call.node.store.find(*call.resource));
+    const auto application = asWritten(call, parseBody(call.node, *call.resource, applicationMember->text, limits));
     if (!application)
         return application.error();
     if (schemaMember->type == JsonMember::Type::Null)
@@ -96,9 +107,8 @@ Result<ProposedChange, Problem> parseProposedChange(const ApiCall &call)
     }
     if (part == "both")
         return parseProposedPair(call);
-    const auto document = part
-        ? parseProposedSchema(call, call.request.body)
-        : pinApplication(call, parseProposedApplication(call), call.node.store.find(*call.resource));
+    const auto document
+        = part ? parseProposedSchema(call, call.request.body) : asWritten(call, parseProposedApplication(call));
     if (!document)
         return document.error();
     const bool isHidden = hasHiddenCounterpart(call.access, document->path);

@@ -70,7 +70,6 @@ std::optional<Response> getResource(const ApiCall &call);
 std::optional<Response> getEvents(const ApiCall &call);
 // recordhandler.cpp
 std::optional<Response> putRecord(const ApiCall &call);
-std::optional<Response> putMaintenance(const ApiCall &call);
 std::optional<Response> postKeepAlive(const ApiCall &call);
 std::optional<Response> deleteRecord(const ApiCall &call);
 std::optional<Response> postHook(const ApiCall &call);

@@ -8,7 +8,6 @@
 #include "resource/mergepatch.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
-#include "rest/writes/pinning.h"
 
 #include <memory>
 #include <utility>
@@ -89,10 +88,10 @@ std::optional<Response> patchRecord(const ApiCall &call)
         document = Document{.path = *call.resource, .text = {}};
     auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
     if (write) {
-        write->derivation = std::make_shared<WriteRequest::Derivation>(*std::move(derivation));
-        write->buildsOnLatest = true;
+        write->request.derivation = std::make_shared<WriteRequest::Derivation>(*std::move(derivation));
+        write->request.buildsOnLatest = true;
     }
-    return submitWrite(call.node, pinWrite(call, std::move(write)), call.request.isAlone);
+    return submitWrite(std::move(write), call.request.isAlone);
 }
 
 } // namespace nesoi

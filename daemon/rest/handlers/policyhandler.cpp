@@ -16,25 +16,6 @@ namespace nesoi
 namespace
 {
 
-/// Returns why a valid policy would not work in this cluster.
-std::optional<Problem> checkNewPolicy(const NodeContext &node, const Policy &policy)
-{
-    if (policy.approvals > 0 && node.tokens.isOpen())
-        return Problem{403, "open-mode",
-                       "This node runs in open mode, in which clients have no identity, so it cannot count approvals: "
-                       "start the nodes with a cluster key first, or leave out `approvals`.",
-                       "/approvals"};
-    const QByteArray covers = jsonString(policy.covers);
-    for (const RecordPointer &other : node.store.members(ResourcePath::policies(), {}).records) {
-        if (other->name() != policy.name && topLevelMember(other->body(), "covers") == covers)
-            return Problem{409, "conflict",
-                           other->pathText().toByteArray()
-                               + " has the same `covers`, and only one policy can count: change that one instead.",
-                           "/covers"};
-    }
-    return std::nullopt;
-}
-
 /// Returns the header Nesoi-Warning for a policy that has probably a typo. It would show only when it is too late.
 QByteArray warnOfPolicy(const Store &store, const Policy &policy)
 {
@@ -64,15 +45,10 @@ QByteArray warnOfPolicy(const Store &store, const Policy &policy)
 std::optional<Response> putPolicy(const ApiCall &call)
 {
     auto document = parseBody(call.node, *call.resource, call.request.body, documentLimits(call.node));
-    if (!document)
-        return Response::of(document.error());
-    const Policy policy = Policy::parse(document->text).value_or(Policy());
-    if (const auto problem = checkNewPolicy(call.node, policy))
-        return Response::of(*problem);
     auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
-    if (write)
-        write->warning = warnOfPolicy(call.node.store, policy);
-    return submitWrite(call.node, std::move(write), call.request.isAlone);
+    if (const auto policy = write ? Policy::parse(write->request.document.text) : std::nullopt)
+        write->request.warning = warnOfPolicy(call.node.store, *policy);
+    return submitWrite(std::move(write), call.request.isAlone);
 }
 
 std::optional<Response> getPolicyOfApplication(const ApiCall &call)

@@ -5,7 +5,6 @@
 #include "rest/handlers/handlers.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
-#include "rest/writes/pinning.h"
 #include "rest/writes/writeentrance.h"
 #include "store/version.h"
 
@@ -21,21 +20,20 @@ namespace
 std::optional<Response> writeDocument(const ApiCall &call, WriteRequest::Operation operation,
                                       Result<Document, Problem> &&document)
 {
-    return submitWrite(call.node, pinWrite(call, prepareWrite(call, operation, std::move(document))),
-                       call.request.isAlone);
+    return submitWrite(prepareWrite(call, operation, std::move(document)), call.request.isAlone);
 }
 
 /// Submits a write if its text is one of the resource's versions, and otherwise responds with a Problem.
-std::optional<Response> submitIfKnown(const ApiCall &call, const WriteRequest &write, const Problem &otherwise)
+std::optional<Response> submitIfKnown(const ApiCall &call, const PendingWrite &write, const Problem &otherwise)
 {
     constexpr quint64 maxSearchedVersions = 1000;
-    const ResourcePath &path = write.document.path;
-    const quint64 hash = textHashOf(path, write.document.text);
+    const ResourcePath &path = write.path();
+    const quint64 hash = textHashOf(path, write.request.document.text);
     if (const RecordPointer current = call.node.store.find(path); current && textHashOf(path, current->body()) == hash)
-        return submitWrite(call.node, write, false);
-    const auto decide = [&node = call.node, write, hash, otherwise](const HistoryService::Found &page) {
+        return submitWrite(write, false);
+    const auto decide = [write, hash, otherwise](const HistoryService::Found &page) {
         const bool isKnown = page && std::ranges::count(page->versions, hash, &Version::textHash) > 0;
-        return isKnown ? submitWrite(node, write, false) : Response::refusal(page ? otherwise : page.error());
+        return isKnown ? submitWrite(write, false) : Response::refusal(page ? otherwise : page.error());
     };
     call.node.history.find({.paths = {path.text()}, .limit = maxSearchedVersions}, call.request.reply().then(decide));
     return std::nullopt;
@@ -59,18 +57,10 @@ std::optional<Response> putRecord(const ApiCall &call)
 
     // What a GET returns can be sent back, also an old version. It may have been stored with other limits.
     // Compat(0.1.0): The same holds for a text with "nesoi_file", because these nodes did not check files.
-    const auto write = pinWrite(call, prepareWrite(call, operation, parseBody(call.node, path, body, storedLimits)));
-    return write ? submitIfKnown(call, *write, document.error()) : Response::of(document.error());
-}
-
-std::optional<Response> putMaintenance(const ApiCall &call)
-{
-    const ResourcePath host = call.resource->collection();
-    if (call.node.store.holds(host) || call.node.store.findIncludingTombstone(*call.resource))
-        return putRecord(call);
-    return Response::of({404, "not-found",
-                         "There is no host " + host.text() + " to take out of service: see the list of hosts at "
-                             + host.collection().text() + '.'});
+    auto write = prepareWrite(call, operation, parseBody(call.node, path, body, storedLimits));
+    if (!write || write->check(PendingWrite::Stage::Pins))
+        return Response::of(document.error());
+    return submitIfKnown(call, *write, document.error());
 }
 
 std::optional<Response> postKeepAlive(const ApiCall &call)

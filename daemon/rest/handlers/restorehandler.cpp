@@ -5,7 +5,6 @@
 #include "logging.h"
 #include "resource/pathfilter.h"
 #include "resource/token.h"
-#include "rest/schemas/schemachecker.h"
 #include "rest/streams/eventfilter.h"
 #include "rest/transfer/restoredsecrets.h"
 #include "rest/transfer/transfers.h"
@@ -40,8 +39,6 @@ struct RestoreOptions {
 ///
 /// If the cluster knows nothing newer than a record of the backup, the record returns as it is, with its time and its
 /// entity tag. Otherwise its text is written again, so that it wins against later changes and deletions.
-///
-/// An application and its schema are not checked if both come from the backup: the cluster has had them together.
 class Restore
 {
 public:
@@ -67,7 +64,6 @@ private:
     [[nodiscard]] std::optional<Problem> list(const Record &record, QByteArrayView change);
     [[nodiscard]] std::optional<Problem> noteLoss(const Record &unknown);
     [[nodiscard]] std::optional<Problem> handleOthers();
-    [[nodiscard]] std::optional<Problem> checkSchemas();
 
     const NodeContext &m_node;
     const RestoreOptions &m_options;
@@ -78,8 +74,6 @@ private:
     QByteArray m_lastPath;
     QSet<size_t> m_present; ///< Hashes of the selected paths that the backup decides.
     std::vector<std::vector<QByteArray>> m_unmatched; ///< For each path that has selected nothing yet: its filter.
-    /// In the first pass: the changed applications and schemas whose counterpart the cluster has.
-    std::vector<RecordPointer> m_toCheck;
     BackupNotes m_notes;
     /// The cluster has never seen an earlier change. Nothing once a record from before that time was found.
     std::optional<HybridTime> m_clusterOldest = m_node.writer.historyBounds().oldest;
@@ -98,14 +92,6 @@ bool isRevoked(const Record &token, const Record &current)
     const auto then = parseToken(token.body());
     const auto now = current.isTombstone() ? std::nullopt : parseToken(current.body());
     return !then || !now || then->hash != now->hash;
-}
-
-/// Returns the path of the schema of an application, or of the application of a schema.
-std::optional<ResourcePath> schemaCounterpartOf(const ResourcePath &path)
-{
-    if (path.kind() == ResourceKind::Application)
-        return path.part(ResourceKind::Schema);
-    return path.kind() == ResourceKind::Schema ? std::optional(path.subject()) : std::nullopt;
 }
 
 bool hasIntactText(const Record &record)
@@ -168,8 +154,6 @@ std::optional<Problem> Restore::read(Spool &file)
     if (m_hasSkippedSecrets)
         m_pass.warn("Secrets are left out, because this node has no cluster key.");
     problem = m_secrets.end(m_pass);
-    if (!problem)
-        problem = checkSchemas();
     return problem ? problem : handleOthers();
 }
 
@@ -229,7 +213,7 @@ std::optional<Problem> Restore::restoreDeletion(const RecordPointer &record, con
 
 std::optional<Problem> Restore::restoreApplication(const RecordPointer &record, const RecordPointer &current)
 {
-    const auto pinned = m_secrets.visitApplication(record, current, m_pass);
+    const auto pinned = m_secrets.visitApplication(record, current);
     return pinned ? restoreValue(*pinned, current, *pinned != record) : pinned.error();
 }
 
@@ -240,21 +224,14 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     m_present.insert(qHash(record->pathText()));
     const bool exists = current && !current->isTombstone();
     const bool isNewer = !current || (!isEdited && supersedes(*record, *current));
-    if (exists && haveSameContent(path, current->body(), record->body()))
+    if (exists && haveSameContent(path, current->body(), record->body())) {
+        m_pass.noteUnchanged(path);
         return isNewer ? m_pass.merge(record) : std::nullopt;
+    }
 
     if (!hasIntactText(*record))
         return Problem{400, "bad-backup",
                        "The text of " + path.text() + " in the backup is damaged: use another backup."};
-    if (path.kind() == ResourceKind::Policy && m_node.tokens.isOpen()
-        && topLevelMember(record->body(), "approvals").toDouble() > 0)
-        return Problem{403, "open-mode",
-                       path.text()
-                           + " of the backup needs approvals, which a node in open mode cannot count: start the "
-                             "nodes with a cluster key first, or restore only the paths /app and /srv."};
-    if (const auto other = m_pass.isWriting() ? std::nullopt : schemaCounterpartOf(path);
-        other && m_node.store.holds(*other))
-        m_toCheck.push_back(record);
     const std::optional<qint64> ttl = ttlOf(*record);
     const bool isExpired = ttl && record->updatedAt().toMicroseconds() + *ttl < m_node.liveness.now();
     const QByteArrayView change = isExpired ? "expired" : exists ? "replaced" : "created";
@@ -269,7 +246,7 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     if (exists && ttlOf(*current) && m_node.liveness.isAlive(path)) // Its instance knows better.
         return m_pass.list(path.text(), "kept");
     const auto problem = list(*record, change);
-    return problem || isExpired ? problem : m_pass.write(writeAgain(*record, *current));
+    return problem || isExpired ? problem : m_pass.write(m_pass.begin(writeAgain(*record, *current)));
 }
 
 /// Lists a record of the backup. Its text is needed to show what it replaces, and that of a schema to mask secrets.
@@ -298,27 +275,6 @@ std::optional<Problem> Restore::noteLoss(const Record &unknown)
                                .lostUntil = HybridTime::fromMicroseconds(m_node.liveness.now())});
 }
 
-/// Checks the applications and schemas of the backup against counterparts that only the cluster has, and keeps.
-std::optional<Problem> Restore::checkSchemas()
-{
-    for (const RecordPointer &record : std::exchange(m_toCheck, {})) {
-        const ResourcePath other = *schemaCounterpartOf(record->path());
-        if (m_present.contains(qHash(QByteArrayView(other.text())))
-            || (m_options.prunes && anySelects(m_options.withBelow, other)))
-            continue;
-        const SchemaCheck check = SchemaCheck::of({record->path(), record->body().toByteArray()}, m_node.store);
-        if (auto problem = m_node.schemaChecker->run(check, SchemaChecker::Effort::Full)) {
-            problem->detail = record->path().text() + " of the backup does not fit " + other.text()
-                + ", which this restore would keep: change or delete that first, or restore both with --prune. "
-                + problem->detail;
-            return problem;
-        }
-        if (auto problem = m_pass.checkCancelled())
-            return problem;
-    }
-    return std::nullopt;
-}
-
 /// Lists or deletes the resources that the backup lacks.
 std::optional<Problem> Restore::handleOthers()
 {
@@ -329,8 +285,7 @@ std::optional<Problem> Restore::handleOthers()
             const bool isDeleted = m_options.prunes && !(ttlOf(*record) && m_node.liveness.isAlive(record->path()));
             problem = m_pass.list(record->pathText(), isDeleted ? "deleted" : "kept");
             if (!problem && isDeleted)
-                problem
-                    = m_pass.write({.operation = WriteRequest::Operation::Delete, .document = {record->path(), {}}});
+                problem = m_pass.write(m_pass.begin({WriteRequest::Operation::Delete, {record->path(), {}}}));
         }
         if (problem)
             return problem;
@@ -372,9 +327,10 @@ std::optional<Response> postRestore(const ApiCall &call)
     const bool listsDocuments = call.request.field("Prefer").value_or(QByteArray()).contains("return=representation");
     const RestoreOptions options{filter->paths, withAllBelow(filter->paths), *prunes, call.client(), listsDocuments};
     const auto secrets = std::make_shared<RestoredSecrets>(call.node, *ignoresLost);
-    return call.worker.transfers.begin(call, [&node = call.node, options, secrets](Spool &file, Pass &pass) {
+    const auto read = [&node = call.node, options, secrets](Spool &file, Pass &pass) {
         return Restore(node, options, *secrets, pass).read(file);
-    });
+    };
+    return call.worker.transfers.begin(call, PendingWrite::Way::Restore, read);
 }
 
 } // namespace nesoi

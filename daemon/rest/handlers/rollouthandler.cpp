@@ -9,7 +9,7 @@
 #include "rest/handlers/readhandler.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/httpwrite.h"
-#include "rest/writes/pinning.h"
+#include "rest/writes/kindrules.h"
 #include "rollout/reviews.h"
 #include "rollout/startrequest.h"
 
@@ -88,27 +88,28 @@ Response rolloutResponse(const Store &store, const ResourcePath &path, WriteOutc
     return response;
 }
 
-std::optional<Response> submitRollout(const ApiCall &call, WriteRequest &&write, int status)
+std::optional<Response> submitRollout(const ApiCall &call, PendingWrite &&write, int status)
 {
+    if (const auto problem = write.check(PendingWrite::Stage::Kind))
+        return Response::of(*problem);
     const auto copies = requiredCopies(call.node, call.target, false);
     if (!copies)
         return Response::refusal(copies.error());
-    const ResourcePath shown
-        = write.document.path.kind() == ResourceKind::Proposal ? write.document.path : *call.resource;
+    const ResourcePath shown = write.stores(ResourceKind::Proposal) ? write.path() : *call.resource;
     const auto respond = [&store = call.node.store, path = shown, status](const WriteOutcome &outcome) {
         return rolloutResponse(store, path, outcome, status);
     };
     auto listener = std::make_unique<SingleWriteListener>(call.request.reply().then(respond));
-    write.listener = listener.get();
-    write.copies = *copies;
-    write.hasHiddenCounterpart = hasHiddenCounterpart(call.access, write.document.path);
-    auto refusal = submitWrite(call.node, std::move(write), false);
+    write.request.listener = listener.get();
+    write.request.copies = *copies;
+    auto refusal = submitWrite(std::move(write), false);
     if (!refusal)
         std::ignore = listener.release();
     return refusal;
 }
 
-Result<RolloutStart, Problem> parseRolloutStart(const ApiCall &call)
+/// Returns the write of the candidate. It becomes that of a rollout or a proposal when it has got its pins.
+Result<PendingWrite, Problem> parseRolloutStart(const ApiCall &call, const RolloutCaller &caller, bool isPreview)
 {
     const Target &target = call.target;
     RolloutOptions::Parameters parameters;
@@ -125,21 +126,26 @@ Result<RolloutStart, Problem> parseRolloutStart(const ApiCall &call)
         options->maxUnavailable.reset();
     }
     const ResourcePath path = call.resource->subject();
-    const PolicyPointer policy = call.node.store.policyOf(path);
-    if (policy && policy->approvals > 0 && (!call.access || call.access->name == anonymousToken))
-        return Problem{
-            403, call.access ? "forbidden" : "open-mode",
-            "The policy \"" + policy->name
-                + "\" needs approvals, so a change needs an author: send a token, on a node with a cluster key."};
+    PendingWrite write = beginWrite(call, PendingWrite::Way::Candidate, path);
+    if (auto problem = write.check(PendingWrite::Stage::Path))
+        return *std::move(problem);
     const RecordPointer base = call.node.store.find(path);
     if (!base)
         return Problem{404, "not-found", path.text() + " does not exist: store its first version with PUT."};
     const auto members = parseFileBody(call, base);
-    auto candidate
-        = pinApplication(call, members ? replaceConfigFile(path, base->body(), *members) : members.error(), base);
-    if (!candidate)
-        return candidate.error();
-    return RolloutStart{base, *std::move(candidate), *std::move(options), *std::move(conditions)};
+    auto file = members ? replaceConfigFile(path, base->body(), *members) : members.error();
+    if (!file)
+        return file.error();
+    write.request.document = *std::move(file);
+    write.plan = [&call, caller, base, options, conditions, isPreview](Document &&candidate) {
+        const QByteArray warning = takeWarningHeader(call, candidate);
+        auto record = startRollout(call.node.store, std::bind_front(&Liveness::isAlive, &call.node.liveness),
+                                   {base, std::move(candidate), *options, *conditions, isPreview}, caller);
+        if (record)
+            record->warning = warning;
+        return record;
+    };
+    return write;
 }
 
 /// Responds with the record that a write would store.
@@ -164,8 +170,8 @@ std::optional<Response> endRollout(const ApiCall &call, const QByteArrayList &pa
     const std::optional<QByteArray> version = call.target.value("version");
     if (version && version->isEmpty()) // A client that has lost the version must not end another rollout.
         return Response::of(badParameter("version", "the `version` of a rollout"));
-    return submitRollout(call, makeWrite(call.node.store, *call.resource, version.value_or(QByteArray()), *caller),
-                         status);
+    WriteRequest write = makeWrite(call.node.store, *call.resource, version.value_or(QByteArray()), *caller);
+    return submitRollout(call, {call.node, PendingWrite::Way::Request, call.access, std::move(write)}, status);
 }
 
 std::optional<Response> submitReview(const ApiCall &call, bool approves)
@@ -186,9 +192,9 @@ std::optional<Response> submitReview(const ApiCall &call, bool approves)
     };
     auto write = reviewProposal(
         call.node.store, {application, proposal, approves, mayWrite(application) && mayWrite(*call.resource)}, *caller);
-    if (const auto problem = write ? checkLevelFor(call.node, write->document.path) : write.error())
-        return Response::of(*problem);
-    return submitRollout(call, *std::move(write), 200);
+    if (!write)
+        return Response::of(write.error());
+    return submitRollout(call, {call.node, PendingWrite::Way::Request, call.access, *std::move(write)}, 200);
 }
 
 } // namespace
@@ -202,18 +208,11 @@ std::optional<Response> postRollout(const ApiCall &call)
     const auto isDryRun = call.target.flag("dry_run");
     if (!caller || !isDryRun)
         return Response::of(caller ? isDryRun.error() : caller.error());
-    auto start = parseRolloutStart(call);
-    if (!start)
-        return Response::of(start.error());
-    start->isPreview = *isDryRun;
-    const QByteArray warning = takeWarningHeader(call, start->candidate);
-    const auto isAlive = [&liveness = call.node.liveness](const ResourcePath &host) { return liveness.isAlive(host); };
-    auto write = startRollout(call.node.store, isAlive, *start, *caller);
-    if (const auto problem = write ? checkLevelFor(call.node, write->document.path) : write.error())
+    auto write = parseRolloutStart(call, *caller, *isDryRun);
+    if (const auto problem = write ? write->check(PendingWrite::Stage::Policy) : write.error())
         return Response::of(*problem);
-    write->warning = warning;
-    const int status = write->document.path.kind() == ResourceKind::Proposal ? 202 : 201;
-    return *isDryRun ? previewRollout(*write, caller->now) : submitRollout(call, *std::move(write), status);
+    const int status = write->stores(ResourceKind::Proposal) ? 202 : 201;
+    return *isDryRun ? previewRollout(write->request, caller->now) : submitRollout(call, *std::move(write), status);
 }
 
 std::optional<Response> postApproval(const ApiCall &call)

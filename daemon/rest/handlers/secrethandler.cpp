@@ -67,20 +67,6 @@ Result<std::vector<QByteArray>, Problem> readSecrets(const ApiCall &call, const 
     return values;
 }
 
-std::optional<Problem> checkUnused(const ApiCall &call, const ResourcePath &version)
-{
-    const ResourcePath secret = version.collection();
-    for (const SecretUse &use : usesOfSecret(call.node.store, secret)) {
-        if (use.version == asStd(version.name()))
-            return Problem{409, "secret-in-use",
-                           (mayRead(call.access, use.path.text()) ? use.path.text() : "An application")
-                               + " uses this version, so its new instances could not start: replace it with nesoi "
-                                 "secret rotate "
-                               + secret.name().toByteArray() + " first, or add --force (with curl, ?force=true)."};
-    }
-    return std::nullopt;
-}
-
 } // namespace
 
 std::optional<Response> putSecret(const ApiCall &call)
@@ -90,7 +76,7 @@ std::optional<Response> putSecret(const ApiCall &call)
         return Response::of(*problem);
     auto document = newSecretVersion(node.store, *node.secretKeys.get(), *call.resource, call.request.body,
                                      QRandomGenerator::system()->generate64(), node.liveness.now());
-    return submitWrite(node, prepareWrite(call, WriteRequest::Operation::Create, std::move(document)), false);
+    return submitWrite(prepareWrite(call, WriteRequest::Operation::Create, std::move(document)), false);
 }
 
 std::optional<Response> getSecretValue(const ApiCall &call)
@@ -111,7 +97,7 @@ std::optional<Response> getSecretValue(const ApiCall &call)
 
 std::optional<Response> getSecretValues(const ApiCall &call)
 {
-    const auto choice = parsePinChoice(call);
+    const auto choice = parsePinChoice(call.target.values("pin"));
     if (!choice)
         return Response::refusal(choice.error());
     const SecretPins &pins = choice->given;
@@ -140,11 +126,10 @@ std::optional<Response> deleteSecretVersion(const ApiCall &call)
     const auto record = findSecretVersion(call.node.store, asStd(secret.name()), asStd(path.name()));
     if (!record)
         return Response::of(record.error());
-    if (const auto problem = *isForced ? std::nullopt : checkUnused(call, path))
-        return Response::of(*problem);
-    return submitWrite(
-        call.node,
-        prepareWrite(call, WriteRequest::Operation::Delete, destroySecret(**record, call.node.liveness.now())), false);
+    PendingWrite write = beginWrite(call, PendingWrite::Way::Request, path, WriteRequest::Operation::Delete);
+    write.isForced = *isForced;
+    const auto problem = completeWrite(call, write, destroySecret(**record, call.node.liveness.now()));
+    return problem ? Response::refusal(*problem) : submitWrite(std::move(write), false);
 }
 
 } // namespace nesoi

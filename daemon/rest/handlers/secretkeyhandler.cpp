@@ -113,15 +113,15 @@ std::optional<Response> getSecretKeys(const ApiCall &call)
     return std::nullopt;
 }
 
-/// Runs like an import, because it may take long.
+/// Runs like a restore, because it may take long and writes records with their own versions.
 std::optional<Response> postReencryption(const ApiCall &call)
 {
     const auto keys = call.node.secretKeys.get();
     if (keys->isEmpty())
         return Response::of({503, "no-secrets-key",
                              "This node has no secrets key: ask another node, or start it with --secrets-key-file."});
-    return call.worker.transfers.begin(
-        call, [&node = call.node, keys](Spool &, Pass &pass) { return reencryptAllSecrets(node, *keys, pass); });
+    const auto read = [&node = call.node, keys](Spool &, Pass &pass) { return reencryptAllSecrets(node, *keys, pass); };
+    return call.worker.transfers.begin(call, PendingWrite::Way::Restore, read);
 }
 
 } // namespace nesoi

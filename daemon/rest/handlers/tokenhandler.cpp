@@ -7,7 +7,6 @@
 #include "rest/jsontext.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
-#include "rest/writes/pinning.h"
 #include "rollout/rollout.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
@@ -33,14 +32,14 @@ constexpr qint64 maxOverlapSeconds = 30 * 24 * 3600;
 
 /// Has the leader confirm that a write builds on the latest version. Otherwise it could bring back a secret that
 /// another node has just replaced, which would revoke the new one.
-std::optional<Response> submitTokenWrite(const ApiCall &call, Result<WriteRequest, Problem> &&write,
+std::optional<Response> submitTokenWrite(const ApiCall &call, Result<PendingWrite, Problem> &&write,
                                          WriteRequest::Derivation derivation)
 {
     if (write) {
-        write->derivation = std::make_shared<WriteRequest::Derivation>(std::move(derivation));
-        write->buildsOnLatest = true;
+        write->request.derivation = std::make_shared<WriteRequest::Derivation>(std::move(derivation));
+        write->request.buildsOnLatest = true;
     }
-    return submitWrite(call.node, std::move(write), call.request.isAlone);
+    return submitWrite(std::move(write), call.request.isAlone);
 }
 
 /// Returns the overlap in microseconds.
@@ -122,18 +121,8 @@ std::optional<Response> putToken(const ApiCall &call)
 {
     const ResourcePath &path = *call.resource;
     const auto document = parseBody(call.node, path, call.request.body, documentLimits(call.node));
-    for (const QByteArrayView field : {"quota", "trust"}) {
-        const bool isUsed = document && !topLevelMember(document->text, field).isNull();
-        const QByteArray feature = "A token with `" + field.toByteArray() + '`';
-        if (auto problem = isUsed ? checkLevel(call.node.gossip.view()->members, identityLevel, feature) : std::nullopt)
-            return Response::of(*problem);
-    }
-    if (const auto token = document ? parseToken(document->text) : std::nullopt; token && token->rules.namesSecrets()) {
-        if (auto problem = checkSecretsLevel(call.node, "A rule for /secrets"))
-            return Response::of(*problem);
-    }
     auto write = prepareWrite(call, WriteRequest::Operation::Put, Result(document));
-    const auto derive = [path, document, precondition = write ? write->precondition : Precondition()](
+    const auto derive = [path, document, precondition = write ? write->request.precondition : Precondition()](
                             const RecordPointer &base) -> Result<Document, Problem> {
         if (!base && !precondition.allowsWrite({}))
             return preconditionFailed(path);
@@ -153,9 +142,9 @@ std::optional<Response> postRotation(const ApiCall &call)
     const ResourcePath &path = *call.resource;
     auto write = prepareWrite(call, WriteRequest::Operation::Put, Document{.path = path, .text = {}});
     if (write) {
-        write->overlap = *overlap;
-        if (write->fields.isEmpty()) // Otherwise the history would show a change without a difference.
-            write->fields
+        write->request.overlap = *overlap;
+        if (write->request.fields.isEmpty()) // Otherwise the history would show a change without a difference.
+            write->request.fields
                 = fieldsWithReason("Rotated, with an overlap of " + QByteArray::number(*overlap / 1'000'000) + " s");
     }
     const auto derive = [&node = call.node, path, overlap = *overlap](const RecordPointer &base) {

@@ -184,7 +184,7 @@ std::optional<Problem> SchemaChecker::findOldNodes(const ResourcePath &path, QBy
 
 bool SchemaChecker::guardNeedsFullEffort(const Problem &problem)
 {
-    return problem.detail == quickCheckNotEnough().detail;
+    return problem == quickCheckNotEnough();
 }
 
 std::optional<Problem> SchemaChecker::runLater(const QByteArray &lane, const SchemaCheck &check, Done done)

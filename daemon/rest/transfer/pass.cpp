@@ -3,11 +3,7 @@
 
 #include "rest/transfer/pass.h"
 
-#include "resource/hookregistration.h"
 #include "rest/schemas/schemachecker.h"
-#include "rest/writes/httpwrite.h"
-#include "rollout/policyrules.h"
-#include "store/version.h"
 
 namespace nesoi
 {
@@ -24,30 +20,30 @@ Problem doesNotFit(qint64 maxStorage)
 
 } // namespace
 
-bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayView right)
-{
-    if (path.kind() == ResourceKind::Hook) // Compat(preview): Its web-hooks may lack `_seen`.
-        return shownHook(left) == shownHook(right) && parseHook(left).secret == parseHook(right).secret;
-    return textHashOf(path, left) == textHashOf(path, right);
-}
-
-Pass::Pass(const NodeContext &node, const QByteArray &client, const QByteArray &fields, const Progress &progress)
+Pass::Pass(const NodeContext &node, const Origin &origin, ResultingState &state, const Progress &progress)
     : m_node(node)
-    , m_client(client)
-    , m_fields(fields)
+    , m_origin(origin)
+    , m_state(state)
     , m_progress(progress)
     , m_report{std::make_shared<Spool>(node.dataFile)}
 {
 }
 
-Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteArray &client, const QByteArray &fields,
-                                          bool isDryRun, Spool &file, const Read &read, const Progress &progress)
+Result<TransferReport, Problem> Pass::run(const NodeContext &node, const Origin &origin, bool isDryRun, Spool &file,
+                                          const Read &read, const Progress &progress)
 {
-    Pass checking(node, client, fields, progress);
+    ResultingState state;
+    Pass checking(node, origin, state, progress);
+    checking.m_isFirst = true;
     if (auto problem = read(file, checking))
         return *std::move(problem);
+    if (Pass again(node, origin, state, progress);
+        auto problem = state.needsApplications(node.store) ? read(file, again) : std::nullopt)
+        return *std::move(problem);
+    if (auto problem = checking.finishSchemas())
+        return *std::move(problem);
     StorageLimits limits(node.store, node.writer.maxStorage(), node.tokens.isOpen());
-    if (auto problem = limits.check(client, checking.m_growth)) {
+    if (auto problem = limits.check(origin.client, checking.m_growth)) {
         problem->detail.prepend("Nothing was changed, because the file does not fit. ");
         return *std::move(problem);
     }
@@ -55,13 +51,13 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const QByteAr
         return checking.m_report;
     checking.m_report = {};
 
-    BulkWriter writer(node.writes, node.writer, client);
-    Pass writing(node, client, fields, progress);
+    BulkWriter writer(node.writes, node.writer);
+    Pass writing(node, origin, state, progress);
     writing.m_writer = &writer;
     writing.m_total = checking.m_done;
     auto problem = read(file, writing);
     if (!problem)
-        problem = writer.flush();
+        problem = writing.finishSchemas();
     if (!problem)
         return writing.m_report;
     problem->detail.prepend("Not all changes were written. Repeat the request to write the rest. ");
@@ -91,20 +87,66 @@ void Pass::warn(const QByteArray &sentence)
     m_report.warning += (m_report.warning.isEmpty() ? "" : " ") + sentence;
 }
 
-std::optional<Problem> Pass::write(WriteRequest &&request)
+PendingWrite Pass::begin(WriteRequest &&request) const
 {
-    request.fields = m_fields;
-    if (m_writer)
-        return m_writer->write(std::move(request));
-    request.client = m_client;
-    if (auto problem = enforcePolicy(m_node.store, request)) // The entrance would refuse it after other writes.
+    request.client = m_origin.client;
+    request.fields = m_origin.fields;
+    return {m_node, m_origin.way, m_origin.access, std::move(request)};
+}
+
+std::optional<Problem> Pass::write(PendingWrite &&change)
+{
+    if (auto problem = change.check(PendingWrite::Stage::Policy))
         return problem;
-    return count(request.document.path, request.document.text, request.isDeletion() ? QByteArray() : m_fields);
+    if (!m_isFirst && !m_writer) {
+        const auto problem = m_state.checkApplication(change);
+        return problem ? problem : checkCancelled();
+    }
+    m_state.note(change);
+    if (m_isFirst)
+        return count(change);
+    const bool isRestore = m_origin.way == PendingWrite::Way::Restore;
+    if (!isRestore && change.stores(ResourceKind::Schema))
+        return std::nullopt; // finishSchemas() writes it, after its application.
+    // The others are checked once more, because other clients may have written since the first pass.
+    change.fitsSchema = isRestore
+        || (change.stores(ResourceKind::Application)
+            && m_state.schemas().contains(change.path().part(ResourceKind::Schema)));
+    return submit(std::move(change));
+}
+
+std::optional<Problem> Pass::submit(PendingWrite &&change)
+{
+    if (const auto problem = change.check(PendingWrite::Stage::Schema))
+        return inFile(*problem, change.path().text());
+    const auto problem = checkCancelled();
+    return problem ? problem : m_writer->write(std::move(change));
+}
+
+/// Checks the changed schemas in the first pass, and writes those of an import in the last.
+std::optional<Problem> Pass::finishSchemas()
+{
+    if (auto problem = flush(); problem || (m_writer && m_origin.way == PendingWrite::Way::Restore))
+        return problem;
+    for (const auto &[path, schema] : m_state.schemas()) {
+        auto problem = checkCancelled();
+        if (!problem && schema.changesContent())
+            problem = m_writer ? submit(PendingWrite(schema)) : m_state.checkSchema(schema);
+        if (problem)
+            return problem;
+    }
+    if (!m_state.unchecked().isEmpty())
+        warn("The schema's rules for keys did not apply to " + m_state.unchecked().toText()
+             + R"(, because `config` is no object. Add "type": "object" to the schema.)");
+    return flush();
 }
 
 std::optional<Problem> Pass::merge(const RecordPointer &record)
 {
-    return m_writer ? m_writer->merge(record) : count(record->path(), record->body(), record->fields());
+    using enum WriteRequest::Operation;
+    PendingWrite change = begin({record->isTombstone() ? Delete : Put, {record->path(), record->body().toByteArray()}});
+    change.restored = record;
+    return write(std::move(change));
 }
 
 std::optional<Problem> Pass::addHistory(const RecordPointer &record)
@@ -118,16 +160,18 @@ std::optional<Problem> Pass::mergeBounds(const HistoryBounds &bounds)
     return m_writer ? m_writer->mergeBounds(bounds) : std::nullopt;
 }
 
-std::optional<Problem> Pass::count(const ResourcePath &path, QByteArrayView body, QByteArrayView fields)
+std::optional<Problem> Pass::count(const PendingWrite &change)
 {
-    if (auto problem = path.isKnown() && !body.isEmpty() ? checkLevelFor(m_node, path) : std::nullopt)
-        return problem;
+    const ResourcePath &path = change.path();
+    const QByteArray &body = change.request.document.text;
+    const QByteArrayView ownFields = change.request.isDeletion() ? QByteArrayView() : m_origin.fields;
+    const QByteArrayView fields = change.restored ? change.restored->fields() : ownFields;
     if (auto problem = body.isEmpty() ? std::nullopt : m_node.schemaChecker->checkDialect(path, body))
         return problem;
     m_hasWrites = true;
     const RecordPointer current = m_node.store.findIncludingTombstone(path);
     const qint64 size = storedSize(path.text(), body) + fields.size();
-    m_growth.add(m_client, size, current);
+    m_growth.add(m_origin.client, size, current);
     m_size += size;
     // The rest of the file need not be read if this much alone is too much.
     const bool isTooMuch = m_growth.total > 0 && m_size > m_node.writer.maxStorage();

@@ -4,13 +4,10 @@
 #pragma once
 
 #include "http/spool.h"
-#include "resource/somenames.h"
 #include "rest/nodecontext.h"
+#include "rest/transfer/resultingstate.h"
 #include "rest/writes/bulkwriter.h"
-#include "store/recordfields.h"
 #include "store/storagelimits.h"
-
-#include <QByteArrayList>
 
 #include <functional>
 #include <memory>
@@ -27,14 +24,9 @@ struct TransferReport {
     int copies = 0; ///< WriteOutcome::copies.
 };
 
-/// The first few paths for a warning.
-using SomePaths = SomeNames<5>;
-
-/// Returns whether two stored texts of a resource differ only in what nodes have added.
-[[nodiscard]] bool haveSameContent(const ResourcePath &path, QByteArrayView left, QByteArrayView right);
-
 /// One reading of the file of an import or a restore. The first pass only checks the file and counts; if that finds no
-/// fault, the second one writes. Both run the same code, so nothing but the file has to be kept in between.
+/// fault, the last one writes. If schemas apply to its applications, a pass in between checks those. All run the same
+/// code, so little but the file has to be kept.
 ///
 /// Threads: one that may block.
 class Pass
@@ -45,14 +37,22 @@ public:
     /// Reads a file, and tells the pass what to do. It stops at the first Problem, also at one of the pass.
     using Read = std::function<std::optional<Problem>(Spool &file, Pass &pass)>;
 
-    /// Runs both passes, or for a dry run the first. client, fields: for the records of its writes.
-    [[nodiscard]] static Result<TransferReport, Problem> run(const NodeContext &node, const QByteArray &client,
-                                                             const QByteArray &fields, bool isDryRun, Spool &file,
-                                                             const Read &read, const Progress &progress);
+    /// What all writes of a file have in common.
+    struct Origin {
+        PendingWrite::Way way;
+        TokenPointer access;
+        QByteArray client; ///< WriteRequest::client.
+        QByteArray fields; ///< WriteRequest::fields.
+    };
 
+    /// Runs all passes, or for a dry run those that do not write.
+    [[nodiscard]] static Result<TransferReport, Problem> run(const NodeContext &node, const Origin &origin,
+                                                             bool isDryRun, Spool &file, const Read &read,
+                                                             const Progress &progress);
+
+    [[nodiscard]] bool isFirst() const { return m_isFirst; }
     [[nodiscard]] bool isWriting() const { return m_writer != nullptr; }
-    [[nodiscard]] bool isEmergency() const { return nesoi::isEmergency(m_fields); }
-    /// Reports the progress. total: 0 if it is not known; the second pass then takes that of the first.
+    /// Reports the progress. total: 0 if it is not known; the last pass then takes that of the first.
     [[nodiscard]] std::optional<Problem> advance(qint64 done, qint64 total = 0);
     /// Like advance(), if there is no progress.
     [[nodiscard]] std::optional<Problem> checkCancelled() { return advance(m_done); }
@@ -60,23 +60,30 @@ public:
     [[nodiscard]] std::optional<Problem> list(QByteArrayView path, QByteArrayView change, QByteArrayView document = {});
     void warn(const QByteArray &sentence);
 
-    // As in BulkWriter:
-    [[nodiscard]] std::optional<Problem> write(WriteRequest &&request);
+    [[nodiscard]] PendingWrite begin(WriteRequest &&request) const;
+    [[nodiscard]] std::optional<Problem> write(PendingWrite &&change);
+    /// Stores a record with its own version, as if another node had sent it.
     [[nodiscard]] std::optional<Problem> merge(const RecordPointer &record);
+    void noteUnchanged(const ResourcePath &path) { m_state.noteUnchanged(path); }
+
+    // As in BulkWriter:
     [[nodiscard]] std::optional<Problem> addHistory(const RecordPointer &record);
     [[nodiscard]] std::optional<Problem> mergeBounds(const HistoryBounds &bounds);
     [[nodiscard]] std::optional<Problem> flush() { return m_writer ? m_writer->flush() : std::nullopt; }
 
 private:
-    Pass(const NodeContext &node, const QByteArray &client, const QByteArray &fields, const Progress &progress);
-    [[nodiscard]] std::optional<Problem> count(const ResourcePath &path, QByteArrayView body, QByteArrayView fields);
+    Pass(const NodeContext &node, const Origin &origin, ResultingState &state, const Progress &progress);
+    [[nodiscard]] std::optional<Problem> count(const PendingWrite &change);
+    [[nodiscard]] std::optional<Problem> submit(PendingWrite &&change);
+    [[nodiscard]] std::optional<Problem> finishSchemas();
 
     const NodeContext &m_node;
-    const QByteArray &m_client;
-    const QByteArray &m_fields;
+    const Origin &m_origin;
+    ResultingState &m_state;
     const Progress &m_progress;
     TransferReport m_report;
-    BulkWriter *m_writer = nullptr; ///< Null in the first pass.
+    BulkWriter *m_writer = nullptr; ///< Only in the last pass.
+    bool m_isFirst = false;
     qint64 m_done = 0;
     qint64 m_total = 0;
     bool m_hasWrites = false;

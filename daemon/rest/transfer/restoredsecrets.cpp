@@ -3,7 +3,6 @@
 
 #include "rest/transfer/restoredsecrets.h"
 
-#include "secrets/oldinstances.h"
 #include "secrets/pins.h"
 #include "secrets/secretversion.h"
 
@@ -46,7 +45,7 @@ std::optional<Problem> RestoredSecrets::begin(Pass &pass)
 }
 
 Result<RecordPointer, Problem> RestoredSecrets::visitApplication(const RecordPointer &record,
-                                                                 const RecordPointer &current, Pass &pass)
+                                                                 const RecordPointer &current)
 {
     const SecretPins pins = secretPinsIn(record->body());
     if (pins.empty())
@@ -73,18 +72,12 @@ Result<RecordPointer, Problem> RestoredSecrets::visitApplication(const RecordPoi
         if (version)
             m_pins.emplace(*version, application);
     }
-    const bool changes = !current || !haveSameContent(record->path(), current->body(), text);
-    if (changes && !pass.isWriting() && !pass.isEmergency()) {
-        const auto isAlive = [this](const ResourcePath &host) { return m_node.liveness.isAlive(host); };
-        if (auto problem = checkOldInstances(m_node.store, isAlive, {record->path(), text}))
-            return *std::move(problem);
-    }
     return text == record->body() ? record : RecordPointer(record->copy(text));
 }
 
 void RestoredSecrets::visitVersion(const RecordPointer &record, bool isSelected, const Pass &pass)
 {
-    if (pass.isWriting() || record->pathText() == m_lastPath)
+    if (!pass.isFirst() || record->pathText() == m_lastPath)
         return;
     m_lastPath = record->pathText().toByteArray();
     auto entry = isSelected || m_pins.contains(record->path()) ? decide(record) : std::nullopt;

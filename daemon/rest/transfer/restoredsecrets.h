@@ -27,7 +27,7 @@ public:
     /// Takes the newest record of an application, and returns what should be restored. That is a copy with other pins
     /// if versions have been destroyed since. current: the cluster's record, or null.
     [[nodiscard]] Result<RecordPointer, Problem> visitApplication(const RecordPointer &record,
-                                                                  const RecordPointer &current, Pass &pass);
+                                                                  const RecordPointer &current);
     /// Takes each record of a version, after all applications, and the newest of a path first. isSelected: by the
     /// client's paths.
     void visitVersion(const RecordPointer &record, bool isSelected, const Pass &pass);

@@ -133,8 +133,7 @@ Response reportResponse(const Result<TransferReport, Problem> &result)
 /// What a transfer needs of its request.
 struct TransferRequest {
     Upload upload;
-    QByteArray client;
-    QByteArray fields; ///< WriteRequest::fields.
+    Pass::Origin origin;
     bool isDryRun = false;
     int copies = 0; ///< WriteRequest::copies.
     bool wantsProgress = false;
@@ -171,9 +170,9 @@ void runTransfer(const NodeContext &node, TransferRequest &request, Transfer &tr
         return !transfer.isCancelled;
     };
     const auto problem = request.upload.isGzip ? decompressUpload(node, request.upload, progress) : std::nullopt;
-    auto result = problem ? *problem
-                          : Pass::run(node, request.client, request.fields, request.isDryRun, *request.upload.bytes,
-                                      request.read, progress);
+    auto result = problem
+        ? *problem
+        : Pass::run(node, request.origin, request.isDryRun, *request.upload.bytes, request.read, progress);
     if (result && request.copies > 0) {
         const auto goOn = [&transfer] { return !transfer.isCancelled; };
         if (const auto copies = awaitCopiesOfAll(node, request.copies, request.upload.bytes->size(), goOn))
@@ -214,7 +213,7 @@ Transfers::~Transfers()
     m_pool.waitForDone();
 }
 
-std::optional<Response> Transfers::begin(const ApiCall &call, Pass::Read read)
+std::optional<Response> Transfers::begin(const ApiCall &call, PendingWrite::Way way, Pass::Read read)
 {
     const auto isDryRun = call.target.flag("dry_run");
     if (!isDryRun)
@@ -237,8 +236,9 @@ std::optional<Response> Transfers::begin(const ApiCall &call, Pass::Read read)
     const bool wantsProgress = call.request.field("Accept").value_or(QByteArray()).contains(jsonLines);
     auto note = std::make_shared<RequestNote>(m_node.audit, call.request, call.identity(),
                                               *isDryRun ? RequestNote::Kind::Other : RequestNote::Kind::Write);
-    TransferRequest request{std::move(upload), call.client(),        *fields,        *isDryRun, *copies, wantsProgress,
-                            std::move(read),   call.request.reply(), std::move(note)};
+    const Pass::Origin origin{way, call.access, call.client(), *fields};
+    TransferRequest request{std::move(upload),    origin,         *isDryRun, *copies, wantsProgress, std::move(read),
+                            call.request.reply(), std::move(note)};
     const auto transfer = std::make_shared<Transfer>();
     m_transfers.emplace(call.request.token, transfer);
     m_pool.start(

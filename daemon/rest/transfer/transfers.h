@@ -31,7 +31,7 @@ public:
     Q_DISABLE_COPY_MOVE(Transfers)
 
     /// Begins to read the body of a request, with regard to ?dry_run. Returns the result of the handler.
-    [[nodiscard]] std::optional<Response> begin(const ApiCall &call, Pass::Read read);
+    [[nodiscard]] std::optional<Response> begin(const ApiCall &call, PendingWrite::Way way, Pass::Read read);
     void clientDisconnected(quint64 token);
 
 private:

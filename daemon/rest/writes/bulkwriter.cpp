@@ -16,23 +16,17 @@ constexpr qint64 bulkBatchBytes = 2 * 1024 * 1024;
 
 } // namespace
 
-BulkWriter::BulkWriter(WriteEntrance &entrance, const Writer &writer, QByteArray client)
+BulkWriter::BulkWriter(WriteEntrance &entrance, const Writer &writer)
     : m_entrance(entrance)
     , m_writer(writer)
-    , m_client(std::move(client))
 {
 }
 
-std::optional<Problem> BulkWriter::write(WriteRequest &&request)
+std::optional<Problem> BulkWriter::write(PendingWrite &&write)
 {
-    request.listener = this;
-    request.client = m_client;
-    return added(m_requests.emplace_back(std::move(request)).document.text.size());
-}
-
-std::optional<Problem> BulkWriter::merge(const RecordPointer &record)
-{
-    return added(m_merges.emplace_back(record)->body().size());
+    write.request.listener = this;
+    std::vector<PendingWrite> &waiting = write.restored ? m_merges : m_requests;
+    return added(waiting.emplace_back(std::move(write)).request.document.text.size());
 }
 
 std::optional<Problem> BulkWriter::addHistory(const RecordPointer &record)
@@ -62,8 +56,8 @@ std::optional<Problem> BulkWriter::flush()
         const std::lock_guard lock(m_mutex);
         m_outstanding = m_requests.size();
     }
-    for (WriteRequest &request : std::exchange(m_requests, {})) {
-        if (auto refusal = m_entrance.submit(std::move(request), WriteEntrance::Mode::Bulk))
+    for (PendingWrite &request : std::exchange(m_requests, {})) {
+        if (auto refusal = m_entrance.submit(std::move(request)))
             end(1, std::move(refusal->problem));
     }
     if (auto refusal

@@ -21,13 +21,10 @@ namespace nesoi
 class BulkWriter final : private WriteListener
 {
 public:
-    /// client: Record::client.
-    BulkWriter(WriteEntrance &entrance, const Writer &writer, QByteArray client);
+    BulkWriter(WriteEntrance &entrance, const Writer &writer);
 
     // These return the Problem of a write that has failed. Then nothing more should be added.
-    [[nodiscard]] std::optional<Problem> write(WriteRequest &&request);
-    /// Stores a record with its own version, as if another node had sent it.
-    [[nodiscard]] std::optional<Problem> merge(const RecordPointer &record);
+    [[nodiscard]] std::optional<Problem> write(PendingWrite &&write);
     /// Stores an old version, after all that was added before.
     [[nodiscard]] std::optional<Problem> addHistory(const RecordPointer &record);
     /// Stores these bounds at once, before all that is added later.
@@ -44,9 +41,8 @@ private:
 
     WriteEntrance &m_entrance;
     const Writer &m_writer;
-    const QByteArray m_client;
-    std::vector<WriteRequest> m_requests;
-    std::vector<RecordPointer> m_merges;
+    std::vector<PendingWrite> m_requests;
+    std::vector<PendingWrite> m_merges; ///< Those that keep their versions.
     std::vector<RecordPointer> m_history;
     qint64 m_bytes = 0; ///< Of these three.
 

@@ -8,6 +8,7 @@
 #include "gossip/level.h"
 #include "resource/application.h"
 #include "resource/schemaviolations.h"
+#include "rest/access/requestnote.h"
 #include "rest/read.h"
 #include "rest/writes/copies.h"
 #include "rest/writes/pinning.h"
@@ -16,8 +17,6 @@
 #include "store/expiryindex.h"
 #include "store/keepalive.h"
 #include "store/recordfields.h"
-
-#include <QVarLengthArray>
 
 #include <utility>
 
@@ -56,12 +55,6 @@ Response resultOf(const WriteOutcome &outcome)
 
 } // namespace
 
-std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath &path)
-{
-    const int level = path.traits().level;
-    return level > 0 ? checkLevel(node.gossip.view()->members, level, path.text()) : std::nullopt;
-}
-
 std::optional<Problem> refuseKeepAlives(const NodeContext &node)
 {
     if (!node.acceptsKeepAlives)
@@ -84,23 +77,6 @@ Result<QByteArray, Problem> parseRecordFields(const Request &request)
     if (reason.isEmpty())
         return Problem{400, "bad-reason", "An emergency needs a reason: add the header Nesoi-Reason."};
     return withEmergency(fieldsWithReason(reason));
-}
-
-bool hasHiddenCounterpart(const TokenPointer &access, const ResourcePath &path)
-{
-    if (!access || !SchemaCheck::appliesTo(path))
-        return false;
-    const auto isHidden = [&](ResourceKind kind) { return !mayRead(access, path.part(kind).text()); };
-    if (path.kind() == ResourceKind::Schema)
-        return isHidden(ResourceKind::Rollout) || isHidden(ResourceKind::Proposal);
-    if (path.kind() != ResourceKind::Application)
-        return isHidden(ResourceKind::Schema);
-    // Each write of an application comes here, so this path is built without an allocation.
-    QVarLengthArray<char, ResourcePath::maxSize> schema(path.text().begin(), path.text().end());
-    const QByteArrayView part = traitsOf(ResourceKind::Schema).part;
-    schema.append('/');
-    schema.append(part.data(), part.size());
-    return !mayRead(access, QByteArrayView(schema.data(), schema.size()));
 }
 
 RecordPointer findReadableSchema(const Store &store, const TokenPointer &access, const ResourcePath &application)
@@ -131,51 +107,71 @@ QByteArray takeWarningHeader(const ApiCall &call, Document &document, QByteArray
     return toByteArray(joinWarnings(warnings));
 }
 
-Result<WriteRequest, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
-                                           Result<Document, Problem> &&document, QByteArrayView newSchema)
+PendingWrite beginWrite(const ApiCall &call, PendingWrite::Way way, const ResourcePath &path,
+                        WriteRequest::Operation operation)
+{
+    PendingWrite write(call.node, way, call.access,
+                       {.operation = operation,
+                        .document = {path, {}},
+                        .listener = &call.worker.writes,
+                        .token = call.request.token,
+                        .client = call.client(),
+                        .fields = claimsEmergency(call.request) ? withEmergency({}) : QByteArray()});
+    write.pins = call.target.values("pin");
+    return write;
+}
+
+std::optional<Problem> completeWrite(const ApiCall &call, PendingWrite &write, Result<Document, Problem> &&document,
+                                     QByteArrayView newSchema)
 {
     if (!document)
-        return document.error();
-    if (auto problem = checkLevelFor(call.node, document->path))
-        return *std::move(problem);
+        return write.check(PendingWrite::Stage::Path).value_or(document.error());
+    WriteRequest &request = write.request;
+    request.document = *std::move(document);
+    if (auto problem = write.check(PendingWrite::Stage::Kind))
+        return problem;
     auto conditions = parseConditions(call.request);
     if (!conditions)
         return conditions.error();
-    if (document->path.kind() == ResourceKind::Hook)
+    if (write.path().kind() == ResourceKind::Hook)
         conditions->keepFirstParts();
     auto fields = parseRecordFields(call.request);
     if (!fields)
         return fields.error();
-    if (document->path.kind() == ResourceKind::Maintenance)
-        addReason(*document, reasonIn(*fields));
-    WriteRequest write{.operation = operation,
-                       .document = *std::move(document),
-                       .precondition = *std::move(conditions),
-                       .listener = &call.worker.writes,
-                       .token = call.request.token,
-                       .client = call.client(),
-                       .fields = *std::move(fields)};
-    write.warning = takeWarningHeader(call, write.document, newSchema);
-    write.hasHiddenCounterpart = hasHiddenCounterpart(call.access, write.document.path);
-    write.isHeartbeat = isHeartbeat(write, call.node.store);
-    call.handling.isHeartbeat = write.isHeartbeat;
+    if (write.path().kind() == ResourceKind::Maintenance)
+        addReason(request.document, reasonIn(*fields));
+    request.precondition = *std::move(conditions);
+    request.fields = *std::move(fields);
+    request.warning = takeWarningHeader(call, request.document, newSchema);
+    request.isHeartbeat = isHeartbeat(request, call.node.store);
+    call.handling.isHeartbeat = request.isHeartbeat;
     // The master is the claimant with the latest heartbeat, so a crash must not lose that of a claimant.
-    write.asksForKeepAlives = write.isHeartbeat
+    request.asksForKeepAlives = request.isHeartbeat
         && hasPreference(call.request.field("Prefer").value_or(QByteArray()), "keep-alive")
-        && lifetimeOf(write.document.text).ttl && !isMaster(write.document.text) && !refuseKeepAlives(call.node);
-    const auto copies = requiredCopies(call.node, call.target, write.isHeartbeat, isEmergency(write.fields));
+        && lifetimeOf(request.document.text).ttl && !isMaster(request.document.text) && !refuseKeepAlives(call.node);
+    const auto copies = requiredCopies(call.node, call.target, request.isHeartbeat, isEmergency(request.fields));
     if (!copies)
         return copies.error();
-    write.copies = *copies;
+    request.copies = *copies;
+    return std::nullopt;
+}
+
+Result<PendingWrite, Problem> prepareWrite(const ApiCall &call, WriteRequest::Operation operation,
+                                           Result<Document, Problem> &&document)
+{
+    PendingWrite write = beginWrite(call, PendingWrite::Way::Request, *call.resource, operation);
+    if (auto problem = completeWrite(call, write, std::move(document)))
+        return *std::move(problem);
     return write;
 }
 
-std::optional<Response> submitWrite(const NodeContext &node, Result<WriteRequest, Problem> &&write, bool isAlone)
+std::optional<Response> submitWrite(Result<PendingWrite, Problem> &&write, bool isAlone)
 {
     if (!write)
         return Response::refusal(write.error());
-    const auto mode = isAlone ? WriteEntrance::Mode::InlineIfIdle : WriteEntrance::Mode::Queued;
-    const auto outcome = node.writes.submit(*std::move(write), mode);
+    WriteEntrance &entrance = write->node.writes;
+    const auto mode = isAlone ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued;
+    const auto outcome = entrance.submit(*std::move(write), mode);
     return outcome ? std::optional(responseTo(*outcome)) : std::nullopt;
 }
 

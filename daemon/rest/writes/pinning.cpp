@@ -5,43 +5,17 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
-#include "rest/access/requestnote.h"
+#include "rollout/policyrules.h"
 #include "secrets/oldinstances.h"
 #include "secrets/secretkeys.h"
+#include "secrets/secretversion.h"
+#include "store/recordfields.h"
 
 namespace nesoi
 {
 
-std::optional<Problem> checkSecretsLevel(const NodeContext &node, QByteArrayView feature)
+namespace
 {
-    return checkLevel(node.gossip.view()->members, traitsOf(ResourceKind::SecretVersion).level, feature);
-}
-
-bool hasSecrets(const NodeContext &node)
-{
-    return !node.secretKeys.get()->isEmpty() || node.store.size().of(ResourceKind::SecretVersion) > 0;
-}
-
-Result<PinChoice, Problem> parsePinChoice(const ApiCall &call)
-{
-    PinChoice choice{.ignoresOldInstances = claimsEmergency(call.request)};
-    for (const auto &[parameter, value] : call.target.query) {
-        if (parameter != "pin")
-            continue;
-        if (value == "latest") {
-            choice.takesLatest = true;
-            continue;
-        }
-        const QByteArrayList parts = value.split(':');
-        const bool isText = parts.last() == "none";
-        if (parts.size() != 2 || !ResourcePath::isName(parts[0]) || !(isText || isSecretVersionId(asStd(parts[1])))
-            || !choice.given.emplace(asStd(parts[0]), isText ? "" : asStd(parts[1])).second)
-            return Problem{400, "bad-pin",
-                           "?pin must be the name of a secret and one of its versions, such as db:5f0c2a9e41d7b386, "
-                           "with each name only once. A write also takes NAME:none and latest."};
-    }
-    return choice;
-}
 
 Result<Document, Problem> pinApplication(const NodeContext &node, Document application, const RecordPointer &base,
                                          PinChoice choice)
@@ -61,41 +35,92 @@ Result<Document, Problem> pinApplication(const NodeContext &node, Document appli
     return pinned;
 }
 
-Result<Document, Problem> pinApplication(const ApiCall &call, Result<Document, Problem> &&application,
-                                         const RecordPointer &base)
+/// The policy refuses a direct write of a client that may not claim an emergency, but not its rollout.
+bool ignoresOldInstances(const PendingWrite &write)
 {
-    const auto choice = parsePinChoice(call);
-    if (!application || !choice)
-        return application ? choice.error() : application.error();
-    return pinApplication(call.node, *std::move(application), base, *choice);
+    if (!isEmergency(write.request.fields))
+        return false;
+    const PolicyPointer policy = write.node.store.policyOf(write.path());
+    return write.way != PendingWrite::Way::Candidate || !policy
+        || !checkEmergency(write.node.store, *policy, write.request.client);
 }
 
-Result<WriteRequest, Problem> pinWrite(const ApiCall &call, Result<WriteRequest, Problem> &&write)
+} // namespace
+
+std::optional<Problem> checkSecretsLevel(const NodeContext &node, QByteArrayView feature)
 {
-    if (!write || write->document.path.kind() != ResourceKind::Application || write->isDeletion())
-        return std::move(write);
-    const bool hasText = !write->document.text.isEmpty(); // A patch may fit only the leader's version.
-    if (hasText && !mentionsSecrets(write->document.text) && !call.target.value("pin"))
-        return std::move(write);
-    auto choice = parsePinChoice(call);
+    return checkLevel(node.gossip.view()->members, traitsOf(ResourceKind::SecretVersion).level, feature);
+}
+
+bool hasSecrets(const NodeContext &node)
+{
+    return !node.secretKeys.get()->isEmpty() || node.store.size().of(ResourceKind::SecretVersion) > 0;
+}
+
+Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values)
+{
+    PinChoice choice;
+    for (const QByteArray &value : values) {
+        if (value == "latest") {
+            choice.takesLatest = true;
+            continue;
+        }
+        const QByteArrayList parts = value.split(':');
+        const bool isText = parts.last() == "none";
+        if (parts.size() != 2 || !ResourcePath::isName(parts[0]) || !(isText || isSecretVersionId(asStd(parts[1])))
+            || !choice.given.emplace(asStd(parts[0]), isText ? "" : asStd(parts[1])).second)
+            return Problem{400, "bad-pin",
+                           "?pin must be the name of a secret and one of its versions, such as db:5f0c2a9e41d7b386, "
+                           "with each name only once. A write also takes NAME:none and latest."};
+    }
+    return choice;
+}
+
+std::optional<Problem> choosePins(PendingWrite &write)
+{
+    WriteRequest &request = write.request;
+    const bool hasText = !request.document.text.isEmpty(); // A patch may fit only the leader's version.
+    if (!write.stores(ResourceKind::Application)
+        || (hasText && !mentionsSecrets(request.document.text) && write.pins.isEmpty()))
+        return std::nullopt;
+    auto choice = parsePinChoice(write.pins);
     if (!choice)
         return choice.error();
-    const Document sent = write->document;
-    const auto unpinned = write->derivation;
-    const RecordPointer base = unpinned ? unpinned->base : call.node.store.find(sent.path);
+    choice->isLenient = write.way == PendingWrite::Way::Import;
+    choice->ignoresOldInstances = ignoresOldInstances(write);
+    const Document sent = request.document;
+    const auto unpinned = request.derivation;
+    const RecordPointer base = unpinned ? unpinned->base : write.node.store.find(sent.path);
     if (hasText) {
-        auto pinned = pinApplication(call.node, sent, base, *choice);
+        auto pinned = pinApplication(write.node, sent, base, *choice);
         if (!pinned)
             return pinned.error();
-        write->document = *std::move(pinned);
+        request.document = *std::move(pinned);
         choice->ignoresOldInstances = true; // The thread that writes need not read the hosts again.
     }
-    const auto derive = [&node = call.node, sent, unpinned, chosen = *choice](const RecordPointer &latest) {
+    const auto derive = [&node = write.node, sent, unpinned, chosen = *choice](const RecordPointer &latest) {
         auto document = unpinned ? unpinned->derive(latest) : sent;
         return document ? pinApplication(node, *std::move(document), latest, chosen) : document;
     };
-    write->derivation = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{base, derive});
-    return std::move(write);
+    request.derivation = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{base, derive});
+    return std::nullopt;
+}
+
+std::optional<Problem> checkKeptPins(PendingWrite &write)
+{
+    const NodeContext &node = write.node;
+    const Document &document = write.request.document;
+    const SecretPins pins = write.stores(ResourceKind::Application) ? secretPinsIn(document.text) : SecretPins();
+    if (pins.empty() || ignoresOldInstances(write) || !write.changesContent())
+        return std::nullopt;
+    if (write.way == PendingWrite::Way::Restore) // RestoredSecrets decides which versions exist afterwards.
+        return checkOldInstances(node.store, std::bind_front(&Liveness::isAlive, &node.liveness), document);
+    for (const auto &[name, id] : pins) {
+        const auto version = findSecretVersion(node.store, name, id);
+        if (!version && version.error().type == "secret-destroyed") // One that is only missing may be on its way.
+            return version.error();
+    }
+    return checkOldInstances(node.store, write.isNewInstance, document);
 }
 
 } // namespace nesoi

@@ -3,9 +3,8 @@
 
 #pragma once
 
-#include "rest/handlers/handlers.h"
+#include "rest/writes/pendingwrite.h"
 #include "secrets/pins.h"
-#include "store/writerequest.h"
 
 // Gives the applications that clients send the pins of their secrets.
 
@@ -18,18 +17,13 @@ namespace nesoi
 /// Returns false if each reference is ordinary text, because this node has neither a secrets key nor a secret.
 [[nodiscard]] bool hasSecrets(const NodeContext &node);
 
-/// Reads the parameters ?pin, and whether the request is an emergency.
-[[nodiscard]] Result<PinChoice, Problem> parsePinChoice(const ApiCall &call);
+/// values: those of ?pin.
+[[nodiscard]] Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values);
 
-/// Does pinSecrets(), and checks that all members and instances understand the pins. It sets PinChoice::hasSecrets.
-[[nodiscard]] Result<Document, Problem> pinApplication(const NodeContext &node, Document application,
-                                                       const RecordPointer &base, PinChoice choice);
-
-/// The same with the choice of a request.
-[[nodiscard]] Result<Document, Problem> pinApplication(const ApiCall &call, Result<Document, Problem> &&application,
-                                                       const RecordPointer &base);
-
-/// The same for a write of any kind, after it has got its derivation. The pins follow the version that it replaces.
-[[nodiscard]] Result<WriteRequest, Problem> pinWrite(const ApiCall &call, Result<WriteRequest, Problem> &&write);
+/// Gives an application its pins, which follow the version that it replaces, and checks that all members and instances
+/// understand them.
+[[nodiscard]] std::optional<Problem> choosePins(PendingWrite &write);
+/// Checks an application whose pins were chosen earlier.
+[[nodiscard]] std::optional<Problem> checkKeptPins(PendingWrite &write);
 
 } // namespace nesoi

@@ -4,7 +4,6 @@
 #include "rest/writes/writeentrance.h"
 
 #include "gossip/writeservice.h"
-#include "rollout/policyrules.h"
 
 #include <QSemaphore>
 
@@ -48,23 +47,26 @@ WriteEntrance::WriteEntrance(const Store &store, SchemaChecker &checker, WriteSe
 {
 }
 
-std::optional<WriteOutcome> WriteEntrance::submit(WriteRequest &&write, Mode mode)
+std::optional<WriteOutcome> WriteEntrance::submit(PendingWrite &&write, Writer::SubmitMode mode)
 {
-    if (auto problem = enforcePolicy(m_store, write))
-        return WriteOutcome{.token = write.token, .problem = std::move(problem)};
-    if (mode == Mode::Bulk)
-        return m_writer.submit(std::move(write));
-    const auto toWriter = mode == Mode::InlineIfIdle ? Writer::SubmitMode::InlineIfIdle : Writer::SubmitMode::Queued;
-    if (mode == Mode::Checked || write.isDeletion() || !SchemaCheck::appliesTo(write.document.path))
-        return m_service.submit(std::move(write), toWriter);
-    return checkAndSubmit(std::move(write), toWriter);
+    WriteRequest &request = write.request;
+    if (auto problem = write.check(write.isBulk() ? PendingWrite::Stage::Schema : PendingWrite::Stage::Policy))
+        return WriteOutcome{.token = request.token, .problem = std::move(problem)};
+    if (write.isBulk())
+        return m_writer.submit(std::move(request));
+    if (write.fitsSchema || request.isDeletion() || !SchemaCheck::appliesTo(write.path()))
+        return m_service.submit(std::move(request), mode);
+    request.hasHiddenCounterpart = hasHiddenCounterpart(write.access, write.path());
+    return checkAndSubmit(std::move(request), mode);
 }
 
-std::optional<Problem> WriteEntrance::restoreRecords(std::vector<RecordPointer> &&records, Done done)
+std::optional<Problem> WriteEntrance::restoreRecords(std::vector<PendingWrite> &&writes, Done done)
 {
-    for (const RecordPointer &record : records) {
-        if (auto problem = enforcePolicy(m_store, *record))
+    std::vector<RecordPointer> records;
+    for (PendingWrite &write : writes) {
+        if (auto problem = write.check(PendingWrite::Stage::Schema))
             return problem;
+        records.push_back(std::move(write.restored));
     }
     m_writer.merge(std::move(records), std::move(done));
     return std::nullopt;

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "rest/schemas/schemachecker.h"
+#include "rest/writes/pendingwrite.h"
 #include "storage/writer.h"
-#include "store/writerequest.h"
 
 #include <functional>
 #include <map>
@@ -19,30 +19,23 @@ namespace nesoi
 class WriteService;
 
 /// The one way from a client's request to the Writer. Handlers have no other: NodeContext::writer is const, and
-/// WriteService takes writes only from this class. So a rule for all writes of clients belongs into submit() and
-/// restoreRecords().
+/// WriteService takes writes only from this class.
 ///
-/// Before a write is passed on, it is checked against the policy of its application, and then against its schema: with
-/// little effort on the calling thread, and if that is not enough, in the CheckQueue.
+/// It passes a write on only after all checks of PendingWrite. The schema is checked with little effort on the calling
+/// thread, and if that is not enough, in the CheckQueue.
 ///
 /// Threads: any. It must outlive the last batch of the Writer, and the CheckQueue must stop before it is destroyed.
 class WriteEntrance final : private WriteListener
 {
 public:
-    enum class Mode : quint8 {
-        Queued, ///< The usual way.
-        InlineIfIdle, ///< The same, but the calling thread may write the batch: see Writer::SubmitMode.
-        Checked, ///< The caller has checked the write against a schema that replaces the stored one.
-        /// A part of an import or a restore. The caller checks schemas and waits for copies. This node decides a
-        /// condition alone.
-        Bulk,
-    };
     using Done = std::function<void(bool isOnDisk)>;
 
     WriteEntrance(const Store &store, SchemaChecker &checker, WriteService &service, Writer &writer);
 
     /// Returns the outcome if it is already known. Otherwise returns nothing, and WriteRequest::listener receives it.
-    [[nodiscard]] std::optional<WriteOutcome> submit(WriteRequest &&write, Mode mode);
+    /// For an import or a restore, this node decides a condition alone, and the caller waits for copies.
+    [[nodiscard]] std::optional<WriteOutcome> submit(PendingWrite &&write,
+                                                     Writer::SubmitMode mode = Writer::SubmitMode::Queued);
 
     /// See Writer::keepAlive(). It changes no text, so no rule applies.
     [[nodiscard]] Result<RecordPointer, Problem> keepAlive(const ResourcePath &host, const RecordVersion &known,
@@ -53,7 +46,7 @@ public:
 
     // The parts of a backup that keep their own versions:
     /// See Writer::merge(). If it returns a Problem, it stores nothing and does not call `done`.
-    [[nodiscard]] std::optional<Problem> restoreRecords(std::vector<RecordPointer> &&records, Done done);
+    [[nodiscard]] std::optional<Problem> restoreRecords(std::vector<PendingWrite> &&writes, Done done);
     void restoreHistory(std::vector<RecordPointer> &&records, Done done); ///< See Writer::addHistory().
     void restoreHistoryBounds(const HistoryBounds &bounds, Done done); ///< See Writer::mergeHistoryBounds().
 

@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/writes/kindrules.h"
+
+#include "gossip/gossipservice.h"
+#include "gossip/level.h"
+#include "rest/writes/pinning.h"
+
+namespace nesoi
+{
+
+std::optional<Problem> checkLevelFor(const NodeContext &node, const ResourcePath &path)
+{
+    const int level = path.traits().level;
+    return level > 0 ? checkLevel(node.gossip.view()->members, level, path.text()) : std::nullopt;
+}
+
+std::optional<Problem> checkLevelOfKind(PendingWrite &write)
+{
+    const bool isExempt
+        = write.way == PendingWrite::Way::Restore && (write.request.isDeletion() || !write.path().isKnown());
+    return isExempt ? std::nullopt : checkLevelFor(write.node, write.path());
+}
+
+std::optional<Problem> checkHostOfMaintenance(PendingWrite &write)
+{
+    if (!write.stores(ResourceKind::Maintenance))
+        return std::nullopt;
+    const ResourcePath host = write.path().collection();
+    if (write.node.store.holds(host) || write.node.store.findIncludingTombstone(write.path()))
+        return std::nullopt;
+    return Problem{404, "not-found",
+                   "There is no host " + host.text() + " to take out of service: see the list of hosts at "
+                       + host.collection().text() + '.'};
+}
+
+std::optional<Problem> checkApprovalsOfPolicy(PendingWrite &write)
+{
+    if (!write.stores(ResourceKind::Policy) || !write.node.tokens.isOpen()
+        || topLevelMember(write.request.document.text, "approvals").toDouble() <= 0)
+        return std::nullopt;
+    if (write.way != PendingWrite::Way::Restore)
+        return Problem{403, "open-mode",
+                       "This node runs in open mode, in which clients have no identity, so it cannot count approvals: "
+                       "start the nodes with a cluster key first, or leave out `approvals`.",
+                       "/approvals"};
+    if (!write.changesContent())
+        return std::nullopt;
+    return Problem{403, "open-mode",
+                   write.path().text()
+                       + " of the backup needs approvals, which a node in open mode cannot count: start the "
+                         "nodes with a cluster key first, or restore only the paths /app and /srv."};
+}
+
+std::optional<Problem> checkCoversOfPolicy(PendingWrite &write)
+{
+    if (!write.stores(ResourceKind::Policy))
+        return std::nullopt;
+    const QByteArrayView covers = topLevelMember(write.request.document.text, "covers");
+    for (const RecordPointer &other : write.node.store.members(ResourcePath::policies(), {}).records) {
+        if (other->name() != write.path().name() && topLevelMember(other->body(), "covers") == covers)
+            return Problem{409, "conflict",
+                           other->pathText().toByteArray()
+                               + " has the same `covers`, and only one policy can count: change that one instead.",
+                           "/covers"};
+    }
+    return std::nullopt;
+}
+
+std::optional<Problem> checkFeaturesOfToken(PendingWrite &write)
+{
+    const QByteArray &text = write.request.document.text;
+    if (!write.stores(ResourceKind::Token) || text.isEmpty()) // A rotation changes only the secret.
+        return std::nullopt;
+    for (const QByteArrayView field : {"quota", "trust"}) {
+        const bool isUsed = !topLevelMember(text, field).isNull();
+        const QByteArray feature = "A token with `" + field.toByteArray() + '`';
+        if (auto problem
+            = isUsed ? checkLevel(write.node.gossip.view()->members, identityLevel, feature) : std::nullopt)
+            return problem;
+    }
+    const auto token = parseToken(text);
+    return token && token->rules.namesSecrets() ? checkSecretsLevel(write.node, "A rule for /secrets") : std::nullopt;
+}
+
+std::optional<Problem> checkUseOfSecret(PendingWrite &write)
+{
+    const ResourcePath &version = write.path();
+    if (version.kind() != ResourceKind::SecretVersion || !write.request.isDeletion() || write.isForced)
+        return std::nullopt;
+    const ResourcePath secret = version.collection();
+    for (const SecretUse &use : usesOfSecret(write.node.store, secret)) {
+        if (use.version == asStd(version.name()))
+            return Problem{409, "secret-in-use",
+                           (mayRead(write.access, use.path.text()) ? use.path.text() : "An application")
+                               + " uses this version, so its new instances could not start: replace it with nesoi "
+                                 "secret rotate "
+                               + secret.name().toByteArray() + " first, or add --force (with curl, ?force=true)."};
+    }
+    return std::nullopt;
+}
+
+} // namespace nesoi
