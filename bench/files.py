@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 """Measures what a YAML file costs beside the same data as JSON, what setting one value costs beside storing the file,
-and an ordinary PUT beside another nesoid.
+how long other clients wait meanwhile, and an ordinary PUT beside another nesoid.
 
 Exit status: 0 if all requirements are met, 1 otherwise.
 """
@@ -13,9 +13,10 @@ import json
 import sys
 import tempfile
 import time
-from contextlib import nullcontext
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, nullcontext
 from pathlib import Path
-from statistics import median
+from statistics import median, quantiles
 
 from api import Request
 from measure import busy_cores, repeat_many, write_requests
@@ -38,6 +39,8 @@ ENTRIES = {
     "env": ("NAME_URL=http://NAME.example/\nNAME_MAX=20\nNAME_LOAD=0.75\n", '{"NAME_MAX": "20"}'),
     "ini": ("[NAME]\nurl = http://NAME.example/\nmax = 20\nload = 0.75\n", '{"NAME": {"max": "20"}}'),
 }
+HEARTBEAT = Request("PUT", "/srv/shop/web1", b'{"name": "web1", "endpoints": {}, "ttl": 60}', "application/json")
+SMALL_INTERVAL = 0.01  # seconds
 NOISE = 0.05  # Two runs of the same program differ by about this much.
 
 
@@ -125,6 +128,46 @@ def measure_edits(program: str, work: str, load: str) -> list[bool]:
     return results
 
 
+class OneWorker(Nesoid):
+    def command(self) -> list[str]:
+        return [*super().command(), "--threads=1"]
+
+
+def delay_beside(program: str, work: str, small: Request, large: Request) -> tuple[float, float]:
+    """Returns the p99 of a small request while another client repeats a large one, and the median of that, in ms.
+
+    A delay counts from when the request was due, so a stall counts for all the requests that it has held up."""
+    with OneWorker(program, Path(tempfile.mkdtemp(dir=work), "nesoid")) as node, ThreadPoolExecutor() as pool:
+        node.ask(HEARTBEAT)
+        node.ask(yaml_and_json(1_000_000)[0])
+        writes = pool.submit(lambda: median(milliseconds(node, large) for _ in range(2 * EDITS)))
+        delays = []
+        with closing(node.connect(timeout=10)) as connection:
+            due = time.perf_counter()
+            while not writes.done():
+                time.sleep(max(0.0, due - time.perf_counter()))
+                connection.request(small.method, small.path, small.body or None)
+                response = connection.getresponse()
+                if not response.read() or response.status != 200:
+                    raise BenchError(f"{small.method} {small.path} has got {response.status}.")
+                delays.append((time.perf_counter() - due) * 1000)
+                due += SMALL_INTERVAL
+        return quantiles(delays, n=100)[-1], writes.result()
+
+
+def measure_delays(program: str, work: str, load: str) -> list[bool]:
+    store = yaml_and_json(1_000_000)[0]
+    patch = Request("PATCH", "/app/yaml", b'{"config": {"a": 1}}', "application/merge-patch+json")
+    read = Request("GET", HEARTBEAT.path)
+    results = []
+    for what, small, large, limit in (("reads, and storing", read, store, 0.2),
+                                      ("reads, and patching", read, patch, 0.2),
+                                      ("heartbeats, and storing", HEARTBEAT, store, 0.5)):
+        p99, write = delay_beside(program, work, small, large)
+        results.append(show(f"p99 of {what} 1 MB of YAML, ms, {load}", p99, write, f"≤ {limit}", p99 <= limit * write))
+    return results
+
+
 def put_rate(program: str, work: str) -> float:
     node = new_node(program, work)
     requests = Path(work, "requests")
@@ -147,7 +190,7 @@ def measure_put(program: str, baseline: str, work: str, load: str) -> bool:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--nesoid", type=Path, help="measure this nesoid (default: build the release preset)")
-    parser.add_argument("--baseline", type=Path, help="compare ordinary writes with this nesoid")
+    parser.add_argument("--baseline", type=Path, help="compare ordinary writes and delays with this nesoid")
     arguments = parser.parse_args()
     progress = Progress()
     find_programs(["wrk"], progress)
@@ -160,7 +203,9 @@ def main() -> int:
             with busy_cores() if load == "busy" else nullcontext():
                 results += measure_files(program, work, load)
                 results += measure_edits(program, work, load)
+                results += measure_delays(program, work, load)
                 if arguments.baseline:
+                    measure_delays(str(arguments.baseline.resolve()), work, f"{load}, of the baseline")
                     results.append(measure_put(program, str(arguments.baseline.resolve()), work, load))
     return 0 if all(results) else 1
 

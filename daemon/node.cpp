@@ -43,6 +43,7 @@
 #include "status/statusservice.h"
 #include "storage/writer.h"
 #include "store/store.h"
+#include "rest/largerequests.h"
 
 #include <QCryptographicHash>
 #include <QRandomGenerator>
@@ -187,6 +188,7 @@ struct PortParts {
     QByteArray tlsFilesHash; ///< Taken before the last attempt to load them, so that no change is missed.
     std::unique_ptr<AuditLog> audit; ///< Null without --audit-log.
     std::vector<std::unique_ptr<HttpWorker>> workers;
+    std::unique_ptr<LargeRequests> largeRequests;
     std::unique_ptr<Listener> listener;
     std::unique_ptr<UdpTransport> transport; ///< Until GossipService takes it.
 };
@@ -223,6 +225,7 @@ void PortParts::makeWorkers(const Options &options, bool hasClusterKey, const Ht
         workers.push_back(std::make_unique<HttpWorker>(budget, makeHandler));
         those.push_back(workers.back().get());
     }
+    largeRequests = std::make_unique<LargeRequests>(threads);
     listener = std::make_unique<Listener>(budget, std::move(those));
 }
 
@@ -510,7 +513,8 @@ Node::~Node()
     d->port.listener.reset();
     if (d->cluster) {
         d->background->status.stop(); // It wakes the workers.
-        d->cluster->schemaChecker.queue().stop(); // Its tasks write, and respond through the workers.
+        d->port.largeRequests->stop(); // Its tasks write, and respond through the workers.
+        d->cluster->schemaChecker.queue().stop(); // The same.
         d->data.writer->stop(); // Destroyed after the workers and the gossip, which use it.
         d->feed->expiry.stop(); // It also wakes the workers.
         d->cluster->gossip.writes().forgetListeners();
@@ -596,6 +600,7 @@ std::vector<ArrivalHorizon::Queue> Node::Private::heartbeatQueues()
             mailbox->post([to, done] { to->afterReading(done); });
         });
     GossipService &gossip = cluster->gossip;
+    queues.emplace_back([this](const Done &done) { port.largeRequests->afterBatches(done); });
     queues.emplace_back([&gossip](const Done &done) { gossip.afterReading(done); });
     queues.emplace_back([&gossip](const Done &done) { gossip.writes().afterPendingWrites(done); });
     // Twice, because a merge joins the first batch of all the writes that wait.
@@ -632,6 +637,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .acceptsKeepAlives = options.acceptsKeepAlives,
                                                         .changes = &data.changes,
                                                         .schemaChecker = &cluster->schemaChecker,
+                                                        .largeRequests = port.largeRequests.get(),
                                                         .consul = &views->consul,
                                                         .prometheus = &views->prometheus,
                                                         .secretKeyService = &cluster->secretKeys,

@@ -30,7 +30,7 @@ std::unique_ptr<HttpServer::Responder> HttpConnection::route(const RequestHead &
                                                              bool listsMustWait)
 {
     const auto handler = [&](const QHttpServerRequest &message, std::optional<size_t> rule) {
-        receive(Request{.message = message,
+        receive(Request{.message = &message,
                         .rule = rule,
                         .head = head,
                         .target = target,

@@ -29,7 +29,7 @@ struct Upload {
 
 /// A request for the API. It is valid only during handle(): copy what is needed later.
 struct Request {
-    const QHttpServerRequest &message; ///< RequestHead::forwarded. Its body() is empty.
+    const QHttpServerRequest *message; ///< RequestHead::forwarded. Its body() is empty. Null in a RequestCopy.
     std::optional<size_t> rule; ///< Which of RequestHandler::rules() QHttpServer has picked; nothing: none takes it.
     const RequestHead &head;
     const Target &target;
@@ -45,7 +45,10 @@ struct Request {
     bool isRepeated = false; ///< There was no room for its response (Handling::isRepeatable). It must not wait again.
     std::chrono::steady_clock::time_point arrivedAt{}; ///< When it was complete, before any time in a queue.
 
-    [[nodiscard]] std::optional<QByteArray> field(QByteArrayView name) const { return findField(message, name); }
+    [[nodiscard]] std::optional<QByteArray> field(QByteArrayView name) const
+    {
+        return message ? findField(*message, name) : head.field(name);
+    }
     [[nodiscard]] Reply reply() const { return {mailbox, token}; }
 };
 

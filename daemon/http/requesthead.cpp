@@ -5,6 +5,8 @@
 
 #include <QString>
 
+#include <QByteArrayList>
+
 #include <algorithm>
 #include <array>
 #include <string_view>
@@ -332,6 +334,17 @@ bool isFieldText(QByteArrayView text)
 Problem badRequest(QByteArray detail)
 {
     return {400, "bad-request", std::move(detail)};
+}
+
+std::optional<QByteArray> RequestHead::field(QByteArrayView name) const
+{
+    const QByteArray start = name.toByteArray().toLower() + ':';
+    QByteArrayList values;
+    for (const QByteArray &line : forwarded.split('\n')) {
+        if (line.left(start.size()).toLower() == start)
+            values.append(line.sliced(start.size()).trimmed());
+    }
+    return values.isEmpty() ? std::nullopt : std::optional(values.join(", "));
 }
 
 } // namespace nesoi

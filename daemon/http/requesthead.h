@@ -35,6 +35,8 @@ struct RequestHead {
     bool http10 = false;
     bool expectsContinue = false; ///< The client waits for "100 Continue" before it sends the body.
 
+    /// Returns the values of a field in `forwarded`, as findField() does.
+    [[nodiscard]] std::optional<QByteArray> field(QByteArrayView name) const;
     /// Returns whether the method changes nothing: GET, HEAD or OPTIONS.
     [[nodiscard]] bool isReading() const { return method == "GET" || method == "HEAD" || method == "OPTIONS"; }
 };

@@ -41,6 +41,7 @@ class HookService;
 template <typename Value>
 class HostTables;
 class JwtVerifier;
+class LargeRequests;
 class PeerSecurity;
 struct PrometheusHost;
 class RepresentationCache;
@@ -97,6 +98,7 @@ struct NodeContext {
     bool acceptsKeepAlives = true; ///< Options::acceptsKeepAlives.
     const ChangeCounter *changes = nullptr; ///< Compat(preview): For `behind` and its metrics.
     SchemaChecker *schemaChecker = nullptr;
+    LargeRequests *largeRequests = nullptr;
     ConsulCache *consul = nullptr;
     HostTables<PrometheusHost> *prometheus = nullptr;
     SecretKeyService *secretKeyService = nullptr;

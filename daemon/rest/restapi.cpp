@@ -8,6 +8,7 @@
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/handlers/statuslisthandler.h"
+#include "rest/largerequests.h"
 #include "rest/writes/httpwrite.h"
 #include "rollout/rolloutservice.h"
 #include "status/statusservice.h"
@@ -186,7 +187,9 @@ Result<TokenPointer, Problem> RestApi::checkAccess(const Request &request, const
 }
 
 /// Logs a request that a handler has got. If the response follows later, its token is checked again before it is sent.
-void RestApi::review(const ApiCall &call, const RouteMatch &match, const std::optional<Response> &response)
+/// isLarge: the handler has not run yet, and may still refuse the client.
+void RestApi::review(const ApiCall &call, const RouteMatch &match, const std::optional<Response> &response,
+                     bool isLarge)
 {
     if (match.route->access == Access::Members) // Refusals are a part of the nodes' protocol.
         return;
@@ -199,7 +202,7 @@ void RestApi::review(const ApiCall &call, const RouteMatch &match, const std::op
         return;
     }
     const TokenPointer token = call.access && showsStoredData(*match.route) ? call.access : nullptr;
-    const auto note = kind != RequestNote::Kind::Other
+    const auto note = kind != RequestNote::Kind::Other || isLarge
         ? std::make_shared<RequestNote>(m_node.audit, call.request, call.identity(), kind)
         : nullptr;
     if (!token && !note)
@@ -218,7 +221,7 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
     const RouteMatch match = matchRoute(request);
     handling.route = match.label;
     if (request.head.method == "GET" || request.head.method == "HEAD")
-        handling.fields = m_crossOrigin.fields(request.message);
+        handling.fields = m_crossOrigin.fields(*request.message);
     const auto access = checkAccess(request, match);
     if (!access)
         return Response::refusal(access.error());
@@ -237,8 +240,11 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
         return std::nullopt;
     const ApiCall call{m_node,         m_context, request,  request.target,
                        match.resource, *access,   handling, match.consulQuery ? &*match.consulQuery : nullptr};
-    auto response = match.route->handler(call);
-    review(call, match, response);
+    const bool isLarge = LargeRequests::takes(call, *match.route);
+    auto response = isLarge ? std::nullopt : match.route->handler(call);
+    review(call, match, response, isLarge);
+    if (isLarge)
+        m_node.largeRequests->add(call, *match.route);
     if (handling.isLongPoll) // The duration of a wait says nothing about the node's speed.
         handling.route = waitingLabel;
     if (handling.isLongPoll && request.isRepeated)
@@ -258,7 +264,7 @@ Response RestApi::respondWithoutRoute(const Request &request, const RouteMatch &
         : Response::of({405, "method-not-allowed", path + " takes " + match.allowed + ": use one of these."});
     response.addField("Allow", match.allowed);
     if (isOptions)
-        m_crossOrigin.addPreflight(response, request.message);
+        m_crossOrigin.addPreflight(response, *request.message);
     return response;
 }
 

@@ -50,7 +50,7 @@ public:
 
 private:
     [[nodiscard]] Result<TokenPointer, Problem> checkAccess(const Request &request, const RouteMatch &match);
-    void review(const ApiCall &call, const RouteMatch &match, const std::optional<Response> &response);
+    void review(const ApiCall &call, const RouteMatch &match, const std::optional<Response> &response, bool isLarge);
     [[nodiscard]] bool lacksDataFor(const Request &request, const RouteMatch &match);
     [[nodiscard]] Response respondWithoutRoute(const Request &request, const RouteMatch &match) const;
     [[nodiscard]] LongPolls::Callbacks longPollCallbacks();

@@ -22,7 +22,7 @@ Result<ConfigFormat, Problem> chooseFormat(const Request &request, const RecordP
             return *format;
         return badParameter("format", formatNames());
     }
-    if (const auto format = formatOfMediaType(asStd(request.message.value("Content-Type"))))
+    if (const auto format = formatOfMediaType(asStd(request.field("Content-Type").value_or(QByteArray()))))
         return *format;
     const auto stored = current ? storedFile(current->body()) : std::nullopt;
     if (!stored)

@@ -320,8 +320,10 @@ void RequestBatches::submitInOrder(Write first, Write second)
 void RequestBatches::submit(Write write)
 {
     write.pending.request.listener = this;
+    std::unique_lock lock(m_mutex);
     write.pending.request.token = ++m_lastToken;
     m_inFlight.emplace(m_lastToken, std::move(write.done));
+    lock.unlock();
     if (auto outcome = m_node.writes.submit(std::move(write.pending)))
         written({*std::move(outcome)});
 }
@@ -329,8 +331,12 @@ void RequestBatches::submit(Write write)
 void RequestBatches::written(std::vector<WriteOutcome> &&outcomes)
 {
     m_worker.mailbox()->post([this, outcomes = std::move(outcomes)] {
-        for (const WriteOutcome &outcome : outcomes)
-            m_inFlight.extract(outcome.token).mapped()(outcome);
+        for (const WriteOutcome &outcome : outcomes) {
+            std::unique_lock lock(m_mutex);
+            const auto write = m_inFlight.extract(outcome.token);
+            lock.unlock();
+            write.mapped()(outcome);
+        }
     });
 }
 

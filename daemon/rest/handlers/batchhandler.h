@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <map>
+#include <mutex>
 #include <optional>
 #include <vector>
 
@@ -19,7 +20,7 @@ class HttpWorker;
 /// Runs the batches of a worker's clients (docs/reference/rest-api.md#batches). Each write of a batch takes the same
 /// way as a single one: through the WriteEntrance and, if it has a condition, the leader.
 ///
-/// Threads: the worker's. Only written() is called on others.
+/// Threads: any. The outcomes of writes are handled on the worker's.
 class RequestBatches final : private WriteListener
 {
 public:
@@ -43,6 +44,7 @@ private:
 
     const NodeContext &m_node;
     HttpWorker &m_worker;
+    std::mutex m_mutex; ///< Guards what follows.
     std::map<quint64, Done> m_inFlight; ///< By WriteRequest::token.
     quint64 m_lastToken = 0;
 };

@@ -62,8 +62,8 @@ struct ApiCall {
     [[nodiscard]] QByteArray baseUrl() const;
 };
 
-// The handlers of the route table. They run on the worker's thread. Each returns the response, or returns nothing and
-// sends it later with Request::reply().
+// The handlers of the route table. They run on the worker's thread, unless LargeRequests takes them. Each returns the
+// response, or returns nothing and sends it later with Request::reply().
 
 // readhandler.cpp
 std::optional<Response> getResource(const ApiCall &call);

@@ -143,13 +143,13 @@ std::optional<Response> getEvents(const ApiCall &call)
     auto filter = EventFilter::of(call.target);
     if (!filter)
         return Response::of(filter.error());
-    if (call.request.message.method() == QHttpServerRequest::Method::Head)
+    if (call.request.message->method() == QHttpServerRequest::Method::Head)
         return EventStreams::head();
     filter->access = call.access;
     return call.worker.streams.begin(call.request.token,
                                      {.filter = *std::move(filter),
                                       .baseUrl = call.baseUrl(),
-                                      .lastEventId = call.request.message.value("Last-Event-ID")},
+                                      .lastEventId = call.request.message->value("Last-Event-ID")},
                                      EventStreams::Clock::now());
 }
 

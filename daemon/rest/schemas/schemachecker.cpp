@@ -71,6 +71,11 @@ SchemaChecker::SchemaChecker(const Store &store, const GossipService &gossip)
     : m_store(store)
     , m_gossip(gossip)
     , m_cache(maxCachedSchemaBytes)
+    , m_queue({.name = "schema",
+               .threads = 2,
+               .maxLaneBytes = 16 << 20,
+               .maxDelay = std::chrono::seconds(5),
+               .tasks = "slow schema checks"})
 {
 }
 

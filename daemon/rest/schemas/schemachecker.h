@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rest/schemas/checkqueue.h"
+#include "rest/checkqueue.h"
 #include "schema/jsonschema.h"
 #include "store/schemacheck.h"
 #include "store/writerequest.h"

@@ -9,6 +9,7 @@
 #include <QDeadlineTimer>
 #include <QThreadPool>
 
+#include <chrono>
 #include <deque>
 #include <functional>
 #include <map>
@@ -18,7 +19,7 @@
 namespace nesoi
 {
 
-/// Runs slow checks on two threads, which exist only while they are needed. The checks of one lane run one after the
+/// Runs slow checks on threads that exist only while they are needed. The checks of one lane run one after the
 /// other, and lanes take turns. So one application cannot keep the others waiting.
 ///
 /// Threads: any.
@@ -28,12 +29,22 @@ public:
     /// refusal: why the task must give up without its work.
     using Task = std::function<void(std::optional<Problem> refusal)>;
 
-    CheckQueue();
+    struct Settings {
+        const char *name; ///< Of the threads.
+        int threads;
+        qint64 maxLaneBytes;
+        std::chrono::seconds maxDelay; ///< A task that has waited longer is refused.
+        const char *tasks; ///< What a refusal calls them.
+    };
+
+    explicit CheckQueue(const Settings &settings);
     ~CheckQueue() { stop(); }
     Q_DISABLE_COPY_MOVE(CheckQueue)
 
     /// Adds a task, or returns why there is no room for it. bytes: the memory that it keeps.
     [[nodiscard]] std::optional<Problem> add(const QByteArray &lane, qint64 bytes, Task &&task);
+    /// Calls a function when the present tasks of a lane have ended, which may be at once.
+    void after(const QByteArray &lane, const std::function<void()> &done);
     /// Waits for the running tasks, and refuses all others.
     void stop();
 
@@ -49,7 +60,9 @@ private:
     };
 
     void runNext(const QByteArray &name);
+    [[nodiscard]] Problem refusal() const;
 
+    const Settings m_settings;
     std::mutex m_mutex; ///< Guards what follows.
     std::map<QByteArray, Lane> m_lanes; ///< Each has one call of runNext() in the pool.
     qint64 m_bytes = 0;

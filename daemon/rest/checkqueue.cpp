@@ -1,10 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rest/schemas/checkqueue.h"
+#include "rest/checkqueue.h"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 namespace nesoi
@@ -13,23 +12,22 @@ namespace nesoi
 namespace
 {
 
-constexpr int checkThreads = 2;
 constexpr qint64 minCheckBytes = 128 * 1024; ///< So the limits of bytes also limit the number of tasks.
-constexpr qint64 maxLaneBytes = 16 * 1024 * 1024;
 constexpr qint64 maxQueuedCheckBytes = 128 * 1024 * 1024;
-constexpr auto maxCheckDelay = std::chrono::seconds(5);
-
-Problem tooManyChecks()
-{
-    return {503, "overloaded", "Nothing was stored, because too many slow schema checks are waiting: try again later."};
-}
 
 } // namespace
 
-CheckQueue::CheckQueue()
+CheckQueue::CheckQueue(const Settings &settings)
+    : m_settings(settings)
 {
-    m_pool.setObjectName(QStringLiteral("schema"));
-    m_pool.setMaxThreadCount(checkThreads);
+    m_pool.setObjectName(QString::fromLatin1(settings.name));
+    m_pool.setMaxThreadCount(settings.threads);
+}
+
+Problem CheckQueue::refusal() const
+{
+    return {503, "overloaded",
+            "Nothing was stored, because too many " + QByteArray(m_settings.tasks) + " are waiting: try again later."};
 }
 
 std::optional<Problem> CheckQueue::add(const QByteArray &lane, qint64 bytes, Task &&task)
@@ -37,16 +35,25 @@ std::optional<Problem> CheckQueue::add(const QByteArray &lane, qint64 bytes, Tas
     const std::lock_guard lock(m_mutex);
     const auto found = m_lanes.find(lane);
     const bool isNew = found == m_lanes.end();
-    if (m_isStopped || m_bytes >= maxQueuedCheckBytes || (!isNew && found->second.bytes >= maxLaneBytes))
-        return tooManyChecks();
+    if (m_isStopped || m_bytes >= maxQueuedCheckBytes || (!isNew && found->second.bytes >= m_settings.maxLaneBytes))
+        return refusal();
     bytes = std::max(bytes, minCheckBytes);
     Lane &chosen = m_lanes[lane];
-    chosen.entries.push_back({std::move(task), bytes, QDeadlineTimer(maxCheckDelay)});
+    chosen.entries.push_back({std::move(task), bytes, QDeadlineTimer(m_settings.maxDelay)});
     chosen.bytes += bytes;
     m_bytes += bytes;
     if (isNew)
         m_pool.start([this, lane] { runNext(lane); });
     return std::nullopt;
+}
+
+void CheckQueue::after(const QByteArray &lane, const std::function<void()> &done)
+{
+    std::unique_lock lock(m_mutex);
+    if (const auto found = m_lanes.find(lane); found != m_lanes.end())
+        return found->second.entries.push_back({[done](const std::optional<Problem> &) { done(); }, 0, {}});
+    lock.unlock();
+    done();
 }
 
 void CheckQueue::stop()
@@ -66,7 +73,7 @@ void CheckQueue::runNext(const QByteArray &name)
     lane.entries.pop_front();
     const bool isRefused = m_isStopped || entry.deadline.hasExpired();
     lock.unlock();
-    entry.task(isRefused ? std::optional(tooManyChecks()) : std::nullopt);
+    entry.task(isRefused ? std::optional(refusal()) : std::nullopt);
     lock.lock();
     lane.bytes -= entry.bytes;
     m_bytes -= entry.bytes;
