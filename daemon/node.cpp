@@ -372,7 +372,7 @@ std::unique_ptr<BackupService> makeBackupService(const Options &options, Writer 
 /// What the node does without a request.
 struct BackgroundParts {
     BackgroundParts(const Options &options, const QByteArray &ownUrl, KeyParts &keys, PortParts &port, DataParts &data,
-                    ClusterParts &cluster, HostParts &hosts)
+                    ClusterParts &cluster, HostParts &hosts, const CheckCandidate &check)
         : hookPolicy(options.hookAllow, options.hookDeny)
         , hooks({.store = data.store,
                  .writer = *data.writer,
@@ -384,7 +384,7 @@ struct BackgroundParts {
                             .timeoutMs = options.hookTimeoutMs,
                             .policy = hookPolicy,
                             .maxConnections = affordableHookConnections(options, port.budget.limits.maxConnections)}})
-        , rollouts(data.store, *data.writer, cluster.gossip, hosts.liveness, options.prometheusUrl)
+        , rollouts(data.store, *data.writer, cluster.gossip, hosts.liveness, options.prometheusUrl, check)
         , backups(makeBackupService(options, *data.writer))
         , status({.own = {data.store, *data.writer, port.budget.tls, cluster.secretKeys, backups.get()},
                   .liveness = hosts.liveness,
@@ -513,6 +513,7 @@ Node::~Node()
     d->port.listener.reset();
     if (d->cluster) {
         d->background->status.stop(); // It wakes the workers.
+        d->background->rollouts.stop(); // Its checks use the context.
         d->port.largeRequests->stop(); // Its tasks write, and respond through the workers.
         d->cluster->schemaChecker.queue().stop(); // The same.
         d->data.writer->stop(); // Destroyed after the workers and the gossip, which use it.
@@ -560,7 +561,10 @@ void Node::Private::join()
     cluster.emplace(options, address, keys, port, data);
     arrivals.emplace(steadyMicroseconds, heartbeatQueues());
     hosts.emplace(data, cluster->gossip, *arrivals);
-    background.emplace(options, urlScheme(options) + "://" + address.toText(), keys, port, data, *cluster, *hosts);
+    const auto check = [this](const Document &candidate, const IsHostAlive &isNewInstance) {
+        return checkCandidate(*context, candidate, isNewInstance);
+    };
+    background.emplace(options, urlScheme(options) + "://" + address.toText(), keys, port, data, *cluster, *hosts, check);
     feed.emplace(*hosts, *background);
     views.emplace(data.store, hosts->services);
 }

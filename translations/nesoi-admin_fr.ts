@@ -2893,6 +2893,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: English text that says why.</extracomment>
         <translation>Une métrique n’avait pas de valeur&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>The change can no longer be stored: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>La modification ne peut plus être enregistrée&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>

@@ -2869,6 +2869,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: English text that says why.</extracomment>
         <translation>メトリクスの値がありませんでした: %1</translation>
     </message>
+    <message>
+        <source>The change can no longer be stored: %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>この変更は保存できなくなりました: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>

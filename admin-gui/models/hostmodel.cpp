@@ -272,6 +272,9 @@ QString instanceFailureText(const RolloutHost &failure)
     case HostCause::NoData:
         //: %1: English text that says why.
         return HostModel::tr("A metric had no value: %1").arg(detail);
+    case HostCause::Invalid:
+        //: %1: English text that says why.
+        return HostModel::tr("The change can no longer be stored: %1").arg(detail);
     case HostCause::Restarts:
         return HostModel::tr("It has restarted repeatedly since the change.");
     case HostCause::Ended:

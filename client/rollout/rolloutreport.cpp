@@ -176,7 +176,7 @@ std::string RolloutReport::outcomeOfLastStep(const Recovery &recovery) const
         return m_state.phase == Promoting ? "being promoted." : "running.";
     if (m_state.phase != TakenBack)
         return m_state.phase == Promoted && m_state.step == m_state.steps.size() ? "done." : "not finished.";
-    if (m_state.failure.cause.isOfMetric())
+    if (m_state.failure.cause.isOfChange())
         return m_state.failure.detail.substr(0, 1000);
     // The leader may have seen only that the host was gone. The host knows why.
     const RolloutHost &failure = recovery.refusal.cause.name().empty() ? m_state.failure : recovery.refusal;
@@ -190,7 +190,7 @@ std::string RolloutReport::healthOf(const Recovery &recovery) const
         return namesOf(hosts) + (hosts.size() == 1 ? " is" : " are");
     };
     std::string text;
-    if (!recovery.healthy.empty() && !m_state.failure.cause.isOfMetric()) // Otherwise they have never been unhealthy.
+    if (!recovery.healthy.empty() && !m_state.failure.cause.isOfChange()) // Otherwise they have never been unhealthy.
         text += ' ' + subject(recovery.healthy) + " healthy again.";
     if (!recovery.missing.empty())
         text += ' ' + subject(recovery.missing) + " not back with the old version yet.";

@@ -145,7 +145,7 @@ private:
     {
         // The sentence that the host has reported is not used, because it could quote the configuration.
         const QString predicate = QString::fromUtf8(QByteArrayView(note.cause.row().predicate));
-        if (note.cause.isOfMetric())
+        if (note.cause.isOfChange())
             return u", because "_s + predicate;
         return note.names.empty() ? QString() : u", because "_s + listOf(note.names) + u' ' + predicate;
     }

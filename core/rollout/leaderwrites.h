@@ -3,13 +3,21 @@
 
 #pragma once
 
+#include "rollout/hostreport.h"
 #include "store/batch.h"
 
+#include <functional>
+#include <optional>
 #include <utility>
 #include <vector>
 
 namespace nesoi
 {
+
+/// Returns why a candidate no longer passes the checks of a write. It may take long. isNewInstance: whether a host is
+/// alive, and has come since the client's request.
+using CheckCandidate
+    = std::function<std::optional<Problem>(const Document &candidate, const IsHostAlive &isNewInstance)>;
 
 /// Writes that the leader has decided on.
 struct LeaderWrites {

@@ -38,10 +38,12 @@ MetricHosts hostsForTrial(const Rollout &plan)
 
 } // namespace
 
-ProposalWatch::ProposalWatch(const Store &store, IsHostAlive isAlive, AskMetric askMetric, ResourcePath application)
+ProposalWatch::ProposalWatch(const Store &store, IsHostAlive isAlive, AskMetric askMetric, CheckCandidate check,
+                             ResourcePath application)
     : m_store(store)
     , m_isAlive(std::move(isAlive))
     , m_askMetric(std::move(askMetric))
+    , m_check(std::move(check))
     , m_application(std::move(application))
 {
 }
@@ -75,6 +77,8 @@ ProposalWatch::Step ProposalWatch::advance(const Moment &moment)
     if (!isOrphan && !m_proposal)
         return {.isOver = true};
 
+    const ResourcePath schemaPath = m_application.part(ResourceKind::Schema);
+    const RecordPointer schema = m_store.findIncludingTombstone(schemaPath);
     std::optional<Finding> finding = isOrphan ? Finding() : examine(*m_proposal, application, rollout, moment);
     if (!finding) {
         m_foundAt.reset();
@@ -88,8 +92,9 @@ ProposalWatch::Step ProposalWatch::advance(const Moment &moment)
         return {.needsHorizon = true};
     m_foundAt.reset();
     m_dueAt = moment.now + proposalReadingPause;
-    return {.move = LeaderWrites{{{path, record}, {m_application, application}, {path.collection(), rollout}},
-                                 writesOf(*std::move(finding), moment)}};
+    return {.move = LeaderWrites{
+                {{path, record}, {m_application, application}, {path.collection(), rollout}, {schemaPath, schema}},
+                writesOf(*std::move(finding), moment)}};
 }
 
 /// next: a copy of the waiting proposal. application, rollout: may be null or tombstones.
@@ -152,6 +157,12 @@ std::optional<ProposalWatch::Finding>
 ProposalWatch::prepareStart(RolloutProposal next, const RecordPointer &application, const Moment &moment)
 {
     m_trial.reset();
+    const auto isNew = [&](const ResourcePath &host) {
+        const RecordPointer record = m_store.find(host);
+        return record && record->changedAt.toMicroseconds() >= next.createdAt && m_isAlive(host);
+    };
+    if (const auto problem = m_check ? m_check(next.candidate, isNew) : std::nullopt)
+        return Finding{endedAs(std::move(next), ProposalState::Failed, problem->detail)};
     const auto options = RolloutOptions::parse(next.options);
     auto plan = options ? draftRollout(m_store, m_isAlive, {application, next.candidate, *options},
                                        {next.client, next.reason, moment.clusterNow})

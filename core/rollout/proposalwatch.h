@@ -33,7 +33,8 @@ public:
         std::optional<LeaderWrites> move{};
     };
 
-    ProposalWatch(const Store &store, IsHostAlive isAlive, AskMetric askMetric, ResourcePath application);
+    ProposalWatch(const Store &store, IsHostAlive isAlive, AskMetric askMetric, CheckCandidate check,
+                  ResourcePath application);
 
     void notice() { m_dueAt = 0; } ///< Makes the next advance() read the records.
     void restart(); ///< Call it after a break in which another node may have led.
@@ -58,6 +59,7 @@ private:
     const Store &m_store;
     IsHostAlive m_isAlive;
     AskMetric m_askMetric;
+    CheckCandidate m_check; ///< May be null.
     ResourcePath m_application;
     RecordPointer m_record;
     std::optional<RolloutProposal> m_proposal; ///< Nothing if the record is unreadable.

@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <ranges>
 #include <utility>
 
 namespace nesoi
@@ -66,10 +67,11 @@ std::vector<ResourcePath> pathsToNotice(const Commit &commit)
     return paths;
 }
 
-RolloutDriver::RolloutDriver(const Store &store, IsHostAlive isAlive, AskMetric askMetric)
+RolloutDriver::RolloutDriver(const Store &store, IsHostAlive isAlive, AskMetric askMetric, CheckCandidate check)
     : m_store(store)
     , m_isAlive(std::move(isAlive))
     , m_askMetric(std::move(askMetric))
+    , m_check(std::move(check))
     , m_reports(store, [this](const ResourcePath &rollout) { return m_watches.contains(rollout); })
 {
 }
@@ -112,7 +114,8 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
             continue;
         }
         const auto watch = m_watches.try_emplace(path, Watch{.since = now}).first;
-        const auto proposal = m_proposals.try_emplace(path, m_store, m_isAlive, m_askMetric, path.subject()).first;
+        const auto proposal
+            = m_proposals.try_emplace(path, m_store, m_isAlive, m_askMetric, m_check, path.subject()).first;
         proposal->second.notice();
         if (!isPassDue) {
             followRollout(watch, situation, progress);
@@ -320,13 +323,35 @@ RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &appli
             && application->time.toMicroseconds() > rollout.base.time.toMicroseconds();
         rollout.cutShort(isPromoted ? RolloutState::Promoted : RolloutState::Superseded, watch.turns);
     } else {
-        rollout.state = RolloutState::Promoted;
-        move.writes.push_back(promotionOf(rollout));
+        promote(move, watch.turns);
     }
     move.writes.push_back({.document = rollout.print(), .client = "nesoi"});
     if (rollout.hasEnded() && !rollout.isRolledBack())
         m_reports.deleteReportsOf(path, move);
     return move;
+}
+
+/// Promotes the candidate, or takes it back if it can no longer be stored.
+void RolloutDriver::promote(RolloutMove &move, const RolloutTurns &turns) const
+{
+    Rollout &rollout = *move.to;
+    const ResourcePath schema = rollout.candidate.path.part(ResourceKind::Schema);
+    move.basis.emplace_back(schema, m_store.findIncludingTombstone(schema));
+    std::set<std::string_view> planned;
+    for (const ResourcePath &host : rollout.steps | std::views::join)
+        planned.insert(asStd(host.text()));
+    for (const RolloutHost &host : rollout.skipped)
+        planned.insert(host.path);
+    const auto isNew
+        = [&](const ResourcePath &host) { return !planned.contains(asStd(host.text())) && m_isAlive(host); };
+    if (const auto problem = m_check ? m_check(rollout.candidate, isNew) : std::nullopt) {
+        rollout.cutShort(RolloutState::TakenBack, turns);
+        rollout.failure = RolloutHost{rollout.steps.front().front().text().toStdString(), HostCause::Invalid,
+                                      problem->detail.toStdString()};
+        return;
+    }
+    rollout.state = RolloutState::Promoted;
+    move.writes.push_back(promotionOf(rollout));
 }
 
 /// Skips the hosts that have ended before their turn: the candidate is not the cause.

@@ -60,7 +60,7 @@ public:
         qint64 pause = interval; ///< Counted from Situation::steadyNow.
     };
 
-    RolloutDriver(const Store &store, IsHostAlive isAlive, AskMetric askMetric);
+    RolloutDriver(const Store &store, IsHostAlive isAlive, AskMetric askMetric, CheckCandidate check = {});
     Q_DISABLE_COPY_MOVE(RolloutDriver)
 
     /// Makes the next advance() read this rollout and its proposal, or this report.
@@ -97,11 +97,13 @@ private:
     void read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now) const;
     [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, const Situation &situation) const;
     [[nodiscard]] RolloutMove decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const;
+    void promote(RolloutMove &move, const RolloutTurns &turns) const;
     void beginNextStep(Rollout &rollout) const;
 
     const Store &m_store;
     const IsHostAlive m_isAlive;
     const AskMetric m_askMetric;
+    const CheckCandidate m_check; ///< May be null.
     bool m_leads = false;
     qint64 m_leadsSince = 0;
     qint64 m_lastCall = 0;

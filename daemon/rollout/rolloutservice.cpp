@@ -42,9 +42,10 @@ void logRollout(const Record &record)
     const QByteArray name = "The rollout of " + rollout->candidate.path.text();
     if (rollout->state == RolloutState::Running)
         qCInfo(lcRollout, "%s begins step %d of %zu.", name.constData(), rollout->step, rollout->steps.size());
-    else if (rollout->failure && rollout->failure->cause.isOfMetric())
-        qCWarning(lcRollout, "%s is rolled back, because a metric has no good reading (%s). See %s.", name.constData(),
-                  rollout->failure->cause.name().c_str(), rollout->path().text().constData());
+    else if (rollout->failure && rollout->failure->cause.isOfChange())
+        qCWarning(lcRollout, "%s is rolled back, because %s (%s). See %s.", name.constData(),
+                  std::string(rollout->failure->cause.row().predicate).c_str(), rollout->failure->cause.name().c_str(),
+                  rollout->path().text().constData());
     else if (rollout->failure)
         qCWarning(lcRollout, "%s is rolled back, because %s has failed (%s). See %s.", name.constData(),
                   rollout->failure->path.c_str(), rollout->failure->cause.name().c_str(),
@@ -69,14 +70,14 @@ void logEmergency(const Record &record)
 } // namespace
 
 RolloutService::RolloutService(const Store &store, Writer &writer, GossipService &gossip, Liveness &liveness,
-                               const QByteArray &prometheusUrl)
+                               const QByteArray &prometheusUrl, CheckCandidate check)
     : m_store(store)
     , m_writer(writer)
     , m_gossip(gossip)
     , m_liveness(liveness)
     , m_driver(
           store, [&liveness](const ResourcePath &host) { return liveness.isAlive(host); },
-          std::bind_front(&RolloutService::askMetric, this))
+          std::bind_front(&RolloutService::askMetric, this), std::move(check))
     , m_parts(store)
     , m_statistics{.running = std::ranges::count_if(store.liveRecords(ResourceKind::Rollout), isUnendedRollout)}
     , m_prometheus(prometheusUrl.isEmpty() ? nullptr

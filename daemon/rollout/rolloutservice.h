@@ -35,10 +35,11 @@ class RolloutService final : public CommitListener
 public:
     /// prometheusUrl: Options::prometheusUrl.
     RolloutService(const Store &store, Writer &writer, GossipService &gossip, Liveness &liveness,
-                   const QByteArray &prometheusUrl);
+                   const QByteArray &prometheusUrl, CheckCandidate check);
     ~RolloutService();
 
     void start();
+    void stop() { m_thread = {}; }
     void wake(); ///< Call it after GossipService::leadingChanged().
 
     void committed(const Commit &commit) override;

@@ -111,7 +111,7 @@ void InstanceChecker::moved(const RolloutMove &move)
         checkPassedStep(from, to, candidate);
     if (!m_isHealthy)
         return;
-    if (to.failure && !to.failure->cause.isOfMetric()) // No instance is the cause.
+    if (to.failure && !to.failure->cause.isOfChange()) // No instance is the cause.
         checkCause(from, turnsIn(move.turns), *to.failure, candidate);
     for (size_t i = from.tolerated.size(); i < to.tolerated.size(); ++i)
         checkCause(from, turnsIn(move.turns), to.tolerated[i], candidate);

@@ -90,7 +90,7 @@ QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostR
 QString takeBackText(const Rollout &rollout, const SortedTable<HostRow> &hosts)
 {
     const RolloutHost failure = rollout.failure.value_or(RolloutHost());
-    if (failure.cause.isOfMetric())
+    if (failure.cause.isOfChange())
         return instanceFailureText(failure);
     // The leader may have seen only that the host was gone. The host knows why.
     const QByteArrayList parts = toByteArray(failure.path).split('/');

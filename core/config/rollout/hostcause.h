@@ -32,6 +32,7 @@ public:
         Ended,
         Metric,
         NoData,
+        Invalid, ///< The candidate no longer passes the checks of a write.
         Dead,
         Stopped,
         Maintenance,
@@ -39,8 +40,8 @@ public:
         NoReload,
         OldClient, ///< Compat(0.1.0): Its `nesoi run` tries no candidates.
     };
-    /// A metric is about all hosts with the change, although its failure names one.
-    enum class Group : std::uint8_t { FailedHost, FailedMetric, Skipped };
+    /// FailedChange is about all hosts with the change, although its failure names one.
+    enum class Group : std::uint8_t { FailedHost, FailedChange, Skipped };
 
     struct Row {
         Kind kind;
@@ -56,7 +57,7 @@ public:
 
     [[nodiscard]] const Row &row() const { return *m_row; }
     [[nodiscard]] const std::string &name() const { return m_name; }
-    [[nodiscard]] bool isOfMetric() const { return m_row->group == Group::FailedMetric; }
+    [[nodiscard]] bool isOfChange() const { return m_row->group == Group::FailedChange; }
     bool operator==(const HostCause &) const = default;
 
 private:
