@@ -71,7 +71,7 @@ struct WriteCheck {
     unsigned ways; ///< A bit for each PendingWrite::Way to which it applies.
 };
 
-/// The checks of every write, in their order. The Batch then decides conditions and quotas. tst_writechecks tries each
+/// The checks of every write, in their order. The Batch then decides conditions and quotas. tst_protection tries each
 /// stage on each way.
 constexpr auto writeChecks = [] {
     using enum PendingWrite::Stage;
