@@ -82,7 +82,7 @@ const std::vector<Change> changes{
     {"POST /restore", "?path=/app/{name}&prune=true", "", "", Change::BackupWithoutIt, Pins | Schema},
 };
 
-/// The rows that have no way to change an application. An approval only lets a rollout begin: see tests/policies.
+/// The rows that have no way to change an application. An approval only lets a rollout begin.
 const QByteArrayList harmlessRows{
     "POST /app/{name}/check",
     "POST /app/{name}/rollout/abort",
