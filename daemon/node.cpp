@@ -33,6 +33,7 @@
 #include "rest/consul/consulcache.h"
 #include "rest/handlers/collectionhandler.h"
 #include "rest/handlers/prometheustargets.h"
+#include "rest/largerequests.h"
 #include "rest/nodecontext.h"
 #include "rest/restapi.h"
 #include "rest/routes.h"
@@ -43,7 +44,6 @@
 #include "status/statusservice.h"
 #include "storage/writer.h"
 #include "store/store.h"
-#include "rest/largerequests.h"
 
 #include <QCryptographicHash>
 #include <QRandomGenerator>
@@ -564,7 +564,8 @@ void Node::Private::join()
     const auto check = [this](const Document &candidate, const IsHostAlive &isNewInstance) {
         return checkCandidate(*context, candidate, isNewInstance);
     };
-    background.emplace(options, urlScheme(options) + "://" + address.toText(), keys, port, data, *cluster, *hosts, check);
+    background.emplace(options, urlScheme(options) + "://" + address.toText(), keys, port, data, *cluster, *hosts,
+                       check);
     feed.emplace(*hosts, *background);
     views.emplace(data.store, hosts->services);
 }
