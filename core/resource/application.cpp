@@ -81,8 +81,11 @@ Result<FileMembers, Problem> parseMarkedFile(const ConfigValue &member, const Js
     if (auto problem = checkFileSize(*file, limits, "/config_file/text"))
         return *std::move(problem);
     auto parsed = parseFile(*file, limits);
-    if (!parsed)
-        return Problem{parsed.error().status, parsed.error().type, parsed.error().detail, "/config_file/text"};
+    if (!parsed) {
+        Problem problem = parsed.error();
+        problem.pointer = "/config_file/text";
+        return problem;
+    }
     if (config && !haveSameValues(parsed->source.values, *parseStrictJson(asStd(config->text))))
         return Problem{400, "file-mismatch",
                        "`config` differs from the values in `config_file`. To keep the file, change its `text` and "
