@@ -357,8 +357,15 @@ void TestPaths::anErrorIsAProblem()
     const QJsonObject problem = jsonOf(response);
     QStringList members{u"detail"_s, u"status"_s, u"title"_s, u"type"_s};
     if (target == "/nowhere")
-        members.insert(2, u"subtype"_s);
-    QCOMPARE(problem.keys(), bodyIsAtFault ? (members.first(1) << u"pointer"_s) + members.sliced(1) : members);
+        members << u"subtype"_s;
+    if (problemType(response) == "bad-query")
+        members << u"expected"_s << u"parameter"_s;
+    if (problemType(response) == "missing-member" || problemType(response) == "wrong-type")
+        members << u"field"_s;
+    if (bodyIsAtFault)
+        members << u"pointer"_s;
+    members.sort();
+    QCOMPARE(problem.keys(), members);
     QCOMPARE(problem["status"_L1].toInt(), status);
     QCOMPARE(problem["title"_L1].toString(), title);
     QVERIFY(problem["type"_L1].toString().startsWith(u"urn:nesoi:problem:"_s));
