@@ -14,6 +14,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <tuple>
 
 namespace nesoi
@@ -62,7 +63,7 @@ void LargeRequests::add(const ApiCall &call, const Route &route)
             ? Response::refusal(*refusal)
             : route.handler({node, worker, request, request.target, resource, access, handling, nullptr});
         if (response)
-            request.reply().post([response] { return response; });
+            request.reply().then(std::identity())(*response);
         else // Otherwise the next patch would build on the old version, and the Writer would have to apply it again.
             std::ignore = responded->tryAcquire(1, int(timer.elapsed()));
     };
