@@ -47,6 +47,12 @@ std::optional<Problem> CheckQueue::add(const QByteArray &lane, qint64 bytes, Tas
     return std::nullopt;
 }
 
+bool CheckQueue::hasTasks(const QByteArray &lane) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_lanes.contains(lane);
+}
+
 void CheckQueue::after(const QByteArray &lane, const std::function<void()> &done)
 {
     std::unique_lock lock(m_mutex);

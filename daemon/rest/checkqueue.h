@@ -43,6 +43,7 @@ public:
 
     /// Adds a task, or returns why there is no room for it. bytes: the memory that it keeps.
     [[nodiscard]] std::optional<Problem> add(const QByteArray &lane, qint64 bytes, Task &&task);
+    [[nodiscard]] bool hasTasks(const QByteArray &lane) const;
     /// Calls a function when the present tasks of a lane have ended, which may be at once.
     void after(const QByteArray &lane, const std::function<void()> &done);
     /// Waits for the running tasks, and refuses all others.
@@ -63,7 +64,7 @@ private:
     [[nodiscard]] Problem refusal() const;
 
     const Settings m_settings;
-    std::mutex m_mutex; ///< Guards what follows.
+    mutable std::mutex m_mutex; ///< Guards what follows.
     std::map<QByteArray, Lane> m_lanes; ///< Each has one call of runNext() in the pool.
     qint64 m_bytes = 0;
     bool m_isStopped = false;

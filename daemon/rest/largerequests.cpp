@@ -4,6 +4,8 @@
 #include "rest/largerequests.h"
 
 #include "http/requestcopy.h"
+#include "rest/access/authenticator.h"
+#include "rest/access/requestnote.h"
 #include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/patchhandler.h"
@@ -20,28 +22,45 @@
 namespace nesoi
 {
 
+namespace
+{
+
+/// Returns the lane that keeps the writes of a resource in order. It is empty for batches and checks.
+QByteArray laneOfResource(const ApiCall &call, const Route &route)
+{
+    if (!call.resource || route.handler == postCheck)
+        return {};
+    return route.handler == postRollout ? call.resource->subject().text() : call.resource->text();
+}
+
+} // namespace
+
 LargeRequests::LargeRequests(int workers)
     : m_queue({.name = "parser",
                .threads = std::max(workers, 2),
-               .maxLaneBytes = 64 << 20,
+               .maxLaneBytes = 32 << 20, // Readers can fill two lanes, which must leave room for writers.
                .maxDelay = std::chrono::seconds(10),
                .tasks = "large requests"})
 {
 }
 
-bool LargeRequests::takes(const ApiCall &call, const Route &route)
+bool LargeRequests::takes(const ApiCall &call, const Route &route) const
 {
     constexpr qsizetype maxDirectBytes = 32 * 1024; // A few milliseconds, even for YAML.
     // These may run on any thread. The first ones also parse the stored application.
     static constexpr std::array editing{putFile, patchRecord, postRollout, postCheck};
-    static constexpr std::array others{putRecord, postHook, putToken, putPolicy, postBatch};
+    static constexpr std::array others{putRecord, deleteRecord, postHook, putToken, putPolicy, postBatch};
     const bool edits = std::ranges::count(editing, route.handler) > 0;
     if (!edits && std::ranges::count(others, route.handler) == 0)
         return false;
     if (call.resource && call.resource->kind() == ResourceKind::Host) // A heartbeat must not wait behind files.
         return false;
+    const QByteArray lane = laneOfResource(call, route);
+    if (m_queue.hasTasks(lane)) // Otherwise a large write that its client has given up would replace this later one.
+        return true;
     const RecordPointer stored = edits ? call.node.store.find(call.resource->subject()) : RecordPointer();
-    return call.request.body.size() > maxDirectBytes || (stored && stored->body().size() > maxDirectBytes);
+    return std::max(call.request.body.size(), stored ? stored->body().size() : 0) > maxDirectBytes
+        && (lane.isEmpty() || !claimsEmergency(call.request));
 }
 
 void LargeRequests::add(const ApiCall &call, const Route &route)
@@ -54,7 +73,9 @@ void LargeRequests::add(const ApiCall &call, const Route &route)
     };
     const auto copy = std::make_shared<const RequestCopy>(call.request);
     const auto task = [&node = call.node, &worker = call.worker, &route, copy, resource = call.resource,
-                       access = call.access, responded](const std::optional<Problem> &refusal) {
+                       access = call.access, responded](std::optional<Problem> refusal) {
+        if (!Authenticator(node).isCurrent(access))
+            refusal = tokenChanged();
         const Request &request = copy->request();
         Handling handling;
         QElapsedTimer timer;
@@ -67,9 +88,9 @@ void LargeRequests::add(const ApiCall &call, const Route &route)
         else // Otherwise the next patch would build on the old version, and the Writer would have to apply it again.
             std::ignore = responded->tryAcquire(1, int(timer.elapsed()));
     };
-    // Readers may send checks, so all checks share one lane and delay no write.
-    const bool isOfResource = call.resource && route.handler != postCheck;
-    const QByteArray lane = isOfResource ? call.resource->subject().text() : QByteArray(route.pattern);
+    // Readers may send checks and batches, so each of these routes has only one lane.
+    const QByteArray own = laneOfResource(call, route);
+    const QByteArray lane = own.isEmpty() ? QByteArray(route.pattern) : own;
     if (const auto refusal = m_queue.add(lane, call.request.body.size(), task))
         task(refusal);
 }

@@ -17,7 +17,7 @@ class LargeRequests
 public:
     explicit LargeRequests(int workers);
 
-    [[nodiscard]] static bool takes(const ApiCall &call, const Route &route);
+    [[nodiscard]] bool takes(const ApiCall &call, const Route &route) const;
     /// Calls the handler with a copy of the request, and sends its response or a refusal.
     void add(const ApiCall &call, const Route &route);
     /// Calls a function when the batches that wait now have been submitted. They may contain heartbeats.

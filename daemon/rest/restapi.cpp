@@ -240,7 +240,7 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
         return std::nullopt;
     const ApiCall call{m_node,         m_context, request,  request.target,
                        match.resource, *access,   handling, match.consulQuery ? &*match.consulQuery : nullptr};
-    const bool isLarge = LargeRequests::takes(call, *match.route);
+    const bool isLarge = m_node.largeRequests->takes(call, *match.route);
     auto response = isLarge ? std::nullopt : match.route->handler(call);
     review(call, match, response, isLarge);
     if (isLarge)

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "access/clusterkeys.h"
 #include "nodeprocess.h"
 #include "restclient.h"
 
+#include <QTemporaryFile>
 #include <QTest>
 
 #include <algorithm>
@@ -27,12 +29,12 @@ QByteArray yamlOf(qsizetype size)
 }
 
 /// Sends patches of different keys, each on its own connection.
-std::vector<RawClient> sendPatches(const NodeProcess &node, int count)
+std::vector<RawClient> sendPatches(const NodeProcess &node, int count, const QByteArray &fields = {})
 {
     std::vector<RawClient> clients;
     for (int i = 0; i < count; ++i) {
         const QByteArray patch = "{\"config\": {\"added" + QByteArray::number(i) + "\": 1}}";
-        clients.emplace_back(node.port()).send(RawClient::requestBytes("PATCH", "/app/large", patch));
+        clients.emplace_back(node.port()).send(RawClient::requestBytes("PATCH", "/app/large", patch, fields));
     }
     return clients;
 }
@@ -46,8 +48,11 @@ class TestLargeRequests : public QObject
 private Q_SLOTS:
     void theHeadersOfALargeRequestCount();
     void pipelinedRequestsKeepTheirOrder();
+    void aSmallWriteDoesNotOvertakeALargeOne();
     void aStoppingNodeFinishesThoseThatWait();
     void aFullQueueRefusesAndOthersAreServed();
+    void anEmergencyDoesNotWaitForOtherResources();
+    void aDeletedTokenWritesNoMore();
 };
 
 void TestLargeRequests::theHeadersOfALargeRequestCount()
@@ -77,6 +82,20 @@ void TestLargeRequests::pipelinedRequestsKeepTheirOrder()
                                    + RawClient::requestBytes("DELETE", "/app/large"))));
     QCOMPARE(client.readResponse().value_or(RawResponse()).status, 201);
     QCOMPARE(client.readResponse().value_or(RawResponse()).status, 204);
+}
+
+void TestLargeRequests::aSmallWriteDoesNotOvertakeALargeOne()
+{
+    NodeProcess node;
+    QVERIFY2(node.start({u"--threads=1"_s}), node.log());
+    RestClient client(node.port());
+    QCOMPARE(client.put("/app/large/config?format=yaml", yamlOf(20'000)).status, 201);
+    std::vector<RawClient> earlier = sendPatches(node, 10);
+    QCOMPARE(RestClient(node.port()).get("/livez").status, 200); // So the node has accepted the earlier connections.
+    QCOMPARE(client.put("/app/large", R"({"name": "large", "config": {}})").status, 200);
+    for (RawClient &one : earlier)
+        QCOMPARE(one.readResponse().value_or(RawResponse()).status, 200);
+    QCOMPARE(client.get("/app/large").body.count("added"), 0);
 }
 
 void TestLargeRequests::aStoppingNodeFinishesThoseThatWait()
@@ -110,6 +129,43 @@ void TestLargeRequests::aFullQueueRefusesAndOthersAreServed()
     };
     QVERIFY(!std::ranges::all_of(clients, &RawClient::hasInput));
     QVERIFY(QTest::qWaitFor([&] { return std::ranges::any_of(clients, isRefused); }, testPatienceMs));
+}
+
+void TestLargeRequests::anEmergencyDoesNotWaitForOtherResources()
+{
+    NodeProcess node;
+    QVERIFY2(node.start({u"--threads=1"_s}), node.log());
+    RestClient client(node.port());
+    QCOMPARE(client.put("/app/large/config?format=yaml", yamlOf(20'000)).status, 201);
+    const QByteArray file = yamlOf(500'000);
+    std::vector<RawClient> others;
+    for (int i = 0; i < 40; ++i) {
+        const QByteArray target = "/app/a" + QByteArray::number(i) + "/config?format=yaml";
+        QVERIFY(others.emplace_back(node.port()).send(RawClient::requestBytes("PUT", target, file)));
+    }
+    QVERIFY(others.front().readResponse());
+    QCOMPARE(client.put("/app/large/config", "a: 1", "Nesoi-Emergency: true\r\nNesoi-Reason: fire\r\n").status, 200);
+    QVERIFY(std::ranges::count_if(others, &RawClient::hasInput) < 30);
+}
+
+void TestLargeRequests::aDeletedTokenWritesNoMore()
+{
+    const QByteArray key = QByteArray(32, 'k').toBase64();
+    QTemporaryFile keyFile;
+    QVERIFY(keyFile.open() && keyFile.write(key) == key.size() && keyFile.flush());
+    const QByteArray admin = "Authorization: Bearer " + ClusterKeys::parse(key)->adminTokens().constFirst() + "\r\n";
+    NodeProcess node;
+    QVERIFY2(node.start({u"--threads=1"_s, u"--cluster-key-file"_s, keyFile.fileName()}), node.log());
+    RestClient client(node.port());
+    QCOMPARE(client.put("/app/large/config?format=yaml", yamlOf(100'000), admin).status, 201);
+    const auto token = jsonOf(client.put("/tokens/ci", R"({"name": "ci", "allow": {"/app": "write"}})", admin));
+    auto waiting = sendPatches(node, 100, "Authorization: Bearer " + token["token"_L1].toString().toLatin1() + "\r\n");
+    QCOMPARE(RestClient(node.port()).get("/livez").status, 200); // So the node has accepted the earlier connections.
+    QCOMPARE(client.remove("/tokens/ci", admin).status, 204);
+    const qsizetype before = client.get("/app/large/config", admin).body.count("added");
+    for (RawClient &one : waiting)
+        QVERIFY(one.readResponse());
+    QVERIFY(client.get("/app/large/config", admin).body.count("added") <= before + 5); // Those that had left the queue.
 }
 
 QTEST_GUILESS_MAIN(TestLargeRequests)

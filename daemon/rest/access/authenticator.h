@@ -21,7 +21,7 @@ namespace nesoi
 
 /// Finds the token of a request, by its secret or its JWT.
 ///
-/// Threads: one instance per HTTP worker, on its thread.
+/// Threads: each needs its own instance.
 class Authenticator
 {
 public:
