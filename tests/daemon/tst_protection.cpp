@@ -445,12 +445,14 @@ void TestProtection::aRestoredSchemaMustFitTheCandidates()
     const QByteArray backup = file.readAll();
     QVERIFY2(start(), m_node.log());
     for (const QByteArray &name : names) {
-        const auto restore
-            = [&] { return RestClient(m_node.port()).post("/restore?path=/app/" + name, backup, admin); };
+        const auto restore = [&](const char *part = "") {
+            return RestClient(m_node.port()).post("/restore?path=/app/" + name + part, backup, admin);
+        };
         QCOMPARE(send(name, "DELETE /app/{name}/schema").status, 204);
         registerHost(name);
         QCOMPARE(send(name, "POST /app/{name}/rollout?timeout=3600", reference).status, name == "waiting" ? 202 : 201);
         QCOMPARE(problemType(restore()), "schema-violation");
+        QVERIFY(restore("/schema").body.contains("abort or reject"));
         QCOMPARE(send(name, "GET /app/{name}/schema").status, 404);
         const QByteArray wayOut = name == "waiting" ? "POST /app/{name}/rollout" : "POST /app/{name}/rollout/abort";
         QCOMPARE(send(name, wayOut, "2").status / 100, 2);

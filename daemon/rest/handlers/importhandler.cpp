@@ -62,9 +62,11 @@ std::optional<Problem> Import::read(const Spool &file)
 {
     std::optional<Problem> interruption;
     ExportReader reader = openReader(file, interruption);
-    if (!m_pass.isFirst())
+    if (m_pass.phase() != Pass::Phase::Checking)
         reader.skipDuplicateCheck();
     const auto error = reader.read([&](const QByteArray &path, QByteArrayView text) -> std::optional<ExportError> {
+        if (m_pass.phase() == Pass::Phase::Schemas && !path.startsWith("/app/"))
+            return std::nullopt;
         auto change = parse(path, text);
         if (!change) {
             const auto syntax = reader.checkSyntax(maxStoredDepth);
@@ -137,6 +139,8 @@ Result<PendingWrite, Problem> Import::parse(const QByteArray &key, QByteArrayVie
 
 std::optional<Problem> Import::write(PendingWrite &&change)
 {
+    if (m_pass.phase() == Pass::Phase::Schemas) // That pass has no report.
+        return m_pass.write(std::move(change));
     Document &document = change.request.document;
     const ResourcePath path = document.path;
     // Compat(0.1.0): These nodes did not check files.

@@ -20,8 +20,9 @@ Problem doesNotFit(qint64 maxStorage)
 
 } // namespace
 
-Pass::Pass(const NodeContext &node, const Origin &origin, ResultingState &state, const Progress &progress)
-    : m_node(node)
+Pass::Pass(Phase phase, const NodeContext &node, const Origin &origin, ResultingState &state, const Progress &progress)
+    : m_phase(phase)
+    , m_node(node)
     , m_origin(origin)
     , m_state(state)
     , m_progress(progress)
@@ -33,11 +34,10 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const Origin 
                                           const Read &read, const Progress &progress)
 {
     ResultingState state;
-    Pass checking(node, origin, state, progress);
-    checking.m_isFirst = true;
+    Pass checking(Phase::Checking, node, origin, state, progress);
     if (auto problem = read(file, checking))
         return *std::move(problem);
-    if (Pass again(node, origin, state, progress);
+    if (Pass again(Phase::Schemas, node, origin, state, progress);
         auto problem = state.needsApplications(node.store) ? read(file, again) : std::nullopt)
         return *std::move(problem);
     if (auto problem = checking.finishSchemas())
@@ -52,7 +52,7 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const Origin 
     checking.m_report = {};
 
     BulkWriter writer(node.writes, node.writer);
-    Pass writing(node, origin, state, progress);
+    Pass writing(Phase::Writing, node, origin, state, progress);
     writing.m_writer = &writer;
     writing.m_total = checking.m_done;
     auto problem = read(file, writing);
@@ -96,16 +96,17 @@ PendingWrite Pass::begin(WriteRequest &&request) const
 
 std::optional<Problem> Pass::write(PendingWrite &&change)
 {
+    const bool isRestore = m_origin.way == PendingWrite::Way::Restore;
+    change.isForced = isRestore && isWriting(); // An instance that registers now must not stop a restore halfway.
     if (auto problem = change.check(PendingWrite::Stage::Policy))
         return problem;
-    if (!m_isFirst && !m_writer) {
+    if (m_phase == Phase::Schemas) {
         const auto problem = m_state.checkApplication(change);
         return problem ? problem : checkCancelled();
     }
     m_state.note(change);
-    if (m_isFirst)
+    if (m_phase == Phase::Checking)
         return count(change);
-    const bool isRestore = m_origin.way == PendingWrite::Way::Restore;
     if (!isRestore && change.stores(ResourceKind::Schema))
         return std::nullopt; // finishSchemas() writes it, after its application.
     // The others are checked once more, because other clients may have written since the first pass.

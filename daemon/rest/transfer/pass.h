@@ -32,6 +32,8 @@ struct TransferReport {
 class Pass
 {
 public:
+    enum class Phase : quint8 { Checking, Schemas, Writing };
+
     /// Takes the progress. Returns whether the work should go on.
     using Progress = std::function<bool(bool isWriting, qint64 done, qint64 total)>;
     /// Reads a file, and tells the pass what to do. It stops at the first Problem, also at one of the pass.
@@ -50,8 +52,8 @@ public:
                                                              bool isDryRun, Spool &file, const Read &read,
                                                              const Progress &progress);
 
-    [[nodiscard]] bool isFirst() const { return m_isFirst; }
-    [[nodiscard]] bool isWriting() const { return m_writer != nullptr; }
+    [[nodiscard]] Phase phase() const { return m_phase; }
+    [[nodiscard]] bool isWriting() const { return m_phase == Phase::Writing; }
     /// Reports the progress. total: 0 if it is not known; the last pass then takes that of the first.
     [[nodiscard]] std::optional<Problem> advance(qint64 done, qint64 total = 0);
     /// Like advance(), if there is no progress.
@@ -72,18 +74,18 @@ public:
     [[nodiscard]] std::optional<Problem> flush() { return m_writer ? m_writer->flush() : std::nullopt; }
 
 private:
-    Pass(const NodeContext &node, const Origin &origin, ResultingState &state, const Progress &progress);
+    Pass(Phase phase, const NodeContext &node, const Origin &origin, ResultingState &state, const Progress &progress);
     [[nodiscard]] std::optional<Problem> count(const PendingWrite &change);
     [[nodiscard]] std::optional<Problem> submit(PendingWrite &&change);
     [[nodiscard]] std::optional<Problem> finishSchemas();
 
+    const Phase m_phase;
     const NodeContext &m_node;
     const Origin &m_origin;
     ResultingState &m_state;
     const Progress &m_progress;
     TransferReport m_report;
     BulkWriter *m_writer = nullptr; ///< Only in the last pass.
-    bool m_isFirst = false;
     qint64 m_done = 0;
     qint64 m_total = 0;
     bool m_hasWrites = false;

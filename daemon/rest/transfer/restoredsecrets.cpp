@@ -77,7 +77,7 @@ Result<RecordPointer, Problem> RestoredSecrets::visitApplication(const RecordPoi
 
 void RestoredSecrets::visitVersion(const RecordPointer &record, bool isSelected, const Pass &pass)
 {
-    if (!pass.isFirst() || record->pathText() == m_lastPath)
+    if (pass.phase() != Pass::Phase::Checking || record->pathText() == m_lastPath)
         return;
     m_lastPath = record->pathText().toByteArray();
     auto entry = isSelected || m_pins.contains(record->path()) ? decide(record) : std::nullopt;
@@ -147,7 +147,7 @@ std::optional<Problem> RestoredSecrets::merge(Pass &pass) const
     return std::nullopt;
 }
 
-/// The tombstones that the second pass has brought do not count, so that both passes decide alike.
+/// The tombstones that the last pass has brought do not count, so that all passes decide alike.
 bool RestoredSecrets::isDestroyedInCluster(const ResourcePath &version) const
 {
     const RecordPointer current = m_node.store.findIncludingTombstone(version);

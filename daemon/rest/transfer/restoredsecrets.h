@@ -15,7 +15,7 @@ namespace nesoi
 /// The part of a restore that concerns secrets (docs/operating/backup.md).
 ///
 /// A version returns only as it is, so it never wins against its destruction. The first pass chooses the versions. The
-/// second one writes them before all else, so that no instance gets an application whose secrets are missing.
+/// last one writes them before all else, so that no instance gets an application whose secrets are missing.
 class RestoredSecrets
 {
 public:

@@ -62,11 +62,17 @@ std::optional<Problem> ResultingState::checkSchema(const PendingWrite &write)
     // A change of the application ends its rollout and its proposal.
     if (write.request.isDeletion() || m_applications.contains(write.path().subject()))
         return std::nullopt;
-    SchemaCheck check
+    const SchemaCheck check
         = SchemaCheck::of(write.request.document, write.node.store, hasHiddenCounterpart(write.access, write.path()));
-    std::erase_if(check.counterparts,
-                  [this](const RecordPointer &other) { return m_unchanged.contains(other->path()); });
-    return write.way == PendingWrite::Way::Restore && check.counterparts.empty() ? std::nullopt : run(write, check);
+    if (write.way != PendingWrite::Way::Restore)
+        return run(write, check);
+    for (const RecordPointer &other : check.counterparts) { // One by one, because the refusal names the cause.
+        if (m_unchanged.contains(other->path()))
+            continue;
+        if (auto problem = run(write, {check.path, check.text, {other}}))
+            return problem;
+    }
+    return std::nullopt;
 }
 
 std::optional<Problem> ResultingState::run(const PendingWrite &write, const SchemaCheck &check)

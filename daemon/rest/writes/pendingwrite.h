@@ -61,12 +61,12 @@ public:
     TokenPointer access; ///< Null in open mode, and for the leader.
     WriteRequest request;
     QByteArrayList pins; ///< The values of ?pin.
-    bool isForced = false; ///< It may destroy a secret that is in use.
+    bool isForced = false; ///< It may destroy a secret that is in use, or restore pins that old instances cannot use.
     bool fitsSchema = false; ///< The state after all writes of its request has passed the check of schemas.
     RecordPointer restored; ///< A record of a backup that returns with its own version. `request` describes it.
     /// For a Candidate: makes the write of the rollout or the proposal, which replaces `request`.
     std::function<Result<WriteRequest, Problem>(Document &&candidate)> plan;
-    IsHostAlive isNewInstance; ///< For the Leader: whether a host is alive, and has come since the client's request.
+    IsHostAlive isNewInstance; ///< For the Leader: as in CheckCandidate.
 
 private:
     size_t m_passed = 0; ///< Rows of the list.

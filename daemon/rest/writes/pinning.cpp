@@ -111,14 +111,16 @@ std::optional<Problem> checkKeptPins(PendingWrite &write)
     const NodeContext &node = write.node;
     const Document &document = write.request.document;
     const SecretPins pins = write.stores(ResourceKind::Application) ? secretPinsIn(document.text) : SecretPins();
-    if (pins.empty() || ignoresOldInstances(write) || !write.changesContent())
+    if (pins.empty() || write.isForced || ignoresOldInstances(write) || !write.changesContent())
         return std::nullopt;
     if (write.way == PendingWrite::Way::Restore) // RestoredSecrets decides which versions exist afterwards.
         return checkOldInstances(node.store, std::bind_front(&Liveness::isAlive, &node.liveness), document);
     for (const auto &[name, id] : pins) {
         const auto version = findSecretVersion(node.store, name, id);
         if (!version && version.error().type == "secret-destroyed") // One that is only missing may be on its way.
-            return version.error();
+            return Problem{410, "secret-destroyed",
+                           "The pinned version of the secret " + toByteArray(name)
+                               + " was destroyed: start the rollout again with another one."};
     }
     return checkOldInstances(node.store, write.isNewInstance, document);
 }
