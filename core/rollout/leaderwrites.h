@@ -15,7 +15,7 @@ namespace nesoi
 {
 
 /// Returns why a candidate no longer passes the checks of a write. It may take long. isNewInstance: whether a host is
-/// alive, and has come since the client's request.
+/// alive, and has registered or changed since the client's request.
 using CheckCandidate
     = std::function<std::optional<Problem>(const Document &candidate, const IsHostAlive &isNewInstance)>;
 

@@ -108,9 +108,7 @@ std::optional<Rollout> makeRollout(Document candidate, RolloutState state, const
 
 QByteArray printRolloutHost(const RolloutHost &host)
 {
-    ConfigValue object = host.toJson();
-    object.remove("subcause"); // Compat(0.3.0): The record keeps its form, in which the detail stands for the subcause.
-    return toByteArray(printCompact(object));
+    return toByteArray(printCompact(host.toJson()));
 }
 
 QByteArray printStep(const std::vector<ResourcePath> &hosts)

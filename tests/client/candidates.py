@@ -314,6 +314,7 @@ class FailingCandidates(CandidateTest):
 
         eventually("the rollout ends", kill_until_the_end, LIMIT)  # After a stall, the leader counts none for a while.
         self.assertIn("restarted again and again", self.await_state("taken-back")["failure"]["detail"])
+        self.assertEqual(self.node.get(ROLLOUT)["failure"]["subcause"], "restarts")
         self.assertEqual(self.node.get("/history?rollouts=only")[0]["rollout"]["failure"]["subcause"], "restarts")
         eventually("the trial has ended", lambda: "nesoi_trial" not in self.host(), LIMIT)
 
