@@ -21,11 +21,6 @@ constexpr std::chrono::seconds maxDeviceInterval{60};
 constexpr std::int64_t maxSignInSeconds = 1800;
 constexpr std::int64_t maxRenewalMarginSeconds = 300;
 
-std::string issuerText(const ConfigValue &object, std::string_view name)
-{
-    return object.at(name).type == ConfigValue::Type::String ? object.at(name).text : std::string();
-}
-
 /// Returns a number of seconds that is safe to calculate with, or 0.
 std::int64_t issuerSeconds(const ConfigValue &object, std::string_view name)
 {
@@ -49,8 +44,8 @@ std::optional<LoginProblem> checkIssuerResponse(long status, std::string_view bo
 {
     if (status == 0)
         return LoginProblem{LoginProblem::Kind::Unreachable, std::string(body)};
-    if (const std::string code = issuerText(json, "error").substr(0, 100); !code.empty())
-        return LoginProblem{LoginProblem::Kind::Refused, code, issuerText(json, "error_description").substr(0, 300)};
+    if (const std::string code = stringMember(json, "error").substr(0, 100); !code.empty())
+        return LoginProblem{LoginProblem::Kind::Refused, code, stringMember(json, "error_description").substr(0, 300)};
     if (status != 200 || json.type != ConfigValue::Type::Object)
         return LoginProblem{LoginProblem::Kind::NotOpenId, std::to_string(status)};
     return std::nullopt;
@@ -109,10 +104,10 @@ LoginStep LoginFlow::receive(long status, std::string_view body, std::int64_t no
 
 LoginStep LoginFlow::requestCode(const ConfigValue &discovery)
 {
-    if (const std::string name = issuerText(discovery, "issuer"); name != m_login.issuer)
+    if (const std::string name = stringMember(discovery, "issuer"); name != m_login.issuer)
         return failedLogin(LoginProblem::Kind::OtherIssuer, name);
-    m_login.tokenEndpoint = issuerText(discovery, "token_endpoint");
-    const std::string endpoint = issuerText(discovery, "device_authorization_endpoint");
+    m_login.tokenEndpoint = stringMember(discovery, "token_endpoint");
+    const std::string endpoint = stringMember(discovery, "device_authorization_endpoint");
     if (endpoint.empty())
         return failedLogin(LoginProblem::Kind::NoDeviceFlow);
     if (!m_login.tokenEndpoint.starts_with("https://"))
@@ -125,12 +120,12 @@ LoginStep LoginFlow::startPolling(const ConfigValue &device, std::int64_t now)
     m_codeExpiry = now + std::min(issuerSeconds(device, "expires_in"), maxSignInSeconds);
     const std::chrono::seconds interval(issuerSeconds(device, "interval"));
     const std::string form = "grant_type=" + percentEncoded("urn:ietf:params:oauth:grant-type:device_code")
-        + "&device_code=" + percentEncoded(issuerText(device, "device_code"));
+        + "&device_code=" + percentEncoded(stringMember(device, "device_code"));
     LoginStep step = enter(Phase::Confirmation, m_login.tokenEndpoint, form,
                            interval.count() == 0 ? defaultDeviceInterval : std::min(interval, maxDeviceInterval));
-    const std::string pageWithCode = issuerText(device, "verification_uri_complete");
-    step.page = (pageWithCode.empty() ? issuerText(device, "verification_uri") : pageWithCode).substr(0, 2000);
-    step.code = issuerText(device, "user_code").substr(0, 100);
+    const std::string pageWithCode = stringMember(device, "verification_uri_complete");
+    step.page = (pageWithCode.empty() ? stringMember(device, "verification_uri") : pageWithCode).substr(0, 2000);
+    step.code = stringMember(device, "user_code").substr(0, 100);
     return step.code.empty() || !step.page.starts_with("https://") ? failedLogin(LoginProblem::Kind::NoCode) : step;
 }
 
@@ -148,9 +143,9 @@ LoginStep LoginFlow::pollAgain(const LoginProblem &problem, bool isOutage, std::
 
 LoginStep LoginFlow::acceptTokens(const ConfigValue &tokens, std::int64_t now)
 {
-    if (std::string refreshToken = issuerText(tokens, "refresh_token"); !refreshToken.empty())
+    if (std::string refreshToken = stringMember(tokens, "refresh_token"); !refreshToken.empty())
         m_login.refreshToken = std::move(refreshToken);
-    std::string idToken = issuerText(tokens, "id_token");
+    std::string idToken = stringMember(tokens, "id_token");
     const ConfigValue claims = parseJwtClaims(idToken);
     const std::int64_t expiry = issuerSeconds(claims, "exp");
     if (expiry == 0)
