@@ -2859,6 +2859,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Die Instanz kann die neue Datei nicht schreiben.</translation>
     </message>
     <message>
+        <source>Its template cannot be rendered with the change.</source>
+        <translation>Die Vorlage der Instanz lässt sich mit der Änderung nicht ausfüllen.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>Der Host ist nach der Änderung abgelaufen.</translation>
     </message>

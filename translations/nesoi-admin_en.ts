@@ -2859,6 +2859,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>It cannot write the new file.</translation>
     </message>
     <message>
+        <source>Its template cannot be rendered with the change.</source>
+        <translation>Its template cannot be rendered with the change.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>It expired after the change.</translation>
     </message>

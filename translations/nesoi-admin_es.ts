@@ -2859,6 +2859,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>No puede escribir el archivo nuevo.</translation>
     </message>
     <message>
+        <source>Its template cannot be rendered with the change.</source>
+        <translation>Su plantilla no se puede procesar con el cambio.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>Ha caducado tras el cambio.</translation>
     </message>

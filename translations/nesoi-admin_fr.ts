@@ -2859,6 +2859,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Il ne peut pas écrire le nouveau fichier.</translation>
     </message>
     <message>
+        <source>Its template cannot be rendered with the change.</source>
+        <translation>Son modèle ne peut pas être généré avec la modification.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>Il a expiré depuis la modification.</translation>
     </message>

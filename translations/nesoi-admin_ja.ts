@@ -2835,6 +2835,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>新しいファイルを書き込めません。</translation>
     </message>
     <message>
+        <source>Its template cannot be rendered with the change.</source>
+        <translation>この変更ではテンプレートを展開できません。</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>変更後、期限切れになりました。</translation>
     </message>

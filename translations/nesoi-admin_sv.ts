@@ -2859,6 +2859,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Den kan inte skriva den nya filen.</translation>
     </message>
     <message>
+        <source>Its template cannot be rendered with the change.</source>
+        <translation>Dess mall kan inte fyllas i med ändringen.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>Den har gått ut efter ändringen.</translation>
     </message>

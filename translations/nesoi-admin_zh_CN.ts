@@ -2835,6 +2835,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>它无法写入新文件。</translation>
     </message>
     <message>
+        <source>Its template cannot be rendered with the change.</source>
+        <translation>它的模板无法使用此更改进行渲染。</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>更改后它已过期。</translation>
     </message>

@@ -262,6 +262,8 @@ QString instanceFailureText(const RolloutHost &failure)
         return HostModel::tr("Its health check has been failing since the change.");
     case HostCause::Write:
         return HostModel::tr("It cannot write the new file.");
+    case HostCause::Template:
+        return HostModel::tr("Its template cannot be rendered with the change.");
     case HostCause::Secret:
         return HostModel::tr("It cannot get a secret, or cannot write it into the file.");
     case HostCause::Expired:

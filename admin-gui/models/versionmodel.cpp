@@ -136,8 +136,8 @@ VersionModel::VersionModel(QObject *parent)
 QString VersionModel::causeText(const ShownVersion &version)
 {
     const ShownRollout rollout = version.rollout.value_or(ShownRollout());
-    QStringList parts{QString::fromStdString(rollout.failure.path), instanceFailureText(rollout.failure),
-                      rollout.rejectedBy, rollout.detail};
+    const QString host = rollout.failure.cause.isOfChange() ? QString() : QString::fromStdString(rollout.failure.path);
+    QStringList parts{host, instanceFailureText(rollout.failure), rollout.rejectedBy, rollout.detail};
     parts.removeAll(QString());
     return parts.join(u": "_s);
 }

@@ -5,6 +5,7 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
+#include "config/rollout/rolloutrecord.h"
 
 #include <algorithm>
 #include <memory>
@@ -28,7 +29,10 @@ void printStatusEntry(const ConfigValue &entry)
             lines.push_back(label + name + (text.empty() ? "" : ": " + text));
     };
     addDetail("  By ", "by", "reason");
-    addDetail("  Host ", "host", "detail");
+    if (RolloutHost::parse(entry.at("details")).cause.isOfChange())
+        addDetail("  Cause ", "cause", "detail");
+    else
+        addDetail("  Host ", "host", "detail");
     lines.push_back("  Next: " + entry.at("next_step").text);
     lines.emplace_back();
     printLines(lines);

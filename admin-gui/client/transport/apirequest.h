@@ -95,7 +95,7 @@ struct ApiResponse {
     /// Returns why the request failed, as one sentence for the user. Messages of nodes are in English, others are
     /// translated.
     [[nodiscard]] QString reason() const;
-    /// Returns the problem type, such as "bad-name". Empty if there is no Problem.
+    /// Returns whether the response is an error of this type or subtype.
     [[nodiscard]] bool hasProblem(ProblemName name) const { return problem && problem->is(name); }
 };
 

@@ -9,7 +9,7 @@
 #include <string_view>
 
 // Compat(0.3.0): These functions find in the sentences of old releases what later ones put into fields. Only parsers
-// call them, and no other code takes such a sentence apart. Each result is empty if the sentence does not have it.
+// call them, and no other code reads facts from a sentence. Each result is empty if the sentence does not have it.
 
 namespace nesoi
 {

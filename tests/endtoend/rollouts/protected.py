@@ -33,6 +33,11 @@ class Approved(ProtectedTest):
         failure = self.assert_rolled_back("shop", command, "metric")
         self.assertRegex(failure["detail"], r"^error ratio [\d.]+, limit 0\.01\.$")
         self.assertIn(failure["detail"], command.output())
+        for listing in ("rollouts", "status"):
+            def listed(name=listing):
+                return self.call(None, name, environment=self.environment).stdout
+            eventually("the cause is listed", lambda: "error ratio" in listed())
+            self.assertNotIn(failure["host"], listed())
         self.assertNotIn([CANARY, "check", "500 "], self.records())
 
     def test_a_good_change_passes_after_a_second_identity_has_approved_it(self):
