@@ -20,6 +20,8 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
+constexpr int fewPatches = isSanitized ? 2 : 8; ///< They must not wait until the queue refuses them.
+
 QByteArray yamlOf(qsizetype size)
 {
     QByteArray text;
@@ -90,7 +92,7 @@ void TestLargeRequests::aSmallWriteDoesNotOvertakeALargeOne()
     QVERIFY2(node.start({u"--threads=1"_s}), node.log());
     RestClient client(node.port());
     QCOMPARE(client.put("/app/large/config?format=yaml", yamlOf(20'000)).status, 201);
-    std::vector<RawClient> earlier = sendPatches(node, 10);
+    std::vector<RawClient> earlier = sendPatches(node, fewPatches);
     QCOMPARE(RestClient(node.port()).get("/livez").status, 200); // So the node has accepted the earlier connections.
     QCOMPARE(client.put("/app/large", R"({"name": "large", "config": {}})").status, 200);
     for (RawClient &one : earlier)
@@ -103,7 +105,7 @@ void TestLargeRequests::aStoppingNodeFinishesThoseThatWait()
     NodeProcess node;
     QVERIFY2(node.start({u"--threads=1"_s}), node.log());
     QCOMPARE(RestClient(node.port()).put("/app/large/config?format=yaml", yamlOf(20'000)).status, 201);
-    std::vector<RawClient> clients = sendPatches(node, 5);
+    std::vector<RawClient> clients = sendPatches(node, fewPatches);
     QCOMPARE(RestClient(node.port()).get("/livez").status, 200); // So the node has accepted the earlier connections.
     node.signal(SIGTERM);
     for (RawClient &client : clients)
@@ -111,7 +113,7 @@ void TestLargeRequests::aStoppingNodeFinishesThoseThatWait()
     clients.clear();
     QCOMPARE(node.waitForExit(), 0);
     QVERIFY2(node.start(), node.log());
-    QCOMPARE(RestClient(node.port()).get("/app/large/config").body.count("added"), 5);
+    QCOMPARE(RestClient(node.port()).get("/app/large/config").body.count("added"), fewPatches);
 }
 
 void TestLargeRequests::aFullQueueRefusesAndOthersAreServed()
@@ -137,7 +139,7 @@ void TestLargeRequests::anEmergencyDoesNotWaitForOtherResources()
     QVERIFY2(node.start({u"--threads=1"_s}), node.log());
     RestClient client(node.port());
     QCOMPARE(client.put("/app/large/config?format=yaml", yamlOf(20'000)).status, 201);
-    const QByteArray file = yamlOf(500'000);
+    const QByteArray file = yamlOf(isSanitized ? 40'000 : 500'000);
     std::vector<RawClient> others;
     for (int i = 0; i < 40; ++i) {
         const QByteArray target = "/app/a" + QByteArray::number(i) + "/config?format=yaml";

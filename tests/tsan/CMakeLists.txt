@@ -20,6 +20,8 @@ nesoi_wrap(CONSTRUCT _ZN7QThreadC1EP7QObject)
 nesoi_wrap(QUIT _ZN7QThread4quitEv)
 nesoi_wrap(START _ZN7QThread5startENS_8PriorityE)
 nesoi_wrap(WAIT _ZN7QThread4waitE14QDeadlineTimer)
+nesoi_wrap(START_TASK _ZN11QThreadPool5startESt8functionIFvvEEi)
+nesoi_wrap(WAIT_FOR_TASKS _ZN11QThreadPool11waitForDoneEi)
 
 add_executable(tsan-race EXCLUDE_FROM_ALL race.cpp)
 nesoi_target(tsan-race)

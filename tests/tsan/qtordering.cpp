@@ -7,6 +7,10 @@
 #include <QDeadlineTimer>
 #include <QEvent>
 #include <QThread>
+#include <QThreadPool>
+
+#include <functional>
+#include <utility>
 
 extern "C" void acquire(void *token) asm("__tsan_acquire");
 extern "C" void release(void *token) asm("__tsan_release");
@@ -27,6 +31,8 @@ NESOI_WRAP(NESOI_QT_CONSTRUCT, void, construct, QThread *, QObject *)
 NESOI_WRAP(NESOI_QT_QUIT, void, quit, QThread *)
 NESOI_WRAP(NESOI_QT_START, void, start, QThread *, QThread::Priority)
 NESOI_WRAP(NESOI_QT_WAIT, bool, wait, QThread *, QDeadlineTimer)
+NESOI_WRAP(NESOI_QT_START_TASK, void, startTask, QThreadPool *, std::function<void()>, int)
+NESOI_WRAP(NESOI_QT_WAIT_FOR_TASKS, bool, waitForTasks, QThreadPool *, int)
 
 namespace
 {
@@ -57,6 +63,29 @@ private:
     }
 
     Slot *m_slot;
+};
+
+/// Orders the start of a task before its run, and its run before the end of waitForDone().
+class OrderedTask : public QRunnable
+{
+public:
+    OrderedTask(QThreadPool *pool, std::function<void()> &&task)
+        : m_pool(pool)
+        , m_task(std::move(task))
+    {
+        release(this);
+    }
+
+    void run() override
+    {
+        acquire(this);
+        std::exchange(m_task, {})();
+        release(m_pool);
+    }
+
+private:
+    QThreadPool *m_pool;
+    std::function<void()> m_task;
 };
 
 int anySignal = 0; // Qt does not tell the receivers of a signal, so all signals share one token.
@@ -109,6 +138,19 @@ bool wait(QThread *thread, QDeadlineTimer deadline)
     if (hasEnded)
         acquire(thread);
     return hasEnded;
+}
+
+void startTask(QThreadPool *pool, std::function<void()> task, int priority)
+{
+    pool->start(new OrderedTask(pool, std::move(task)), priority);
+}
+
+bool waitForTasks(QThreadPool *pool, int milliseconds)
+{
+    const bool haveEnded = waitForTasksOfQt(pool, milliseconds);
+    if (haveEnded)
+        acquire(pool);
+    return haveEnded;
 }
 
 } // namespace nesoi::tsan
