@@ -64,7 +64,7 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
             continue;
         QString &summary = known->summary;
         if (const RolloutHost failure = parseHostFailure(entry.details); !failure.cause.name().empty()) {
-            const QString host = failure.cause.isOfChange() ? QString() : details.text(u"host").section(u'/', 2);
+            const QString host = QString::fromStdString(failure.blamedPath()).section(u'/', 2);
             summary += u' ' + attributedText(host, instanceFailureText(failure));
         }
         if (const QString author = attributedText(details.text(u"by"), details.text(u"reason")); !author.isEmpty())

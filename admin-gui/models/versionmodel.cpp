@@ -136,7 +136,7 @@ VersionModel::VersionModel(QObject *parent)
 QString VersionModel::causeText(const ShownVersion &version)
 {
     const ShownRollout rollout = version.rollout.value_or(ShownRollout());
-    const QString host = rollout.failure.cause.isOfChange() ? QString() : QString::fromStdString(rollout.failure.path);
+    const QString host = QString::fromStdString(rollout.failure.blamedPath());
     QStringList parts{host, instanceFailureText(rollout.failure), rollout.rejectedBy, rollout.detail};
     parts.removeAll(QString());
     return parts.join(u": "_s);

@@ -35,7 +35,7 @@ std::string causeOfEntry(const ConfigValue &entry)
     const ConfigValue &rollout = entry.at("rollout");
     if (const ConfigValue *failure = rollout.find("failure")) {
         const RolloutHost host = RolloutHost::parse(*failure);
-        return (host.path.empty() || host.cause.isOfChange() ? "" : host.path + ": ") + describeFailure(host);
+        return (host.blamedPath().empty() ? "" : host.path + ": ") + describeFailure(host);
     }
     if (parseProposalState(rollout.at("state").text) == ProposalState::Waiting && rollout.at("approvals").text != "0")
         return std::to_string(entry.at("approved_by").children.size()) + " of " + rollout.at("approvals").text

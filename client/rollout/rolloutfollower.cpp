@@ -311,9 +311,9 @@ Recovery RolloutFollower::inspectHosts()
             continue;
         const ConfigValue &refusal = host.at(host_attribute::refused).at(m_application);
         const bool hasRefused = refusal.at("version").text == m_state.version;
-        if (hasRefused && path == m_state.failedHost())
+        if (hasRefused && path == m_state.failure.blamedPath())
             recovery.refusal = RolloutHost::parse(refusal);
-        if (host.type == ConfigValue::Type::Null && path != m_state.failedHost()) {
+        if (host.type == ConfigValue::Type::Null && path != m_state.failure.blamedPath()) {
             absent.push_back(path);
             continue;
         }

@@ -75,6 +75,8 @@ struct RolloutHost {
     /// Also reads an entry of the attribute `refused`, which has no path.
     [[nodiscard]] static RolloutHost parse(const ConfigValue &object);
     [[nodiscard]] ConfigValue toJson() const; ///< Its keys are sorted.
+    /// Returns an empty path if the change itself has failed. Then `path` names a host only for older clients.
+    [[nodiscard]] std::string blamedPath() const { return cause.isOfChange() ? "" : path; }
     bool operator==(const RolloutHost &) const = default;
 };
 

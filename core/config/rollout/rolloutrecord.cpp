@@ -46,7 +46,7 @@ std::set<std::string> findReachedHosts(const RolloutRecord &state)
 {
     const std::set<std::string> oldClients(state.oldClients.begin(), state.oldClients.end());
     const RolloutReach reach{state.step, state.turnsAtEnd};
-    std::set<std::string> reached{state.failedHost()};
+    std::set<std::string> reached{state.failure.blamedPath()};
     for (const RolloutHost &tolerated : state.tolerated)
         reached.insert(tolerated.path);
     std::size_t index = 0;

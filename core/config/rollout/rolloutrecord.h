@@ -62,8 +62,6 @@ struct RolloutRecord : ChangeRecord {
     {
         return phase == RolloutState::Aborted || phase == RolloutState::TakenBack;
     }
-    /// Returns an empty path if the change itself has failed. Then the record names a host only for older clients.
-    [[nodiscard]] std::string failedHost() const { return failure.cause.isOfChange() ? "" : failure.path; }
     /// Returns how long an instance may take to be healthy with another version.
     [[nodiscard]] std::chrono::seconds healthTimeout() const;
     /// Returns whether this is the same rollout as the other one, and has come further.
