@@ -204,8 +204,8 @@ std::optional<QString> PortParts::openFiles(const Options &options)
     }
     if (options.auditLog.isEmpty())
         return std::nullopt;
-    audit = std::make_unique<AuditLog>(options.auditLog);
-    return audit->start();
+    audit = std::make_unique<AuditLog>(options.auditLog, options.dataFile + ".audit"_L1);
+    return AuditLog::check(options.auditLog);
 }
 
 void PortParts::makeWorkers(const Options &options, bool hasClusterKey, const HttpWorker::HandlerFactory &makeHandler)
@@ -540,6 +540,9 @@ Result<quint16, QString> Node::start()
     if (const auto error = d->port.listen(d->options, d->keys.security))
         return *error;
     if (const auto error = d->data.open(d->options, *keys))
+        return *error;
+    // The lock of the data file also guards the marker of the audit log.
+    if (const auto error = d->port.audit ? d->port.audit->start() : std::nullopt)
         return *error;
     d->join();
     const GossipService &gossip = d->cluster->gossip;

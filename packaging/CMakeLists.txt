@@ -50,6 +50,7 @@ install(CODE "
         set(root \"\${CMAKE_MATCH_1}\")
         file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.conf\" DESTINATION \"\${root}/etc/nesoi\")
         file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.service\" DESTINATION \"\${root}/usr/lib/systemd/system\")
+        file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.logrotate\" DESTINATION \"\${root}/etc/logrotate.d\" RENAME nesoid)
     endif()
 " COMPONENT nesoid)
 

@@ -123,6 +123,7 @@ private:
     [[nodiscard]] bool postpone(const RequestHead &head);
     [[nodiscard]] Allowance allowance(const RequestHead &head);
     [[nodiscard]] std::optional<Problem> refusal(const RequestHead &head);
+    void noteRefusedBody(const Problem &problem, QByteArrayView request);
     [[nodiscard]] bool handleRequest(RequestHead &&head, QByteArrayView body, std::shared_ptr<Spool> spool = {});
 
     // httpconnectionoutput.cpp sends responses, refusals and streams.

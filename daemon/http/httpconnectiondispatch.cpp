@@ -141,6 +141,19 @@ std::optional<Problem> HttpConnection::refusal(const RequestHead &head)
     return problem;
 }
 
+/// Tells the handler of a request that it will not get. request: begins with its head.
+void HttpConnection::noteRefusedBody(const Problem &problem, QByteArrayView request)
+{
+    const ParsedHead parsed = parseRequestHead(request, m_worker.m_budget.limits.maxHead);
+    const auto *head = std::get_if<RequestHead>(&parsed);
+    if (!head)
+        return;
+    const auto note
+        = [&](const Request &refused) { m_worker.m_handler->noteUnhandled(refused, Response::of(problem)); };
+    if (const auto target = Target::parse(head->target))
+        route(*head, *target, {}, note);
+}
+
 bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std::shared_ptr<Spool> spool)
 {
     m_unfinished = false;
@@ -151,7 +164,7 @@ bool HttpConnection::handleRequest(RequestHead &&head, QByteArrayView body, std:
         const auto decompressed = decompressGzip(body, allowance(head).maxBody);
         if (decompressed)
             return handleRequest(std::move(head), *decompressed);
-        refuseInvalid(decompressed.error(), head.forwarded);
+        refuseInvalid(decompressed.error(), QByteArrayView(head.method.data(), head.size));
         return false;
     }
 

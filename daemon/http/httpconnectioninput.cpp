@@ -107,7 +107,7 @@ bool HttpConnection::advance(QByteArrayView input, qsizetype &position)
     if (head->isChunked || head->isGzip || head->contentLength > limits.maxBody) {
         const Allowance allowed = allowance(*head);
         if (head->contentLength > allowed.maxBody) {
-            refuse(bodyTooLarge(allowed.maxBody), Refusal::BodyTooLarge, rest);
+            refuseInvalid(bodyTooLarge(allowed.maxBody), rest);
             return false;
         }
         if (head->isChunked || !allowed.spoolBeside.isEmpty())

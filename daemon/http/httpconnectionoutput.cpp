@@ -146,6 +146,7 @@ void HttpConnection::refuse(const Problem &problem, Refusal reason, QByteArrayVi
 /// Refuses a request with a Problem that a parser has found.
 void HttpConnection::refuseInvalid(const Problem &problem, QByteArrayView request)
 {
+    noteRefusedBody(problem, request);
     refuse(problem, refusalOf(problem), request);
 }
 

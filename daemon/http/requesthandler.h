@@ -99,6 +99,9 @@ public:
     /// Returns why a request is refused, judging by its head alone. Called before the client has sent the whole body,
     /// so that it need not send it. handle() must check the request again.
     [[nodiscard]] virtual std::optional<Problem> refuse(const Request &) { return std::nullopt; }
+    /// Called instead of handle() if the body of a request is refused.
+    virtual void noteUnhandled(const Request &, const Response &) { }
+
     /// Returns the response, or returns nothing and sends it later, once (Reply).
     virtual std::optional<Response> handle(const Request &request, Handling &handling) = 0;
 

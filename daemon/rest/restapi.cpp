@@ -6,6 +6,7 @@
 #include "live/serviceindex.h"
 #include "rest/access/requestnote.h"
 #include "rest/handlers/checkhandler.h"
+#include "rest/handlers/handlers.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/handlers/statuslisthandler.h"
 #include "rest/largerequests.h"
@@ -65,8 +66,9 @@ RequestNote::Kind auditKindOf(const ApiCall &call, const Route &route)
 {
     using enum RequestNote::Kind;
     if (route.method != Route::Method::Get) {
+        const bool isDryRun = route.handler == postRollout && call.target.value("dry_run") == "true";
         const bool changesNothing
-            = call.handling.isHeartbeat || route.handler == postKeepAlive || route.handler == postCheck;
+            = isDryRun || call.handling.isHeartbeat || route.handler == postKeepAlive || route.handler == postCheck;
         if (route.handler == postBatch)
             return BulkRead;
         return changesNothing ? Other : Write;
@@ -188,6 +190,15 @@ std::optional<Problem> RestApi::refuse(const Request &request)
     return access ? std::nullopt : std::optional(access.error());
 }
 
+void RestApi::noteUnhandled(const Request &request, const Response &response)
+{
+    if (!m_node.audit || request.head.isReading())
+        return;
+    if (const auto token = m_access.authorize(request, Access::AnyToken, std::nullopt))
+        RequestNote(m_node.audit, request, *token ? (*token)->client() : QByteArray(), RequestNote::Kind::Write)
+            .finish(response);
+}
+
 Result<TokenPointer, Problem> RestApi::checkAccess(const Request &request, const RouteMatch &match)
 {
     if (lacksDataFor(request, match))
@@ -211,7 +222,8 @@ void RestApi::review(const ApiCall &call, const RouteMatch &match, const std::op
 {
     if (match.route->access == Access::Members) // Refusals are a part of the nodes' protocol.
         return;
-    if (match.route->maxBody == Route::upload && (!response || response->source))
+    const bool isTransfer = match.route->maxBody == Route::upload || match.route->handler == postReencryption;
+    if (isTransfer && (!response || response->source))
         return; // The transfer logs its own result, which follows the status of a response with progress.
     const auto kind = m_node.audit ? auditKindOf(call, *match.route) : RequestNote::Kind::Other;
     if (response) {
@@ -248,8 +260,11 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
             .finish(hookLoop());
         return hookLoop();
     }
-    if (!request.rule || !match.route)
-        return respondWithoutRoute(request, match);
+    if (!request.rule || !match.route) {
+        Response response = respondWithoutRoute(request, match);
+        noteUnhandled(request, response);
+        return response;
+    }
     if (match.route->method == Route::Method::Get) {
         if (listsHosts(request, match) && withholdsHosts(m_node.store))
             return hostsWithheld();

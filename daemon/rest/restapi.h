@@ -38,6 +38,7 @@ public:
     [[nodiscard]] bool prepare(const Request &request) override;
     [[nodiscard]] Allowance allowance(const Request &request) const override;
     [[nodiscard]] std::optional<Problem> refuse(const Request &request) override;
+    void noteUnhandled(const Request &request, const Response &response) override;
     std::optional<Response> handle(const Request &request, Handling &handling) override;
     void woken() override;
     void clientDisconnected(quint64 token) override;

@@ -12,6 +12,7 @@
 #include <pthread.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <utility>
@@ -27,6 +28,12 @@ namespace
 constexpr qsizetype maxPendingAuditBytes = 8 * 1024 * 1024;
 constexpr auto droppedLinesInterval = std::chrono::seconds(1); ///< Dropped lines are reported within this time.
 
+// flush() may take a tenth of the time for waits that are not short. It can borrow that for two seconds ahead.
+constexpr auto shortAuditWait = std::chrono::milliseconds(1);
+constexpr auto maxAuditWait = std::chrono::milliseconds(100);
+constexpr int timePerAuditStall = 10;
+constexpr auto auditStallCredit = std::chrono::seconds(2);
+
 QString cannotWriteAuditLog(const QString &file)
 {
     const QString reason = qt_error_string(errno);
@@ -40,8 +47,9 @@ QByteArray beginAuditLine()
     return R"({"time": ")" + QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs).toLatin1() + '"';
 }
 
-AuditLog::AuditLog(QString file)
+AuditLog::AuditLog(QString file, QString marker)
     : m_file(std::move(file))
+    , m_marker(std::move(marker))
 {
 }
 
@@ -57,6 +65,10 @@ std::optional<QString> AuditLog::start()
 {
     if (!open())
         return cannotWriteAuditLog(m_file);
+    QFile marker(m_marker);
+    m_wasInterrupted = marker.exists();
+    if (!marker.open(QFile::WriteOnly))
+        qCWarning(lcAccess, "Cannot create %ls, so the audit log will not show a crash.", qUtf16Printable(m_marker));
     m_thread = std::jthread([this](const std::stop_token &stop) { run(stop); });
     pthread_setname_np(m_thread.native_handle(), "audit");
     return std::nullopt;
@@ -68,7 +80,19 @@ void AuditLog::add(const QByteArray &line)
     if (m_pending.size() > maxPendingAuditBytes)
         return drop();
     m_pending += line;
+    ++m_added;
     m_changed.notify_one();
+}
+
+void AuditLog::flush()
+{
+    std::unique_lock lock(m_mutex);
+    const auto begin = std::chrono::steady_clock::now();
+    if (m_isStuck || m_stallsPaidAt > begin + auditStallCredit)
+        return;
+    m_isStuck = !m_progress.wait_for(lock, maxAuditWait, [this, added = m_added] { return m_handled >= added; });
+    if (const auto waited = std::chrono::steady_clock::now() - begin; waited > shortAuditWait)
+        m_stallsPaidAt = std::max(m_stallsPaidAt, begin) + waited * timePerAuditStall;
 }
 
 /// Keeps the previous file if it fails.
@@ -88,13 +112,22 @@ void AuditLog::run(const std::stop_token &stop)
         std::unique_lock lock(m_mutex);
         m_changed.wait_for(lock, stop, droppedLinesInterval, [this] { return !m_pending.isEmpty(); });
         const QByteArray lines = std::exchange(m_pending, {});
+        const quint64 added = m_added;
         isLast = stop.stop_requested();
         lock.unlock();
         if (m_mustReopen.exchange(false) && !open())
             qCWarning(lcAccess, "Cannot open the audit log %ls again, so the previous file stays in use: %ls.",
                       qUtf16Printable(m_file), qUtf16Printable(qt_error_string(errno)));
         write(lines);
+
+        lock.lock();
+        m_handled = added;
+        m_isStuck = false;
+        lock.unlock();
+        m_progress.notify_all();
     }
+    if (!m_wasInterrupted && m_dropped == m_reported)
+        QFile::remove(m_marker);
 }
 
 void AuditLog::write(const QByteArray &lines)
@@ -111,6 +144,8 @@ void AuditLog::write(const QByteArray &lines)
                       qUtf16Printable(m_file));
         return isWhole;
     };
+    if (m_wasInterrupted)
+        m_wasInterrupted = !writeLine(beginAuditLine() + ", \"event\": \"interrupted\"}\n");
     const quint64 dropped = m_dropped;
     if (dropped > m_reported
         && writeLine(beginAuditLine() + R"(, "event": "dropped", "lines": )" + QByteArray::number(dropped - m_reported)

@@ -9,6 +9,7 @@
 #include <QString>
 
 #include <atomic>
+#include <chrono>
 #include <condition_variable>
 #include <mutex>
 #include <optional>
@@ -18,15 +19,15 @@
 namespace nesoi
 {
 
-/// The file of --audit-log. It has its own thread, so that a slow disk or pipe delays no request. Lines that it cannot
+/// The file of --audit-log. It has its own thread, so that a slow disk or pipe blocks no request. Lines that it cannot
 /// write, or that find too many others waiting, are dropped and counted.
 ///
 /// Threads: any.
 class AuditLog
 {
 public:
-    /// file: "-" for the standard error.
-    explicit AuditLog(QString file);
+    /// file: "-" for the standard error. marker: a file that exists until the log has ended without an untold loss.
+    AuditLog(QString file, QString marker);
 
     /// Returns why start() would fail, without creating the file.
     [[nodiscard]] static std::optional<QString> check(const QString &file);
@@ -37,6 +38,8 @@ public:
 
     /// line: with its line feed.
     void add(const QByteArray &line);
+    /// Waits until the lines so far are written, so that they outlast a kill. It gives up on a slow file.
+    void flush();
     void drop() { ++m_dropped; } ///< Counts a line that the caller has left out.
     [[nodiscard]] quint64 dropped() const { return m_dropped; }
 
@@ -46,18 +49,25 @@ private:
     void write(const QByteArray &lines);
 
     const QString m_file;
+    const QString m_marker;
     std::atomic<bool> m_mustReopen{false};
     std::atomic<quint64> m_dropped{0};
 
     // For the thread:
     Descriptor m_descriptor;
     quint64 m_reported = 0; ///< How many dropped lines the file tells of.
+    bool m_wasInterrupted = false; ///< The last run has left the marker, and the file does not say so yet.
     bool m_isFailing = false;
     bool m_isInLine = false; ///< The file ends with a part of a line.
 
     std::mutex m_mutex; ///< Guards what follows.
     std::condition_variable_any m_changed;
     QByteArray m_pending;
+    std::condition_variable m_progress;
+    quint64 m_added = 0; ///< Lines.
+    quint64 m_handled = 0; ///< Those of them that were written or dropped.
+    bool m_isStuck = false; ///< flush() has given up, and the thread has made no progress since.
+    std::chrono::steady_clock::time_point m_stallsPaidAt; ///< Each long wait in flush() moves it forward.
     std::jthread m_thread; ///< Destroyed first. It writes the pending lines before it stops.
 };
 

@@ -129,6 +129,8 @@ void RequestNote::audit(const char *event, int status, QByteArrayView problemTyp
     if (m_isEmergency)
         line += ", \"emergency\": true";
     m_audit->add(line + "}\n");
+    if (status / 100 == 2)
+        m_audit->flush();
 }
 
 } // namespace nesoi

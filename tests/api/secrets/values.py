@@ -168,6 +168,12 @@ class Permissions(SecretTest):
         self.assertEqual([self.allowed("prod"), self.allowed("test")], ["list read latest values", ""])
         self.assertNotIn("read", self.allowed("bank", "bank-db"))
 
+    def test_a_reencryption_is_one_line_of_the_audit_log(self):
+        self.send(self.node, 200, "POST", "/secret-keys/reencrypt")
+        self.node.put("/app/last", {"config": 1})
+        eventually("the last line is written", lambda: "/app/last" in self.audit_log.read_text())
+        self.assertEqual(self.audit_log.read_text().count("reencrypt"), 1)
+
     def test_each_version_that_is_read_is_a_line_of_the_audit_log(self):
         db, api = self.store(), self.store("api")
         self.add_token("shop", {"/secrets/db": "read", "/secrets/api": "read"})

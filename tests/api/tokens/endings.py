@@ -5,11 +5,12 @@
 
 import concurrent.futures
 import json
+import os
 import signal
 import subprocess
 
 from support.patience import eventually
-from support.processes import LIMIT
+from support.processes import LIMIT, is_running
 from support.transfers import TransferTest, export_of
 
 SHOP = "/app/shop"
@@ -180,6 +181,37 @@ class Audit(TokenTest):
         self.assertEqual(sum(line.get("lines", 1) for line in lines), sent + 1)
         eventually("the log says that lines are missing", lambda: self.ask(401, "unknown", "GET", "/")
                    and "were refused, and not logged" in self.node.log(), LIMIT)
+
+    def test_writes_that_reach_no_handler_have_a_line(self):
+        self.ask(400, self.shop, "PUT", "/app/a%20b", {})
+        self.ask(413, self.shop, "PUT", SHOP, None, {"Content-Length": str(17 << 20)})
+        self.ask(400, self.shop, "PUT", SHOP, "plain", {"Content-Encoding": "gzip"})
+        self.assertEqual([(line["event"], line["token"], line["status"]) for line in self.lines()],
+                         [("write", "shop", status) for status in (400, 413, 400)])
+
+    def test_only_a_real_dry_run_has_no_line(self):
+        self.ask(201, self.shop, "PUT", f"{SHOP}?dry_run=true", {"name": "shop", "config": 1})
+        self.node.request("POST", f"{SHOP}/rollout?dry_run=true&format=json", {"a": 2})
+        self.assertEqual([line["method"] for line in self.lines()], ["PUT"])
+
+    def test_a_kill_leaves_a_mark_and_a_normal_stop_does_not(self):
+        for number in (signal.SIGKILL, signal.SIGTERM):
+            self.node.put(SHOP, {"config": int(number)})
+            self.node.send_signal(number)
+            eventually("the node has exited", lambda: not is_running(self.node.pid), LIMIT)
+            self.node.kill()
+            self.node.start()
+        self.assertEqual([line["event"] for line in self.lines()], ["write", "interrupted", "write"])
+
+    def test_a_blocked_log_blocks_no_request_and_catches_up(self):
+        pipe = self.folder / "pipe"
+        os.mkfifo(pipe)
+        reader = self.enterContext(open(os.open(pipe, os.O_RDWR)))
+        self.node = self.start_with_key("--audit-log", pipe)
+        paths = [f"/app/a{number}" for number in range(600)]  # Their lines do not fit into the pipe.
+        for path in paths:
+            self.node.put(path, {"config": 1})
+        self.assertEqual([json.loads(reader.readline())["path"] for _ in paths], paths)
 
     def test_the_file_can_be_rotated(self):
         self.lines()
