@@ -16,6 +16,7 @@
 #include "storage/sqlitelog.h"
 
 #include <QCoreApplication>
+#include <QNetworkRequest>
 #include <QThread>
 #include <QTimer>
 
@@ -111,6 +112,8 @@ int check(const Options &options)
         return fail(*error);
     if (const auto error = options.auditLog.isEmpty() ? std::nullopt : AuditLog::check(options.auditLog))
         return fail(*error);
+    if (const auto request = options.prometheus.request(); !request)
+        return fail(request.error());
     const SqliteLog::Settings file{.file = options.dataFile,
                                    .historyBytes = options.historyBytes,
                                    .hasClusterKey = !keys->isEmpty(),
@@ -192,6 +195,8 @@ int run(const Options &options)
     installLogging(options.logFormat, options.logLevel);
     for (const QString &warning : collectWarnings(options))
         qCWarning(lcNode, "%ls", qUtf16Printable(warning));
+    if (const auto request = options.prometheus.request(); !request) // Only rollouts with a metric need it.
+        qCWarning(lcNode, "%ls", qUtf16Printable(request.error()));
     StopSignals signals;
     const auto keys = readKeys(options);
     if (!keys)

@@ -386,8 +386,7 @@ struct BackgroundParts {
                             .timeoutMs = options.hookTimeoutMs,
                             .policy = hookPolicy,
                             .maxConnections = affordableHookConnections(options, port.budget.limits.maxConnections)}})
-        , rollouts(data.store, *data.writer, cluster.gossip, cluster.history, hosts.liveness, options.prometheusUrl,
-                   check)
+        , rollouts(data.store, *data.writer, cluster.gossip, cluster.history, hosts.liveness, options.prometheus, check)
         , recovery(data.store, *data.writer, data.clock, [&cluster] { return cluster.gossip.view()->hasData; })
         , backups(makeBackupService(options, *data.writer))
         , status({.own = {data.store, *data.writer, port.budget.tls, cluster.secretKeys, backups.get(),

@@ -9,6 +9,7 @@
 #include "logging.h"
 #include "network.h"
 #include "result.h"
+#include "rollout/prometheusserver.h"
 #include "writes/writeroster.h"
 
 #include <QByteArray>
@@ -70,7 +71,7 @@ struct Options {
     QByteArray publicUrl; ///< The beginning of links in responses and notifications; no slash at the end. May be empty.
     QByteArrayList corsOrigins; ///< CrossOrigin: origins whose web pages may read here.
 
-    QByteArray prometheusUrl; ///< No slash at the end. May be empty, and may contain a password.
+    PrometheusServer prometheus;
 
     int dnsPort = 0; ///< 0: no DNS.
     QByteArray dnsDomain{"nesoi.internal"}; ///< In lower case.

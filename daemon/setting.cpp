@@ -42,6 +42,15 @@ auto of(T HttpLimits::*member)
     };
 }
 
+template <typename T>
+auto of(T PrometheusServer::*member)
+{
+    return [member](auto &options) -> auto &
+    {
+        return options.prometheus.*member;
+    };
+}
+
 // Values: each combines a description of the allowed texts with the code that parses them.
 
 constexpr qint64 kibi = 1024;
@@ -289,9 +298,9 @@ Setting::Value prometheusUrl()
 {
     const auto read = [](Options &options, const QString &text) {
         const QUrl url = QUrl::fromEncoded(text.toUtf8(), QUrl::StrictMode).adjusted(QUrl::StripTrailingSlash);
-        options.prometheusUrl = url.toEncoded();
-        if (options.prometheusUrl.endsWith('/')) // QUrl keeps the slash of the root.
-            options.prometheusUrl.chop(1);
+        options.prometheus.url = url.toEncoded();
+        if (options.prometheus.url.endsWith('/')) // QUrl keeps the slash of the root.
+            options.prometheus.url.chop(1);
         // A slash in a password would turn its rest into the path.
         return url.isValid() && isBaseUrl(url.toEncoded(QUrl::RemoveUserInfo)) && !url.path().contains(u'@');
     };
@@ -299,6 +308,18 @@ Setting::Value prometheusUrl()
                        "of a password like %2F"_s,
             .read = read,
             .isSecret = true};
+}
+
+Setting::Value prometheusProxy()
+{
+    const auto read = [](Options &options, const QString &text) {
+        options.prometheus.proxyUrl = text.toUtf8();
+        const QUrl url = QUrl::fromEncoded(text.toUtf8(), QUrl::StrictMode);
+        return url.isValid() && isBaseUrl(url.toEncoded(QUrl::RemoveUserInfo)) && url.scheme() == "http"_L1
+            && url.path().size() <= 1;
+    };
+    return {
+        .allowed = u"an http URL without a path, such as http://proxy.example:3128"_s, .read = read, .isSecret = true};
 }
 
 /// The format that browsers send: in lower case, with a port only if it is not the default of the scheme.
@@ -328,10 +349,11 @@ bool isFilePath(const QString &text)
     return !text.isEmpty() && !text.endsWith(u'/');
 }
 
-Setting::Value filePath(QString Options::*member)
+template <typename Owner>
+Setting::Value filePath(QString Owner::*member)
 {
-    return {u"the path of a file"_s, [member](Options &options, const QString &text) {
-                options.*member = text;
+    return {u"the path of a file"_s, [access = of(member)](Options &options, const QString &text) {
+                access(options) = text;
                 return isFilePath(text);
             }};
 }
@@ -481,6 +503,14 @@ const std::vector<Setting> &settings()
          u"Ask this Prometheus for the metrics of rollouts, such as http://10.0.0.5:9090. The URL may have a path, and "
          "USER:PASSWORD@ before the host. Set it on all nodes."_s,
          prometheusUrl()},
+        {"Rollouts"_L1, "prometheus-headers-file"_L1, "FILE"_L1,
+         u"Send the headers in this file to Prometheus, such as a bearer token or a tenant."_s,
+         filePath(&PrometheusServer::headersFile)},
+        {"Rollouts"_L1, "prometheus-ca"_L1, "FILE"_L1, u"Trust only the CAs in this PEM file for Prometheus."_s,
+         filePath(&PrometheusServer::caFile)},
+        {"Rollouts"_L1, "prometheus-proxy"_L1, "URL"_L1,
+         u"Reach Prometheus through this HTTP proxy. The URL may have USER:PASSWORD@ before the host."_s,
+         prometheusProxy()},
 
         {"Discovery"_L1, "dns-port"_L1, "PORT"_L1,
          u"Answer DNS queries about services on this port, over UDP and TCP; 0 turns DNS off. DNS needs no token: "

@@ -91,6 +91,7 @@ int setPolicy(CommonOptions &common, const PolicyArguments &arguments)
 {
     constexpr int maxAttempts = 10;
     const std::string path = "/policies/" + arguments.name;
+    warnOfOldSamples(arguments.metric.value_or(""));
     EventLoop loop;
     for (int attempt = 1;; ++attempt) {
         const HttpResponse current = sendAndWait(loop, common.nodes, comparisonRequest(path));

@@ -97,7 +97,7 @@ Command makeRolloutCommand(CommonOptions &common)
         {"Roll out a file", "nesoi rollout /app/shop application.yml --reason \"larger pool\""},
         {"Try it on the canaries for five minutes", "nesoi rollout /app/shop application.yml --label canary --bake 5m"},
         {"Also let Prometheus decide",
-         "nesoi rollout /app/shop application.yml --metric shop:error_ratio --metric-limit 0.01"},
+         "nesoi rollout /app/shop application.yml --metric 'rate(errors_total[{{elapsed}}])' --metric-limit 1"},
         {"Roll back the running rollout", "nesoi rollout /app/shop --abort"},
     };
     command.check = [options, &common] { return checkRollout(common, *options); };

@@ -4,9 +4,11 @@
 #include "rollout/metricwatch.h"
 
 #include "config/formats/format.h"
+#include "config/text/duration.h"
 #include "rollout/recordmembers.h"
 
 #include <algorithm>
+#include <chrono>
 #include <set>
 #include <utility>
 
@@ -23,7 +25,18 @@ constexpr qint64 minReadingInterval = 1'000'000;
 constexpr qint64 maxReadingInterval = 30'000'000;
 constexpr qint64 maxIntervalAfterBake = 5'000'000;
 constexpr qint64 answerPatience = 15'000'000;
-constexpr qint64 elapsedInTrial = 60'000'000;
+constexpr qint64 usualElapsedInTrial = 60'000'000;
+constexpr qint64 minLongRange = 300'000'000; ///< Five of Prometheus' default scrape intervals.
+
+bool hasRangeOfBake(const MetricGate &gate)
+{
+    return gate.query.simplified().replace("[ ", "[").contains('[' + MetricGate::elapsedPlaceholder.toByteArray());
+}
+
+QByteArray rangeText(qint64 microseconds)
+{
+    return toByteArray(formatDuration(std::chrono::seconds(microseconds / 1'000'000)));
+}
 
 std::set<QByteArray> hostNamesOf(const std::vector<ResourcePath> &hosts)
 {
@@ -81,7 +94,8 @@ MetricWatch::MetricWatch(const Rollout &rollout, int step, AskMetric ask)
     : m_ask(std::move(ask))
     , m_step(step)
     , m_firstHost(rollout.steps.at(size_t(rollout.step) - 1).front().text())
-    , m_bake(step == trialStep ? 0 : std::max(rollout.bake, decisiveReadings * minReadingInterval))
+    , m_bakeOfSteps(std::max(rollout.bake, decisiveReadings * minReadingInterval))
+    , m_bake(step == trialStep ? 0 : m_bakeOfSteps)
     , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
     , m_interval(std::clamp(m_bake / readingsPerBake, minReadingInterval, maxReadingInterval))
 {
@@ -120,15 +134,35 @@ void MetricWatch::ask(Gate &gate, const MetricHosts &hosts, qint64 now)
     gate.askedAt = now;
     gate.dueAt
         = now < bakeEnd() ? std::min(now + m_interval, bakeEnd()) : now + std::min(m_interval, maxIntervalAfterBake);
-    const qint64 elapsed = m_step == trialStep ? elapsedInTrial : now - m_bakingSince.value_or(0);
+    const qint64 elapsed = m_step == trialStep ? elapsedInTrial(gate) : now - m_bakingSince.value_or(0);
     m_ask(fillQuery(gate.query, hosts, elapsed),
           [answer = gate.answer](MetricReading reading) { *answer = std::move(reading); });
+    if (m_step == trialStep && gate.last.lacksSamples && hasRangeOfBake(gate))
+        m_ask(fillQuery(gate.query, hosts, longRange()),
+              [hasValue = gate.hasValueInLongRange](const MetricReading &reading) {
+                  *hasValue = reading.value.has_value();
+              });
+}
+
+/// The trial must not pass with a range that no step can reach.
+qint64 MetricWatch::elapsedInTrial(const Gate &gate) const
+{
+    const qint64 elapsed = std::max(m_bakeOfSteps, usualElapsedInTrial);
+    return hasRangeOfBake(gate) ? std::min(elapsed, m_bakeOfSteps + m_timeout) : elapsed;
+}
+
+/// Returns the range that tells a short bake from a query that matches nothing.
+qint64 MetricWatch::longRange() const
+{
+    return std::max(4 * m_bakeOfSteps, minLongRange);
 }
 
 void MetricWatch::note(Gate &gate, MetricReading reading, qint64 clusterNow)
 {
     gate.answer.reset();
     gate.last = std::move(reading);
+    if (gate.last.highestOfPart > gate.limit)
+        gate.last.value = gate.last.highestOfPart;
     const std::optional<double> value = gate.last.value;
     const bool isGood = value && *value <= gate.limit;
     if (value) {
@@ -161,7 +195,10 @@ RolloutHost MetricWatch::failureOf(const Gate &gate) const
                            + QByteArray::number(gate.limit, 'g', 15) + '.');
     if (value && gate.goodReadings < decisiveReadings)
         return failure(HostCause::NoData, "There are too few good readings of " + gate.name + '.');
-    const QByteArray why = gate.last.problem.isEmpty() ? "Prometheus has not responded in time." : gate.last.problem;
+    QByteArray why = gate.last.problem.isEmpty() ? "Prometheus has not responded in time." : gate.last.problem;
+    if (gate.last.lacksSamples && *gate.hasValueInLongRange)
+        why = "The bake is too short for the data: the query has a value over " + rangeText(longRange())
+            + ", but none over " + rangeText(elapsedInTrial(gate)) + ". Raise --bake, or scrape more often.";
     return failure(HostCause::NoData, "There is no reading of " + gate.name + ". " + why);
 }
 

@@ -53,6 +53,7 @@ public:
 private:
     struct Gate : MetricGate {
         std::shared_ptr<std::optional<MetricReading>> answer{}; ///< Null unless a query is on its way.
+        std::shared_ptr<bool> hasValueInLongRange = std::make_shared<bool>(); ///< Only the trial asks for that.
         qint64 askedAt = 0;
         qint64 dueAt = 0;
         MetricReading last{};
@@ -64,12 +65,15 @@ private:
     void ask(Gate &gate, const MetricHosts &hosts, qint64 now);
     void note(Gate &gate, MetricReading reading, qint64 clusterNow);
     [[nodiscard]] RolloutHost failureOf(const Gate &gate) const;
+    [[nodiscard]] qint64 elapsedInTrial(const Gate &gate) const;
+    [[nodiscard]] qint64 longRange() const;
     [[nodiscard]] qint64 bakeEnd() const { return m_bakingSince.value_or(0) + m_bake; }
 
     AskMetric m_ask;
     int m_step;
     QByteArray m_firstHost; ///< Of the step. A failure must name a host.
-    qint64 m_bake;
+    qint64 m_bakeOfSteps;
+    qint64 m_bake; ///< 0 in the trial.
     qint64 m_timeout;
     qint64 m_interval;
     std::vector<Gate> m_gates;

@@ -3,10 +3,11 @@
 
 #pragma once
 
-#include "rollout/metricreading.h"
+#include "rollout/prometheusresponse.h"
+#include "rollout/prometheusserver.h"
 
+#include <QDeadlineTimer>
 #include <QThread>
-#include <QUrl>
 
 #include <chrono>
 #include <functional>
@@ -23,8 +24,7 @@ namespace nesoi
 class PrometheusClient
 {
 public:
-    /// url: without a slash at the end. It may have a path, a user and a password.
-    explicit PrometheusClient(const QUrl &url, std::chrono::seconds timeout = std::chrono::seconds(8));
+    explicit PrometheusClient(PrometheusServer server, std::chrono::seconds timeout = std::chrono::seconds(8));
     ~PrometheusClient(); ///< Drops the queries in flight.
     Q_DISABLE_COPY_MOVE(PrometheusClient)
 
@@ -32,7 +32,13 @@ public:
     void ask(const QByteArray &query, std::function<void(MetricReading)> done);
 
 private:
-    const QUrl m_url;
+    using Receive = std::function<void(const PrometheusResponse &)>;
+
+    void correctRanges(const QByteArray &query, QDeadlineTimer deadline, const MetricReading &first,
+                       const std::function<void(MetricReading)> &done);
+    void send(const QByteArray &query, QDeadlineTimer deadline, const Receive &receive);
+
+    const PrometheusServer m_server;
     const std::chrono::seconds m_timeout;
     std::unique_ptr<QNetworkAccessManager> m_network; ///< Lives in m_thread.
     QThread m_thread;

@@ -99,7 +99,7 @@ std::future<RecordPointer> findReplaced(HistoryService &history, const Record &r
 } // namespace
 
 RolloutService::RolloutService(const Store &store, Writer &writer, GossipService &gossip, HistoryService &history,
-                               Liveness &liveness, const QByteArray &prometheusUrl, CheckCandidate check)
+                               Liveness &liveness, const PrometheusServer &prometheus, CheckCandidate check)
     : m_store(store)
     , m_writer(writer)
     , m_gossip(gossip)
@@ -110,8 +110,7 @@ RolloutService::RolloutService(const Store &store, Writer &writer, GossipService
           [&history](const Record &record) { return findReplaced(history, record); })
     , m_parts(store)
     , m_statistics{.running = std::ranges::count_if(store.liveRecords(ResourceKind::Rollout), isUnendedRollout)}
-    , m_prometheus(prometheusUrl.isEmpty() ? nullptr
-                                           : std::make_unique<PrometheusClient>(QUrl::fromEncoded(prometheusUrl)))
+    , m_prometheus(prometheus.url.isEmpty() ? nullptr : std::make_unique<PrometheusClient>(prometheus))
 {
 }
 

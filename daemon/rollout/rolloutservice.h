@@ -25,6 +25,7 @@ namespace nesoi
 class GossipService;
 class HistoryService;
 class PrometheusClient;
+struct PrometheusServer;
 
 /// The thread "rollout". It runs the RolloutDriver, and logs this node's rollouts, proposals, reverts and emergency
 /// writes. It sleeps unless the driver is busy, which it can be only on the leader.
@@ -34,9 +35,8 @@ class PrometheusClient;
 class RolloutService final : public CommitListener
 {
 public:
-    /// prometheusUrl: Options::prometheusUrl.
     RolloutService(const Store &store, Writer &writer, GossipService &gossip, HistoryService &history,
-                   Liveness &liveness, const QByteArray &prometheusUrl, CheckCandidate check);
+                   Liveness &liveness, const PrometheusServer &prometheus, CheckCandidate check);
     ~RolloutService();
 
     void start();

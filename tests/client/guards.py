@@ -17,6 +17,7 @@ from .protecting import EMERGENCY, PolicyTest
 from .rolling_out import NEVER, NEW, OLD, ROLLOUT
 
 URGENT = ("--urgent", "--reason", "outage")
+UP, DOWN = "rate(up[{{elapsed}}])", "rate(down[{{elapsed}}])"
 
 
 class GuardTest(PolicyTest):
@@ -154,13 +155,13 @@ class Bypasses(GuardTest):
 
 class LostProtection(GuardTest):
     def test_each_weaker_rule_is_named_and_a_stricter_one_is_not(self):
-        self.protect("--metric", "up", "--metric-limit", 9)
+        self.protect("--metric", UP, "--metric-limit", 9)
         for option, strict, weak, loss in (
                 ("--approvals", 1, 0, "approvals fall from 1 to 0"), ("--min-bake", 60, 1, "from 60 s to 1 s"),
                 ("--max-first-step", 1, 2, "first step changes from 1 to 2"),
                 ("--max-unavailable", 2, "2%", "from 2 to 2%"), ("--max-tolerate", 0, "", "from 0 to none"),
-                ("--metric-limit", 1, 2, "rises to 2"), ("--metric", "up", "down", "another query"),
-                ("--metric", "down", "", "no longer checked"), ("--approver", "bob", "ci", "ci may approve"),
+                ("--metric-limit", 1, 2, "rises to 2"), ("--metric", UP, DOWN, "another query"),
+                ("--metric", DOWN, "", "no longer checked"), ("--approver", "bob", "ci", "ci may approve"),
                 ("--emergency-by", "", "ci", "ci may write in an emergency")):
             self.assertEqual(self.run_as("admin", 0, "policy", "set", "prod", option, strict).stderr, "")
             self.assert_says("admin", 0, ["policy", "set", "prod", option, weak], f"/app/sh* ({SHOP}) loses", loss)

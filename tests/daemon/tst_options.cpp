@@ -74,7 +74,7 @@ QString valueOf(const QString &name, const Options &options)
     if (name == "public-url"_L1)
         return QString::fromUtf8(options.publicUrl);
     if (name == "prometheus-url"_L1)
-        return QString::fromUtf8(options.prometheusUrl);
+        return QString::fromUtf8(options.prometheus.url);
     const auto setting = std::find_if(settings().begin(), settings().end(),
                                       [&](const Setting &candidate) { return candidate.name == name; });
     return setting->value.print(options);

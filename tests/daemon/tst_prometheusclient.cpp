@@ -5,6 +5,7 @@
 #include "http/boundedrequest.h"
 #include "reservedport.h"
 #include "rollout/prometheusclient.h"
+#include "rollout/victoriametrics.h"
 
 #include <QFile>
 #include <QNetworkAccessManager>
@@ -30,7 +31,7 @@ namespace
 MetricReading ask(const QByteArray &url, const QByteArray &query, int timeoutMs = testPatienceMs)
 {
     std::promise<MetricReading> reading;
-    PrometheusClient client(QUrl::fromEncoded(url), std::chrono::seconds(timeoutMs / 1000));
+    PrometheusClient client({.url = url}, std::chrono::seconds(timeoutMs / 1000));
     client.ask(query, [&reading](MetricReading given) { reading.set_value(std::move(given)); });
     return reading.get_future().get();
 }
@@ -111,6 +112,15 @@ private Q_SLOTS:
         QVERIFY2(reading.problem.contains(problem), reading.problem.constData());
     }
 
+    void onlyRangeSelectorsAreShortened()
+    {
+        const QByteArray rest = " + c{d='e[9000ms]'}[5m] + f[9000ms:1s] # g[9000ms]";
+        QCOMPARE(shortenRanges("a:b {x=~\"}\\\"\"} [9000ms] + {y=`1`}[ 9000ms ]" + rest, 2.5).value_or(""),
+                 "a:b {x=~\"}\\\"\"} [6500ms] + {y=`1`}[ 6500ms ]" + rest);
+        QVERIFY(!shortenRanges("a[9000ms]", 9));
+        QCOMPARE(scrapeIntervalQuery(rest), "");
+    }
+
     void anInvalidQueryIsHopelessAndItsErrorIsOneShortLine()
     {
         const MetricReading reading = ask(url(), "a{b=~`(\n\x1b\xc2\x85" + QByteArray(1000, 'x') + "`}");
@@ -163,7 +173,7 @@ private Q_SLOTS:
         QVERIFY(server.start());
         bool isDone = false;
         {
-            PrometheusClient client(QUrl::fromEncoded(server.url("/hang")), std::chrono::hours(1));
+            PrometheusClient client({.url = server.url("/hang")}, std::chrono::hours(1));
             client.ask("1", [&isDone](const MetricReading &) { isDone = true; });
             QVERIFY(server.waitFor(1));
         }

@@ -9,12 +9,14 @@ nesoi_python_test(endtoend_fleet_abort rollouts/fleet.py --jobs 3 --only Abort A
 # These fleets have secure nodes, a policy and Prometheus.
 nesoi_python_test(endtoend_fleet_approved rollouts/protected.py --jobs 4 --only Approved ApprovedWithKilledLeader)
 nesoi_python_test(endtoend_fleet_metrics rollouts/protected.py --jobs 4 --only Metrics)
+nesoi_python_test(endtoend_fleet_victoria rollouts/protected.py --jobs 2 --only ApprovedWithVictoriaMetrics)
 
 # Trouble of Nesoi itself, beside a fleet with a floor.
 nesoi_python_test(endtoend_outages outages/events.py --jobs 4)
 
 # Scrapes and TLS handshakes have deadlines of about a second, which a small machine misses beside five other entries.
-set_tests_properties(endtoend_fleet_approved endtoend_fleet_metrics endtoend_outages PROPERTIES RUN_SERIAL ON)
+set_tests_properties(endtoend_fleet_approved endtoend_fleet_metrics endtoend_fleet_victoria endtoend_outages
+    PROPERTIES RUN_SERIAL ON)
 
 # Secrets with three nodes and real instances.
 nesoi_python_test(endtoend_secrets_marker secrets/marker.py)

@@ -27,6 +27,7 @@ class Prometheus(DiscoveryTest):
     def start_prometheus(self, nodes, more: str = "") -> None:
         text = recipe("guides/discovery.md", "Prometheus", "http_sd_configs",
                       {f"http://10.0.0.{number}:6553": node.url for number, node in enumerate(nodes, 1)})
+        text = text.replace("scrape_interval: 10s", "scrape_interval: 2s")
         if nodes[0].token:
             (self.folder / "token").write_text(nodes[0].token)
             text = text.replace("{url:", "{authorization: {type: Bearer, credentials_file: token}, url:")

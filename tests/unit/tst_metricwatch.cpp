@@ -195,6 +195,15 @@ private Q_SLOTS:
         QCOMPARE(step.until(54), "passed");
     }
 
+    void aPartialResultCanOnlyBeBad()
+    {
+        Step step;
+        step.responses["errors"] = {.problem = "Partial.", .highestOfPart = good};
+        QCOMPARE(step.until(20), "open");
+        step.responses["errors"].highestOfPart = bad;
+        QCOMPARE(step.until(26), "metric: errors 1.5, limit 1.");
+    }
+
     void eachMetricMustPass()
     {
         Step step({"errors", "latency"});

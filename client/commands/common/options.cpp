@@ -215,6 +215,12 @@ Option formatOption(std::string &format, const std::string &defaultHelp, std::st
             }};
 }
 
+void warnOfOldSamples(const std::string &query)
+{
+    if (!query.empty() && query.find("{{elapsed}}") == std::string::npos)
+        log("The metric may judge samples from before the change. Give its selectors the range [{{elapsed}}].");
+}
+
 std::vector<Option> rolloutOptions(CommonOptions &common, RolloutOptions &options, const std::string &needs)
 {
     std::vector<Option> all{
@@ -247,6 +253,7 @@ std::vector<Option> rolloutOptions(CommonOptions &common, RolloutOptions &option
                  return Error{"--metric needs --metric-limit, the highest good value of the query."};
              if (options.metric.find('\n', options.metric.find('#')) != std::string::npos)
                  return Error{"--metric joins the lines of its query, so remove the comments, or write one line."};
+             warnOfOldSamples(options.metric);
              return std::nullopt;
          }},
         {.synopsis = "--metric-limit NUMBER",

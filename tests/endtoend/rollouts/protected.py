@@ -8,6 +8,7 @@ from datetime import datetime
 from support.fleets import CANARY, NAMES, NEVER, QUARTER, serving
 from support.patience import eventually
 from support.processes import Client
+from support.recipes import program
 from support.rollouts import ROLLOUT
 
 from .protectedsetup import ProtectedTest
@@ -77,6 +78,13 @@ class Approved(ProtectedTest):
 
 class ApprovedWithKilledLeader(Approved):
     kills_leader = True
+
+
+class ApprovedWithVictoriaMetrics(Approved):
+    def prometheus_command(self, file, address):
+        file.write_text(file.read_text().replace(", refresh_interval: 1s", ""))
+        return [program("victoria-metrics"), f"-promscrape.config={file}", "-promscrape.httpSDCheckInterval=1s",
+                f"-storageDataPath={self.folder}/victoria", f"-httpListenAddr={address}"]
 
 
 class Metrics(ProtectedTest):

@@ -52,7 +52,7 @@ class ProtectedTest(SecureFleetTest):
         self.start_haproxy_and_load()
         query = urllib.parse.quote('count(rate(http_requests_total{code="200"}[1m]) > 0)')
         eventually("Prometheus has a rate for each instance", lambda: f',"{len(self.names)}"]'.encode()
-                   in fetch(self._prometheus_port, f"/api/v1/query?query={query}")[1])
+                   in fetch(self._prometheus_port, f"/api/v1/query?nocache=1&query={query}")[1])
 
     def start_nodes(self) -> None:
         self._prometheus_port = free_port()
@@ -80,15 +80,18 @@ class ProtectedTest(SecureFleetTest):
         eventually(f"a reading of the first step is {verdict}",
                    lambda: any((one["step"], one["verdict"]) == (1, verdict) for one in self.readings()), ROLLOUT_LIMIT)
 
+    def prometheus_command(self, file: Path, address: str) -> list[str]:
+        return [program("prometheus"), f"--config.file={file}", f"--storage.tsdb.path={self.folder}/prometheus",
+                f"--web.listen-address={address}"]
+
     def _start_prometheus(self) -> None:
         access = "authorization: {type: Bearer, credentials_file: prometheus.token}, tls_config: {ca_file: cert.pem}"
         file = self.folder / "prometheus.yml"
-        file.write_text("global: {scrape_interval: 1s}\n" + recipe(
+        file.write_text(recipe(
             "guides/discovery.md", "Prometheus", "http_sd_configs", {
                 "{url:": f"{{{access}, url:", "refresh_interval: 5s": "refresh_interval: 1s",
+                "scrape_interval: 10s": "scrape_interval: 1s",
                 **{f"http://10.0.0.{number}:6553": node.url for number, node in enumerate(self.nodes, 1)}}))
-        self.prometheus = Client([program("prometheus"), f"--config.file={file}",
-                                  f"--storage.tsdb.path={self.folder}/prometheus",
-                                  f"--web.listen-address=127.0.0.1:{self._prometheus_port}"],
+        self.prometheus = Client(self.prometheus_command(file, f"127.0.0.1:{self._prometheus_port}"),
                                  self.folder / "prometheus.log", clean_environment())
         self.addCleanup(self.prometheus.kill)
