@@ -43,17 +43,25 @@ bool isApplicationDocument(std::string_view body, const std::string &name)
     return json.at("name").text == name && (json.find("config") != nullptr || hasFileMarker(json.at("config_file")));
 }
 
-/// Returns a schema as the strict JSON that nodes need. Its file may have comments or be YAML, as for `nesoi apply`.
-Result<std::string, Error> strictSchemaText(const std::string &file, const std::string &bytes)
+/// Returns a schema, a policy or a token as the strict JSON that nodes need. Its file may have comments or be YAML.
+Result<std::string, Error> strictDocumentText(const std::string &file, const std::string &bytes)
 {
     const std::string text = decodeText(bytes).text;
+    const auto json = parseConfig(ConfigFormat::Json, text);
+    if (json)
+        return printCompact(*json);
     const bool isYaml = formatOfFileName(file) == ConfigFormat::Yaml;
-    const auto schema = parseConfig(isYaml ? ConfigFormat::Yaml : ConfigFormat::Json, text);
-    if (schema)
-        return printCompact(*schema);
-    if (isYaml)
-        return Error{file + ": " + schema.error().message() + '.'};
-    return bytes; // The node says what is wrong.
+    const bool beginsLikeJson = text.find_first_of("{/") == text.find_first_not_of(" \t\r\n");
+    if (isYaml || (formatOfFileName(file) != ConfigFormat::Json && !beginsLikeJson)) {
+        const auto yaml = parseConfig(ConfigFormat::Yaml, text);
+        if (!yaml)
+            return Error{file + ": " + yaml.error().message() + '.'};
+        return isYaml || !yaml->children.empty() ? printCompact(*yaml) : bytes;
+    }
+    // The node says what is wrong, unless it would stop earlier, at a comment.
+    if (const auto strict = parseStrictJson(text); !strict && strict.error().line < json.error().line)
+        return Error{file + ": " + json.error().message() + '.'};
+    return bytes;
 }
 
 /// format: that of a configuration file. If there is none, the name of the file or else the node decides.
@@ -63,8 +71,8 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
     Result<std::string, Error> body = readFile(file, maxBodyBytes);
     if (!body)
         return logError(body.error().text, WrongUsage);
-    if (isSchemaPath(path))
-        body = strictSchemaText(file, *body);
+    if (isSchemaPath(path) || matchesPath(path, {"/policies/*", "/tokens/*"}))
+        body = strictDocumentText(file, *body);
     if (!body)
         return logError(body.error().text);
     const bool lacksFormat = isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format");

@@ -252,3 +252,19 @@ class Tokens(TokenTest):
             result = self.call(None, "--node", url, "token", *arguments)
             self.assertEqual(result.returncode, code)
             self.assertRegex(result.stderr, "[Uu]pgrade nesoid")
+
+
+class TokenFiles(TokenTest):
+    def test_a_token_or_a_policy_may_have_comments_or_be_yaml(self):
+        yaml = "# For the shop\nname: a\nallow:\n  /app: read\nexpires: 2090-01-01 00:00:00\n"
+        for path, file, text, expected in (
+            ("/tokens/a", "a.yml", yaml, {"allow": {"/app": "read"}, "expires": "2090-01-01 00:00:00"}),
+            ("/tokens/b", "b.json", '// Why\n{"name": "b", "allow": {"/": "read",},}', {"allow": {"/": "read"}}),
+            ("/policies/c", "c", "name: c\ncovers: /app/c-*\napprovals: 1 # Why", {"approvals": 1}),
+            ("/policies/d", "d.yaml", '{\n\t"name": "d", "covers": "/app/d"}', {"covers": "/app/d"}),
+        ):
+            with self.subTest(file):
+                self.expect(0, "put", path, self.write(file, text))
+                self.assertLessEqual(expected.items(), self.node.get(path).items())
+        for file, text in ("e.yaml", "# Why\nname: e: f"), ("e.json", '// Why\n{"name" "e"}'):
+            self.assertIn(f"{file}: line 2", self.expect(1, "put", "/policies/e", self.write(file, text)).stderr)
