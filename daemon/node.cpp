@@ -284,7 +284,8 @@ std::optional<QString> DataParts::open(const Options &options, const ClusterKeys
                   "merges them with the cluster's data. To join without them, stop it and delete its data file.");
     tokens = std::make_unique<TokenIndex>(store, keys.adminTokens());
     if (!tokens->isOpen())
-        jwts = std::make_unique<JwtVerifier>(*tokens, options.dataFile + u"-issuers"_s, [this] { return clock.now(); });
+        jwts = std::make_unique<JwtVerifier>(*tokens, options.dataFile + u"-issuers"_s, options.issuerTokenFiles,
+                                             [this] { return clock.now(); });
     return std::nullopt;
 }
 

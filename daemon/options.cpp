@@ -143,7 +143,13 @@ Result<Source, QString> fromEnvironment(const QProcessEnvironment &environment)
 {
     const QStringList known = names(&Setting::variableName, isVariable);
     // Those of the program `nesoi`
-    const QStringList ofClient{u"NESOI_NODE"_s, u"NESOI_TOKEN"_s, u"NESOI_TOKEN_FILE"_s, u"NESOI_CA"_s,
+    const QStringList ofClient{u"NESOI_NODE"_s,
+                               u"NESOI_TOKEN"_s,
+                               u"NESOI_TOKEN_FILE"_s,
+                               u"NESOI_TOKEN_COMMAND"_s,
+                               u"NESOI_IN_TOKEN_COMMAND"_s,
+                               u"NESOI_TOKEN_NAME"_s,
+                               u"NESOI_CA"_s,
                                u"NESOI_CONTEXT"_s};
     const QStringList variables = environment.keys();
     for (const QString &variable : variables) {

@@ -14,6 +14,7 @@
 
 #include <QByteArray>
 #include <QByteArrayList>
+#include <QHash>
 #include <QHostAddress>
 #include <QList>
 #include <QProcessEnvironment>
@@ -68,6 +69,7 @@ struct Options {
 
     QString tlsCertificate; ///< Files in PEM format. Either both or none.
     QString tlsKey;
+    QHash<QString, QString> issuerTokenFiles; ///< By the URL of an issuer.
     QByteArray publicUrl; ///< The beginning of links in responses and notifications; no slash at the end. May be empty.
     QByteArrayList corsOrigins; ///< CrossOrigin: origins whose web pages may read here.
 

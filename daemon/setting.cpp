@@ -358,6 +358,16 @@ Setting::Value filePath(QString Owner::*member)
             }};
 }
 
+Setting::Value issuerTokenFile()
+{
+    return {u"the https URL of an issuer, = and the path of a file, such as https://id.example.org=/run/token"_s,
+            [](Options &options, const QString &text) {
+                const QString file = text.section(u'=', 1);
+                options.issuerTokenFiles[text.section(u'=', 0, 0)] = file;
+                return text.startsWith("https://"_L1) && isFilePath(file);
+            }};
+}
+
 Setting::Value folderPath(QString Options::*member)
 {
     return {u"the path of a folder"_s, [member](Options &options, const QString &text) {
@@ -490,6 +500,10 @@ const std::vector<Setting> &settings()
          filePath(&Options::tlsCertificate)},
         {"Clients"_L1, "tls-key"_L1, "FILE"_L1, u"Private key of the certificate, in PEM format, without a password."_s,
          filePath(&Options::tlsKey)},
+        {"Clients"_L1, "issuer-token-file"_L1, "URL=FILE"_L1,
+         u"Send the bearer token in this file to the issuer of JWTs with this URL, if it wants one for its keys. May be"
+         " given several times."_s,
+         issuerTokenFile(), Repeatable},
         {"Clients"_L1, "public-url"_L1, "URL"_L1,
          u"Address of the cluster as clients and receivers of web-hooks see it, such as that of a proxy. All links in"
          " responses and notifications begin with it."_s,

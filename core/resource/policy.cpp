@@ -157,9 +157,19 @@ std::optional<Policy> Policy::parse(QByteArrayView text)
     return policy.covers.isEmpty() ? std::nullopt : std::optional(policy);
 }
 
-bool namesClient(const QByteArrayList &list, QByteArrayView client)
+bool namesClient(const QByteArrayList &list, QByteArrayView client, const Person &person)
 {
-    return list.contains(client) || list.contains(tokenNameOf(client));
+    const auto namesSubject = [client](const QByteArray &entry) { // It may be percent-encoded or not.
+        return QByteArrayView(entry.contains('%') ? entry : entry.toPercentEncoding(plainSubjectCharacters)) == client;
+    };
+    return list.contains(tokenNameOf(client)) || (!person.hasUnprovenName && std::ranges::any_of(list, namesSubject));
+}
+
+QByteArray explainUnprovenName(const QByteArrayList &list, QByteArrayView client)
+{
+    if (!namesClient(list, client, {}))
+        return {};
+    return " Your name does not count, because your JWT lacks the token's subject claim, or has an unverified `email`.";
 }
 
 Result<Document, Problem> parsePolicyDocument(const ResourcePath &path, QByteArrayView body,

@@ -6,6 +6,7 @@
 #include "config/rollout/rolloutturns.h"
 #include "resource/document.h"
 #include "resource/metricgate.h"
+#include "resource/person.h"
 
 #include <QByteArrayList>
 
@@ -40,7 +41,9 @@ struct Policy {
 };
 
 /// Returns whether `approvers` or `emergency` names a Record::client, or its token.
-[[nodiscard]] bool namesClient(const QByteArrayList &list, QByteArrayView client);
+[[nodiscard]] bool namesClient(const QByteArrayList &list, QByteArrayView client, const Person &person);
+/// Returns a space and a sentence for a refusal, if a list would name the client but for its unproven name.
+[[nodiscard]] QByteArray explainUnprovenName(const QByteArrayList &list, QByteArrayView client);
 
 /// Accepts no unknown members, because a misspelt one would protect less than its author expects.
 KindTraits::Parse parsePolicyDocument;

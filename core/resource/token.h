@@ -4,10 +4,12 @@
 #pragma once
 
 #include "resource/document.h"
+#include "resource/person.h"
 #include "resource/rules.h"
 #include "resource/trust.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 #include <QByteArrayView>
 
 #include <limits>
@@ -29,6 +31,8 @@ struct Token {
     qint64 quota = 0; ///< In bytes of stored data; 0: no limit.
     std::optional<Trust> trust{}; ///< If it has one, JWTs stand for it, and no client has its secret.
     QByteArray subject{}; ///< Who has signed in with a JWT, in printable ASCII. Empty for a stored token.
+    Person person{};
+    QByteArrayList otherTokens{}; ///< The names of those that the same JWT can choose instead.
 
     /// Returns Record::client for its writes: "NAME", or "NAME/SUBJECT".
     [[nodiscard]] QByteArray client() const { return subject.isEmpty() ? name : name + '/' + subject; }

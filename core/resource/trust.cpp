@@ -40,6 +40,12 @@ bool shareValue(const QJsonValue &wanted, const QJsonValue &given)
     });
 }
 
+bool hasValueBeyond(const QJsonValue &values, const QJsonValue &limit)
+{
+    const QJsonArray all = asJsonArray(values);
+    return std::any_of(all.begin(), all.end(), [&](const QJsonValue &one) { return !shareValue(limit, one); });
+}
+
 std::optional<Problem> checkRequiredClaims(const QJsonObject &claims)
 {
     if (claims.isEmpty())
@@ -170,6 +176,22 @@ bool Trust::overlaps(const Trust &other) const
             || name.contains("group"_L1, Qt::CaseInsensitive) || name.contains("role"_L1, Qt::CaseInsensitive);
     };
     return issuer == other.issuer && audience == other.audience && std::ranges::all_of(claims.keys(), fitsBoth);
+}
+
+bool Trust::narrows(const Trust &other) const
+{
+    bool hasFewerValues = false;
+    bool hasOtherValues = false;
+    for (auto claim = other.claims.begin(); claim != other.claims.end(); ++claim) {
+        const QString name = claim.key();
+        const QString alias = name.startsWith(u'/') ? name.sliced(1) : QString(u'/' + name);
+        const QJsonValue own = claims[claims.contains(name) ? name : alias];
+        if (!shareValue(own, *claim) && !shareValue(*claim, own))
+            return false;
+        hasFewerValues |= hasValueBeyond(*claim, own);
+        hasOtherValues |= hasValueBeyond(own, *claim);
+    }
+    return claims.size() > other.claims.size() || (hasFewerValues && !hasOtherValues);
 }
 
 bool Trust::isAudienceOf(const QJsonObject &given) const

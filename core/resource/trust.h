@@ -50,6 +50,9 @@ struct Trust {
     /// Returns whether one JWT is likely to match both. Only claims for groups and roles are expected to have several
     /// values.
     [[nodiscard]] bool overlaps(const Trust &other) const;
+    /// Returns whether this singles out some of the other's users: it has all its claims, and more claims or fewer
+    /// values.
+    [[nodiscard]] bool narrows(const Trust &other) const;
 
     bool operator==(const Trust &) const = default;
 };

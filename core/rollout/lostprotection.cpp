@@ -91,7 +91,8 @@ QByteArrayList listWeakerRules(const Store &store, const Policy &before, const P
                      + toByteArray(from->toText() + " to " + (to ? to->toText() : "none")));
     };
     const auto newcomers = [&note](const QByteArrayList &from, QByteArrayList to, const char *may) {
-        to.removeIf([&from](const QByteArray &client) { return namesClient(from, client); });
+        to.removeIf(
+            [&from](const QByteArray &client) { return from.contains(client) || namesClient(from, client, {}); });
         note(!to.isEmpty(), firstFewOf(to) + may);
     };
     const bool isCovered = !after.covers.isEmpty();
@@ -179,8 +180,9 @@ QByteArrayList describeSuccessors(const Token &token, const NamedTexts &tokens, 
         const bool isNext
             = std::pair(-token.trust->claims.size(), token.name) < std::pair(-other->trust->claims.size(), name);
         if (const QByteArrayList gains = other->rules.gainsOver(token.rules); isNext && !gains.isEmpty())
-            sentences.append(when + ", its users who also match the token " + name
-                             + " get more permissions: " + firstFewOf(gains) + '.');
+            sentences.append(when + ", its users who also match the token " + name + " get more permissions"
+                             + (token.trust->narrows(*other->trust) ? ": " : " by default: ") + firstFewOf(gains)
+                             + '.');
     }
     return sentences;
 }

@@ -126,21 +126,23 @@ std::optional<Problem> checkRolloutOfClient(const Policy &policy, const Document
 
 } // namespace
 
-std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, const QByteArray &client)
+std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, const QByteArray &client,
+                                      const Person &person)
 {
     // The clients of an open node have no tokens, and may do everything.
     const Account account = store.accountOf(client);
-    if (!account.isOfToken || account.isOfAdministrator() || namesClient(policy.emergency, client))
+    if (!account.isOfToken || account.isOfAdministrator() || namesClient(policy.emergency, client, person))
         return std::nullopt;
     return Problem{.status = 403,
                    .type = "forbidden",
                    .detail = "The policy \"" + policy.name + "\" does not allow \"" + client
                        + "\" to write in an emergency: ask an administrator"
-                       + (policy.emergency.isEmpty() ? "." : ", or one of those that the policy names."),
+                       + (policy.emergency.isEmpty() ? "." : ", or one of those that the policy names.")
+                       + explainUnprovenName(policy.emergency, client),
                    .subtype = "no-emergency"};
 }
 
-std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write)
+std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write, const Person &person)
 {
     const ResourcePath &path = write.document.path;
     const bool isOfApplication = path.kind() == ResourceKind::Application;
@@ -149,7 +151,7 @@ std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write)
                                                  : nullptr;
     if (isEmergency(write.fields)) {
         if (policy && isOfApplication)
-            return checkEmergency(store, *policy, write.client);
+            return checkEmergency(store, *policy, write.client, person);
         write.fields = fieldsWithReason(reasonIn(write.fields));
     }
     if (!policy)

@@ -20,10 +20,11 @@ namespace nesoi
 inline constexpr char urgentAdvice[] = "If your change cannot wait, roll it out with --urgent --reason TEXT.";
 
 /// Returns why a client may not write in an emergency.
-[[nodiscard]] std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, const QByteArray &client);
+[[nodiscard]] std::optional<Problem> checkEmergency(const Store &store, const Policy &policy, const QByteArray &client,
+                                                    const Person &person);
 /// Returns why a client's write may not go around the policy of its application. Otherwise it may give the write a
 /// guard, and leaves the mark of an emergency in its fields only if there is such a policy.
-[[nodiscard]] std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write);
+[[nodiscard]] std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write, const Person &person);
 /// The same for a record of a backup that keeps its version.
 [[nodiscard]] std::optional<Problem> enforcePolicy(const Store &store, const Record &restored);
 

@@ -8,6 +8,7 @@
 #include "rollout/recordmembers.h"
 #include "rollout/rollout.h"
 #include "store/entitytag.h"
+#include "store/recordfields.h"
 
 #include <algorithm>
 
@@ -75,6 +76,7 @@ std::optional<RolloutProposal> RolloutProposal::parse(const Record &record)
                            .base = *baseVersion,
                            .options = *parameters,
                            .client = toByteArray(fields->client),
+                           .person = personIn(record.fields()),
                            .reason = toByteArray(fields->reason),
                            .policy = toByteArray(fields->policy),
                            .approvals = int(fields->approvals),

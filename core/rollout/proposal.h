@@ -5,6 +5,7 @@
 
 #include "config/rollout/rolloutstate.h"
 #include "resource/document.h"
+#include "resource/person.h"
 #include "rollout/rolloutoptions.h"
 #include "store/record.h"
 
@@ -27,6 +28,7 @@ struct RolloutProposal {
     RecordVersion base{}; ///< Of the application that the candidate replaces.
     RolloutOptions::Parameters options{};
     QByteArray client{}; ///< Its author.
+    Person person{}; ///< Of the author. It is in Record::fields(), and not in the text.
     QByteArray reason{};
     QByteArray policy{}; ///< The name of the one that covered the application then; empty if there was none.
     int approvals = 0; ///< How many it needs.

@@ -166,7 +166,7 @@ ProposalWatch::prepareStart(RolloutProposal next, const RecordPointer &applicati
         return Finding{endedAs(std::move(next), ProposalState::Failed, problem->detail)};
     const auto options = RolloutOptions::parse(next.options);
     auto plan = options ? draftRollout(m_store, m_isAlive, {application, next.candidate, *options},
-                                       {next.client, next.reason, moment.clusterNow})
+                                       {next.client, next.reason, moment.clusterNow, next.person})
                         : options.error();
     if (plan) {
         m_plan = *std::move(plan);
@@ -220,7 +220,9 @@ std::optional<ProposalWatch::Finding> ProposalWatch::start(RolloutProposal next,
 std::vector<WriteRequest> ProposalWatch::writesOf(Finding &&finding, const Moment &moment) const
 {
     std::vector<WriteRequest> writes = std::move(finding.writes);
-    writes.push_back(finding.next ? WriteRequest{.document = finding.next->print(), .client = "nesoi"}
+    writes.push_back(finding.next ? WriteRequest{.document = finding.next->print(),
+                                                 .client = "nesoi",
+                                                 .fields = withPerson({}, finding.next->person)}
                                   : deletionOf(m_record, moment.clusterNow));
     // The reviews of this proposal stay. Their tombstones might reach the next leader before its end does.
     for (const RecordPointer &review : m_store.members(m_application.part(ResourceKind::Reviews), {}).records) {

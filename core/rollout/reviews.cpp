@@ -34,17 +34,19 @@ Problem refuseReviewer(const char *subtype, const QByteArray &detail)
 }
 
 /// Checks all but the client's permissions. policy: may be null.
-std::optional<Problem> checkApprover(const RolloutProposal &proposal, const Policy *policy, const QByteArray &client)
+std::optional<Problem> checkApprover(const RolloutProposal &proposal, const Policy *policy, const QByteArray &client,
+                                     const Person &person)
 {
-    if (isSameIdentity(client, proposal.client))
+    if (isAuthorOf(proposal, client, person))
         return refuseReviewer("own-proposal",
                               '"' + client + "\" has proposed this change, so another person must approve it.");
     if (client == anonymousToken)
         return refuseReviewer("no-approver", "An approval needs an identity: send a token.");
-    if (policy && !policy->approvers.isEmpty() && !namesClient(policy->approvers, client))
+    if (policy && !policy->approvers.isEmpty() && !namesClient(policy->approvers, client, person))
         return refuseReviewer("no-approver",
                               "The policy \"" + policy->name + "\" does not name \"" + client
-                                  + "\" as an approver: ask " + policy->approvers.join(" or ") + '.');
+                                  + "\" as an approver: ask " + policy->approvers.join(" or ") + '.'
+                                  + explainUnprovenName(policy->approvers, client));
     return std::nullopt;
 }
 
@@ -66,9 +68,10 @@ std::optional<Problem> checkStillWaiting(const Store &store, const RolloutPropos
 
 } // namespace
 
-bool isSameIdentity(QByteArrayView one, QByteArrayView other)
+bool isAuthorOf(const RolloutProposal &proposal, QByteArrayView client, const Person &person)
 {
-    return identityOf(one) == identityOf(other);
+    return identityOf(client) == identityOf(proposal.client)
+        || (!person.id.isEmpty() && person.id == proposal.person.id);
 }
 
 Result<WriteRequest, Problem> reviewProposal(const Store &store, const ReviewRequest &request,
@@ -79,16 +82,19 @@ Result<WriteRequest, Problem> reviewProposal(const Store &store, const ReviewReq
     if (!proposal)
         return noProposal(request.application);
     const PolicyPointer policy = store.policyOf(request.application);
-    if (!request.mayWrite && !(policy && namesClient(policy->approvers, caller.client)))
+    const QByteArrayList approvers = policy ? policy->approvers : QByteArrayList();
+    if (!request.mayWrite && !namesClient(approvers, caller.client, caller.person))
         return refuseReviewer("no-approver",
                               '"' + caller.client + "\" has no write permission on " + request.application.text()
-                                  + ", and no policy names it as an approver: ask an administrator for one of these.");
+                                  + ", and no policy names it as an approver: ask an administrator for one of these."
+                                  + explainUnprovenName(approvers, caller.client));
     const ResourcePath path = *request.application.part(ResourceKind::Reviews)
                                    .member(reviewNameOf(proposal->id, request.approves, caller.client));
     const bool isRepeated = proposal->id == request.proposal && store.holds(path);
     if (auto problem = isRepeated ? std::nullopt : checkStillWaiting(store, *proposal, request.proposal))
         return *std::move(problem);
-    if (auto problem = request.approves ? checkApprover(*proposal, policy.get(), caller.client) : std::nullopt)
+    if (auto problem
+        = request.approves ? checkApprover(*proposal, policy.get(), caller.client, caller.person) : std::nullopt)
         return *std::move(problem);
     CanonicalObject object;
     setString(object, "client", caller.client);
@@ -96,22 +102,28 @@ Result<WriteRequest, Problem> reviewProposal(const Store &store, const ReviewReq
     setString(object, "verdict", request.approves ? "approved" : "rejected");
     return WriteRequest{.document = printDocument(path, std::move(object)),
                         .client = caller.client,
-                        .fields = fieldsWithReason(caller.reason)};
+                        .fields = withPerson(fieldsWithReason(caller.reason), caller.person)};
 }
 
 ReviewTally ReviewTally::of(const Store &store, const RolloutProposal &proposal, const Policy *policy)
 {
     ReviewTally tally;
+    QByteArrayList countedIds; // A person has one review for each of their subjects.
     for (const RecordPointer &review :
          store.members(proposal.path().part(ResourceKind::Reviews), {.prefix = proposal.id}).records) {
         const QByteArray client = review->client().toByteArray();
+        const Person person = personIn(review->fields());
         if (review->name() == reviewNameOf(proposal.id, false, client)) {
             tally.rejection = review;
-        } else if (review->name() == reviewNameOf(proposal.id, true, client) && !checkApprover(proposal, policy, client)
+        } else if (review->name() == reviewNameOf(proposal.id, true, client)
+                   && !checkApprover(proposal, policy, client, person)
+                   && (person.id.isEmpty() || !countedIds.contains(person.id))
                    && !isRevokedSince(store, client, review->time)) {
             const Account account = store.accountOf(client);
-            if ((account.token || !account.isOfToken) && tally.approvers.size() < Policy::maxApprovals)
+            if ((account.token || !account.isOfToken) && tally.approvers.size() < Policy::maxApprovals) {
                 tally.approvers.append(client);
+                countedIds.append(person.id);
+            }
         }
     }
     std::ranges::sort(tally.approvers);

@@ -13,8 +13,9 @@
 namespace nesoi
 {
 
-/// Returns whether two Record::client are one person or program. The subject of a JWT counts, whatever its token.
-[[nodiscard]] bool isSameIdentity(QByteArrayView one, QByteArrayView other);
+/// Returns whether a Record::client is the author of a proposal. Two JWTs are of one person if they have the same
+/// subject, whatever their tokens, or the same issuer and `sub`.
+[[nodiscard]] bool isAuthorOf(const RolloutProposal &proposal, QByteArrayView client, const Person &person);
 
 struct ReviewRequest {
     ResourcePath application;

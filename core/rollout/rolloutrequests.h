@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "resource/person.h"
 #include "store/store.h"
 #include "store/writerequest.h"
 
@@ -18,6 +19,7 @@ struct RolloutCaller {
     QByteArray client{}; ///< Record::client.
     QByteArray reason{}; ///< Checked already; empty if there is none.
     qint64 now = 0; ///< The cluster's time, in microseconds since 1970.
+    Person person{};
 };
 
 using DeriveRollout = std::function<Result<Document, Problem>(const RecordPointer &current)>;

@@ -10,6 +10,7 @@
 #include "rollout/rolloutplan.h"
 #include "store/batch.h"
 #include "store/hash128.h"
+#include "store/recordfields.h"
 
 #include <algorithm>
 
@@ -50,10 +51,10 @@ std::optional<RolloutProposal> waitingProposalIn(const RecordPointer &record, co
 
 /// Only its author may replace a proposal that waits, with another one or with a rollout. An urgent change replaces
 /// any.
-std::optional<Problem> checkAuthorOf(const std::optional<RolloutProposal> &waiting, const QByteArray &client,
+std::optional<Problem> checkAuthorOf(const std::optional<RolloutProposal> &waiting, const RolloutCaller &caller,
                                      bool isUrgent)
 {
-    if (!waiting || isUrgent || isSameIdentity(waiting->client, client))
+    if (!waiting || isUrgent || isAuthorOf(*waiting, caller.client, caller.person))
         return std::nullopt;
     return Problem{409, "proposal-waiting",
                    "A change of " + waiting->candidate.path.text() + " that \"" + waiting->client
@@ -74,10 +75,10 @@ DeriveRollout deriveProposal(const Store &store, const RolloutStart &start, cons
     // Whatever the clocks say, it comes after the last rollout, because a later one would supersede it.
     const qint64 earliest = std::max({caller.now, momentAfterRanks(store.findIncludingTombstone(proposal.path())),
                                       momentAfterRanks(store.find(proposal.path().collection()))});
-    return [proposal, earliest,
+    return [proposal, caller, earliest,
             isUrgent = start.options.isUrgent](const RecordPointer &previous) -> Result<Document, Problem> {
         const std::optional<RolloutProposal> waiting = waitingProposalIn(previous, proposal.base);
-        if (auto problem = checkAuthorOf(waiting, proposal.client, isUrgent))
+        if (auto problem = checkAuthorOf(waiting, caller, isUrgent))
             return *std::move(problem);
         if (waiting && waiting->candidate.text == proposal.candidate.text && waiting->options == proposal.options)
             return alreadyDone(proposal.path()); // Its approvals stay.
@@ -133,7 +134,8 @@ Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isA
     if (rollout.isCandidate(*start.base)
         && (!start.options.retries || RefusalTally::of(store, isAlive, *start.base).refused == 0))
         return Problem{409, "no-change", application.text() + " has this content already: there is nothing to try."};
-    if (auto problem = policy && rollout.isUrgent ? checkEmergency(store, *policy, caller.client) : std::nullopt)
+    if (auto problem
+        = policy && rollout.isUrgent ? checkEmergency(store, *policy, caller.client, caller.person) : std::nullopt)
         return *std::move(problem);
     auto plan = planRollout(store, isAlive, *start.base, start.candidate, start.options);
     if (!plan)
@@ -174,7 +176,7 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
         = proposes ? std::nullopt : waitingProposalIn(store.find(path.part(ResourceKind::Proposal)), base);
     const qint64 earliest = std::max(caller.now, waiting ? waiting->createdAt : 0); // So the rollout supersedes it.
     if (auto problem = proposes ? checkPreviousRollout(store.find(path.collection()), base)
-                                : checkAuthorOf(waiting, caller.client, start.options.isUrgent))
+                                : checkAuthorOf(waiting, caller, start.options.isUrgent))
         return *std::move(problem);
 
     const auto guard = [base, isConditional = start.precondition.ifMatch.has_value()](
@@ -189,6 +191,8 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
                                           proposes ? deriveProposal(store, start, policy.get(), caller)
                                                    : deriveStart(store, *std::move(rollout), earliest));
     request.addGuard(guard);
+    if (proposes)
+        request.fields = withPerson(request.fields, caller.person);
     if (request.document.text.size() > maxRolloutBytes)
         return Problem{413, "body-too-large",
                        "With its indented values and its hosts, a rollout may have at most 24 MiB: split the file."};

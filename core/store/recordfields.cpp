@@ -134,4 +134,20 @@ std::optional<qint64> revertTimeIn(QByteArrayView fields)
     return moment > 0 && moment < HybridTime::max.toMicroseconds() ? std::optional(moment) : std::nullopt;
 }
 
+QByteArray withPerson(QByteArray fields, const Person &person)
+{
+    if (!person.id.isEmpty())
+        fields += printRecordField(RecordTag::PersonId, person.id);
+    if (person.hasUnprovenName)
+        fields += printRecordField(RecordTag::UnprovenName, "1");
+    return fields;
+}
+
+Person personIn(QByteArrayView fields)
+{
+    constexpr qsizetype maxIdSize = 32;
+    return {recordFieldIn(fields, RecordTag::PersonId).toByteArray().left(maxIdSize),
+            !recordFieldIn(fields, RecordTag::UnprovenName).isEmpty()};
+}
+
 } // namespace nesoi

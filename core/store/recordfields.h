@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "resource/person.h"
 #include "store/record.h"
 
 #include <QByteArray>
@@ -30,6 +31,8 @@ enum class RecordTag : char {
     Untested = 10,
     Recreated = 11,
     RevertedPins = 12,
+    PersonId = 15,
+    UnprovenName = 16,
 };
 
 constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
@@ -77,6 +80,10 @@ constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
 [[nodiscard]] QByteArray withRevertTime(const QByteArray &fields, qint64 moment);
 /// Returns when a revert was really written, which is later than the time of its record. Nothing: it is no revert.
 [[nodiscard]] std::optional<qint64> revertTimeIn(QByteArrayView fields);
+
+/// Returns fields with the author of a proposal or a review. fields: empty, or only a reason.
+[[nodiscard]] QByteArray withPerson(QByteArray fields, const Person &person);
+[[nodiscard]] Person personIn(QByteArrayView fields);
 
 [[nodiscard]] inline QByteArray reasonOf(const Record &record)
 {

@@ -3,6 +3,7 @@
 
 #include "http/boundedrequest.h"
 
+#include "access/trustanchors.h"
 #include "http/textfile.h"
 #include "logging.h"
 
@@ -26,7 +27,7 @@ QList<QSslCertificate> readAuthorities(const QString &path)
     QList<QSslCertificate> found;
     for (const QFileInfo &file : files) {
         if (const auto text = readTextFile(file.filePath()))
-            found += QSslCertificate::fromData(*text);
+            found += parseTrustAnchors(*text);
     }
     if (found.isEmpty())
         qCWarning(lcNode, "%ls has no PEM certificate that this user may read. Correct SSL_CERT_FILE or SSL_CERT_DIR.",
@@ -70,7 +71,7 @@ QNetworkRequest plainRequest(const QUrl &url, const QByteArray &ca)
     if (ca.isEmpty())
         addAuthoritiesOfEnvironment(configuration);
     else
-        configuration.setCaCertificates(QSslCertificate::fromData(ca));
+        configuration.setCaCertificates(parseTrustAnchors(ca));
     request.setSslConfiguration(configuration);
     return request;
 }

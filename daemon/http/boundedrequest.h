@@ -15,7 +15,7 @@ namespace nesoi
 // The node's own requests. A server must not be able to make it read or wait without a limit.
 
 /// Returns a request whose response is neither decompressed nor followed to another address. ca: the only CAs to trust,
-/// in PEM format; empty: those of the system and the environment.
+/// in PEM format, which may be intermediate ones; empty: those of the system and the environment.
 [[nodiscard]] QNetworkRequest plainRequest(const QUrl &url, const QByteArray &ca = {});
 
 /// Aborts a reply when its time is over or its body is too large.

@@ -206,7 +206,7 @@ Result<TokenPointer, Problem> RestApi::checkAccess(const Request &request, const
     auto access = m_access.authorize(request, match.route ? match.route->access : Access::AnyToken, match.resource);
     if (!access) {
         const QByteArray authorization = authorizationOf(request);
-        const auto token = m_authenticator.findToken(authorization);
+        const auto token = m_authenticator.findToken(request, authorization);
         const bool isKnown = token && !authorization.isEmpty();
         RequestNote(m_node.audit, request, isKnown ? (*token)->client() : m_authenticator.findName(authorization),
                     RequestNote::Kind::Other)

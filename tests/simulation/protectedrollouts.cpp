@@ -159,7 +159,7 @@ void ProtectedRollouts::act()
 std::optional<WriteRequest> ProtectedRollouts::admit(const SimulatedNode &node, WriteRequest &&write) const
 {
     const bool isSkipped = has(Mutant::SkipPolicy) && write.document.path.kind() == ResourceKind::Application;
-    return isSkipped || !enforcePolicy(node.store(), write) ? std::optional(std::move(write)) : std::nullopt;
+    return isSkipped || !enforcePolicy(node.store(), write, {}) ? std::optional(std::move(write)) : std::nullopt;
 }
 
 /// config: nothing for a deletion.

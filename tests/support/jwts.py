@@ -65,5 +65,5 @@ class Key:
         padding = ["-sigopt", "rsa_padding_mode:pss", "-sigopt", "rsa_pss_saltlen:digest"] if "PS" in algorithm else []
         signature = openssl("dgst", f"-sha{algorithm[2:]}", "-sign", self._file, *padding, data=text.encode())
         if algorithm in CURVES:
-            signature = _to_raw_signature(signature, CURVES[algorithm][1])
+            signature = _to_raw_signature(signature, CURVES.get(self.algorithm, CURVES[algorithm])[1])
         return f"{text}.{encode(signature)}"

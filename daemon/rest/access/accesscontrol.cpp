@@ -55,7 +55,8 @@ Problem noAdministrator(const Token &token)
 {
     return {403, "forbidden",
             "This request needs an administrator's token, and \"" + token.name
-                + "\" is not one: use the token that nesoid --admin-token prints."};
+                + "\" is not one: use the token that nesoid --admin-token prints."
+                + describeOtherTokens(token.otherTokens)};
 }
 
 QByteArray named(Right right, const QByteArray &path)
@@ -187,7 +188,16 @@ std::optional<QByteArray> missingRightToPut(const AccessRules &rules, const Reso
 
 Problem forbidden(const Token &token, const QByteArray &right)
 {
-    return {403, "forbidden", "The token \"" + token.name + "\" has no " + right + ": ask an administrator for it."};
+    return {403, "forbidden",
+            "The token \"" + token.name + "\" has no " + right + ": ask an administrator for it."
+                + describeOtherTokens(token.otherTokens)};
+}
+
+Problem withOtherTokens(Problem problem, const Token *token)
+{
+    if (token && (problem.subtype == "no-approver" || problem.subtype == "no-emergency"))
+        problem.detail += describeOtherTokens(token->otherTokens);
+    return problem;
 }
 
 AccessControl::AccessControl(const NodeContext &node, Authenticator &authenticator)
@@ -209,7 +219,7 @@ Result<TokenPointer, Problem> AccessControl::authorize(const Request &request, A
     const bool needsToken = !m_node.tokens.isOpen() && !isPublic;
     const QByteArray authorization = needsToken ? authorizationOf(request) : QByteArray();
     const bool hasToken = !authorization.isEmpty();
-    auto token = needsToken ? m_authenticator.findToken(authorization) : TokenPointer();
+    auto token = needsToken ? m_authenticator.findToken(request, authorization) : TokenPointer();
     if (!token)
         return token;
     if (!hasToken && isMisdirected(request))

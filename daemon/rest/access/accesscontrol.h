@@ -43,6 +43,8 @@ enum class Access : quint8 {
 [[nodiscard]] std::optional<QByteArray> missingRightToPut(const AccessRules &rules, const ResourcePath &path);
 /// Returns the Problem of a client without this right.
 [[nodiscard]] Problem forbidden(const Token &token, const QByteArray &right);
+/// Makes a refusal name the other tokens of the client's JWT, if one of them could help. token: may be null.
+[[nodiscard]] Problem withOtherTokens(Problem problem, const Token *token);
 
 /// Decides which requests are refused (docs/reference/security.md): those without the necessary token or right, and
 /// those of web pages that must not have access.

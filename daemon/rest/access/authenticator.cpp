@@ -60,7 +60,7 @@ Authenticator::Authenticator(const NodeContext &node)
 {
 }
 
-Result<TokenPointer, Problem> Authenticator::findToken(const QByteArray &authorization)
+Result<TokenPointer, Problem> Authenticator::findToken(const Request &request, const QByteArray &authorization)
 {
     update();
     if (authorization.isEmpty()) {
@@ -75,7 +75,7 @@ Result<TokenPointer, Problem> Authenticator::findToken(const QByteArray &authori
             == 0;
     if (!isSame) {
         if (const SignInCache::Entry *entry = findSignIn(authorization))
-            return TokenPointer(entry->signIn);
+            return entry->jwt->choose(request.field("Nesoi-Token-Name").value_or(QByteArray()));
         const QByteArray secret = secretOf(authorization);
         if (Jwt::isOne(secret))
             return whyNotSignedIn(authorization);
@@ -147,15 +147,15 @@ bool Authenticator::verify(const Request &request, std::function<void()> resume)
 const SignInCache::Entry *Authenticator::findSignIn(QByteArrayView authorization)
 {
     SignInCache::Entry *entry = m_signIns.find(authorization);
-    if (!entry || (entry->signIn->issuers == m_tokens->issuers && isValid(entry->signIn.get())))
+    if (!entry || (entry->jwt->issuers == m_tokens->issuers && entry->jwt->expires > m_node.liveness.now()))
         return entry;
     const auto result
-        = signIn(m_tokens->issuers, *Jwt::parse(secretOf(authorization)), entry->signIn->key, m_node.liveness.now());
+        = signIn(m_tokens->issuers, *Jwt::parse(secretOf(authorization)), entry->jwt->key, m_node.liveness.now());
     if (!result) {
         m_signIns.remove(authorization);
         return nullptr;
     }
-    entry->signIn = *result;
+    entry->jwt = *result;
     return entry;
 }
 

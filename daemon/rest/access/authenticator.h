@@ -28,7 +28,7 @@ public:
     explicit Authenticator(const NodeContext &node);
 
     /// authorization: from authorizationOf(). If it is empty, the token is `anonymous`.
-    [[nodiscard]] Result<TokenPointer, Problem> findToken(const QByteArray &authorization);
+    [[nodiscard]] Result<TokenPointer, Problem> findToken(const Request &request, const QByteArray &authorization);
     /// Returns the name of the token whose secret this is or has been since the node's start, or an empty text.
     [[nodiscard]] QByteArray findName(const QByteArray &authorization) const;
     /// Returns whether a token is still valid and has the same rules as before.

@@ -49,7 +49,8 @@ void CrossOrigin::addPreflight(Response &response, const QHttpServerRequest &mes
         return;
     response.addField("Access-Control-Allow-Methods", "GET, HEAD");
     response.addField("Access-Control-Allow-Headers",
-                      "Authorization, If-Match, If-None-Match, Prefer, Last-Event-ID, Cache-Control, X-Consul-Token");
+                      "Authorization, If-Match, If-None-Match, Prefer, Last-Event-ID, Cache-Control, X-Consul-Token, "
+                      "Nesoi-Token-Name");
     response.addField("Access-Control-Max-Age", "600");
 }
 

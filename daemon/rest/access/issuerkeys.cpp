@@ -3,17 +3,23 @@
 
 #include "rest/access/issuerkeys.h"
 
+#include "access/trustanchors.h"
+#include "config/signin/loginflow.h"
 #include "http/boundedrequest.h"
+#include "http/textfile.h"
 #include "logging.h"
 
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QNetworkAccessManager>
+#include <QNetworkProxy>
 #include <QNetworkReply>
 #include <QSaveFile>
+#include <QSslConfiguration>
 #include <QTimer>
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -30,12 +36,41 @@ constexpr auto keyFetchPause = std::chrono::seconds(10);
 constexpr auto issuerTimeout = std::chrono::seconds(5); ///< For each of the two documents.
 constexpr qint64 maxIssuerDocumentBytes = 256 * 1024;
 
+bool wantsBearerToken(const QNetworkReply &reply)
+{
+    const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
+    return status == 401 || status == 403;
+}
+
+Result<QByteArray, QString> readBearerToken(const QString &file)
+{
+    const QString place = u"the --issuer-token-file "_s + file;
+    if (isReadableOnlyOnce(file))
+        return QString(place + u" must be a regular file"_s);
+    const auto text = readTextFile(file);
+    if (!text)
+        return QString(place + u" cannot be read: "_s + text.error());
+    QByteArray token = text->trimmed();
+    const bool isWord = std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; });
+    if (token.isEmpty() || !isWord || size_t(token.size()) > maxTokenBytes)
+        return QString(place + u" must contain only a token of at most 16 KiB"_s);
+    return token;
+}
+
+QString describeIssuerProxy(const QUrl &url)
+{
+    const QNetworkProxy proxy = QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(url)).value(0);
+    return proxy.hostName().isEmpty() ? QString() : u" (through the proxy %1; see no_proxy)"_s.arg(proxy.hostName());
+}
+
 /// Returns why a reply has no document, or an empty text.
 QString failureOfIssuer(const QNetworkReply &reply)
 {
     const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
     if (isOutOfBounds(reply))
         return u"it took more than 5 s, or has more than 256 KiB"_s;
+    if (wantsBearerToken(reply))
+        return u"the status is %1, so the node needs a valid --issuer-token-file for this issuer"_s.arg(status);
     if (status != 0 && status != 200)
         return u"the status is %1"_s.arg(status);
     return reply.error() == QNetworkReply::NoError ? QString() : reply.errorString();
@@ -55,9 +90,10 @@ QJsonArray printSigningKeys(const SigningKeys &keys)
 
 } // namespace
 
-IssuerKeys::IssuerKeys(TokenIndex &tokens, QString file)
+IssuerKeys::IssuerKeys(TokenIndex &tokens, QString file, TokenFiles tokenFiles)
     : m_tokens(tokens)
     , m_file(std::move(file))
+    , m_tokenFiles(std::move(tokenFiles))
     , m_timer(new QTimer(this))
 {
     m_timer->setInterval(keyFetchPause);
@@ -104,8 +140,10 @@ void IssuerKeys::fetch(const KeySource &source)
     const QString discovery = issuer.chopped(issuer.endsWith(u'/') ? 1 : 0) + u"/.well-known/openid-configuration"_s;
     get(source, discovery, [this, source](const QJsonObject &document) {
         const QString url = document["jwks_uri"_L1].toString();
-        if (document["issuer"_L1] != source.first)
-            return finish(source, u"its discovery document names another issuer"_s);
+        if (const QString name = document["issuer"_L1].toString(); name != source.first)
+            return finish(source,
+                          u"its discovery document names another issuer, \"%1\""_s.arg(
+                              QString::fromLatin1(QUrl::toPercentEncoding(name.left(200), ":/{}"))));
         if (!isHttpsUrl(url))
             return finish(source, u"its discovery document has no `jwks_uri` with https"_s);
         get(source, url, [this, source](const QJsonObject &set) {
@@ -116,15 +154,28 @@ void IssuerKeys::fetch(const KeySource &source)
     });
 }
 
-void IssuerKeys::get(const KeySource &source, const QString &url, std::function<void(const QJsonObject &)> then)
+void IssuerKeys::get(const KeySource &source, const QString &url, std::function<void(const QJsonObject &)> then,
+                     const QByteArray &bearer)
 {
     auto *network = new QNetworkAccessManager(this); // Its own, because a connection depends on the trusted CA.
-    QNetworkReply *reply = network->get(plainRequest(QUrl(url), source.second));
+    QNetworkRequest request = plainRequest(QUrl(url), source.second);
+    if (!bearer.isEmpty())
+        request.setRawHeader("Authorization", "Bearer " + bearer);
+    QNetworkReply *reply = network->get(request);
     boundReply(reply, issuerTimeout, maxIssuerDocumentBytes);
-    connect(reply, &QNetworkReply::finished, this, [this, source, url, network, reply, then = std::move(then)] {
+    connect(reply, &QNetworkReply::sslErrors, reply, [reply, ca = source.second](const QList<QSslError> &errors) {
+        reply->ignoreSslErrors(
+            excusedSslErrors(errors, reply->sslConfiguration().peerCertificate(), parseTrustAnchors(ca)));
+    });
+    connect(reply, &QNetworkReply::finished, this, [this, source, url, bearer, network, reply, then = std::move(then)] {
         network->deleteLater();
+        // Only a server that asks gets the token. The keys may be in a public store, which should not see it.
+        if (wantsBearerToken(*reply) && bearer.isEmpty() && m_tokenFiles.contains(source.first)) {
+            const auto token = readBearerToken(m_tokenFiles[source.first]);
+            return token ? get(source, url, then, *token) : finish(source, token.error());
+        }
         if (const QString failure = failureOfIssuer(*reply); !failure.isEmpty())
-            return finish(source, url.left(200) + u": "_s + failure);
+            return finish(source, url.left(200) + describeIssuerProxy(reply->url()) + u": "_s + failure);
         then(QJsonDocument::fromJson(reply->readAll()).object());
     });
 }

@@ -6,6 +6,7 @@
 #include "rest/access/tokenindex.h"
 
 #include <QDeadlineTimer>
+#include <QHash>
 #include <QObject>
 
 #include <functional>
@@ -24,8 +25,10 @@ namespace nesoi
 class IssuerKeys : public QObject
 {
 public:
+    using TokenFiles = QHash<QString, QString>; ///< By issuer: the file with the bearer token that it may get.
+
     /// Reads the file.
-    IssuerKeys(TokenIndex &tokens, QString file);
+    IssuerKeys(TokenIndex &tokens, QString file, TokenFiles tokenFiles);
 
     /// Fetches the keys that are due, now and from then on.
     void update();
@@ -43,12 +46,14 @@ private:
 
     void fetch(const KeySource &source);
     /// Passes the JSON object at an address on, or finishes the attempt with an error.
-    void get(const KeySource &source, const QString &url, std::function<void(const QJsonObject &)> then);
+    void get(const KeySource &source, const QString &url, std::function<void(const QJsonObject &)> then,
+             const QByteArray &bearer = {});
     void finish(const KeySource &source, const Result<SigningKeys, QString> &keys);
     void store();
 
     TokenIndex &m_tokens;
     const QString m_file;
+    const TokenFiles m_tokenFiles;
     QTimer *m_timer;
     std::map<KeySource, SigningKeys> m_keys;
     std::map<KeySource, Attempt> m_attempts;

@@ -7,6 +7,7 @@
 
 #include <QJsonDocument>
 #include <QRegularExpression>
+#include <QVariant>
 
 #include <jansson.h>
 extern "C" {
@@ -57,6 +58,34 @@ QByteArray claimText(const QJsonObject &claims, const QString &name)
     const QJsonValue value = findClaim(claims, name);
     const qint64 number = value.toInteger(-1);
     return number >= 0 ? QByteArray::number(number) : value.toString().toUtf8();
+}
+
+/// The library accepts any curve for an algorithm, but RFC 7518 names one.
+bool fitsCurve(const QString &algorithm, const SigningKey &key)
+{
+    const QString curve = algorithm == u"ES512" ? u"P-521"_s : QString(u"P-"_s + algorithm.sliced(2));
+    return !algorithm.startsWith(u'E') || QJsonDocument::fromJson(key.jwk)["crv"_L1] == curve;
+}
+
+Problem refuseClaim(const QJsonObject &claims, const QString &name)
+{
+    if (!findClaim(claims, name).isUndefined())
+        return refusedJwt("No token trusts a JWT with this value of the claim `" + name.toUtf8()
+                          + "`: ask an administrator for one.");
+    const QByteArray missing = "The claim `" + name.toUtf8() + "` is missing in the JWT: ";
+    if (const QString pointer = u'/' + QString(name).replace(u'.', u'/'); !findClaim(claims, pointer).isUndefined())
+        return refusedJwt(missing + "ask an administrator to name it `" + pointer.toUtf8() + "` in the token.");
+    return refusedJwt(missing + "request a scope that includes it, or have the issuer add it.");
+}
+
+Person identifyPerson(const QJsonObject &claims, const Trust &trust)
+{
+    const QByteArray sub = claimText(claims, u"sub"_s);
+    const QJsonValue verified = claims["email_verified"_L1];
+    const bool isEmail = trust.subject == u"email" || trust.subject == u"/email";
+    const bool isUnverified = !verified.isUndefined() && !verified.isNull() && !verified.toVariant().toBool();
+    return {.id = sub.isEmpty() ? sub : hashOf(hashOf(trust.issuer.toUtf8()).append(sub)),
+            .hasUnprovenName = claimText(claims, trust.subject).isEmpty() || (isEmail && isUnverified)};
 }
 
 QByteArray printJwtTime(double seconds)
@@ -119,7 +148,8 @@ std::optional<SigningKey> Jwt::findSigningKey(const SigningKeys &keys) const
     for (const SigningKey &key : keys) {
         const bool isMeant = key.id == m_keyId || key.id.isEmpty() || m_keyId.isEmpty();
         // The library does not notice every other algorithm in a key.
-        if (isMeant && (key.algorithm.isEmpty() || key.algorithm == m_algorithm) && verifySignature(m_parts, key.jwk))
+        if (isMeant && (key.algorithm.isEmpty() || key.algorithm == m_algorithm) && fitsCurve(m_algorithm, key)
+            && verifySignature(m_parts, key.jwk))
             return key;
     }
     return std::nullopt;
@@ -138,8 +168,7 @@ Result<Token, Problem> Jwt::signInAs(Token token, qint64 now) const
     if (!trust.isAudienceOf(m_claims))
         return refusedJwt("The JWT is for another audience: ask an administrator which `aud` it needs.");
     if (const auto claim = trust.findWrongClaim(m_claims))
-        return refusedJwt("No token trusts a JWT with this value of the claim `" + claim->toUtf8()
-                          + "`: ask an administrator for one.");
+        return refuseClaim(m_claims, *claim);
     auto rules = token.rules.withClaims(
         [this](const QByteArray &claim) { return claimText(m_claims, QString::fromUtf8(claim)); });
     if (!rules)
@@ -151,8 +180,9 @@ Result<Token, Problem> Jwt::signInAs(Token token, qint64 now) const
     QByteArray subject = claimText(m_claims, trust.subject);
     if (subject.isEmpty())
         subject = claimText(m_claims, u"sub"_s);
-    token.subject = subject.toPercentEncoding("/:@|+=,").left(
-        std::max<qsizetype>(Record::maxClientSize - token.name.size() - 1, 0));
+    token.subject = subject.toPercentEncoding(plainSubjectCharacters)
+                        .left(std::max<qsizetype>(Record::maxClientSize - token.name.size() - 1, 0));
+    token.person = identifyPerson(m_claims, trust);
     return token;
 }
 

@@ -5,6 +5,7 @@
 
 #include <sys/resource.h>
 
+#include <algorithm>
 #include <utility>
 
 using namespace Qt::StringLiterals;
@@ -31,13 +32,46 @@ Problem missingIssuerKeys()
             "says why."};
 }
 
-SignInResult makeSignIn(const std::shared_ptr<const TrustedIssuers> &issuers, const TokenPointer &stored,
+Problem refuseIssuer(const TrustedIssuers &issuers, const QString &issuer)
+{
+    const QString similar = issuer.endsWith(u'/') ? issuer.chopped(1) : QString(issuer + u'/');
+    Problem problem = untrustedIssuer();
+    if (std::ranges::any_of(issuers.byName,
+                            [&](const TokenPointer &one) { return one->trust.value().issuer == similar; }))
+        problem.detail += " The issuer of one token differs only in the final slash, which must match, too.";
+    return problem;
+}
+
+/// tokens: from TrustedIssuers::findTokens(). The first one trusts the key.
+SignInResult makeSignIn(const std::shared_ptr<const TrustedIssuers> &issuers, std::vector<TokenPointer> tokens,
                         const Jwt &jwt, const SigningKey &key, qint64 now)
 {
-    auto token = jwt.signInAs(*stored, now);
-    if (!token)
-        return token.error();
-    return std::make_shared<const SignIn>(SignIn{*std::move(token), stored, key, issuers});
+    std::erase_if(tokens, [&](const TokenPointer &one) { return !issuers->keysOf(one->trust.value()).contains(key); });
+    std::vector<Result<Token, Problem>> results;
+    QByteArrayList accepted;
+    for (const TokenPointer &stored : tokens) {
+        if (results.emplace_back(jwt.signInAs(*stored, now)))
+            accepted.append(stored->name);
+    }
+    if (accepted.isEmpty())
+        return results.front().error();
+
+    VerifiedJwt verified{{}, Token().expires, key, issuers};
+    for (size_t i = 0; i < tokens.size(); ++i) {
+        const TokenPointer &stored = tokens[i];
+        Result<Token, Problem> &token = results[i];
+        verified.expires = std::min(verified.expires, token ? token->expires : stored->expires);
+        if (!token) {
+            verified.choices.emplace_back(stored->name,
+                                          refusedJwt(token.error().detail + describeOtherTokens(accepted)));
+            continue;
+        }
+        token->otherTokens = accepted;
+        token->otherTokens.removeOne(stored->name);
+        const TokenPointer signedIn = std::make_shared<const SignIn>(SignIn{*std::move(token), stored, key});
+        verified.choices.emplace_back(stored->name, signedIn);
+    }
+    return std::make_shared<const VerifiedJwt>(std::move(verified));
 }
 
 } // namespace
@@ -47,21 +81,42 @@ Problem untrustedIssuer()
     return refusedJwt("No token trusts the issuer of this JWT: ask an administrator for a token with `trust`.");
 }
 
+QByteArray describeOtherTokens(const QByteArrayList &names)
+{
+    if (names.isEmpty())
+        return {};
+    return " Your JWT can use the token \"" + names.join("\" or \"")
+        + "\" instead: choose it with --token-name, or with the header Nesoi-Token-Name.";
+}
+
+Result<TokenPointer, Problem> VerifiedJwt::choose(const QByteArray &name) const
+{
+    QByteArrayList others;
+    for (const auto &[ownName, result] : choices) {
+        if (name.isEmpty() || name == ownName)
+            return result;
+        if (result)
+            others.append(ownName);
+    }
+    return refusedJwt("The JWT cannot use the token that you have chosen." + describeOtherTokens(others));
+}
+
 SignInResult signIn(const std::shared_ptr<const TrustedIssuers> &issuers, const Jwt &jwt, const SigningKey &key,
                     qint64 now)
 {
-    const TokenPointer stored = issuers->findToken(jwt, now);
-    if (!stored)
+    const std::vector<TokenPointer> tokens = issuers->findTokens(jwt, now);
+    if (tokens.empty())
         return untrustedIssuer();
-    if (!issuers->keysOf(stored->trust.value()).contains(key))
+    if (!issuers->keysOf(tokens.front()->trust.value()).contains(key))
         return wrongSignature();
-    return makeSignIn(issuers, stored, jwt, key, now);
+    return makeSignIn(issuers, tokens, jwt, key, now);
 }
 
-JwtVerifier::JwtVerifier(TokenIndex &tokens, const QString &keyFile, std::function<qint64()> now)
+JwtVerifier::JwtVerifier(TokenIndex &tokens, const QString &keyFile, const IssuerKeys::TokenFiles &tokenFiles,
+                         std::function<qint64()> now)
     : m_tokens(tokens)
     , m_now(std::move(now))
-    , m_keys(std::make_unique<IssuerKeys>(tokens, keyFile))
+    , m_keys(std::make_unique<IssuerKeys>(tokens, keyFile, tokenFiles))
 {
     IssuerKeys *keys = m_keys.get();
     m_thread.setObjectName(u"jwt"_s);
@@ -101,13 +156,13 @@ bool JwtVerifier::verify(const QByteArray &text, Done done)
 void JwtVerifier::check(const Jwt &jwt, bool mayFetch, const Done &done)
 {
     const auto issuers = m_tokens.snapshot()->issuers;
-    const TokenPointer token = issuers->findToken(jwt, m_now());
-    if (!token)
-        return done(untrustedIssuer());
-    const Trust &trust = token->trust.value();
+    const std::vector<TokenPointer> tokens = issuers->findTokens(jwt, m_now());
+    if (tokens.empty())
+        return done(refuseIssuer(*issuers, jwt.issuer()));
+    const Trust &trust = tokens.front()->trust.value();
     const SigningKeys keys = issuers->keysOf(trust);
     if (const auto key = jwt.findSigningKey(keys))
-        return done(makeSignIn(issuers, token, jwt, *key, m_now()));
+        return done(makeSignIn(issuers, tokens, jwt, *key, m_now()));
     if (!trust.keys.isEmpty() || jwt.namesKeyIn(keys))
         return done(wrongSignature());
     if (!mayFetch)

@@ -11,6 +11,8 @@
 #include <atomic>
 #include <functional>
 #include <memory>
+#include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -19,12 +21,25 @@ namespace nesoi
 struct SignIn : Token {
     TokenPointer stored; ///< The token that trusts the JWT.
     SigningKey key; ///< The key that has signed it.
-    std::shared_ptr<const TrustedIssuers> issuers; ///< Those among which `stored` was chosen.
 };
-using SignInResult = Result<std::shared_ptr<const SignIn>, Problem>;
+
+/// A JWT whose signature is right, and that at least one token accepts.
+struct VerifiedJwt {
+    /// The name of each token that it can choose, with the SignIn or the refusal. The first one is the default.
+    std::vector<std::pair<QByteArray, Result<TokenPointer, Problem>>> choices;
+    qint64 expires = 0; ///< When the first of the choices ends, in microseconds since 1970.
+    SigningKey key;
+    std::shared_ptr<const TrustedIssuers> issuers; ///< Those among which the choices were found.
+
+    /// name: empty for the default.
+    [[nodiscard]] Result<TokenPointer, Problem> choose(const QByteArray &name) const;
+};
+using SignInResult = Result<std::shared_ptr<const VerifiedJwt>, Problem>;
 
 [[nodiscard]] Problem untrustedIssuer();
-/// Returns the sign-in of a JWT whose signature was made with this key, if a token trusts both.
+/// Returns a space and a sentence for a refusal, or an empty text if there are no names.
+[[nodiscard]] QByteArray describeOtherTokens(const QByteArrayList &names);
+/// Returns the choices of a JWT whose signature was made with this key, if a token trusts both.
 [[nodiscard]] SignInResult signIn(const std::shared_ptr<const TrustedIssuers> &issuers, const Jwt &jwt,
                                   const SigningKey &key, qint64 now);
 
@@ -37,8 +52,9 @@ class JwtVerifier
 public:
     using Done = std::function<void(const SignInResult &)>;
 
-    /// keyFile: for IssuerKeys. now: returns the cluster's time in microseconds since 1970.
-    JwtVerifier(TokenIndex &tokens, const QString &keyFile, std::function<qint64()> now);
+    /// keyFile, tokenFiles: for IssuerKeys. now: returns the cluster's time in microseconds since 1970.
+    JwtVerifier(TokenIndex &tokens, const QString &keyFile, const IssuerKeys::TokenFiles &tokenFiles,
+                std::function<qint64()> now);
     ~JwtVerifier();
     Q_DISABLE_COPY_MOVE(JwtVerifier)
 

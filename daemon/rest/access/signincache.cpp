@@ -24,7 +24,7 @@ size_t signInKeyOf(QByteArrayView authorization)
 
 qint64 signInBytesOf(const SignInCache::Entry &entry)
 {
-    return entry.authorization.size() + 1024;
+    return entry.authorization.size() + 1024 * std::ssize(entry.jwt->choices);
 }
 
 } // namespace
@@ -38,7 +38,7 @@ SignInCache::Entry *SignInCache::find(QByteArrayView authorization)
 void SignInCache::insert(Entry entry, qint64 now)
 {
     if (m_bytes >= m_sweepAt) {
-        m_entries.removeIf([now](QHash<size_t, Entry>::iterator one) { return one->signIn->expires <= now; });
+        m_entries.removeIf([now](QHash<size_t, Entry>::iterator one) { return one->jwt->expires <= now; });
         m_bytes = 0;
         for (const Entry &one : std::as_const(m_entries))
             m_bytes += signInBytesOf(one);

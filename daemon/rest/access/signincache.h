@@ -21,7 +21,7 @@ class SignInCache
 public:
     struct Entry {
         QByteArray authorization;
-        std::shared_ptr<const SignIn> signIn;
+        std::shared_ptr<const VerifiedJwt> jwt;
     };
 
     /// Returns null if there is none. The result is valid until the next change.

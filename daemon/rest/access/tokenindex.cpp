@@ -18,6 +18,7 @@ namespace
 
 constexpr char administrator[] = "admin";
 constexpr qsizetype maxFormerNames = 10'000;
+constexpr size_t maxTokensOfJwt = 32;
 
 bool concernsTokens(const Change &change)
 {
@@ -93,10 +94,9 @@ QByteArray changedTokenName(const TokenIndex::Snapshot &tokens, const Record &re
 
 } // namespace
 
-TokenPointer TrustedIssuers::findToken(const Jwt &jwt, qint64 now) const
+std::vector<TokenPointer> TrustedIssuers::findTokens(const Jwt &jwt, qint64 now) const
 {
-    TokenPointer best;
-    std::tuple<bool, bool, bool, qsizetype, QByteArray> bestRank; // The lowest wins.
+    std::map<std::tuple<bool, bool, bool, qsizetype, QByteArray>, TokenPointer> ranked;
     const QString issuer = jwt.issuer();
     for (const TokenPointer &token : byName) {
         const Trust &trust = token->trust.value();
@@ -106,12 +106,17 @@ TokenPointer TrustedIssuers::findToken(const Jwt &jwt, qint64 now) const
         const bool isForOthers = wrong && findClaim(jwt.claims(), *wrong).isUndefined();
         const std::tuple rank(!trust.isAudienceOf(jwt.claims()), wrong.has_value(), isForOthers, -trust.claims.size(),
                               token->name);
-        if (!best || rank < bestRank) {
-            best = token;
-            bestRank = rank;
-        }
+        ranked.emplace(rank, token);
     }
-    return best;
+    std::vector<TokenPointer> found;
+    for (auto next = ranked.begin(); next != ranked.end() && found.size() < maxTokensOfJwt; ++next) {
+        const bool matches = !std::get<0>(next->first) && !std::get<1>(next->first);
+        const auto narrowsIt
+            = [&](const auto &earlier) { return earlier.second->trust.value().narrows(next->second->trust.value()); };
+        if (found.empty() || (matches && std::none_of(ranked.begin(), next, narrowsIt)))
+            found.push_back(next->second);
+    }
+    return found;
 }
 
 SigningKeys TrustedIssuers::keysOf(const Trust &trust) const

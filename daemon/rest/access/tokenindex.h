@@ -18,6 +18,7 @@
 #include <mutex>
 #include <set>
 #include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -33,6 +34,11 @@ using TokenPointer = std::shared_ptr<const Token>;
     return !access || access->rules.allows(Right::Read, path);
 }
 
+[[nodiscard]] inline Person personOf(const TokenPointer &access)
+{
+    return access ? access->person : Person();
+}
+
 [[nodiscard]] inline Problem tokenChanged()
 {
     return {503, "token-changed", "The token of this request changed or expired while it waited: send it again."};
@@ -46,9 +52,10 @@ struct TrustedIssuers {
     QHash<QByteArray, TokenPointer> byName;
     std::map<KeySource, SigningKeys> fetched; ///< Has each source after its first attempt, even if that has failed.
 
-    /// Returns the token for a JWT: of those that match it, the one with the most claims, and then the first by name.
-    /// If none matches, returns the closest one with its issuer, or null.
-    [[nodiscard]] TokenPointer findToken(const Jwt &jwt, qint64 now) const;
+    /// Returns the tokens that a JWT can choose: those that match it, except if an earlier one narrows them. They are
+    /// ordered by the most claims and then by name, and the first is the default. If none matches, returns the closest
+    /// one with its issuer, if there is one.
+    [[nodiscard]] std::vector<TokenPointer> findTokens(const Jwt &jwt, qint64 now) const;
     [[nodiscard]] SigningKeys keysOf(const Trust &trust) const;
     [[nodiscard]] std::set<KeySource> sources() const;
     /// Returns a token whose issuer was asked for its keys without a result, or null.

@@ -5,6 +5,7 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "rest/access/accesscontrol.h"
 #include "rest/handlers/applicationhandler.h"
 #include "rest/handlers/readhandler.h"
 #include "rest/writes/copies.h"
@@ -62,7 +63,8 @@ Result<RolloutCaller, Problem> parseRolloutCaller(const ApiCall &call, const QBy
         return fields.error();
     return RolloutCaller{.client = call.client(),
                          .reason = call.request.field("Nesoi-Reason").value_or(QByteArray()),
-                         .now = call.node.liveness.now()};
+                         .now = call.node.liveness.now(),
+                         .person = personOf(call.access)};
 }
 
 /// Returns why not all nodes can give turns yet.
@@ -202,7 +204,7 @@ std::optional<Response> submitReview(const ApiCall &call, bool approves)
     auto write = reviewProposal(
         call.node.store, {application, proposal, approves, mayWrite(application) && mayWrite(*call.resource)}, *caller);
     if (!write)
-        return Response::of(write.error());
+        return Response::of(withOtherTokens(write.error(), call.access.get()));
     return submitRollout(call, {call.node, PendingWrite::Way::Request, call.access, *std::move(write)}, 200);
 }
 

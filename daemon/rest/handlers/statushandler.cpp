@@ -36,6 +36,11 @@ std::optional<Response> getIndex(const ApiCall &call)
         if (token.trust)
             shown[u"subject"_s] = QString::fromLatin1(token.subject);
         index[u"token"_s] = shown;
+        QJsonArray others; // Compat(0.3.0): Its console ignores a `token` that has an unknown field.
+        for (const QByteArray &name : token.otherTokens)
+            others.append(QString::fromLatin1(name));
+        if (!others.isEmpty())
+            index[u"other_tokens"_s] = others;
     }
     return Response{.body = toText(index)};
 }

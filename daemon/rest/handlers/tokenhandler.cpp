@@ -3,6 +3,7 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "resource/token.h"
 #include "rest/handlers/handlers.h"
 #include "rest/jsontext.h"
 #include "rest/writes/httpwrite.h"
@@ -16,6 +17,7 @@
 #include "store/rotation.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
 
 #include <map>
@@ -44,6 +46,15 @@ std::optional<Response> submitTokenWrite(const ApiCall &call, Result<PendingWrit
         write->request.buildsOnLatest = true;
     }
     return submitWrite(std::move(write), call.request.isAlone);
+}
+
+/// Returns the header Nesoi-Warning for a token whose claims seem to have a pattern, or an empty text.
+QByteArray warnOfWildcards(const QByteArray &text)
+{
+    const QJsonObject claims = parseToken(text).value_or(Token()).trust.value_or(Trust()).claims;
+    if (!QJsonDocument(claims).toJson().contains('*'))
+        return {};
+    return "A * in a claim is no wildcard, and matches only itself. List each value, or use another claim.";
 }
 
 /// Returns the overlap in microseconds.
@@ -132,6 +143,8 @@ std::optional<Response> putToken(const ApiCall &call)
     const ResourcePath &path = *call.resource;
     const auto document = parseBody(call.node, path, call.request.body, documentLimits(call.node));
     auto write = prepareWrite(call, WriteRequest::Operation::Put, Result(document));
+    if (write)
+        write->request.warning = warnOfWildcards(write->request.document.text);
     const auto derive = [path, document, precondition = write ? write->request.precondition : Precondition()](
                             const RecordPointer &base) -> Result<Document, Problem> {
         if (!base && !precondition.allowsWrite({}))

@@ -51,7 +51,7 @@ std::optional<Problem> planCandidate(PendingWrite &write)
 {
     auto record = write.plan(std::move(write.request.document));
     if (!record)
-        return record.error();
+        return withOtherTokens(record.error(), write.access.get());
     write.request = *std::move(record);
     return checkLevelOfKind(write);
 }
@@ -59,7 +59,9 @@ std::optional<Problem> planCandidate(PendingWrite &write)
 std::optional<Problem> checkPolicy(PendingWrite &write)
 {
     const Store &store = write.node.store;
-    return write.restored ? enforcePolicy(store, *write.restored) : enforcePolicy(store, write.request);
+    const auto problem = write.restored ? enforcePolicy(store, *write.restored)
+                                        : enforcePolicy(store, write.request, personOf(write.access));
+    return problem ? std::optional(withOtherTokens(*problem, write.access.get())) : std::nullopt;
 }
 
 void prependWarnings(WriteRequest &request, std::vector<std::string> warnings)

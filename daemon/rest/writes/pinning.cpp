@@ -42,7 +42,7 @@ bool ignoresOldInstances(const PendingWrite &write)
         return false;
     const PolicyPointer policy = write.node.store.policyOf(write.path());
     return write.way != PendingWrite::Way::Candidate || !policy
-        || !checkEmergency(write.node.store, *policy, write.request.client);
+        || !checkEmergency(write.node.store, *policy, write.request.client, personOf(write.access));
 }
 
 } // namespace

@@ -157,7 +157,7 @@ class OpenNode(ApiTest):
     def test_node_describes_itself(self) -> None:
         for path in ("/livez", "/readyz", "/metrics"):
             self.send(200, "GET", path)
-        index = self.send(200, "GET", "/").json()
+        index = self.send(200, "GET", "/", fields={"Nesoi-Token-Name": "ops"}).json()
         self.assertIn("/openapi.json", index["resources"])
         self.assertLessEqual(set(index["resources"]), set(self.description.document["paths"]))
         self.assertEqual(self.send(200, "GET", "/openapi.json").json()["info"]["version"], index["version"])

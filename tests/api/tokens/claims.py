@@ -5,7 +5,7 @@
 
 import json
 
-from support.jwts import without_none
+from support.jwts import Key, without_none
 
 from .identities import IssuerTest
 
@@ -40,6 +40,17 @@ class Matching(IssuerTest):
         self.trust(name="b", claims={"sub": "bob"})
         self.assert_refused(self.issuer.jwt(), "`sub`")
 
+    def test_a_refusal_says_what_to_correct(self):
+        self.trust(claims={"realm_access.roles": "ops"})
+        self.assert_refused(self.issuer.jwt(), "`realm_access.roles` is missing")
+        self.assert_refused(self.issuer.jwt(realm_access={"roles": ["ops"]}), "`/realm_access/roles`")
+        self.assert_refused(self.issuer.jwt(iss=self.issuer.url + "/"), "final slash")
+
+    def test_a_star_in_a_claim_gets_a_warning(self):
+        token = {"name": "ci", "allow": {"/": "read"}, "trust": self.issuer.trust(claims={"ref": "refs/tags/*"})}
+        response = self.send(201, self.node, "PUT", "/tokens/ci", json.dumps(token))
+        self.assertIn("no wildcard", response.fields["Nesoi-Warning"])
+
     def test_a_list_means_any_of_its_values(self):
         self.trust(claims={"groups": ["ops", "sre"]})
         for groups in "ops", "sre", ["sales", "sre"]:
@@ -69,6 +80,46 @@ class Matching(IssuerTest):
         self.assertIn(self.ask(self.node, jwt, "GET", "/app/bank").status, FORBIDDEN)
         self.assertTrue(self.node.get("/app/shop/history")[0]["by"].isprintable())
         self.assertNotRegex(self.node.log(), "\nforged|\x1b|\u202e")
+
+
+class Choosing(IssuerTest):
+    def choose(self, status: int, jwt: str, name: str) -> dict:
+        return self.send(status, self.node, "GET", "/", fields={"Nesoi-Token-Name": name}, token=jwt).json()
+
+    def test_a_member_of_two_groups_can_use_either_token(self):
+        for name in "dev", "oncall", "sales":
+            self.trust(name=name, claims={"groups": name})
+        jwt = self.issuer.jwt(groups=["dev", "oncall"])
+        for chosen, name, other in ("oncall", "oncall", "dev"), ("", "dev", "oncall"), ("dev", "dev", "oncall"):
+            index = self.choose(200, jwt, chosen)
+            self.assertEqual((index["token"]["name"], index["other_tokens"]), (name, [other]))
+        for path in "/app/bank", "/leftovers":
+            self.assertIn('"oncall"', self.send(403, self.node, "GET", path, token=jwt).json()["detail"])
+        for name in "sales", "admin":
+            self.assertIn('"dev" or "oncall"', self.choose(401, jwt, name)["detail"])
+        self.node.request("DELETE", "/tokens/oncall")
+        self.choose(401, jwt, "oncall")
+
+    def test_a_narrower_token_still_restricts_its_users(self):
+        self.trust({"/": "write"}, "ops", claims={"groups": ["ops", "sre"]})
+        jwt = self.issuer.jwt(groups=["ops"], role="intern")
+        for claims in ({"groups": "ops", "role": "intern"}, {"/groups": ["ops", "qa"], "role": "intern"},
+                       {"groups": "ops"}):
+            self.trust(name="interns", claims=claims)
+            self.assertNotIn("other_tokens", self.choose(200, jwt, "interns"))
+            self.choose(401, jwt, "ops")
+
+    def test_the_chosen_token_must_trust_the_key(self):
+        self.trust(name="a")
+        jwt, self.issuer.keys = self.issuer.jwt(), [Key(self.folder)]
+        self.trust(name="b")
+        self.choose(401, jwt, "b")
+
+    def test_a_default_token_that_refuses_the_jwt_names_the_others(self):
+        self.trust({"/app/{team}": "read"}, "a")
+        self.trust(name="b")
+        self.assert_refused(self.issuer.jwt(), 'can use the token "b"')
+        self.choose(200, self.issuer.jwt(), "b")
 
 
 class Rules(IssuerTest):

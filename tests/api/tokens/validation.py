@@ -30,6 +30,7 @@ class Acceptance(IssuerTest):
         key.jwk = without_none(key.jwk | {"kid": None, "alg": None, "use": None})
         self.trust()
         self.assert_accepted(key.sign(self.issuer.claims(), kid=None, typ=None))
+        self.assert_refused(key.sign(self.issuer.claims(), "ES384"), "signature")  # It needs another curve.
 
     def test_a_jwt_may_have_several_audiences_and_hundreds_of_groups(self):
         self.trust(claims={"groups": "group-499"})
