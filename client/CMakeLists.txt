@@ -12,7 +12,7 @@ target_include_directories(nesoi-client PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_include_directories(nesoi-client SYSTEM PUBLIC ${NESOI_MUSTACHE_INCLUDE})
 target_link_libraries(nesoi-client
     PUBLIC nesoi-config CURL::libcurl
-    PRIVATE nesoi-build-version CLI11::CLI11)
+    PRIVATE nesoi-build-version CLI11::CLI11 OpenSSL::Crypto)
 
 add_executable(nesoi main.cpp)
 nesoi_options(nesoi)

@@ -4577,6 +4577,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Open Page</source>
         <translation>Seite öffnen</translation>
     </message>
+    <message>
+        <source>only if the provider needs one</source>
+        <translation>nur wenn der Anbieter eines verlangt</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>Client-Secret</translation>
+    </message>
+    <message>
+        <source>Token name</source>
+        <translation>Token-Name</translation>
+    </message>
+    <message>
+        <source>only to choose among several tokens</source>
+        <translation>nur zur Wahl zwischen mehreren Tokens</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
@@ -6023,6 +6039,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No token needed</source>
         <extracomment>The cluster needs no tokens.</extracomment>
         <translation>Kein Token nötig</translation>
+    </message>
+    <message>
+        <source>When you sign in, you can also choose: %1</source>
+        <extracomment>%1 is a list of names.</extracomment>
+        <translation>Bei der Anmeldung ebenfalls wählbar: %1</translation>
     </message>
 </context>
 <context>

@@ -4577,6 +4577,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Open Page</source>
         <translation>Abrir página</translation>
     </message>
+    <message>
+        <source>only if the provider needs one</source>
+        <translation>solo si el proveedor lo exige</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>Secreto de cliente</translation>
+    </message>
+    <message>
+        <source>Token name</source>
+        <translation>Nombre del token</translation>
+    </message>
+    <message>
+        <source>only to choose among several tokens</source>
+        <translation>solo para elegir entre varios tokens</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
@@ -6023,6 +6039,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No token needed</source>
         <extracomment>The cluster needs no tokens.</extracomment>
         <translation>No requiere token</translation>
+    </message>
+    <message>
+        <source>When you sign in, you can also choose: %1</source>
+        <extracomment>%1 is a list of names.</extracomment>
+        <translation>Al iniciar sesión también se puede elegir: %1</translation>
     </message>
 </context>
 <context>

@@ -4577,6 +4577,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Open Page</source>
         <translation>Ouvrir la page</translation>
     </message>
+    <message>
+        <source>only if the provider needs one</source>
+        <translation>seulement si le fournisseur l’exige</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>Secret client</translation>
+    </message>
+    <message>
+        <source>Token name</source>
+        <translation>Nom du jeton</translation>
+    </message>
+    <message>
+        <source>only to choose among several tokens</source>
+        <translation>seulement pour choisir entre plusieurs jetons</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
@@ -6023,6 +6039,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No token needed</source>
         <extracomment>The cluster needs no tokens.</extracomment>
         <translation>Aucun jeton requis</translation>
+    </message>
+    <message>
+        <source>When you sign in, you can also choose: %1</source>
+        <extracomment>%1 is a list of names.</extracomment>
+        <translation>À l’ouverture de session, vous pouvez aussi choisir&#xa0;: %1</translation>
     </message>
 </context>
 <context>

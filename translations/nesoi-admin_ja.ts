@@ -4504,6 +4504,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Open Page</source>
         <translation>ページを開く</translation>
     </message>
+    <message>
+        <source>only if the provider needs one</source>
+        <translation>プロバイダーが必要とする場合のみ</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>クライアントシークレット</translation>
+    </message>
+    <message>
+        <source>Token name</source>
+        <translation>トークン名</translation>
+    </message>
+    <message>
+        <source>only to choose among several tokens</source>
+        <translation>複数のトークンから選ぶ場合のみ</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
@@ -5939,6 +5955,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No token needed</source>
         <extracomment>The cluster needs no tokens.</extracomment>
         <translation>トークン不要</translation>
+    </message>
+    <message>
+        <source>When you sign in, you can also choose: %1</source>
+        <extracomment>%1 is a list of names.</extracomment>
+        <translation>サインイン時に次も選択できます: %1</translation>
     </message>
 </context>
 <context>

@@ -4577,6 +4577,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Open Page</source>
         <translation>Öppna sidan</translation>
     </message>
+    <message>
+        <source>only if the provider needs one</source>
+        <translation>bara om leverantören kräver en</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>Klienthemlighet</translation>
+    </message>
+    <message>
+        <source>Token name</source>
+        <translation>Tokennamn</translation>
+    </message>
+    <message>
+        <source>only to choose among several tokens</source>
+        <translation>bara för att välja mellan flera token</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
@@ -6023,6 +6039,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No token needed</source>
         <extracomment>The cluster needs no tokens.</extracomment>
         <translation>Ingen token behövs</translation>
+    </message>
+    <message>
+        <source>When you sign in, you can also choose: %1</source>
+        <extracomment>%1 is a list of names.</extracomment>
+        <translation>När du loggar in kan du också välja: %1</translation>
     </message>
 </context>
 <context>

@@ -4504,6 +4504,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Open Page</source>
         <translation>打开页面</translation>
     </message>
+    <message>
+        <source>only if the provider needs one</source>
+        <translation>仅在提供方需要时填写</translation>
+    </message>
+    <message>
+        <source>Client secret</source>
+        <translation>客户端密钥</translation>
+    </message>
+    <message>
+        <source>Token name</source>
+        <translation>令牌名称</translation>
+    </message>
+    <message>
+        <source>only to choose among several tokens</source>
+        <translation>仅用于在多个令牌中选择</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RenameDialog</name>
@@ -5939,6 +5955,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>No token needed</source>
         <extracomment>The cluster needs no tokens.</extracomment>
         <translation>无需令牌</translation>
+    </message>
+    <message>
+        <source>When you sign in, you can also choose: %1</source>
+        <extracomment>%1 is a list of names.</extracomment>
+        <translation>登录时还可以选择：%1</translation>
     </message>
 </context>
 <context>

@@ -137,6 +137,7 @@ void ConnectionControl::updateWindow()
         state = {.phase = ConnectionState::Phase::Connecting}; // The connector waits for the keyring.
     ShownConnection now = shown(state, connection, m_client.status().cluster, m_client.lastContact());
     now.token = m_client.ownToken() && !state.needsToken ? QString::fromUtf8(m_client.ownToken()->client()) : QString();
+    now.otherTokens = QString::fromLatin1(m_client.ownToken().value_or(Token()).otherTokens.join(", "));
     now.isSignedIn = !m_client.credentials().token.isEmpty();
     now.isOpen = m_client.status().isOpen && !state.needsToken;
     if (state.needsToken) // The text of the node is meant for programs.

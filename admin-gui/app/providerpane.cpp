@@ -22,6 +22,7 @@ ProviderPane::ProviderPane(const OpenIdProvider &provider)
     , m_confirmation(new QWidget(this))
     , m_code(named("code", new Label(Label::Rank::Title, this)))
     , m_page(named("page", new QLineEdit(this)))
+    , m_secret(named("clientSecret", new QLineEdit(provider.clientSecret)))
 {
     auto *form = new QFormLayout(m_options);
     form->setContentsMargins({});
@@ -34,8 +35,14 @@ ProviderPane::ProviderPane(const OpenIdProvider &provider)
     //: The URL of an OpenID provider.
     add("issuer", tr("Issuer"), provider.issuer)->setPlaceholderText(u"https://id.example.org"_s);
     add("clientId", tr("Client ID"), provider.clientId);
+    m_secret->setEchoMode(QLineEdit::Password);
+    m_secret->setPlaceholderText(tr("only if the provider needs one"));
+    form->addRow(tr("Client secret"), m_secret);
+    connect(m_secret, &QLineEdit::textChanged, this, &ProviderPane::edited);
     add("scope", tr("Scopes"), provider.scope);
     add("caFile", tr("CA file"), provider.caFile)->setPlaceholderText(tr("only for a private CA"));
+    add("tokenName", tr("Token name"), provider.tokenName)
+        ->setPlaceholderText(tr("only to choose among several tokens"));
 
     auto *request = new Label(Label::Rank::Body, this);
     request->setText(tr("Open this page in your browser, and confirm the code."));
@@ -57,7 +64,9 @@ OpenIdProvider ProviderPane::provider() const
     QStringList texts;
     for (const QLineEdit *field : m_fields)
         texts << field->text().trimmed();
-    return OpenIdProvider::fromList(texts);
+    OpenIdProvider entered = OpenIdProvider::fromList(texts);
+    entered.clientSecret = m_secret->text().trimmed();
+    return entered;
 }
 
 void ProviderPane::showCode(const QString &code, const QUrl &page)

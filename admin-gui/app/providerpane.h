@@ -34,6 +34,7 @@ private:
     QWidget *m_confirmation;
     Label *m_code;
     QLineEdit *m_page;
+    QLineEdit *m_secret;
 };
 
 } // namespace nesoi

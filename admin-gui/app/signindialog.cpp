@@ -25,7 +25,7 @@ SignInDialog::SignInDialog(const ClusterClient &client, const QString &title, co
     , m_client(client)
     , m_methods(named("methods", new QTabWidget(this)))
     , m_token(named("token", new QLineEdit(this)))
-    , m_provider(new ProviderPane(provider))
+    , m_provider(new ProviderPane(client.credentials().login ? client.credentials().login->provider() : provider))
     , m_problem(named("problem", new Label(Label::Rank::Problem, this)))
     , m_remember(named("remember", new QCheckBox(tr("&Remember the token on this computer"))))
     , m_signIn(addButton(u"signIn"_s))
@@ -129,7 +129,8 @@ void SignInDialog::showOutcome(const ConnectionState &state)
     } else if (state.needsToken && m_login) {
         showProblem(tr("The cluster doesn’t accept your account. Ask an administrator for a token that trusts the "
                        "issuer %1 with the audience %2.")
-                        .arg(m_login->provider().issuer, m_login->provider().clientId));
+                        .arg(m_login->provider().issuer, m_login->provider().clientId)
+                    + u'\n' + state.reason);
     } else if (state.phase == ConnectionState::Phase::Offline) {
         showProblem(
             state.needsToken ? tr(

@@ -122,7 +122,7 @@ void Completer::keepValue(const Option &option, std::string value)
 /// Returns null if the options for the nodes are wrong, or name a pipe. Reading that could wait, or use up its text.
 Nodes *Completer::usableNodes()
 {
-    if (chooseNodes(m_common))
+    if (chooseNodes(m_common) || m_common.tokenCommand) // The Tab key must not run a command.
         return nullptr;
     for (const std::string &file : {m_common.tokenFile.value_or(""), m_common.certificates.value_or("")}) {
         std::error_code error;

@@ -43,6 +43,8 @@ int changeContexts(const std::string &result, const std::function<std::optional<
 std::optional<Error> readContextOptions(CommonOptions &common)
 {
     std::optional<Error> problem = normalizeNodeUrls(common.nodes.urls);
+    if (!problem)
+        problem = checkTokenName(common.nodes);
     if (!problem && common.certificates)
         problem = makeLastingPath("--ca", *common.certificates);
     if (problem || !common.tokenFile)
@@ -66,9 +68,11 @@ int setContext(CommonOptions &common, const std::string &name)
         if (context.nodes.empty())
             return Error{"A new context needs --node."};
         context.certificates = common.certificates.value_or(context.certificates);
-        if (common.tokenFile) {
+        context.tokenName = common.nodes.tokenName.value_or(context.tokenName);
+        if (common.tokenFile || common.tokenCommand) {
             context.forgetCredentials();
-            context.tokenFile = *common.tokenFile;
+            context.tokenFile = common.tokenFile.value_or("");
+            context.tokenCommand = common.tokenCommand.value_or("");
             context.token = common.nodes.tokenFile.token();
         }
         return std::nullopt;
@@ -84,7 +88,7 @@ int useContext(const std::string &name)
             return unknownContext(name);
         settings.current = name;
         if (!name.empty())
-            warnOfVariables({"NESOI_CONTEXT", "NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_TOKEN"});
+            warnOfVariables({"NESOI_CONTEXT", "NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_TOKEN_COMMAND", "NESOI_TOKEN"});
         return std::nullopt;
     });
 }
@@ -107,6 +111,8 @@ std::string describeCredentials(const Context &context)
         return "login at " + context.login.issuer;
     if (!context.token.empty())
         return "stored token";
+    if (!context.tokenCommand.empty())
+        return "token command";
     return context.tokenFile.empty() ? "none" : context.tokenFile;
 }
 
@@ -156,7 +162,7 @@ Command makeContextCommand(CommonOptions & /*common*/)
 Command makeContextSetCommand(CommonOptions &common)
 {
     const auto name = std::make_shared<std::string>();
-    Command command = commandWithoutNodes("context set", "Saves --node, --ca and --token-file in a context");
+    Command command = commandWithoutNodes("context set", "Saves --node, --ca and the token options in a context");
     command.options = {contextArgument("NAME", *name)};
     command.examples = {
         {"Add a context", "nesoi context set prod --node https://10.0.0.1:6553,https://10.0.0.2:6553 --ca ca.pem"},

@@ -4,6 +4,7 @@
 #include "net/login.h"
 #include "base/output.h"
 #include "commands/common/nodeoptions.h"
+#include "config/text/encoding.h"
 #include "net/contexts.h"
 #include "net/refusal.h"
 
@@ -15,8 +16,27 @@ namespace nesoi
 namespace
 {
 
+struct LoginOptions : Login {
+    std::optional<std::string> clientSecretFile;
+};
+
+/// file: empty for no secret.
+Result<std::string, Error> readClientSecret(const std::string &file)
+{
+    if (file.empty())
+        return std::string();
+    const Result<std::string, Error> bytes = readFile(file, maxTokenBytes);
+    if (!bytes)
+        return Error{"--client-secret-file: " + bytes.error().text};
+    std::string secret = normalizeUnicode(*bytes);
+    secret.erase(secret.find_last_not_of(" \t\r\n") + 1);
+    if (secret.empty() || secret.find('\n') != std::string::npos)
+        return Error{"--client-secret-file: " + file + " must contain only the secret, on one line."};
+    return secret;
+}
+
 /// Completes the options from the last login of the context, if that was at the same issuer.
-Result<Login, Error> completeLoginOptions(const std::string &context, Login options)
+Result<Login, Error> completeLoginOptions(const std::string &context, LoginOptions options)
 {
     if (context.empty())
         return Error{"login needs a context. Add one with `nesoi context set NAME --node URL`, and name it in "
@@ -31,6 +51,12 @@ Result<Login, Error> completeLoginOptions(const std::string &context, Login opti
         login = {};
         login.clientId = Login::defaultClientId;
         login.scope = Login::defaultScope;
+    }
+    if (options.clientSecretFile || (!options.clientId.empty() && options.clientId != login.clientId)) {
+        const Result<std::string, Error> secret = readClientSecret(options.clientSecretFile.value_or(""));
+        if (!secret)
+            return secret.error();
+        login.clientSecret = *secret;
     }
     for (const auto option : {&Login::issuer, &Login::certificates, &Login::clientId, &Login::scope}) {
         if (!(options.*option).empty())
@@ -49,6 +75,7 @@ std::optional<Error> saveLogin(const CommonOptions &common, const Login &login)
             return Error{"The context " + common.context + " has changed in the meantime. Run nesoi login again."};
         context.forgetCredentials();
         context.login = login;
+        context.tokenName = common.nodes.tokenName.value_or(context.tokenName);
         return std::nullopt;
     });
 }
@@ -65,7 +92,7 @@ int tryLogin(CommonOptions &common, const Login &login)
         return logRefusal(response,
                           response.status != 401 ? "The login is saved."
                                                  : "The login is saved. Ask an administrator for a token with --issuer "
-                                  + login.issuer + " --audience " + login.clientId + '.');
+                                  + login.issuer + " --audience " + login.clientId + ", if there is none yet.");
     }
     const ConfigValue token = parseResponse(response.body).at("token");
     const std::string identity
@@ -75,7 +102,7 @@ int tryLogin(CommonOptions &common, const Login &login)
     return Success;
 }
 
-int logIn(CommonOptions &common, const Login &options)
+int logIn(CommonOptions &common, const LoginOptions &options)
 {
     Result<Login, Error> login = completeLoginOptions(common.context, options);
     if (!login)
@@ -86,7 +113,7 @@ int logIn(CommonOptions &common, const Login &options)
         return logError(problem->text);
     if (login->refreshToken.empty())
         log("Warning: The issuer has sent no refresh token, so you must sign in again when the ID token expires.");
-    warnOfVariables({"NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_TOKEN"});
+    warnOfVariables({"NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_TOKEN_COMMAND", "NESOI_TOKEN"});
     return tryLogin(common, *login);
 }
 
@@ -94,7 +121,7 @@ int logIn(CommonOptions &common, const Login &options)
 
 Command makeLoginCommand(CommonOptions &common)
 {
-    const auto options = std::make_shared<Login>();
+    const auto options = std::make_shared<LoginOptions>();
     Command command;
     command.name = "login";
     command.summary = "Signs in at an OpenID provider, and saves that in the context";
@@ -105,6 +132,10 @@ Command makeLoginCommand(CommonOptions &common)
          "The certificate of the provider or of its CA",
          {Completion::Kind::Files}},
         {"--client-id ID", &options->clientId, "The name of Nesoi at the provider. Default: nesoi"},
+        {"--client-secret-file FILE",
+         &options->clientSecretFile,
+         "A file with the client's secret, if it has one",
+         {Completion::Kind::Files}},
         {"--scope SCOPES", &options->scope, "Default: \"openid email profile offline_access\""},
     };
     command.examples = {

@@ -26,7 +26,8 @@ int showCaller(CommonOptions &common)
         printBody(*text);
         return Success;
     }
-    const ConfigValue token = parseResponse(*text).at("token");
+    const ConfigValue index = parseResponse(*text);
+    const ConfigValue &token = index.at("token");
     if (token.type != ConfigValue::Type::Object) {
         log("The node names no token. A node without a cluster key is open, and allows everything.");
         return Success;
@@ -37,6 +38,11 @@ int showCaller(CommonOptions &common)
         if (const ConfigValue *value = token.find(name))
             rows.push_back({label, value->text});
     }
+    std::vector<std::string> others;
+    for (const ConfigValue &name : index.at("other_tokens").children)
+        others.push_back(name.text);
+    if (!others.empty())
+        rows.push_back({"Other tokens:", listOf(others) + " (choose one with --token-name)"});
     if (!common.context.empty())
         rows.push_back({"Context:", common.context});
     printTable(rows);

@@ -32,14 +32,14 @@ constexpr std::chrono::seconds maxLockWait{15}; ///< Longer than a request to an
 constexpr std::chrono::milliseconds lockInterval{20};
 
 constexpr std::array contextTexts{std::pair("ca", &Context::certificates), std::pair("token_file", &Context::tokenFile),
-                                  std::pair("token", &Context::token)};
-constexpr std::array loginTexts{std::pair("issuer", &Login::issuer),
-                                std::pair("issuer_ca", &Login::certificates),
-                                std::pair("client_id", &Login::clientId),
-                                std::pair("scope", &Login::scope),
-                                std::pair("token_endpoint", &Login::tokenEndpoint),
-                                std::pair("id_token", &Login::idToken),
-                                std::pair("refresh_token", &Login::refreshToken)};
+                                  std::pair("token", &Context::token),
+                                  std::pair("token_command", &Context::tokenCommand),
+                                  std::pair("token_name", &Context::tokenName)};
+constexpr std::array loginTexts{
+    std::pair("issuer", &Login::issuer),      std::pair("issuer_ca", &Login::certificates),
+    std::pair("client_id", &Login::clientId), std::pair("client_secret", &Login::clientSecret),
+    std::pair("scope", &Login::scope),        std::pair("token_endpoint", &Login::tokenEndpoint),
+    std::pair("id_token", &Login::idToken),   std::pair("refresh_token", &Login::refreshToken)};
 
 /// Returns an empty path if no variable names a folder.
 std::filesystem::path settingsPath()
@@ -127,7 +127,7 @@ bool Context::hasNodes(const std::vector<std::string> &urls) const
 
 void Context::forgetCredentials()
 {
-    for (std::string *text : {&tokenFile, &token, &login.idToken, &login.refreshToken})
+    for (std::string *text : {&tokenFile, &tokenCommand, &token, &login.idToken, &login.refreshToken})
         text->clear();
 }
 

@@ -15,12 +15,15 @@
 namespace nesoi
 {
 
-/// The nodes of a cluster, and the credentials for them. It has at most one of tokenFile, token and Login::idToken.
+/// The nodes of a cluster, and the credentials for them. It has at most one of tokenFile, tokenCommand, token and
+/// Login::idToken.
 struct Context {
     std::vector<std::string> nodes;
     std::string certificates; ///< An absolute path, or empty
     std::string tokenFile; ///< An absolute path, or empty
+    std::string tokenCommand;
     std::string token;
+    std::string tokenName;
     Login login;
 
     /// Returns whether all these URLs are nodes of the context. No other nodes may get its credentials.

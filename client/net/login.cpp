@@ -5,8 +5,15 @@
 #include "base/output.h"
 #include "net/credentials.h"
 
+#include <openssl/evp.h>
+#include <openssl/rand.h>
+#include <openssl/sha.h>
+
+#include <algorithm>
+#include <array>
 #include <chrono>
 #include <ctime>
+#include <functional>
 #include <thread>
 #include <utility>
 
@@ -52,6 +59,9 @@ std::string loginAdvice(const LoginProblem &problem, LoginFlow::Phase phase)
 {
     if (phase == LoginFlow::Phase::Discovery)
         return " Check --issuer.";
+    if (problem.detail == "invalid_client" || problem.detail == "unauthorized_client"
+        || (phase == LoginFlow::Phase::Confirmation && problem.detail == "invalid_request"))
+        return " Check --client-id, and whether the client needs --client-secret-file.";
     if (phase == LoginFlow::Phase::Code && problem.kind == LoginProblem::Kind::Refused)
         return " Check --client-id and --scope.";
     return phase == LoginFlow::Phase::Confirmation ? " You are not signed in." : "";
@@ -88,10 +98,33 @@ std::pair<long, std::string> sendToIssuer(const Login &login, const IssuerReques
     return {response.status, response.body};
 }
 
-std::optional<Error> runLoginFlow(Login &login, LoginStep (LoginFlow::*start)())
+using ProofBytes = std::array<unsigned char, SHA256_DIGEST_LENGTH>;
+
+std::string printProofBytes(const ProofBytes &bytes)
+{
+    std::array<unsigned char, 2 * sizeof bytes> base64{};
+    EVP_EncodeBlock(base64.data(), bytes.data(), sizeof bytes);
+    std::string text(base64.begin(), std::ranges::find(base64, '='));
+    std::ranges::replace(text, '+', '-');
+    std::ranges::replace(text, '/', '_');
+    return text;
+}
+
+std::optional<ProofKey> makeProofKey()
+{
+    ProofBytes bytes{};
+    if (RAND_bytes(bytes.data(), sizeof bytes) != 1)
+        return std::nullopt;
+    const std::string verifier = printProofBytes(bytes);
+    if (EVP_Digest(verifier.data(), verifier.size(), bytes.data(), nullptr, EVP_sha256(), nullptr) != 1)
+        return std::nullopt;
+    return ProofKey{verifier, printProofBytes(bytes)};
+}
+
+std::optional<Error> runLoginFlow(Login &login, const std::function<LoginStep(LoginFlow &)> &start)
 {
     LoginFlow flow(login);
-    LoginStep step = (flow.*start)();
+    LoginStep step = start(flow);
     std::string url;
     while (step.request) {
         url = step.request->url;
@@ -112,7 +145,10 @@ std::optional<Error> runLoginFlow(Login &login, LoginStep (LoginFlow::*start)())
 
 std::optional<Error> signIn(Login &login)
 {
-    return runLoginFlow(login, &LoginFlow::signIn);
+    const std::optional<ProofKey> key = makeProofKey();
+    if (!key)
+        return Error{"OpenSSL cannot make a random key. Check its configuration."};
+    return runLoginFlow(login, [&key = *key](LoginFlow &flow) { return flow.signIn(key); });
 }
 
 LoginSession::LoginSession(std::string context, std::vector<std::string> urls, Login login)

@@ -87,6 +87,20 @@ bool hasProblemType(const HttpResponse &response, ProblemName type)
     return response.status >= 400 && ApiProblem::parse(response.body).is(type);
 }
 
+std::optional<std::string> Nodes::currentToken(bool isRefused)
+{
+    if (login)
+        return login->currentToken();
+    return tokenCommand ? tokenCommand(isRefused) : tokenFile.currentToken();
+}
+
+std::string Nodes::tokenHint() const
+{
+    if (login)
+        return login->hint();
+    return tokenCommand ? "The token is from --token-command." : tokenFile.tokenHint();
+}
+
 std::string problemOf(const HttpResponse &response)
 {
     if (response.status == 0 || !response.error.empty())
@@ -231,6 +245,8 @@ void NodeRequest::sendToNode(std::size_t node, HttpTransfer::Done done)
     request.url = request.node + m_request.url;
     if (m_token)
         request.fields.push_back("Authorization: Bearer " + *m_token);
+    if (const std::string name = m_nodes.tokenName.value_or(""); !name.empty())
+        request.fields.push_back("Nesoi-Token-Name: " + name);
     m_transfers[node].send(std::move(request), std::move(done));
 }
 
@@ -331,7 +347,7 @@ bool NodeRequest::retryForToken(const HttpResponse &response)
     const bool isAboutToken = response.status == 401 || lacksKeys || hasProblemType(response, "token-changed");
     if (!isAboutToken || m_tokenRetries == maxTokenRetries)
         return false;
-    const std::optional<std::string> sent = std::exchange(m_token, m_nodes.currentToken());
+    const std::optional<std::string> sent = std::exchange(m_token, m_nodes.currentToken(response.status == 401));
     if (response.status == 401 && m_token == sent)
         return false;
     ++m_tokenRetries;

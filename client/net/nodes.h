@@ -28,6 +28,8 @@ struct Nodes {
     std::vector<std::string> urls; ///< Such as "http://127.0.0.1:6553"; at least one
     CredentialFile tokenFile; ///< Read for each request, so that a new token needs no restart
     std::optional<LoginSession> login; ///< Takes the place of tokenFile
+    std::function<std::string(bool isRefused)> tokenCommand; ///< The same; may be null
+    std::optional<std::string> tokenName; ///< The token that a JWT chooses; nothing or empty for its default one
     CredentialFile certificates; ///< The trusted authorities. If it is not open, those of the system are trusted.
     std::string copies; ///< The value of --copies: a number or "majority"; empty if the node decides
     std::string reason; ///< The value of --reason, which each write carries; may be empty
@@ -46,12 +48,10 @@ struct Nodes {
     std::optional<std::string> refusedToken;
     Clock::time_point refusedUntil;
 
-    [[nodiscard]] std::optional<std::string> currentToken()
-    {
-        return login ? login->currentToken() : tokenFile.currentToken();
-    }
+    /// isRefused: a node has just refused the last one.
+    [[nodiscard]] std::optional<std::string> currentToken(bool isRefused = false);
     /// Returns a sentence that says what to do if a node refuses the token.
-    [[nodiscard]] std::string tokenHint() const { return login ? login->hint() : tokenFile.tokenHint(); }
+    [[nodiscard]] std::string tokenHint() const;
 };
 
 /// Returns a sentence that says why a request failed.

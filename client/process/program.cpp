@@ -92,6 +92,8 @@ int execute(const ProgramStart &start, char *const *arguments, char **environmen
     }
     if (start.input >= 0)
         dup2(start.input, STDIN_FILENO);
+    if (start.output >= 0)
+        dup2(start.output, STDOUT_FILENO);
     static std::array<char, 32> listenVariable{"LISTEN_PID="};
     std::to_chars(std::strchr(listenVariable.data(), '\0'), &listenVariable.back(), getpid());
     for (char **variable = environment; *variable != nullptr; ++variable) {

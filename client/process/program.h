@@ -20,6 +20,7 @@ struct ProgramStart {
     std::vector<std::string> command; ///< The program, which is searched in PATH, and its arguments
     std::vector<std::string> variables; ///< Additional environment variables: "SHOP_CURRENCY=EUR"
     int input = -1; ///< File descriptor of its standard input; -1: that of this process
+    int output = -1; ///< The same for its standard output
     bool discardsOutput = false; ///< Its standard output is /dev/null. Only for startCommandKeeper().
     bool endsWithParent = false; ///< The system kills the program if this process ends.
     /// Signals that the program does not inherit as ignored. Shells and Java could not handle them otherwise.

@@ -50,6 +50,8 @@ foreach(case
     Slips
     StaleMarks
     StaleNodes
+    TokenCommands
+    TokenFiles
     TokenRenewal
     Tokens
     Transfers

@@ -76,6 +76,20 @@ class LoggingIn(ContextTest):
         self.assertEqual(self.caller(), "ops")
         self.assertIn("Ask an administrator for a token", self.log_in(1, "bob"))
 
+    def test_the_context_remembers_a_client_secret_and_the_chosen_token(self):
+        provider = self.start_provider()
+        for name in "first", "second":
+            self.create(name, "--allow", "/=read", *self.options, "--audience", "private", "--claim", "groups=ops")
+        options = [*self.options, "--client-id", "private"]
+        self.assertIn("--client-secret-file", self.user(1, "login", *options).stderr)
+        self.log_in(0, "alice", *options, "--client-secret-file", self.write("secret", "#a b&c+\r\n"),
+                    "--token-name", "second")
+        self.make_renewal_due()
+        self.assertRegex(self.user(0, "whoami").stdout, r"(?s)Token: +second\n.*Other tokens: +first ")
+        provider.await_output("granted refresh_token")
+        self.assertEqual((self.caller("--token-name", ""), self.caller(NESOI_TOKEN_NAME="first")), ("first", "first"))
+        self.user(2, "whoami", "--token-name", "a\nb")
+
     def test_concurrent_commands_use_a_refresh_token_only_once(self):
         provider = self.start_provider()
         self.trust_provider()

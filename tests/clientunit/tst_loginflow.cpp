@@ -19,7 +19,7 @@ class LoginFlowTest : public QObject
 private Q_SLOTS:
     void pollsMoreSlowlyUntilTheCodeExpires();
     void renewsInTimeEvenWithAWrongClock();
-    void onlyAnInvalidGrantEndsTheSession();
+    void onlyARefusalEndsTheSession();
     void encodingsAgreeWithQt();
 };
 
@@ -27,7 +27,7 @@ void LoginFlowTest::pollsMoreSlowlyUntilTheCodeExpires()
 {
     Login login{.issuer = "https://id/", .clientId = "n", .scope = "a b"};
     LoginFlow flow(login);
-    QCOMPARE(flow.signIn().request.value().url, "https://id/.well-known/openid-configuration");
+    QCOMPARE(flow.signIn({"verifier", "challenge"}).request.value().url, "https://id/.well-known/openid-configuration");
     const char *response = R"({"issuer": "https://id/", "token_endpoint": "https://id/t", "expires_in": 100,
         "device_authorization_endpoint": "https://id/d", "user_code": "C", "verification_uri": "https://id/v"})";
     QCOMPARE(flow.receive(200, response, 0).request.value().form, "scope=a%20b&client_id=n");
@@ -53,13 +53,18 @@ void LoginFlowTest::renewsInTimeEvenWithAWrongClock()
     }
 }
 
-void LoginFlowTest::onlyAnInvalidGrantEndsTheSession()
+void LoginFlowTest::onlyARefusalEndsTheSession()
 {
     Login login{.tokenEndpoint = "https://id/t", .refreshToken = "r"};
     LoginFlow flow(login);
     QVERIFY(flow.renew().request && flow.receive(0, "Timeout", 0).problem && login.needsRenewal(0));
     const char *refusal = R"({"error": "invalid_grant"})";
     QVERIFY(flow.renew().request && flow.receive(400, refusal, 0).problem && !login.needsRenewal(0));
+
+    login.refreshToken = "r";
+    const char *ofDex = R"({"error": "invalid_request"})";
+    QVERIFY(flow.renew().request && flow.receive(500, ofDex, 0).problem && login.needsRenewal(0));
+    QVERIFY(flow.renew().request && flow.receive(400, ofDex, 0).problem && !login.needsRenewal(0));
 }
 
 void LoginFlowTest::encodingsAgreeWithQt()

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "client/transport/openidlogin.h"
 #include "editing/resource/fileexchange.h"
 #include "keyedconsole.h"
 #include "pages/compare/comparewithdialog.h"
@@ -24,6 +25,7 @@ class LoginTest : public QObject
 private Q_SLOTS:
     void initTestCase();
     void saysWhyASignInFails();
+    void sendsAClientSecretAndChoosesAToken();
     void renewsOneLoginForAllWindowsUntilItEnds();
     void aRememberedLoginOutlastsItsIdToken();
     void comparisonsAskForATokenOnceUntilTheUserSignsOut();
@@ -57,11 +59,16 @@ struct Fixture : KeyedConsole {
     {
         if (!start() || !createCertificate(folder.path()) || !startProvider())
             return nullptr;
-        const QByteArray token = R"({"name": "ops", "allow": {"/": "write"}, "trust": {"audience": "nesoi",
-            "claims": {"groups": "ops"}, "subject": "email", "issuer": )"
-            + jsonString(issuer.toUtf8()) + ", \"ca\": " + jsonString(*readFile(certificate)) + "}}";
         window().connectTo(connection());
-        return write("/tokens/ops", token) ? openDialog<SignInDialog>(window()) : nullptr;
+        return trust("ops", "nesoi") ? openDialog<SignInDialog>(window()) : nullptr;
+    }
+    [[nodiscard]] bool trust(const QByteArray &name, const QByteArray &audience)
+    {
+        const QByteArray token = R"({"allow": {"/": "write"}, "trust": {
+            "claims": {"groups": "ops"}, "subject": "email", "issuer": )"
+            + jsonString(issuer.toUtf8()) + ", \"ca\": " + jsonString(*readFile(certificate))
+            + ", \"audience\": " + jsonString(audience) + "}, \"name\": " + jsonString(name) + "}";
+        return write(QByteArray("/tokens/" + name), token);
     }
     [[nodiscard]] static bool request(const SignInDialog &dialog, const QString &url, const QString &caFile)
     {
@@ -112,8 +119,26 @@ void LoginTest::saysWhyASignInFails()
     QTRY_VERIFY(showsText(*dialog, u"has refused the request"_s));
     QVERIFY(f.logIn(*dialog, u"bob"_s));
     QTRY_VERIFY(showsText(*dialog, u"doesn’t accept your account"_s));
+    QVERIFY(showsText(*dialog, u"groups"_s));
     takePicture(*dialog, u"login-refused"_s);
     QVERIFY(f.console().client().credentials().token.isEmpty());
+}
+
+void LoginTest::sendsAClientSecretAndChoosesAToken()
+{
+    Fixture f;
+    SignInDialog *dialog = f.begin();
+    QVERIFY(dialog && f.trust("first", "private") && f.trust("second", "private"));
+    const QString secret = u"#a b&c+"_s;
+    dialog->findChild<QLineEdit *>(u"clientId"_s)->setText(u"private"_s);
+    dialog->findChild<QLineEdit *>(u"clientSecret"_s)->setText(secret);
+    dialog->findChild<QLineEdit *>(u"tokenName"_s)->setText(u"second"_s);
+    QVERIFY(f.logIn(*dialog, u"alice"_s));
+    QTRY_COMPARE(f.window().connectionState().token, u"second/alice@example.org"_s);
+    QCOMPARE(f.window().connectionState().otherTokens, u"first"_s);
+    f.settings().sync();
+    QVERIFY(!readFile(f.settings().fileName())->contains(secret.toUtf8()));
+    QCOMPARE(OpenIdLogin::restore(f.console().client().credentials().login->save())->provider().clientSecret, secret);
 }
 
 void LoginTest::renewsOneLoginForAllWindowsUntilItEnds()

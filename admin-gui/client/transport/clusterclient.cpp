@@ -443,8 +443,12 @@ void ClusterClient::followEvents()
               const auto object = parseCanonicalObject(response.body, maxIndexDepth);
               const JsonMember *token = object ? object->find("token") : nullptr;
               std::optional<Token> own = token ? parseToken(token->text) : std::nullopt;
-              if (own)
-                  own->subject = QJsonDocument::fromJson(token->text).object().value(u"subject").toString().toLatin1();
+              if (own) {
+                  const QJsonDocument index = QJsonDocument::fromJson(response.body);
+                  own->subject = index[u"token"][u"subject"].toString().toLatin1();
+                  for (const QString &name : index[u"other_tokens"].toVariant().toStringList())
+                      own->otherTokens.append(name.toLatin1());
+              }
               setOwnToken(std::move(own));
               m_isResuming = !m_lastEventId.isEmpty();
               m_feed.open(m_state.node, m_lastEventId);

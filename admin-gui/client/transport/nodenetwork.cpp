@@ -3,6 +3,8 @@
 
 #include "client/transport/nodenetwork.h"
 
+#include "client/transport/openidlogin.h"
+
 #include <QNetworkProxy>
 #include <QNetworkReply>
 #include <QSslConfiguration>
@@ -49,6 +51,8 @@ QNetworkReply *NodeNetwork::createRequest(Operation operation, const QNetworkReq
     complete.setRawHeader("Sec-Fetch-Site", "none"); // No web page sends this. Nodes refuse some requests of web pages.
     if (!m_credentials.token.isEmpty())
         complete.setRawHeader("Authorization", "Bearer " + m_credentials.token);
+    if (m_credentials.login && !m_credentials.login->provider().tokenName.isEmpty())
+        complete.setRawHeader("Nesoi-Token-Name", QUrl::toPercentEncoding(m_credentials.login->provider().tokenName));
     return QNetworkAccessManager::createRequest(operation, complete, body);
 }
 

@@ -3,11 +3,15 @@
 
 #include "client/transport/openidlogin.h"
 
+#include "access/trustanchors.h"
+
+#include <QCryptographicHash>
 #include <QDateTime>
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRandomGenerator>
 #include <QSslConfiguration>
 
 #include <utility>
@@ -21,23 +25,41 @@ using namespace std::chrono_literals;
 
 OpenIdProvider OpenIdProvider::fromList(const QStringList &list)
 {
-    return list.size() < 4 ? OpenIdProvider() : OpenIdProvider{list[0], list[1], list[2], list[3]};
+    return list.size() < 4 ? OpenIdProvider() : OpenIdProvider{list[0], list[1], list[2], list[3], list.value(4)};
 }
 
 OpenIdLogin::OpenIdLogin(OpenIdProvider provider)
     : m_provider(std::move(provider))
     , m_login{.issuer = m_provider.issuer.toStdString(),
               .clientId = m_provider.clientId.toStdString(),
+              .clientSecret = m_provider.clientSecret.toStdString(),
               .scope = m_provider.scope.toStdString()}
 {
     m_network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
+    connect(&m_network, &QNetworkAccessManager::sslErrors, this,
+            [](QNetworkReply *reply, const QList<QSslError> &errors) {
+                const QList<QSslCertificate> anchors = reply->request().sslConfiguration().caCertificates();
+                reply->ignoreSslErrors(excusedSslErrors(errors, reply->sslConfiguration().peerCertificate(), anchors));
+            });
     connect(&m_renewalCheck, &QTimer::timeout, this, &OpenIdLogin::renewIfDue);
     m_renewalCheck.start(1s);
+}
+
+void OpenIdLogin::start()
+{
+    constexpr auto base64Url = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
+    QByteArray random(32, '\0');
+    for (char &byte : random)
+        byte = static_cast<char>(QRandomGenerator::system()->generate());
+    const QByteArray verifier = random.toBase64(base64Url);
+    const QByteArray challenge = QCryptographicHash::hash(verifier, QCryptographicHash::Sha256).toBase64(base64Url);
+    perform(m_flow.signIn({verifier.toStdString(), challenge.toStdString()}));
 }
 
 QByteArray OpenIdLogin::save() const
 {
     const QJsonObject saved{{u"provider"_s, QJsonArray::fromStringList(m_provider.toList())},
+                            {u"client_secret"_s, m_provider.clientSecret},
                             {u"token_endpoint"_s, QString::fromStdString(m_login.tokenEndpoint)},
                             {u"id_token"_s, QString::fromStdString(m_login.idToken)},
                             {u"refresh_token"_s, QString::fromStdString(m_login.refreshToken)},
@@ -50,7 +72,9 @@ std::shared_ptr<OpenIdLogin> OpenIdLogin::restore(const QByteArray &saved)
     const QJsonObject json = QJsonDocument::fromJson(saved).object();
     if (json.isEmpty())
         return nullptr;
-    auto login = std::make_shared<OpenIdLogin>(OpenIdProvider::fromList(json[u"provider"].toVariant().toStringList()));
+    OpenIdProvider provider = OpenIdProvider::fromList(json[u"provider"].toVariant().toStringList());
+    provider.clientSecret = json[u"client_secret"].toString();
+    auto login = std::make_shared<OpenIdLogin>(std::move(provider));
     login->m_login.tokenEndpoint = json[u"token_endpoint"].toString().toStdString();
     login->m_login.idToken = json[u"id_token"].toString().toStdString();
     login->m_login.refreshToken = json[u"refresh_token"].toString().toStdString();
@@ -88,11 +112,11 @@ void OpenIdLogin::send(const IssuerRequest &wanted)
     request.setRawHeader("Content-Type", "application/x-www-form-urlencoded");
     if (QFile file(m_provider.caFile); !m_provider.caFile.isEmpty()) {
         QSslConfiguration tls = request.sslConfiguration();
-        tls.setCaCertificates(
-            QSslCertificate::fromData(file.open(QFile::ReadOnly) ? file.read(1 << 20) : QByteArray()));
+        tls.setCaCertificates(parseTrustAnchors(file.open(QFile::ReadOnly) ? file.read(1 << 20) : QByteArray()));
         if (tls.caCertificates().isEmpty())
             return fail(tr("Cannot read a PEM certificate from %1.").arg(m_provider.caFile));
         request.setSslConfiguration(tls);
+        m_network.clearConnectionCache(); // For excusedSslErrors()
     }
     const auto receive = [this](const ApiResponse &response) {
         const std::string body = response.error ? response.reason().toStdString() : response.body.toStdString();

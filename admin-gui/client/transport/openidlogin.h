@@ -19,8 +19,10 @@ struct OpenIdProvider {
     QString clientId = QString::fromLatin1(Login::defaultClientId);
     QString scope = QString::fromLatin1(Login::defaultScope);
     QString caFile{}; ///< Empty: the CAs of the system.
+    QString tokenName{}; ///< Empty: the JWT's default token.
+    QString clientSecret{}; ///< It is not in toList(), which goes into the ordinary settings.
 
-    [[nodiscard]] QStringList toList() const { return {issuer, clientId, scope, caFile}; }
+    [[nodiscard]] QStringList toList() const { return {issuer, clientId, scope, caFile, tokenName}; }
     [[nodiscard]] static OpenIdProvider fromList(const QStringList &list);
 };
 
@@ -35,7 +37,7 @@ class OpenIdLogin : public QObject
 public:
     explicit OpenIdLogin(OpenIdProvider provider);
 
-    void start() { perform(m_flow.signIn()); }
+    void start();
     [[nodiscard]] QByteArray save() const; ///< The result contains the tokens.
     /// Continues after save(). Returns null for any other text.
     [[nodiscard]] static std::shared_ptr<OpenIdLogin> restore(const QByteArray &saved);

@@ -65,6 +65,7 @@ struct ShownConnection {
     Connection::Colour colour = Connection::Colour::None;
     bool isReadOnly = false;
     QString token{}; ///< Name of the token in use, which may be "anonymous". Empty: none, or not known yet.
+    QString otherTokens{}; ///< Names of those that the user can choose instead, with commas.
     bool isSignedIn = false; ///< The console sends a token.
     bool isOpen = false; ///< The cluster needs no tokens.
     bool needsToken = false; ///< Offline: signing in may help.

@@ -86,6 +86,9 @@ void Sidebar::showToken()
         text = tr("Anonymous");
     m_token->setText(fontMetrics().elidedText(text, Qt::ElideMiddle, 22 * fontMetrics().averageCharWidth()));
     m_token->setAccessibleName(text);
+    if (!m_state.otherTokens.isEmpty())
+        //: %1 is a list of names.
+        text += u'\n' + tr("When you sign in, you can also choose: %1").arg(m_state.otherTokens.toHtmlEscaped());
     m_token->setToolTip(m_state.isOpen ? tr("Anyone who can reach a node can read and change everything.") : text);
 }
 

@@ -71,8 +71,9 @@ struct Option {
 /// The values of the options that all commands have.
 struct CommonOptions {
     Nodes nodes; ///< Complete when Command::check is called
-    // chooseNodes() completes these three from the variables and the settings.
+    // chooseNodes() completes these four from the variables and the settings.
     std::optional<std::string> tokenFile;
+    std::optional<std::string> tokenCommand;
     std::optional<std::string> certificates;
     std::string context; ///< The name of the context in use; empty if there is none
     bool printsJson = false;

@@ -4,10 +4,14 @@
 #include "commands/common/nodeoptions.h"
 #include "base/output.h"
 #include "base/proxy.h"
+#include "config/text/names.h"
 #include "net/contexts.h"
+#include "process/tokencommand.h"
 
 #include <cstdlib>
 #include <filesystem>
+#include <functional>
+#include <memory>
 #include <sstream>
 #include <tuple>
 #include <utility>
@@ -30,6 +34,15 @@ void setIfMissing(std::optional<std::string> &option, std::string value)
         option = std::move(value);
 }
 
+/// Uses the file, or else the command, unless one of the two is already chosen.
+void setTokenSource(CommonOptions &common, const std::string &file, const std::string &command)
+{
+    if (!common.tokenCommand)
+        setIfMissing(common.tokenFile, file);
+    if (!common.tokenFile && valueOfVariable(TokenCommand::markerVariable).empty())
+        setIfMissing(common.tokenCommand, command);
+}
+
 void applyVariables(CommonOptions &common)
 {
     std::istringstream urls(common.nodes.urls.empty() ? valueOfVariable("NESOI_NODE") : "");
@@ -37,10 +50,12 @@ void applyVariables(CommonOptions &common)
         if (!url.empty())
             common.nodes.urls.push_back(url);
     }
-    setIfMissing(common.tokenFile, valueOfVariable("NESOI_TOKEN_FILE"));
+    setTokenSource(common, valueOfVariable("NESOI_TOKEN_FILE"), valueOfVariable("NESOI_TOKEN_COMMAND"));
+    setIfMissing(common.nodes.tokenName, valueOfVariable("NESOI_TOKEN_NAME"));
     setIfMissing(common.certificates, valueOfVariable("NESOI_CA"));
     // Compat(0.2.0): The file wins, because a script may set NESOI_TOKEN for another program.
-    if (const std::string token = valueOfVariable("NESOI_TOKEN"); !token.empty() && !common.tokenFile)
+    if (const std::string token = valueOfVariable("NESOI_TOKEN");
+        !token.empty() && !common.tokenFile && !common.tokenCommand)
         common.nodes.tokenFile.assign("NESOI_TOKEN", token);
     common.context = valueOfVariable("NESOI_CONTEXT");
 }
@@ -51,14 +66,15 @@ void applyContext(CommonOptions &common, const Context &context)
     if (nodes.urls.empty())
         nodes.urls = context.nodes;
     setIfMissing(common.certificates, context.certificates);
-    if (common.tokenFile || nodes.tokenFile.isOpen())
+    if (common.tokenFile || common.tokenCommand || nodes.tokenFile.isOpen())
         return;
+    setIfMissing(nodes.tokenName, context.tokenName);
     if (!context.login.idToken.empty())
         nodes.login.emplace(common.context, nodes.urls, context.login);
     else if (!context.token.empty())
         nodes.tokenFile.assign("the context " + common.context, context.token);
     else
-        setIfMissing(common.tokenFile, context.tokenFile);
+        setTokenSource(common, context.tokenFile, context.tokenCommand);
 }
 
 /// Applies the named context, or else the current one. yields: nodes of other clusters are no error.
@@ -112,7 +128,14 @@ std::optional<Error> chooseNodes(CommonOptions &common)
         problem = selectContext(common, hasNodeOption && !hasContextOption);
     if (urls.empty())
         urls = {"http://127.0.0.1:6553"};
-    return problem;
+    return problem ? problem : checkTokenName(common.nodes);
+}
+
+std::optional<Error> checkTokenName(const Nodes &nodes)
+{
+    if (const std::string name = nodes.tokenName.value_or(""); !name.empty() && !isName(name))
+        return Error{"--token-name needs the name of a token, such as oncall."};
+    return std::nullopt;
 }
 
 std::optional<Error> openCredentialFiles(CommonOptions &common)
@@ -123,7 +146,11 @@ std::optional<Error> openCredentialFiles(CommonOptions &common)
         if (const std::optional<Error> problem = path.empty() ? std::nullopt : file->open(path))
             return Error{std::string(option) + ": " + problem->text};
     }
-    return std::nullopt;
+    if (!common.tokenCommand || common.tokenCommand->empty())
+        return std::nullopt;
+    const auto command = std::make_shared<TokenCommand>(*common.tokenCommand);
+    common.nodes.tokenCommand = std::bind_front(&TokenCommand::currentToken, command);
+    return command->run();
 }
 
 void warnOfVariables(std::initializer_list<const char *> names)

@@ -21,7 +21,10 @@ std::optional<Error> normalizeNodeUrls(std::vector<std::string> &urls);
 std::optional<Error> chooseNodes(CommonOptions &common);
 
 /// Reads the files of --token-file and --ca. Call it after chooseNodes().
+/// Also runs the --token-command for the first time.
 std::optional<Error> openCredentialFiles(CommonOptions &common);
+
+std::optional<Error> checkTokenName(const Nodes &nodes);
 
 /// Warns of each of these variables that is set, because it takes precedence over the current context.
 void warnOfVariables(std::initializer_list<const char *> names);

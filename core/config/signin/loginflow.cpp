@@ -65,8 +65,21 @@ bool isJwt(std::string_view text)
         && text.find_first_not_of(characters) == std::string_view::npos;
 }
 
-LoginStep LoginFlow::signIn()
+std::optional<std::int64_t> renewalTimeOf(const std::string &jwt, std::int64_t now)
 {
+    const ConfigValue claims = parseJwtClaims(jwt);
+    const std::int64_t expiry = issuerSeconds(claims, "exp");
+    if (expiry == 0)
+        return std::nullopt;
+    const std::int64_t lifetime = expiry - (claims.find("iat") ? issuerSeconds(claims, "iat") : now);
+    const std::int64_t margin = std::clamp<std::int64_t>(lifetime / 4, 2, maxRenewalMarginSeconds);
+    // If the clock of this machine is behind, the lifetime counts. If it is ahead, renewals still have a pause.
+    return std::max(std::min(expiry, now + lifetime) - margin, now + margin / 2);
+}
+
+LoginStep LoginFlow::signIn(ProofKey key)
+{
+    m_proofKey = std::move(key);
     m_login.refreshToken.clear();
     const std::string base = m_login.issuer.substr(0, m_login.issuer.find_last_not_of('/') + 1);
     return enter(Phase::Discovery, base + "/.well-known/openid-configuration", {});
@@ -84,6 +97,8 @@ LoginStep LoginFlow::enter(Phase phase, const std::string &url, const std::strin
     if (!url.starts_with("https://"))
         return failedLogin(LoginProblem::Kind::InsecureUrl, url);
     m_request = {url, form.empty() ? form : form + "&client_id=" + percentEncoded(m_login.clientId), delay};
+    if (!form.empty() && !m_login.clientSecret.empty())
+        m_request.form += "&client_secret=" + percentEncoded(m_login.clientSecret);
     return {.request = m_request};
 }
 
@@ -93,7 +108,12 @@ LoginStep LoginFlow::receive(long status, std::string_view body, std::int64_t no
     if (const std::optional<LoginProblem> problem = checkIssuerResponse(status, body, json)) {
         if (m_phase == Phase::Confirmation)
             return pollAgain(*problem, status == 0 || status >= 500, now);
-        if (problem->detail == "invalid_grant") // It will never work again.
+        if (m_phase == Phase::Code && problem->detail == "invalid_scope" && m_login.scope == Login::defaultScope) {
+            m_login.scope = "openid email profile"; // Google refuses offline_access, and needs none.
+            return requestScope(m_request.url);
+        }
+        // The refresh token will never work again. Dex says invalid_request, but also for its own faults, with 500.
+        if (problem->detail == "invalid_grant" || (problem->detail == "invalid_request" && status == 400))
             m_login.refreshToken.clear();
         return {.problem = problem};
     }
@@ -112,7 +132,17 @@ LoginStep LoginFlow::requestCode(const ConfigValue &discovery)
         return failedLogin(LoginProblem::Kind::NoDeviceFlow);
     if (!m_login.tokenEndpoint.starts_with("https://"))
         return failedLogin(LoginProblem::Kind::InsecureTokenEndpoint, m_login.tokenEndpoint);
-    return enter(Phase::Code, endpoint, "scope=" + percentEncoded(m_login.scope));
+    if (std::ranges::count(discovery.at("code_challenge_methods_supported").children, "S256", &ConfigValue::text) == 0)
+        m_proofKey = {};
+    return requestScope(endpoint);
+}
+
+LoginStep LoginFlow::requestScope(const std::string &endpoint)
+{
+    std::string form = "scope=" + percentEncoded(m_login.scope);
+    if (!m_proofKey.challenge.empty())
+        form += "&code_challenge_method=S256&code_challenge=" + m_proofKey.challenge;
+    return enter(Phase::Code, endpoint, form);
 }
 
 LoginStep LoginFlow::startPolling(const ConfigValue &device, std::int64_t now)
@@ -120,11 +150,14 @@ LoginStep LoginFlow::startPolling(const ConfigValue &device, std::int64_t now)
     m_codeExpiry = now + std::min(issuerSeconds(device, "expires_in"), maxSignInSeconds);
     const std::chrono::seconds interval(issuerSeconds(device, "interval"));
     const std::string form = "grant_type=" + percentEncoded("urn:ietf:params:oauth:grant-type:device_code")
-        + "&device_code=" + percentEncoded(stringMember(device, "device_code"));
+        + "&device_code=" + percentEncoded(stringMember(device, "device_code"))
+        + (m_proofKey.verifier.empty() ? "" : "&code_verifier=" + m_proofKey.verifier);
     LoginStep step = enter(Phase::Confirmation, m_login.tokenEndpoint, form,
                            interval.count() == 0 ? defaultDeviceInterval : std::min(interval, maxDeviceInterval));
-    const std::string pageWithCode = stringMember(device, "verification_uri_complete");
-    step.page = (pageWithCode.empty() ? stringMember(device, "verification_uri") : pageWithCode).substr(0, 2000);
+    for (const char *name : {"verification_uri_complete", "verification_uri", "verification_url"}) { // The last: Google
+        if (step.page.empty())
+            step.page = stringMember(device, name).substr(0, 2000);
+    }
     step.code = stringMember(device, "user_code").substr(0, 100);
     return step.code.empty() || !step.page.starts_with("https://") ? failedLogin(LoginProblem::Kind::NoCode) : step;
 }
@@ -146,14 +179,10 @@ LoginStep LoginFlow::acceptTokens(const ConfigValue &tokens, std::int64_t now)
     if (std::string refreshToken = stringMember(tokens, "refresh_token"); !refreshToken.empty())
         m_login.refreshToken = std::move(refreshToken);
     std::string idToken = stringMember(tokens, "id_token");
-    const ConfigValue claims = parseJwtClaims(idToken);
-    const std::int64_t expiry = issuerSeconds(claims, "exp");
-    if (expiry == 0)
+    const std::optional<std::int64_t> renewal = renewalTimeOf(idToken, now);
+    if (!renewal)
         return failedLogin(LoginProblem::Kind::NoIdToken);
-    const std::int64_t lifetime = expiry - (claims.find("iat") ? issuerSeconds(claims, "iat") : now);
-    const std::int64_t margin = std::clamp<std::int64_t>(lifetime / 4, 2, maxRenewalMarginSeconds);
-    // If the clock of this machine is behind, the lifetime counts. If it is ahead, renewals still have a pause.
-    m_login.renewAt = std::max(std::min(expiry, now + lifetime) - margin, now + margin / 2);
+    m_login.renewAt = *renewal;
     m_login.idToken = std::move(idToken);
     return {};
 }

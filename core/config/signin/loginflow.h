@@ -18,6 +18,8 @@ inline constexpr std::size_t maxTokenBytes = 16U << 10U;
 
 /// Returns whether a text has the form of a signed JWT, and fits into a request.
 [[nodiscard]] bool isJwt(std::string_view text);
+/// Returns a time shortly before a JWT expires, or nothing if it has no `exp`. Times are in seconds since 1970.
+[[nodiscard]] std::optional<std::int64_t> renewalTimeOf(const std::string &jwt, std::int64_t now);
 
 /// The options and the result of signing in at an OpenID provider. Times are in seconds since 1970.
 struct Login {
@@ -27,6 +29,7 @@ struct Login {
     std::string issuer{};
     std::string certificates{}; ///< The path of the issuer's CA; empty if the system's CAs are trusted
     std::string clientId{};
+    std::string clientSecret{}; ///< Empty for a public client
     std::string scope{};
     std::string tokenEndpoint{};
     std::string idToken{}; ///< Empty if the user is not signed in
@@ -34,6 +37,12 @@ struct Login {
     std::int64_t renewAt = 0; ///< Shortly before the ID token expires
 
     [[nodiscard]] bool needsRenewal(std::int64_t now) const { return !refreshToken.empty() && now >= renewAt; }
+};
+
+/// The secret that ties the tokens to the program that has asked for the code (PKCE, RFC 7636).
+struct ProofKey {
+    std::string verifier{}; ///< 32 random bytes, in base64url
+    std::string challenge{}; ///< The SHA-256 of the verifier, in base64url
 };
 
 /// Its sender must not follow redirections.
@@ -86,7 +95,7 @@ public:
     {
     }
 
-    [[nodiscard]] LoginStep signIn();
+    [[nodiscard]] LoginStep signIn(ProofKey key);
     [[nodiscard]] LoginStep renew();
     /// Handles the response to the last request. status: 0 if there is none; then the body is the reason.
     [[nodiscard]] LoginStep receive(long status, std::string_view body, std::int64_t now);
@@ -95,12 +104,14 @@ public:
 private:
     LoginStep enter(Phase phase, const std::string &url, const std::string &form, std::chrono::seconds delay = {});
     LoginStep requestCode(const ConfigValue &discovery);
+    LoginStep requestScope(const std::string &endpoint);
     LoginStep startPolling(const ConfigValue &device, std::int64_t now);
     LoginStep pollAgain(const LoginProblem &problem, bool isOutage, std::int64_t now);
     LoginStep acceptTokens(const ConfigValue &tokens, std::int64_t now);
 
     Login &m_login;
     Phase m_phase = Phase::Discovery;
+    ProofKey m_proofKey; ///< Empty if the issuer does not offer PKCE
     IssuerRequest m_request; ///< The last one
     std::int64_t m_codeExpiry = 0;
 };

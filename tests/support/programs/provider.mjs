@@ -13,13 +13,15 @@ const [modules, port, certificate, key, lifetime] = process.argv.slice(2);
 const { default: Provider } = await import(`${modules}/oidc-provider/lib/index.js`);
 
 const provider = new Provider(`https://127.0.0.1:${port}`, {
-  clients: [{
-    client_id: 'nesoi',
-    token_endpoint_auth_method: 'none',
+  clients: [
+    { client_id: 'nesoi', token_endpoint_auth_method: 'none' },
+    { client_id: 'private', token_endpoint_auth_method: 'client_secret_post', client_secret: '#a b&c+' },
+  ].map((client) => ({
+    ...client,
     grant_types: ['urn:ietf:params:oauth:grant-type:device_code', 'refresh_token'],
     response_types: [],
     redirect_uris: [],
-  }],
+  })),
   claims: { email: ['email'], profile: ['groups'] },
   conformIdTokenClaims: false,
   findAccount: (_, name) => ({
