@@ -11,6 +11,7 @@ import threading
 import time
 from collections.abc import Callable
 from pathlib import Path
+from urllib.parse import parse_qsl
 
 from support.jwts import Key, openssl
 from support.processes import free_port
@@ -39,8 +40,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def do_POST(self):
         """Is both endpoints of a device flow in which the person confirms at once."""
-        self.rfile.read(int(self.headers["Content-Length"]))
+        self.form = dict(parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
         issuer = self.server.issuer
+        if fault := issuer.faults.get(self.path):
+            return fault(self)
         self.respond(json.dumps({"device_code": "device", "user_code": "CODE", "verification_uri": issuer.url,
                                  "expires_in": 600, "interval": 1, "token_type": "Bearer", "access_token": "unused",
                                  "id_token": issuer.jwt(**issuer.person)}).encode())
@@ -88,6 +91,12 @@ class Issuer:
             tls.load_cert_chain(self._certificate, self._certificate.with_suffix(".key"))
             self._server.socket = tls.wrap_socket(self._server.socket, server_side=True, do_handshake_on_connect=False)
         threading.Thread(target=self._server.serve_forever, args=(0.02,), daemon=True).start()
+
+    def use_certificate(self, file: Path) -> None:
+        """Restarts with this chain. Its key is in the file with the suffix .key."""
+        self.stop()
+        self._certificate = file
+        self.start()
 
     def stop(self) -> None:
         if self._server:

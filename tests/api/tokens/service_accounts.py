@@ -50,6 +50,14 @@ class ServiceAccounts(IdentityTest):
                               {"--issuer-ca kubernetes.pem": "--jwks keys.json"}))
         self.check_pods()
 
+    def test_with_a_token_for_the_keys(self):
+        own = replace_file(self.folder / "own.jwt", self.kubernetes.kubectl("create", "token", "web", "-n", "other"))
+        node = self.start_with_key("--issuer-token-file", f"{self.kubernetes.url}={own}")
+        trust = {"issuer": self.kubernetes.url, "audience": "nesoi", "ca": self.kubernetes.certificate.read_text(),
+                 "claims": {"sub": "system:serviceaccount:shop:web"}}
+        node.put("/tokens/pods", {"allow": {"/app": "read"}, "trust": trust})
+        self.await_status(200, node, self.issue("web-1"))
+
     def issue(self, pod: str | None, namespace: str = "shop", **changes: str) -> str:
         """Returns the JWT that the kubelet would request for the volume of the pod."""
         source = make_pod("")["spec"]["volumes"][0]["projected"]["sources"][0]["serviceAccountToken"] | changes
@@ -130,9 +138,10 @@ class OtherIssuers(IdentityTest):
 
     def test_a_ci_job(self):
         self.session(recipe("operating/sign-in.md", "CI systems", replace={"https://ci.example.org": self.own_issuer}))
-        self.environment["NESOI_TOKEN"] = self.issuer.jwt(sub="job", project_id="4711", ref="main")
+        branch = {"ref_type": "branch", "ref_protected": "true"}
+        self.environment["NESOI_TOKEN"] = self.issuer.jwt(sub="job", project_id="4711", ref="main", **branch)
         self.assert_writes_as("shop-ci/job")
-        self.environment["NESOI_TOKEN"] = self.issuer.jwt(sub="job", project_id="4711", ref="feature")
+        self.environment["NESOI_TOKEN"] = self.issuer.jwt(sub="job", project_id="4711", ref="feature", **branch)
         self.assertIn("claim `ref`", self.shell("! nesoi whoami"))
 
     def test_a_person(self):
