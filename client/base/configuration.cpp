@@ -23,7 +23,7 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
     if (!effective || values == nullptr)
         return Error{"The document has no `config` field."};
 
-    InstanceConfig own{effective->file, *values, secretPinsOf(*document)};
+    InstanceConfig own{effective->file, *values, secretPinsOf(*document), secretMarksOf(*document)};
     // Compat(0.1.0): Such a node or client may have sorted `config`, and changed the spelling of its numbers.
     if (auto parsed = parseSource(own.file.format, own.file.text); parsed && haveSameValues(parsed->values, *values))
         own.values = std::move(parsed->values);
@@ -35,6 +35,7 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
                                 .storedFormat = effective->storedFormat,
                                 .version = document->at("updated_at").text,
                                 .pins = own.pins,
+                                .marks = own.marks,
                                 .file = own.pins.empty() ? ConfigFile() : own.file};
     // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (effective->source == EffectiveFile::Source::Mismatch)
@@ -50,7 +51,10 @@ Result<Configuration, Error> withSecrets(Configuration configuration, const Secr
 {
     if (secrets.empty())
         return configuration;
-    Result<ConfigValue, SecretRefusal> values = withSecretValues(std::move(configuration.values), secrets);
+    const Result<SecretValues, SecretRefusal> encoded = withEncodedValues(secrets, configuration.marks);
+    if (!encoded)
+        return Error{encoded.error().detail};
+    Result<ConfigValue, SecretRefusal> values = withSecretValues(std::move(configuration.values), *encoded);
     if (!values)
         return Error{values.error().detail};
     configuration.values = *std::move(values);
@@ -58,10 +62,11 @@ Result<Configuration, Error> withSecrets(Configuration configuration, const Secr
     const ConfigFile source = std::exchange(configuration.file, {});
     if (!needsFile)
         return configuration;
-    const Result<ConfigFile, SecretRefusal> file = withSecretValues(source, secrets);
+    const Result<ConfigFile, SecretRefusal> file = withSecretValues(source, *encoded);
     if (!file)
         return Error{file.error().detail};
     configuration.bytes = file->bytes();
+    configuration.secretWarnings = warnOfMisreadSecrets(source, *encoded);
     return configuration;
 }
 

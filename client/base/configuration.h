@@ -31,6 +31,8 @@ struct Configuration {
     std::string version{}; ///< `updated_at` of the document; empty if it is unknown
     std::string warning{}; ///< Sentences for the user; usually empty
     SecretPins pins{}; ///< Of the secrets that the values refer to. Only withSecrets() replaces the references.
+    SecretNames marks{}; ///< Of the references with an encoding that are resolved
+    std::vector<std::string> secretWarnings{}; ///< About values in the file that a common reader would get wrong
     ConfigFile file{}; ///< The source of the bytes, as long as there are references to replace
 };
 

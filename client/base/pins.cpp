@@ -3,6 +3,8 @@
 
 #include "base/pins.h"
 
+#include "config/text/webencoding.h"
+
 #include <map>
 #include <utility>
 
@@ -15,6 +17,9 @@ SecretPins pinsOfReferences(const ConfigValue &document)
     SecretPins pins;
     for (const std::string &name : secretsReferredBy(document))
         pins[name] = stored.contains(name) ? stored.at(name) : std::string(textPin);
+    const SecretNames marks = secretMarksOf(document);
+    for (const std::string &key : referenceKeysOf(document))
+        pins.emplace(key, marks.contains(key) ? resolvedMark : textPin);
     return pins;
 }
 
@@ -30,7 +35,7 @@ std::string withPinParameters(std::string path, const SecretPins &pins)
 {
     for (const auto &[name, version] : pins) {
         const char *start = path.find('?') == std::string::npos ? "?pin=" : "&pin=";
-        path.append(start).append(name).append(":").append(version);
+        path.append(start).append(percentEncoded(name)).append(":").append(version);
     }
     return path;
 }
@@ -62,7 +67,8 @@ std::vector<std::string> describePinChanges(const ConfigValue &before, const Con
     std::vector<std::string> lines;
     for (const auto &[name, versions] : changes) {
         const auto &[old, next] = versions;
-        if (old == next || (!isSecretVersionId(old) && !isSecretVersionId(next)))
+        const bool isInBoth = !old.empty() && !next.empty();
+        if (old == next || (!isInBoth && !isSecretVersionId(old) && !isSecretVersionId(next)))
             continue;
         lines.push_back("secret " + name + ": "
                         + (old.empty()        ? "added " + next

@@ -17,7 +17,8 @@ namespace nesoi
 
 inline constexpr std::string_view textPin = "none";
 
-/// Returns a pin for each secret that the document of an application refers to.
+/// Returns a pin for each secret that the document of an application refers to, and the mark of each reference with an
+/// encoding.
 SecretPins pinsOfReferences(const ConfigValue &document);
 
 /// Returns the pins that a write must name to get from one document to the other. The node keeps all others.

@@ -22,11 +22,12 @@ struct SecretArguments {
     std::string name;
     std::string version;
     bool isForced = false;
+    bool isExact = false;
 };
 
-int putSecret(CommonOptions &common, const std::string &name)
+int putSecret(CommonOptions &common, const std::string &name, bool isExact)
 {
-    const Result<ConfigValue, int> stored = storeSecretFromInput(common, name);
+    const Result<ConfigValue, int> stored = storeSecretFromInput(common, name, isExact);
     if (!stored)
         return stored.error();
     if (common.printsJson)
@@ -91,18 +92,19 @@ Command makeSecretCommand(CommonOptions & /*common*/)
 
 Command makeSecretPutCommand(CommonOptions &common)
 {
-    const auto name = std::make_shared<std::string>();
+    const auto arguments = std::make_shared<SecretArguments>();
     Command command;
     command.name = "secret put";
     command.summary = "Stores the standard input as a new version, and changes no application";
-    command.options = {secretNameArgument(*name), reasonOption(common), copiesOption(common)};
+    command.options = {secretNameArgument(arguments->name), exactOption(arguments->isExact), reasonOption(common),
+                       copiesOption(common)};
     command.unexpectedWordsMessage = secretValueAdvice;
     command.examples = {
         {"Type a password, which is not shown", "nesoi secret put prod-db"},
-        {"Store a file, without its final newline", "nesoi secret put prod-tls-key <key.pem"},
+        {"Store a file as it is", "nesoi secret put prod-tls-key --exact <key.pem"},
     };
     command.check = [&common] { return checkSecretInput(common); };
-    command.run = [name, &common] { return putSecret(common, *name); };
+    command.run = [arguments, &common] { return putSecret(common, arguments->name, arguments->isExact); };
     return command;
 }
 

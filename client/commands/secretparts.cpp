@@ -4,6 +4,7 @@
 #include "commands/secretparts.h"
 #include "base/hiddenline.h"
 #include "base/output.h"
+#include "config/text/encoding.h"
 #include "config/text/names.h"
 #include "config/values/secretreferences.h"
 #include "net/copies.h"
@@ -20,18 +21,37 @@ namespace nesoi
 namespace
 {
 
-constexpr std::size_t maxSecretInput = 65536 + 2; ///< With the final newline
+constexpr std::size_t maxSecretInput = 65536 + 5; ///< With a byte order mark and the final newline
 
-Result<std::string, Error> readSecretValue(const std::string &name)
+/// Removes what editors and shells add to a value, and warns of what they may have added.
+std::string withoutEditorMarks(std::string value)
+{
+    if (encodingName(decodeText(value).encoding).ends_with("-bom"))
+        value = normalizeUnicode(value);
+    if (value.ends_with('\n'))
+        value.resize(value.size() - (value.ends_with("\r\n") ? 2 : 1));
+    constexpr std::string_view whiteSpace = " \t\r\n";
+    const std::size_t begin = value.find_first_not_of(whiteSpace);
+    const std::size_t end = value.find_last_not_of(whiteSpace) + 1;
+    if (value.find('\n', begin) < end)
+        log("Warning: the value has several lines. For a file such as an SSH key, use --exact, which keeps the final "
+            "newline.");
+    else if (!value.empty() && (begin > 0 || end < value.size()))
+        log("Warning: the value begins or ends with white space, which is stored with it. If you mean that, use "
+            "--exact.");
+    return value;
+}
+
+Result<std::string, Error> readSecretValue(const std::string &name, bool isExact)
 {
     const bool isTerminal = isatty(STDIN_FILENO) != 0;
     Result<std::string, Error> input
         = isTerminal ? readHiddenLine("Value of " + name + " (not shown): ") : readFile("-", maxSecretInput);
     if (!input)
         return isTerminal ? input.error() : Error{"The standard input cannot be read, or has more than 64 KiB."};
-    std::string value = *std::move(input);
-    if (value.ends_with('\n'))
-        value.resize(value.size() - (value.ends_with("\r\n") ? 2 : 1));
+    if (isTerminal && input->ends_with('\n')) // The key that ends the input is no part of it.
+        input->pop_back();
+    std::string value = isExact ? *std::move(input) : withoutEditorMarks(*std::move(input));
     if (value.empty())
         return Error{"The value is empty. Pass it on the standard input."};
     return value;
@@ -57,6 +77,11 @@ Option secretNameArgument(std::string &name, bool acceptsApplication)
             }};
 }
 
+Option exactOption(bool &isExact)
+{
+    return {"--exact", &isExact, "Keeps every byte, including a final newline"};
+}
+
 std::string checkSecretVersionOrLatest(const std::string &value)
 {
     return isSecretVersionId(value) || value == "latest"
@@ -71,9 +96,9 @@ std::optional<Error> checkSecretInput(const CommonOptions &common)
     return std::nullopt;
 }
 
-Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::string &name)
+Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::string &name, bool isExact)
 {
-    Result<std::string, Error> value = readSecretValue(name);
+    Result<std::string, Error> value = readSecretValue(name, isExact);
     if (!value)
         return logError("Nothing is stored. " + value.error().text, WrongUsage);
     HttpRequest request = commandRequest("PUT", withCopies("/secrets/" + name, common.nodes), *std::move(value));

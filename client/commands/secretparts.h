@@ -22,6 +22,8 @@ inline constexpr const char *secretValueAdvice
 /// acceptsApplication: the argument is optional, and can also be the path of an application.
 Option secretNameArgument(std::string &name, bool acceptsApplication = false);
 
+Option exactOption(bool &isExact);
+
 /// For Option::checkValue
 std::string checkSecretVersionOrLatest(const std::string &value);
 
@@ -30,7 +32,7 @@ std::optional<Error> checkSecretInput(const CommonOptions &common);
 
 /// Reads a value from the standard input, and stores it as a new version. Returns the node's description of the
 /// version, or reports why there is none and returns the exit code.
-Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::string &name);
+Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::string &name, bool isExact);
 
 /// Like sendAndWait(), but goes on to the next node after a 404. A node may lack a secret because it is behind.
 HttpResponse sendToNodeWithSecret(Nodes &nodes, const HttpRequest &request);

@@ -27,6 +27,7 @@ namespace
 struct RotationArguments {
     std::string name;
     std::string version; ///< The value of --to; empty if the standard input has a new value
+    bool isExact = false;
     RolloutOptions rollout;
 };
 
@@ -38,6 +39,7 @@ public:
     SecretRotation(CommonOptions &common, const RotationArguments &arguments)
         : m_common(common)
         , m_name(arguments.name)
+        , m_isExact(arguments.isExact)
         , m_options(arguments.rollout)
         , m_version(arguments.version)
     {
@@ -70,6 +72,7 @@ private:
     EventLoop m_loop;
     CommonOptions &m_common;
     std::string m_name;
+    bool m_isExact;
     RolloutOptions m_options;
     std::string m_version; ///< The one to roll out; empty until a new value is stored
     std::string m_latest;
@@ -90,7 +93,7 @@ int SecretRotation::run()
         return exitCode;
     }
     if (m_version.empty()) {
-        const Result<ConfigValue, int> stored = storeSecretFromInput(m_common, m_name);
+        const Result<ConfigValue, int> stored = storeSecretFromInput(m_common, m_name, m_isExact);
         if (!stored)
             return stored.error();
         m_version = m_latest = stringMember(*stored, "version");
@@ -274,6 +277,8 @@ Command makeSecretRotateCommand(CommonOptions &common)
     std::vector<Option> stepOptions = rolloutOptions(common, arguments->rollout, {});
     stepOptions.push_back(
         {"--no-wait", &arguments->rollout.returnsAtOnce, "Starts all rollouts, and waits for none of them"});
+    Option exact = exactOption(arguments->isExact);
+    exact.excludes = {"--to"};
     Option emergency = emergencyOption(common);
     for (const Option &option : stepOptions)
         emergency.excludes.push_back(option.name());
@@ -288,6 +293,7 @@ Command makeSecretRotateCommand(CommonOptions &common)
              .help = "Rolls out a version that exists, and does not\nread the standard input",
              .completion = {Completion::Kind::Words, {"latest"}},
              .checkValue = checkSecretVersionOrLatest},
+            exact,
         },
         stepOptions,
         {reasonOption(common), emergency, copiesOption(common)},

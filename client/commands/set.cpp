@@ -9,14 +9,17 @@
 #include "base/pins.h"
 #include "commands/assignment.h"
 #include "commands/common/options.h"
+#include "config/differences/difference.h"
 #include "config/editing/editing.h"
 #include "config/formats/configfile.h"
+#include "config/formats/readers.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 #include "rollout/rolloutstart.h"
 
+#include <map>
 #include <memory>
 #include <utility>
 
@@ -49,6 +52,37 @@ std::optional<Error> checkSet(SetOptions &options)
     return std::nullopt;
 }
 
+/// Replaces each reference by a simple value, because no program reads the reference itself.
+std::string withSampleSecrets(std::string text)
+{
+    for (const SecretReference &reference : findSecretReferences(text))
+        text.replace(reference.begin, reference.end - reference.begin, reference.end - reference.begin, 'x');
+    return text;
+}
+
+/// Warns of the changed values that a common reader of env or INI would get wrong.
+void warnOfMisreadValues(ConfigFormat format, const ConfigValue &before, const ConfigValue &after,
+                         const std::string &key)
+{
+    std::map<std::string_view, const ConfigValue *> oldMembers;
+    for (const ConfigValue &member : before.children)
+        oldMembers.emplace(member.key, &member);
+    const ConfigValue missing;
+    for (const ConfigValue &member : after.children) {
+        const ConfigValue *old = oldMembers[member.key];
+        warnOfMisreadValues(format, old != nullptr ? *old : missing, member, keyOfMember(key, member.key, true));
+    }
+    if (before.text == after.text)
+        return;
+    ReaderNames readers = findMisreaders(format, withSampleSecrets(after.text), withSampleSecrets(after.spelling));
+    if (quoteAround(before.text, before.spelling) != '\0') { // The file is not meant for a reader that keeps quotes.
+        for (const std::string_view reader : findMisreaders(format, "x", "'x'"))
+            std::erase(readers, reader);
+    }
+    if (!readers.empty())
+        log("Warning: " + describeMisreading(format, readers, "the value of " + key));
+}
+
 /// Returns the file of an application with the assignments written into it.
 Result<ConfigFile, Error> fileWithAssignments(const SetOptions &options, const ConfigFile &file)
 {
@@ -56,7 +90,9 @@ Result<ConfigFile, Error> fileWithAssignments(const SetOptions &options, const C
         return Error{"The file of " + options.path + " has the format text, so it has no keys. Use: nesoi edit "
                      + options.path + (options.rollsOut ? " --rollout" : "")};
     std::optional<Error> problem;
+    ConfigValue before;
     Result<EditedFile, EditError> edited = editFile(file, [&](ConfigValue &values) {
+        before = values;
         if (const auto paths = assignValues(values, options.assignments, file.format); !paths)
             problem = paths.error();
     });
@@ -64,6 +100,8 @@ Result<ConfigFile, Error> fileWithAssignments(const SetOptions &options, const C
         return *std::move(problem);
     if (!edited)
         return Error{edited.error().detail};
+    if (hasOnlyStringValues(file.format))
+        warnOfMisreadValues(file.format, before, edited->source.values, {});
     return std::move(edited->file);
 }
 
@@ -121,7 +159,9 @@ Result<SetRequest, Error> requestForAssignments(const SetOptions &options, const
 int reportSetValues(CommonOptions &common, const SetOptions &options, const ConfigValue &before, ConfigValue after,
                     const HttpResponse &response, AffectedInstances &affected)
 {
-    setPins(after, secretPinsOf(parseResponse(response.body))); // The node pins new references.
+    SecretPins pins = pinsOfReferences(parseResponse(response.body)); // The node pins new references.
+    std::erase_if(pins, [](const auto &pin) { return pin.second == textPin; });
+    setPins(after, pins);
     if (common.printsJson) {
         printBody(response.body);
     } else {

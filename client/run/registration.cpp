@@ -467,6 +467,7 @@ std::string Registration::document() const
     if (m_isTrial) // If a candidate gets this process killed, the next one may register before the host expires.
         own[host_attribute::trial] = jsonString(m_trialId);
     own[host_attribute::secretSupport] = jsonNumber(1);
+    own[host_attribute::encodingSupport] = jsonNumber(1);
     const auto addUnlessSetByUser = [&](const char *name, const ConfigValue &value) {
         if (m_options.attributes.find(name) == nullptr)
             own[name] = value;

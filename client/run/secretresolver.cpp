@@ -90,6 +90,10 @@ void SecretResolver::complete()
     Result<Configuration, Error> configuration = withSecrets(m_offer->configuration, m_values, m_needsFile);
     if (!configuration)
         return fail(configuration.error().text);
+    if (std::exchange(m_warnedVersion, m_offer->version()) != m_offer->version()) {
+        for (const std::string &warning : configuration->secretWarnings)
+            log("Warning: " + m_application + ": " + warning);
+    }
     Offer offer = *m_offer;
     offer.configuration = *std::move(configuration);
     if (!offer.isCandidate())

@@ -53,6 +53,7 @@ private:
     Clock::duration m_pause{}; ///< The last one between two requests
     std::optional<Clock::time_point> m_failingSince; ///< Nothing while no node responds
     std::string m_problem; ///< The last one that was logged
+    std::string m_warnedVersion; ///< The last one whose warnings were logged
 };
 
 } // namespace nesoi

@@ -4,6 +4,7 @@
 #include "secrets/oldinstances.h"
 
 #include "config/formats/format.h"
+#include "config/rollout/rolloutstate.h"
 #include "config/text/names.h"
 #include "resource/somenames.h"
 #include "secrets/pins.h"
@@ -13,17 +14,23 @@
 namespace nesoi
 {
 
-std::optional<Problem> checkOldInstances(const Store &store, const IsHostAlive &isAlive, const Document &application)
+namespace
 {
+
+/// keys: of the references that only a host with this attribute resolves.
+std::optional<Problem> checkInstancesWithout(const char *attribute, const SecretNames &keys, const Store &store,
+                                             const IsHostAlive &isAlive, const Document &application)
+{
+    if (keys.empty())
+        return std::nullopt;
     std::vector<RecordPointer> hosts = store.recordsMentioning(application.path, ResourceKind::Host);
     std::erase_if(hosts,
-                  [](const RecordPointer &host) { return !topLevelMember(host->body(), "nesoi_secrets").isNull(); });
+                  [attribute](const RecordPointer &host) { return !topLevelMember(host->body(), attribute).isNull(); });
     const auto document = parseStrictJson(hosts.empty() ? "" : asStd(application.text));
     if (!document)
         return std::nullopt;
-    const SecretPins pins = secretPinsOf(*document);
-    const auto hasSecret = [&pins](const ConfigValue &value) {
-        return std::ranges::any_of(secretsReferredIn(value), [&pins](const auto &name) { return pins.contains(name); });
+    const auto hasSecret = [&keys](const ConfigValue &value) {
+        return std::ranges::any_of(referenceKeysIn(value), [&keys](const auto &key) { return keys.contains(key); });
     };
     const bool isForAll = hasSecret(document->at("config"));
     const auto patchHasSecret = [&](const std::string &name) { return hasSecret(document->at("for").at(name)); };
@@ -41,6 +48,19 @@ std::optional<Problem> checkOldInstances(const Store &store, const IsHostAlive &
                    "Instances of " + application.path.text()
                        + " would get a reference in place of its secret: upgrade nesoi on " + found.toText()
                        + ", or stop them."};
+}
+
+} // namespace
+
+std::optional<Problem> checkOldInstances(const Store &store, const IsHostAlive &isAlive, const Document &application)
+{
+    const SecretNames marks = secretMarksIn(application.text);
+    if (auto problem = checkInstancesWithout(host_attribute::encodingSupport, marks, store, isAlive, application))
+        return problem;
+    SecretNames names;
+    for (const auto &[name, id] : secretPinsIn(application.text))
+        names.insert(name);
+    return checkInstancesWithout(host_attribute::secretSupport, names, store, isAlive, application);
 }
 
 } // namespace nesoi

@@ -12,7 +12,7 @@
 namespace nesoi
 {
 
-/// Compat(0.2.0): Returns the Problem `old-instances` if the `nesoi run` of a live instance would give its program a
+/// Compat(0.3.0): Returns the Problem `old-instances` if the `nesoi run` of a live instance would give its program a
 /// reference in place of a pinned secret.
 [[nodiscard]] std::optional<Problem> checkOldInstances(const Store &store, const IsHostAlive &isAlive,
                                                        const Document &application);

@@ -43,20 +43,32 @@ Problem asConflict(Problem problem)
 class PinChooser
 {
 public:
-    PinChooser(const Store &store, const PinChoice &choice, SecretPins inRequest, const RecordPointer &base)
+    PinChooser(const Store &store, const PinChoice &choice, const ConfigValue &document, const RecordPointer &base)
         : m_store(store)
         , m_choice(choice)
-        , m_kept(std::move(inRequest))
+        , m_kept(secretPinsOf(document))
+        , m_keptMarks(secretMarksOf(document))
         , m_base(base ? base->body() : QByteArrayView())
         , m_failed(base && choice.takesLatest ? failedPinsOf(store, *base) : PinSet())
     {
         m_kept.merge(secretPinsIn(m_base));
+        m_keptMarks.merge(secretMarksIn(m_base));
         if (base && recoveryTimeOf(store, base->path()))
             replaceRestoredPins(*base);
     }
 
+    /// Returns whether a reference with an encoding is resolved if its secret gets a pin.
+    [[nodiscard]] bool marks(const std::string &key)
+    {
+        if (const auto given = m_choice.given.find(key); given != m_choice.given.end())
+            return !given->second.empty();
+        return m_keptMarks.contains(key) || !isInBase(key)
+            || (m_choice.takesLatest && !latestSecretVersion(m_store, secretOfKey(key)).empty());
+    }
+
     /// Returns the id of a version, or an empty text if the reference is ordinary text.
-    [[nodiscard]] Result<std::string, Problem> choose(const std::string &name)
+    /// isPlain: one of the references to the secret has no encoding.
+    [[nodiscard]] Result<std::string, Problem> choose(const std::string &name, bool isPlain)
     {
         if (const auto given = m_choice.given.find(name); given != m_choice.given.end())
             return given->second;
@@ -67,9 +79,7 @@ public:
             return latest;
         if (isKept)
             return kept->second;
-        if (!m_inBase)
-            m_inBase = secretsReferredBy(parseJsonOrNull(asStd(m_base)));
-        if (m_inBase->contains(name))
+        if (isPlain && isInBase(name))
             return std::string();
         if (!latest.empty() || m_choice.isLenient || !m_choice.hasSecrets)
             return latest;
@@ -77,6 +87,13 @@ public:
     }
 
 private:
+    bool isInBase(const std::string &key)
+    {
+        if (!m_inBase)
+            m_inBase = referenceKeysOf(parseJsonOrNull(asStd(m_base)));
+        return m_inBase->contains(key);
+    }
+
     /// The instances may have kept a secret that the backup lacks. Once it is stored again, they must not lose it.
     void replaceRestoredPins(const Record &base)
     {
@@ -94,26 +111,34 @@ private:
     const Store &m_store;
     const PinChoice &m_choice;
     SecretPins m_kept;
+    SecretNames m_keptMarks;
     QByteArrayView m_base;
     PinSet m_failed;
     std::optional<SecretNames> m_inBase;
 };
 
 /// Refuses a file in which a program would get a reference, or which no instance could deliver. The values do not show
-/// a reference in a key that occurs again, so this reads the text. referred: the names in the values.
+/// a reference in a key that occurs again, so this reads the text. referred: the keys of those in the values.
+/// pins: with the marks.
 std::optional<Problem> checkReferencesInFile(const ConfigValue &document, const SecretNames &referred,
                                              const SecretPins &pins, QByteArrayView base)
 {
     const std::optional<EffectiveFile> effective = effectiveFile(document);
+    for (const auto &[key, mark] : pins) {
+        if (encodingOfKey(key) == binaryEncoding && (!effective || binaryReferenceOf(effective->file) != key))
+            return Problem{400, "bad-reference",
+                           "A reference with base64-decode must be the whole of a file with the format text: give it "
+                           "an application of its own."};
+    }
     if (!effective || effective->source != EffectiveFile::Source::File)
         return std::nullopt;
     std::set<std::string_view> inBase;
     for (const SecretReference &reference : findSecretReferences(asStd(base)))
-        inBase.insert(reference.name);
+        inBase.insert(reference.key);
     SecretNames names;
     for (const SecretReference &reference : findSecretReferences(effective->file.text)) {
-        if (pins.contains(reference.name) || (!referred.contains(reference.name) && !inBase.contains(reference.name)))
-            names.emplace(reference.name);
+        if (pins.contains(reference.key) || (!referred.contains(reference.key) && !inBase.contains(reference.key)))
+            names.emplace(reference.key);
     }
     const std::string_view cause = names.empty() ? "" : whyReferencesAreUnusable(effective->file, names);
     if (cause.empty())
@@ -136,6 +161,43 @@ Result<Document, Problem> withPins(const Document &application, const SecretPins
     Document pinned = printDocument(application.path, *std::move(object));
     pinned.parsedFile = application.parsedFile;
     return pinned;
+}
+
+/// Returns a document with only the pins and marks of a canonical text.
+ConfigValue parsePinsMember(QByteArrayView text)
+{
+    static const std::string opening = "\n  \"" + std::string(secretPinsMember) + "\": {\n";
+    const std::string_view all = asStd(text);
+    const size_t begin = all.rfind(opening);
+    const size_t end = all.find("\n  }", begin);
+    if (end == std::string_view::npos)
+        return {};
+    return parseJsonOrNull('{' + std::string(all.substr(begin, end - begin)) + "}}");
+}
+
+/// Returns the pins and marks for the references with these keys.
+Result<SecretPins, Problem> choosePinsAndMarks(const Store &store, PinChooser chooser, const SecretNames &keys)
+{
+    SecretPins pins;
+    SecretPins marks;
+    for (const std::string &key : keys) {
+        const std::string name = secretOfKey(key);
+        if (key != name && !chooser.marks(key))
+            continue;
+        const auto id = chooser.choose(name, keys.contains(name));
+        if (!id)
+            return id.error();
+        if (id->empty())
+            continue;
+        if (const auto version = findSecretVersion(store, name, *id); !version)
+            return asConflict(version.error());
+        if (pins.emplace(name, *id); pins.size() > maxPins)
+            return Problem{400, "bad-pin", "An application can refer to at most 256 secrets: split it."};
+        if (key != name)
+            marks.emplace(key, resolvedMark);
+    }
+    pins.merge(marks);
+    return pins;
 }
 
 constexpr std::array kindsWithPins{ResourceKind::Application, ResourceKind::Rollout, ResourceKind::Proposal};
@@ -166,13 +228,12 @@ bool mentionsSecrets(QByteArrayView text)
 
 SecretPins secretPinsIn(QByteArrayView text)
 {
-    static const std::string opening = "\n  \"" + std::string(secretPinsMember) + "\": {\n";
-    const std::string_view all = asStd(text);
-    const size_t begin = all.rfind(opening);
-    const size_t end = all.find("\n  }", begin);
-    if (end == std::string_view::npos)
-        return {};
-    return secretPinsOf(parseJsonOrNull('{' + std::string(all.substr(begin, end - begin)) + "}}"));
+    return secretPinsOf(parsePinsMember(text));
+}
+
+SecretNames secretMarksIn(QByteArrayView text)
+{
+    return secretMarksOf(parsePinsMember(text));
 }
 
 Result<Document, Problem> pinSecrets(const Store &store, Document application, const RecordPointer &base,
@@ -182,27 +243,19 @@ Result<Document, Problem> pinSecrets(const Store &store, Document application, c
         return application;
     const ConfigValue document = parseJsonOrNull(asStd(application.text));
     const SecretNames names = secretsReferredBy(document);
+    const SecretNames keys = referenceKeysOf(document);
     for (const auto &[name, id] : choice.given) {
-        if (!names.contains(name))
+        if (!names.contains(name) && !keys.contains(name))
             return Problem{400, "bad-pin",
                            "The configuration has no reference to the secret " + toByteArray(name)
                                + ": leave out its ?pin."};
     }
-    PinChooser chooser(store, choice, secretPinsOf(document), base);
-    SecretPins pins;
-    for (const std::string &name : names) {
-        const auto id = chooser.choose(name);
-        if (!id)
-            return id.error();
-        if (id->empty())
-            continue;
-        if (const auto version = findSecretVersion(store, name, *id); !version)
-            return asConflict(version.error());
-        if (pins.emplace(name, *id); pins.size() > maxPins)
-            return Problem{400, "bad-pin", "An application can refer to at most 256 secrets: split it."};
-    }
+    const auto chosen = choosePinsAndMarks(store, PinChooser(store, choice, document, base), keys);
+    if (!chosen)
+        return chosen.error();
+    const SecretPins &pins = *chosen;
     if (auto problem = choice.hasSecrets && !choice.isLenient
-            ? checkReferencesInFile(document, names, pins, base ? base->body() : QByteArrayView())
+            ? checkReferencesInFile(document, keys, pins, base ? base->body() : QByteArrayView())
             : std::nullopt)
         return *std::move(problem);
     // Without secrets, a field of this name is the user's own.
@@ -233,7 +286,12 @@ bool hasMalformedReference(QByteArrayView text)
 
 bool hasUnpinnedReference(QByteArrayView text)
 {
-    return mentionsSecrets(text) && secretsReferredBy(parseJsonOrNull(asStd(text))).size() > secretPinsIn(text).size();
+    if (!mentionsSecrets(text))
+        return false;
+    const SecretPins pins = secretPinsIn(text);
+    const SecretNames marks = secretMarksIn(text);
+    return std::ranges::any_of(referenceKeysOf(parseJsonOrNull(asStd(text))),
+                               [&](const std::string &key) { return !pins.contains(key) && !marks.contains(key); });
 }
 
 SecretUses usesOfSecrets(const Store &store)

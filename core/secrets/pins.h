@@ -17,7 +17,7 @@ namespace nesoi
 
 /// How a write chooses the pins of its application.
 struct PinChoice {
-    SecretPins given{}; ///< An empty id makes the reference ordinary text.
+    SecretPins given{}; ///< Ids and marks. An empty one makes the reference ordinary text.
     bool takesLatest = false;
     bool hasSecrets = false; ///< The node has a secrets key, or a secret.
     bool isLenient = false; ///< A new reference to a secret that does not exist is ordinary text.
@@ -27,8 +27,9 @@ struct PinChoice {
 /// Returns false if the text of an application has neither a reference nor a pin. It does not parse it.
 [[nodiscard]] bool mentionsSecrets(QByteArrayView text);
 
-/// Returns the pins in the canonical text of an application, without parsing all of it.
+/// These return the pins and marks in the canonical text of an application, without parsing all of it.
 [[nodiscard]] SecretPins secretPinsIn(QByteArrayView text);
+[[nodiscard]] SecretNames secretMarksIn(QByteArrayView text);
 
 /// Returns an application with one pin for each of its references, or why that is not possible.
 /// base: the application that it replaces; null if there is none.

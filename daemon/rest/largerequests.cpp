@@ -49,7 +49,7 @@ bool LargeRequests::takes(const ApiCall &call, const Route &route) const
     constexpr qsizetype maxDirectBytes = 32 * 1024; // A few milliseconds, even for YAML.
     // These may run on any thread. The first ones also parse the stored application.
     static constexpr std::array editing{putFile, patchRecord, postRollout, postCheck};
-    static constexpr std::array others{putRecord, deleteRecord, postHook, putToken, putPolicy, postBatch};
+    static constexpr std::array others{putRecord, deleteRecord, postHook, putToken, putPolicy, postBatch, putSecret};
     const bool edits = std::ranges::count(editing, route.handler) > 0;
     if (!edits && std::ranges::count(others, route.handler) == 0)
         return false;
@@ -59,7 +59,12 @@ bool LargeRequests::takes(const ApiCall &call, const Route &route) const
     if (m_queue.hasTasks(lane)) // Otherwise a large write that its client has given up would replace this later one.
         return true;
     const RecordPointer stored = edits ? call.node.store.find(call.resource->subject()) : RecordPointer();
-    return std::max(call.request.body.size(), stored ? stored->body().size() : 0) > maxDirectBytes
+    qsizetype storedBytes = stored ? stored->body().size() : 0;
+    if (call.resource && route.handler == putSecret) { // It tries the value in each application.
+        for (const RecordPointer &user : call.node.store.recordsMentioning(*call.resource, ResourceKind::Application))
+            storedBytes += user->body().size() + call.request.body.size();
+    }
+    return std::max(call.request.body.size(), storedBytes) > maxDirectBytes
         && (lane.isEmpty() || !claimsEmergency(call.request));
 }
 

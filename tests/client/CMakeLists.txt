@@ -18,6 +18,7 @@ foreach(case
     Differences
     DirectWrites
     Editing
+    EncodedPins
     Environments
     FailedPins
     FileWarnings
@@ -45,6 +46,7 @@ foreach(case
     SecretCommands
     SecretPins
     SecretRotation
+    SecretWarnings
     Setting
     SettingFiles
     Slips
@@ -71,6 +73,7 @@ foreach(case
     Delivery
     DependentFiles
     Election
+    EncodedDelivery
     FailingCandidates
     Failover
     Fallback
@@ -81,6 +84,7 @@ foreach(case
     KeptVersions
     KilledWriters
     LateHeartbeats
+    Passwords
     ProcessTree
     Registration
     Reports

@@ -27,7 +27,7 @@ class Registration(ClientTest):
         del host["updated_at"]
         self.assertEqual(host, {"name": "web1", "ttl": 20, "reap": 3600, "endpoints": {"db": "postgres://10.1.2.3/shop"},
                                 "master": True, "version": "1.10", "weight": 5, "labels": ["canary"],
-                                "nesoi_secrets": 1})
+                                "nesoi_secrets": 1, "nesoi_encodings": 1})
 
     def test_the_machines_name_is_the_default(self):
         node = self.start_node()

@@ -158,6 +158,14 @@ class Reverts(PolicyTest):
             self.register(self.node, f"/srv/shop/{host}", self.base, refused=refusal)
         self.await_reverted("shop", "shop_later")
 
+    def test_a_reference_with_an_encoding_gets_its_mark_back(self):
+        self.ask("admin", 201, "PUT", "/secrets/db", b"old")
+        self.report("url/a", shop_url=(self.write("shop_url", "nesoi-secret(db|url)"), self.write("shop_url", 2)))
+        self.ask("admin", 200, "PATCH", "/srv/url/a", {"nesoi_secrets": 1, "nesoi_encodings": 1})
+        self.protect(auto_revert=True)
+        self.await_reverted("shop_url")
+        self.assertEqual(self.node.get("/app/shop_url")["nesoi_secrets"]["db|url"], "resolved")
+
     def test_a_gap_in_the_history_prevents_it(self):
         self.node = self.start_with_key("--history-size", 0)
         self.report("shop/web1", shop=(self.write("shop", 1), self.write("shop", 2)))

@@ -86,6 +86,22 @@ class SecretCommands(SecretTest):
             self.assertEqual(json.loads(self.admin(0, "secret", "get", "db", version, "--json").stdout),
                              {"name": "db", "version": version, "value": value})
 
+    def test_put_and_rotate_warn_of_what_editors_add_unless_they_are_exact(self):
+        def store(text: str, *arguments: str) -> tuple[bytes, str]:
+            log = self.admin(0, "secret", *arguments, "db", text=text).stderr
+            return self.node.request("GET", "/secrets/db/latest")[1], log
+
+        for command in "put", "rotate":
+            self.assertEqual(store("\ufeffa b\r\n", command), (b"a b", ""))
+            self.assertEqual(store("\ufeff a\nb\r\n", command, "--exact"), ("\ufeff a\nb\r\n".encode(), ""))
+            for text, warning in (" a", "white space"), ("a\n\n", "white space"), ("a\nb\n", "several lines"):
+                self.assertIn(warning, store(text, command)[1])
+        self.admin(2, "secret", "rotate", "db", "--exact", "--to", "latest")
+
+    def test_no_spelling_of_a_path_lets_get_print_a_value(self):
+        for path in "/%73ecrets/db/latest", "/secret%2Dvalues", "//secrets/db/latest", "/app/../secrets/db/latest":
+            self.assertIn("their own commands", self.admin(2, "get", path).stderr)
+
     def test_a_wrong_value_is_refused(self):
         for code, text in ((2, ""), (2, "\n"), (2, "a" * 70000), (1, "a" * 65537), (1, "a\0b")):
             self.admin(code, "secret", "put", "db", text=text)
@@ -175,6 +191,39 @@ class SecretCommands(SecretTest):
                           ["delete", f"/secrets/db/{version}"]):
             self.assertIn("nesoi secret put", self.admin(2, *arguments, text="new").stderr)
         self.assertEqual(self.versions(), [version])
+
+
+class SecretWarnings(SecretTest):
+    WARNING = "Line 2: MariaDB would misread the secret db"
+
+    def setUp(self):
+        super().setUp()
+        (self.files / "shop.yaml").unlink()
+        self.ini = self.files / "shop.ini"
+        self.ini.write_text("[client]\npassword = nesoi-secret(db)\n")
+
+    def test_the_client_that_stores_a_value_is_warned(self):
+        self.store()
+        self.ini.write_text(self.ini.read_text() + "# A large file goes to another thread.\n" * 1000)
+        self.admin(0, "apply", self.files, "--strict")
+        for command in ["put"], ["rotate", "--allow-untested"]:
+            log = self.run_as("ci", 0, "secret", *command, "db", text="hunter#2").stderr
+            self.assertIn(f"{SHOP}: {self.WARNING}", log)
+            self.assertNotIn("hunter", log)
+        self.assertIn("cannot be written", self.run_as("ci", 0, "secret", "put", "db", text="a\\").stderr)
+        self.node.put("/tokens/ci", {"allow": {"/secrets": "store"}})
+        log = self.run_as("ci", 0, "secret", "put", "db", text="hunter#2").stderr
+        self.assertIn("an application that the token cannot read", log)
+        self.assertNotIn("shop", log)
+
+    def test_the_writer_of_a_reference_is_warned_only_if_it_may_read_the_value(self):
+        self.store("hunter#2")
+        self.add_instance()
+        self.assertIn(self.WARNING, self.admin(2, "diff", self.files, "--strict").stderr)
+        self.assertNotIn("misread", self.run_as("ci", 1, "diff", self.files, "--strict").stderr)
+        self.assertIn(self.WARNING, self.admin(0, "rollout", SHOP, self.ini, "--no-wait").stderr)
+        self.assertIn(self.WARNING, self.admin(0, "put", f"{MAIL}/config", self.ini).stderr)
+        self.assertNotIn("misread", self.run_as("ci", 0, "set", MAIL, "client.other=nesoi-secret(db)").stderr)
 
 
 class SecretPins(SecretTest):

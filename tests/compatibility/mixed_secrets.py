@@ -51,3 +51,40 @@ class MixedSecrets(ReleaseTest):
                 self.assertEqual(ask_from(other.host, LOOPBACK, "POST", approval, token=token).status, 200)
                 for node in cluster.nodes:
                     self.assertEqual(await_rollout(node, name, "running")["approved_by"], ["bob"])
+
+    @for_each_release(lambda release: release.level == 2)
+    def test_encodings_wait_for_old_nodes_and_instances_and_stored_text_stays(self, release: Build):
+        def deliver(client: Build, name: str) -> str:
+            file = self.folder / name
+            return self.nesoi(client, new, "run", "--app", f"{name}={file}", "--", "cat", file)
+
+        def refer(name: str):
+            return new.ask("PUT", f"/app/{name}/config?format=text", b"nesoi-secret(db|url)")
+
+        text = b"nesoi-secret(db) nesoi-secret(db|url)"
+        with self.cluster(release, 2, has_key=True, has_secrets=True) as cluster:
+            old, new = cluster.nodes
+            new.put("/secrets/db?copies=2", b"a/b")
+            new.put("/app/stored/config?format=text", text)
+            new.put("/app/shop/config", b"1")
+            self.restart(self.present, new)
+            cluster.await_meeting()
+            self.assertIn(b"problem:old-member", refer("shop").body)
+            new.put("/app/stored/config?format=text", text + b"!")
+            for client in release, self.present:
+                self.assertEqual(deliver(client, "stored"), "a/b nesoi-secret(db|url)!")
+
+            self.restart(self.present, old)
+            eventually("no node is old", lambda: refer("mail").status == 201)
+            instance = "run", "--app", f"shop={self.folder / 'live'}", "--srv", "shop/a", "--", "sleep", "infinity"
+            for client, expected in (release, b"problem:old-instances"), (self.present, b'"db|url": "resolved"'):
+                with self.running(client, new, *instance):
+                    eventually("the instance runs", lambda: "using" in (get_json(new, "/srv/shop/a") or {}))
+                    self.assertIn(expected, refer("shop").body)
+
+            rotate = "secret", "rotate", "db", "--allow-untested"
+            self.assertIn("upgrade nesoi", run(*self.client_command(release, new, *rotate), text="c/d").stderr)
+            self.assertEqual(new.get("/secrets/db/latest"), b"a/b")
+            self.nesoi(self.present, new, *rotate, text="c/d")
+            self.assertEqual(deliver(self.present, "mail"), "c%2Fd")
+            self.assertEqual(deliver(self.present, "stored"), "c/d nesoi-secret(db|url)!")

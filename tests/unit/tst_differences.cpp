@@ -134,11 +134,13 @@ private Q_SLOTS:
         QCOMPARE(differences("{}", "nesoi_secrets: {db-password: 0123456789abcdef}"),
                  "nesoi_secrets: - > {'db-password':'0123456789abcdef'}");
         QCOMPARE(differences("{}", "nesoi_secrets: {db: hunter2}"), "nesoi_secrets: - > ***");
+        QCOMPARE(differences("{}", "nesoi_secrets: {db|url: resolved}"), "nesoi_secrets: - > {'db|url':'resolved'}");
     }
 
     void secretsAreMaskedAtEachPlace()
     {
         QCOMPARE(differences("db: {password: a}", "db: {password: b}"), "db.password: *** > ***");
+        QCOMPARE(differences("ssh: {sk: a}", "ssh: {sk: b}"), "ssh.sk: *** > ***");
         QCOMPARE(differences("tokens: {a: 1}", "tokens: {b: 1}"), "tokens: *** > ***");
         QCOMPARE(differences("{}", "a: [{u: 1, key: [x]}]"), "a: - > [{'u':1,'key':'***'}]");
         QCOMPARE(differences("a: {secret: x}", "a: 1"), "a: {'secret':'***'} > 1");

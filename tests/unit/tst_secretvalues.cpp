@@ -81,6 +81,14 @@ private Q_SLOTS:
         QVERIFY(isRefusal(resolved(Env, "A=\"$HOST:@\"", "hunter"), "expand"));
     }
 
+    void envChangesItsQuotesOnlyIfThatSuitsAllReaders()
+    {
+        QCOMPARE(resolved(Env, "A=\"@\"", "a #b"), "A=\"a #b\"");
+        QCOMPARE(resolved(Env, "A=\"@\"", "a$b"), "A='a$b'");
+        QCOMPARE(resolved(Env, "A=@", "it's\\x$"), "A=\"it's\\x$\"");
+        QCOMPARE(resolved(Env, "A=@", "it's$x"), "A=\"it's\\$x\"");
+    }
+
     void whatReadersDoNotAgreeOnIsRefused()
     {
         QVERIFY(isRefusal(resolved(Env, "A=@", "hunter\r\n2"), "carriage return"));

@@ -171,7 +171,7 @@ void TestSecretVersions::findsReferences()
     QByteArray result;
     size_t end = 0;
     for (const SecretReference &reference : findSecretReferences(asStd(text))) {
-        result += toByteArray(asStd(text).substr(end, reference.begin - end)) + '[' + toByteArray(reference.name) + ']';
+        result += toByteArray(asStd(text).substr(end, reference.begin - end)) + '[' + toByteArray(reference.key) + ']';
         end = reference.end;
     }
     QCOMPARE(result + text.sliced(qsizetype(end)), marked);

@@ -48,7 +48,7 @@ struct Delivered {
 
     [[nodiscard]] InstanceConfig configOf(const HostRow &host) const
     {
-        InstanceConfig config{file, document.at("config"), secretPinsOf(document)};
+        InstanceConfig config{file, document.at("config"), secretPinsOf(document), secretMarksOf(document)};
         config.applyPatches(patchesOf(host));
         return config;
     }

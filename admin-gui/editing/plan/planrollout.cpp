@@ -52,6 +52,12 @@ ApiRequest::Query changedPins(const QByteArray &before, const QByteArray &after)
         if (referred.contains(name) && stored[name] != version)
             query.append({"pin", toByteArray(name) + ':' + toByteArray(version)});
     }
+    const SecretNames storedMarks = secretMarksOf(*base);
+    const SecretNames keys = referenceKeysOf(*candidate);
+    for (const std::string &mark : secretMarksOf(*candidate)) {
+        if (keys.contains(mark) && !storedMarks.contains(mark))
+            query.append({"pin", toByteArray(mark) + ':' + toByteArray(resolvedMark)});
+    }
     return query;
 }
 

@@ -8,9 +8,11 @@
 #include "config/rollout/rolloutturns.h"
 #include "config/text/encoding.h"
 #include "config/text/names.h"
+#include "config/text/webencoding.h"
 #include "net/copies.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 namespace nesoi
@@ -39,7 +41,9 @@ std::optional<Error> checkPaths(const std::vector<std::string> &paths)
 /// Keeps the general commands away from secrets. They could print a value, or store one with its final newline.
 std::optional<Error> checkResourcePath(const std::string &path)
 {
-    if (path.starts_with("/secrets") || path.starts_with("/secret-values"))
+    // Nodes decode a path, and proxies may remove its dots and double slashes.
+    const std::string plain = std::filesystem::path(percentDecoded(path.substr(0, path.find('?')))).lexically_normal();
+    if (plain.starts_with("/secrets") || plain.starts_with("/secret-values"))
         return Error{"Secrets have their own commands: nesoi secret put, get, list, rotate and destroy. `nesoi help "
                      "secret` explains them."};
     return path.empty() ? std::nullopt : checkPaths({path});

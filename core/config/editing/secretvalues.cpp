@@ -4,10 +4,14 @@
 #include "config/editing/secretvalues.h"
 
 #include "config/editing/editing.h"
+#include "config/formats/readers.h"
 #include "config/text/encoding.h"
+#include "config/text/webencoding.h"
+#include "config/values/jsonsyntax.h"
 #include "config/values/secretreferences.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -37,7 +41,7 @@ public:
         std::string text;
         std::size_t copied = 0;
         for (const SecretReference &reference : findSecretReferences(value.text)) {
-            const auto secret = m_secrets.find(reference.name);
+            const auto secret = m_secrets.find(reference.key);
             if (secret == m_secrets.end() || isTooLarge())
                 continue;
             m_bytes += secret->second.size();
@@ -58,35 +62,10 @@ private:
     std::size_t m_bytes = 0;
 };
 
-/// Returns the beginning of each `$…` that a shell expands in the spelling of a value of env.
-std::vector<std::string_view> expansionsIn(std::string_view spelling)
-{
-    std::vector<std::string_view> expansions;
-    char quote = '\0';
-    for (std::size_t i = 0; i < spelling.size(); ++i) {
-        const char c = spelling[i];
-        if (quote == '\0' ? c == '\'' || c == '"' : c == quote)
-            quote = quote == '\0' ? c : '\0';
-        else if (quote != '\'' && c == '\\')
-            ++i;
-        else if (quote != '\'' && c == '$')
-            expansions.push_back(spelling.substr(i, spelling.find_first_of("}$", i + 1) - i));
-    }
-    return expansions;
-}
-
-/// Returns the quote around a value of INI, or NUL.
-char quoteOfIniValue(const ConfigValue &value)
-{
-    const char quote = value.spelling.empty() ? '\0' : value.spelling.front();
-    return (quote == '"' || quote == '\'') && value.spelling == quote + value.text + quote ? quote : '\0';
-}
-
 /// Returns whether a character ends the line for some readers of INI, or is trimmed by some.
 bool isUnsafeInIni(char32_t c)
 {
-    return (c < ' ' && c != '\t') || (c >= 0x2000 && c <= 0x200A)
-        || std::u32string_view(U"\u0085\u00A0\u1680\u2028\u2029\u202F\u205F\u3000").find(c) != std::string_view::npos;
+    return (c < ' ' && c != '\t') || isUnicodeSpace(c);
 }
 
 /// Returns why programs could read a string of env or INI differently than Nesoi does, or an empty text.
@@ -110,7 +89,7 @@ std::string_view findAmbiguity(ConfigFormat format, const ConfigValue &before, c
         = [](const std::string &text) { return std::ranges::count_if(toUtf32(text), isUnsafeInIni); };
     if (countUnsafe(after.text) > countUnsafe(before.text) || after.spelling.ends_with('\\'))
         return "INI has no escapes for line breaks, unusual white space or a final backslash. Use another format.";
-    if (quoteOfIniValue(before) != quoteOfIniValue(after))
+    if (quoteAround(before.text, before.spelling) != quoteAround(after.text, after.spelling))
         return "It needs other quotes than its reference has, and some readers of INI keep quotes. If your program "
                "removes them, put the value in quotes of a kind that the secret lacks.";
     return {};
@@ -124,7 +103,7 @@ bool hasReferenceLeft(const SourceEntry &entry, std::string_view text, const Sec
     if (entry.key == "<<") // YAML defines that other keys override these.
         return false;
     const auto isLeft = [&](const SecretReference &reference) {
-        return secrets.contains(reference.name) && !lookalikes.contains(reference.name);
+        return secrets.contains(reference.key) && !lookalikes.contains(reference.key);
     };
     if (entry.form == SourceEntry::Form::Scalar)
         return std::ranges::any_of(findSecretReferences(entry.valueIn(text)), isLeft);
@@ -145,7 +124,7 @@ std::string_view causeOfRefusal(ConfigFormat format, EditError::Cause cause)
 }
 
 /// A refusal is only the cause.
-Result<ConfigFile, std::string_view> writeSecretValues(const ConfigFile &file, const SecretValues &secrets)
+Result<EditedFile, std::string_view> writeSecretValues(const ConfigFile &file, const SecretValues &secrets)
 {
     ConfigValue before;
     ReferenceReplacer replacer(secrets);
@@ -160,12 +139,107 @@ Result<ConfigFile, std::string_view> writeSecretValues(const ConfigFile &file, c
     const ParsedSource &source = edited->source;
     if (const std::string_view cause = findAmbiguity(file.format, before, source.values); !cause.empty())
         return cause;
-    if (hasReferenceLeft(source.outline, edited->file.text, secrets, secretsReferredIn(source.values)))
+    if (hasReferenceLeft(source.outline, edited->file.text, secrets, referenceKeysIn(source.values)))
         return repeatedKeyCause;
-    return std::move(edited->file);
+    return *std::move(edited);
 }
 
+/// Returns the simplest value for each of these references.
+SecretValues sampleValuesFor(const SecretNames &keys)
+{
+    SecretValues samples;
+    for (const std::string &key : keys)
+        samples.emplace(key, "x");
+    return samples;
+}
+
+/// Returns nothing if the text has a character that XML 1.0 forbids. Attributes would lose a plain tab or line break.
+std::optional<std::string> escapedForXml(std::string_view text)
+{
+    std::string escaped;
+    for (const char32_t c : toUtf32(text)) {
+        if (const std::size_t entity = std::u32string_view(U"&<>\"'\t\n\r").find(c); entity != std::string_view::npos)
+            escaped += std::array{"&amp;", "&lt;", "&gt;", "&quot;", "&apos;", "&#9;", "&#10;", "&#13;"}[entity];
+        else if (c < ' ' || c == 0xFFFE || c == 0xFFFF)
+            return std::nullopt;
+        else
+            appendUtf8(escaped, c);
+    }
+    return escaped;
+}
+
+/// Returns nothing if the value does not suit the encoding.
+std::optional<std::string> encodeSecret(std::string value, std::string_view encoding)
+{
+    if (encoding == "url")
+        return percentEncoded(value);
+    if (encoding == "xml")
+        return escapedForXml(value);
+    if (encoding == "json") {
+        std::string quoted;
+        appendJsonString(quoted, value);
+        return quoted.substr(1, quoted.size() - 2);
+    }
+    std::erase_if(value, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
+    return decodeBase64(value) ? std::optional(std::move(value)) : std::nullopt;
+}
+
+/// Collects the warnings of warnOfMisreadSecrets().
+struct MisreadSecrets {
+    static constexpr std::size_t maxWarnings = 5;
+
+    ConfigFormat format;
+    const SecretValues &secrets;
+    std::vector<std::string> warnings{};
+
+    /// The arguments are the same value with its references, with samples, and with the secrets.
+    void check(const ConfigValue &stored, const ConfigValue &sample, const ConfigValue &real)
+    {
+        for (std::size_t i = 0; i < stored.children.size() && warnings.size() < maxWarnings; ++i)
+            check(stored.children[i], sample.children[i], real.children[i]);
+        if (sample.text == real.text)
+            return;
+        ReaderNames readers = findMisreaders(format, real.text, real.spelling);
+        // The file cannot be meant for a reader that gets even a sample wrong.
+        for (const std::string_view reader : findMisreaders(format, sample.text, sample.spelling))
+            std::erase(readers, reader);
+        if (readers.empty())
+            return;
+        SecretNames names = secretsReferredIn(stored);
+        std::erase_if(names, [this](const std::string &name) { return !secrets.contains(name); });
+        const std::string subject = names.size() == 1 ? "the secret " + *names.begin() : "one of its secrets";
+        warnings.push_back("Line " + std::to_string(stored.line) + ": " + describeMisreading(format, readers, subject));
+    }
+};
+
 } // namespace
+
+Result<SecretValues, SecretRefusal> withEncodedValues(SecretValues secrets, const SecretNames &marks)
+{
+    for (const std::string &mark : marks) {
+        const auto secret = secrets.find(secretOfKey(mark));
+        if (secret == secrets.end())
+            continue;
+        std::optional<std::string> encoded = encodeSecret(secret->second, encodingOfKey(mark));
+        if (!encoded)
+            return SecretRefusal{"The secret " + secret->first
+                                 + (encodingOfKey(mark) == binaryEncoding
+                                        ? " is not Base64. Store the output of `base64 FILE`."
+                                        : " has a control character that XML forbids. Store another value.")};
+        secrets[mark] = *std::move(encoded);
+    }
+    return secrets;
+}
+
+std::string_view binaryReferenceOf(const ConfigFile &file)
+{
+    if (file.format != ConfigFormat::Text || !file.text.starts_with(secretReferenceStart))
+        return {};
+    const std::vector<SecretReference> references = findSecretReferences(file.text);
+    const bool isAlone = references.size() == 1 && references.front().begin == 0
+        && references.front().end > file.text.find_last_not_of(" \t\r\n");
+    return isAlone && encodingOfKey(references.front().key) == binaryEncoding ? references.front().key : "";
+}
 
 Result<ConfigValue, SecretRefusal> withSecretValues(ConfigValue config, const SecretValues &secrets)
 {
@@ -178,23 +252,42 @@ Result<ConfigValue, SecretRefusal> withSecretValues(ConfigValue config, const Se
 
 Result<ConfigFile, SecretRefusal> withSecretValues(const ConfigFile &file, const SecretValues &secrets)
 {
+    if (const auto binary = secrets.find(binaryReferenceOf(file)); binary != secrets.end()) {
+        DecodedText decoded = decodeText(decodeBase64(binary->second).value_or(""));
+        return ConfigFile{ConfigFormat::Text, decoded.encoding, std::move(decoded.text)};
+    }
     auto written = writeSecretValues(file, secrets);
     if (written)
-        return *std::move(written);
+        return std::move(written->file);
     for (const auto &secret : secrets) {
         if (const auto alone = writeSecretValues(file, {secret}); !alone)
-            return SecretRefusal{"The secret " + secret.first + " cannot be written into the file. "
+            return SecretRefusal{"The secret " + secretOfKey(secret.first) + " cannot be written into the file. "
                                  + std::string(alone.error())};
     }
     return SecretRefusal{"The secrets cannot be written into the file together. " + std::string(written.error())};
 }
 
+std::vector<std::string> warnOfMisreadSecrets(const ConfigFile &file, const SecretValues &secrets)
+{
+    if (file.format != ConfigFormat::Env && file.format != ConfigFormat::Ini)
+        return {};
+    const auto stored = parseConfig(file.format, file.text);
+    if (!stored)
+        return {};
+    SecretValues values = sampleValuesFor(referenceKeysIn(*stored));
+    const auto sample = writeSecretValues(file, values);
+    for (const auto &[key, value] : secrets)
+        values[key] = value;
+    const auto real = writeSecretValues(file, values);
+    MisreadSecrets misread{file.format, secrets};
+    if (sample && real)
+        misread.check(*stored, sample->source.values, real->source.values);
+    return std::move(misread.warnings);
+}
+
 std::string_view whyReferencesAreUnusable(const ConfigFile &file, const SecretNames &names)
 {
-    SecretValues samples;
-    for (const std::string &name : names)
-        samples.emplace(name, "x");
-    const auto written = writeSecretValues(file, samples);
+    const auto written = writeSecretValues(file, sampleValuesFor(names));
     return written ? std::string_view() : written.error();
 }
 

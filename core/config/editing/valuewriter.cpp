@@ -4,12 +4,14 @@
 #include "config/editing/valuewriter.h"
 
 #include "config/formats/parsers.h"
+#include "config/formats/readers.h"
 #include "config/text/encoding.h"
 
 #include <algorithm>
 #include <array>
 #include <cstdio>
 #include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -147,8 +149,9 @@ bool ValueWriter::canUseSpelling(const ConfigValue &value, bool isInFlow) const
 /// expands: the old value used `${NAME}`, so these stay in a form that shells and dotenv expand.
 std::string ValueWriter::envString(std::string_view text, char quote, bool expands) const
 {
-    bool isPlain = quote == '\0' && !needsEscapes(text);
+    bool isPlain = quote == '\0' && !needsEscapes(text) && !hasUnicodeSpaceAtEdge(text);
     bool hasVariable = false;
+    bool needsShellEscapes = false; // In double quotes
     std::string inQuotes = "\"";
     for (size_t i = 0; i < text.size(); ++i) {
         const bool isVariable = expands && text.substr(i, 2) == "${";
@@ -160,12 +163,23 @@ std::string ValueWriter::envString(std::string_view text, char quote, bool expan
             i = end;
         } else {
             isPlain = isPlain && (!isAsciiByte(text[i]) || hasAnyOf(c, wordCharacters) || hasAnyOf(c, "./:@,+=%"));
+            const std::string_view next = text.substr(i + 1, 1);
+            needsShellEscapes = needsShellEscapes || hasAnyOf(c, "\"`\r") || (c == "$" && !isLiteralAfterDollar(next))
+                || (c == "\\" && consistsOf(next, "$\\\n"));
             inQuotes.append(hasAnyOf(c, "\"\\$`\r") ? "\\" : "").append(c == "\r" ? "r" : c);
         }
     }
     if (isPlain)
         return std::string(text);
-    return quote == '"' || hasVariable || hasAnyOf(text, "'\r") ? inQuotes + '"' : '\'' + std::string(text) + '\'';
+    // Shells read each of these spellings correctly.
+    std::vector<std::string> spellings{inQuotes + '"'};
+    if (!hasVariable && !hasAnyOf(text, "'\r"))
+        spellings.insert(quote == '"' ? spellings.end() : spellings.begin(), '\'' + std::string(text) + '\'');
+    if (!needsShellEscapes)
+        spellings.push_back('"' + std::string(text) + '"');
+    const auto common = std::ranges::find_if(
+        spellings, [&](const std::string &spelling) { return findMisreaders(m_format, text, spelling).empty(); });
+    return common == spellings.end() ? spellings.front() : *common;
 }
 
 /// Many readers of INI keep quotes, so a value gets them only if it had them or needs them.

@@ -50,13 +50,16 @@ void InstanceConfig::applyPatches(const InstancePatches &patches)
         if (printCompact(values) != before)
             file = {.text = printIndented(values)};
     }
-    const SecretNames referred = pins.empty() ? SecretNames() : secretsReferredIn(values);
+    SecretNames referred = pins.empty() ? SecretNames() : referenceKeysIn(values);
+    std::erase_if(marks, [&referred](const std::string &mark) { return !referred.contains(mark); });
+    for (const std::string &mark : marks)
+        referred.insert(secretOfKey(mark));
     std::erase_if(pins, [&referred](const auto &pin) { return !referred.contains(pin.first); });
 }
 
 bool InstanceConfig::operator==(const InstanceConfig &other) const
 {
-    return file.bytes() == other.file.bytes() && pins == other.pins
+    return file.bytes() == other.file.bytes() && pins == other.pins && marks == other.marks
         && printCompact(values) == printCompact(other.values);
 }
 

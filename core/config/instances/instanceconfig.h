@@ -34,9 +34,10 @@ struct InstanceConfig {
     ConfigFile file{};
     ConfigValue values{};
     SecretPins pins{};
+    SecretNames marks{};
 
     /// Makes this what an instance with these patches gets. They apply only to JSON, and the file keeps its layout
-    /// unless they change a value. Only the pins remain that the values refer to.
+    /// unless they change a value. Only the pins and marks remain that the values refer to.
     void applyPatches(const InstancePatches &patches);
     bool operator==(const InstanceConfig &other) const;
 };

@@ -181,7 +181,7 @@ bool isSecretNameOfText(std::string_view name)
     std::vector<std::string> words = wordsOfName(name);
     if (words.size() > 1 && isListed(words.back(), {"url", "uri"}) && words[words.size() - 2] == "webhook")
         words.pop_back();
-    return isSecretName(name)
+    return isSecretName(name) || name == "sk"
         || (!words.empty() && isListed(words.back(), {"auth", "cookie", "hmac", "jwt", "pat", "webhook"}));
 }
 

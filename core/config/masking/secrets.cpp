@@ -295,7 +295,7 @@ bool announcesSecret(const ConfigValue &element)
 bool isPinsMember(const ConfigValue &object, const ConfigValue &member)
 {
     return member.key == secretPinsMember && (member.text.empty() || member.text == "1")
-        && secretPinsOf(object).size() == member.children.size();
+        && secretPinsOf(object).size() + secretMarksOf(object).size() == member.children.size();
 }
 
 } // namespace

@@ -3,6 +3,8 @@
 
 #include "config/text/webencoding.h"
 
+#include <charconv>
+
 namespace nesoi
 {
 
@@ -37,6 +39,20 @@ std::string percentEncoded(std::string_view text)
             encoded += c;
     }
     return encoded;
+}
+
+std::string percentDecoded(std::string_view text)
+{
+    std::string decoded;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        unsigned char byte = 0;
+        const char *digits = text.data() + i + 1;
+        const bool isEscape
+            = text[i] == '%' && i + 2 < text.size() && std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2;
+        decoded += isEscape ? static_cast<char>(byte) : text[i];
+        i += isEscape ? 2 : 0;
+    }
+    return decoded;
 }
 
 } // namespace nesoi

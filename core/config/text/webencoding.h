@@ -16,4 +16,7 @@ namespace nesoi
 /// Returns a text in which all characters with a meaning in a query are percent-encoded.
 [[nodiscard]] std::string percentEncoded(std::string_view text);
 
+/// Decodes each `%` that two hexadecimal digits follow.
+[[nodiscard]] std::string percentDecoded(std::string_view text);
+
 } // namespace nesoi

@@ -13,6 +13,7 @@
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/kindrules.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/secretwarnings.h"
 #include "store/batch.h"
 #include "store/entitytag.h"
 #include "store/exportdocument.h"
@@ -132,10 +133,13 @@ std::optional<Problem> checkProposedConditions(const ApiCall &call, const Resour
 QByteArray takeWarningsOfCheck(const ApiCall &call, ProposedChange &change)
 {
     QByteArray header = takeWarningHeader(call, change.document, change.newSchema);
-    if (!change.skipsSchema)
+    std::vector<std::string> warnings = warnOfPinnedSecrets(call.node, call.access, change.document);
+    if (change.skipsSchema)
+        warnings.insert(warnings.begin(), "No schema was checked, because the token has no read permission on it.");
+    if (warnings.empty())
         return header;
-    std::vector<std::string> warnings = splitWarnings(asStd(header));
-    warnings.insert(warnings.begin(), "No schema was checked, because the token has no read permission on it.");
+    for (std::string &warning : splitWarnings(asStd(header)))
+        warnings.push_back(std::move(warning));
     return toByteArray(joinWarnings(warnings));
 }
 

@@ -11,6 +11,7 @@
 #include "rest/writes/copies.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/kindrules.h"
+#include "rest/writes/pinning.h"
 #include "rollout/reviews.h"
 #include "rollout/startrequest.h"
 
@@ -143,6 +144,9 @@ Result<PendingWrite, Problem> parseRolloutStart(const ApiCall &call, const Rollo
     const RecordPointer base = call.node.store.find(path);
     if (!base)
         return Problem{404, "not-found", path.text() + " does not exist: store its first version with PUT."};
+    const bool isOldDryRun = isPreview && call.request.field("User-Agent") == "nesoi/0.3.0";
+    if (auto problem = isOldDryRun ? checkOldRotation(*base, write.pins) : std::nullopt)
+        return *std::move(problem);
     const auto members = parseFileBody(call, base);
     auto file = members ? replaceConfigFile(path, base->body(), *members) : members.error();
     if (!file)

@@ -1,12 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "config/advice/warnings.h"
 #include "history/historyservice.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/access/requestnote.h"
 #include "rest/handlers/handlers.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/pinning.h"
+#include "rest/writes/secretwarnings.h"
 #include "secrets/secretversion.h"
 
 #include <QRandomGenerator>
@@ -101,7 +103,11 @@ std::optional<Response> putSecret(const ApiCall &call)
         return Response::of(*problem);
     auto document = newSecretVersion(node.store, *node.secretKeys.get(), *call.resource, call.request.body,
                                      QRandomGenerator::system()->generate64(), node.liveness.now());
-    return submitWrite(prepareWrite(call, WriteRequest::Operation::Create, std::move(document)), false);
+    auto write = prepareWrite(call, WriteRequest::Operation::Create, std::move(document));
+    if (write)
+        write->request.warning
+            = toByteArray(joinWarnings(warnOfNewValue(node.store, call.access, *call.resource, call.request.body)));
+    return submitWrite(std::move(write), false);
 }
 
 std::optional<Response> getSecretValue(const ApiCall &call)

@@ -103,7 +103,8 @@ QByteArray takeWarningHeader(const ApiCall &call, Document &document, QByteArray
     if (hasMalformedReference(document.text) && hasSecrets(call.node))
         warnings.emplace(warnings.begin(),
                          "A program will get the text nesoi-secret( as it is. A reference must stand in a value, as "
-                         "nesoi-secret(NAME) without quotes, blanks or slashes.");
+                         "nesoi-secret(NAME) without quotes, blanks or slashes. Its encoding can be url, json, xml or "
+                         "base64-decode.");
     const std::vector<std::string> ofPins = warnOfFailedPins(store, document, call.target.values("pin"));
     warnings.insert(warnings.begin(), ofPins.begin(), ofPins.end());
     return toByteArray(joinWarnings(warnings));

@@ -9,6 +9,7 @@
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/kindrules.h"
 #include "rest/writes/pinning.h"
+#include "rest/writes/secretwarnings.h"
 #include "rollout/lostprotection.h"
 #include "rollout/policyrules.h"
 #include "store/recordfields.h"
@@ -47,11 +48,26 @@ std::optional<Problem> checkAuthor(PendingWrite &write)
             + "\" needs approvals, so a change needs an author: send a token, on a node with a cluster key."};
 }
 
+void prependWarnings(WriteRequest &request, std::vector<std::string> warnings)
+{
+    for (std::string &earlier : splitWarnings(asStd(request.warning)))
+        warnings.push_back(std::move(earlier));
+    request.warning = toByteArray(joinWarnings(warnings));
+}
+
+std::optional<Problem> warnOfSecrets(PendingWrite &write)
+{
+    if (auto warnings = warnOfPinnedSecrets(write.node, write.access, write.request.document); !warnings.empty())
+        prependWarnings(write.request, std::move(warnings));
+    return std::nullopt;
+}
+
 std::optional<Problem> planCandidate(PendingWrite &write)
 {
     auto record = write.plan(std::move(write.request.document));
     if (!record)
         return withOtherTokens(record.error(), write.access.get());
+    prependWarnings(*record, splitWarnings(asStd(write.request.warning)));
     write.request = *std::move(record);
     return checkLevelOfKind(write);
 }
@@ -62,13 +78,6 @@ std::optional<Problem> checkPolicy(PendingWrite &write)
     const auto problem = write.restored ? enforcePolicy(store, *write.restored)
                                         : enforcePolicy(store, write.request, personOf(write.access));
     return problem ? std::optional(withOtherTokens(*problem, write.access.get())) : std::nullopt;
-}
-
-void prependWarnings(WriteRequest &request, std::vector<std::string> warnings)
-{
-    for (std::string &earlier : splitWarnings(asStd(request.warning)))
-        warnings.push_back(std::move(earlier));
-    request.warning = toByteArray(joinWarnings(warnings));
 }
 
 std::optional<Problem> checkUntestedCreation(PendingWrite &write)
@@ -128,6 +137,7 @@ constexpr auto writeChecks = [] {
         {Kind, checkLevelOfPolicy, all},
         {Pins, choosePins, ~only(Restore, Leader)},
         {Pins, checkKeptPins, only(Restore, Leader)},
+        {Policy, warnOfSecrets, only(Request, Batch, Candidate)},
         {Policy, planCandidate, only(Candidate)},
         {Policy, checkPolicy, ~only(Leader)}, // A rollout is the way that a policy asks for.
         {Policy, checkUntestedCreation, ~only(Candidate, Leader)},

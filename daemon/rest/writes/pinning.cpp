@@ -3,6 +3,7 @@
 
 #include "rest/writes/pinning.h"
 
+#include "config/formats/format.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "rollout/policyrules.h"
@@ -11,11 +12,23 @@
 #include "secrets/secretversion.h"
 #include "store/recordfields.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
 
 namespace
 {
+
+/// Compat(0.3.0): These nodes drop the marks in their next write of the application.
+std::optional<Problem> checkLevelOfMarks(const NodeContext &node, const Document &application,
+                                         const RecordPointer &base)
+{
+    constexpr int encodingLevel = 3;
+    if (std::ranges::includes(secretMarksIn(base ? base->body() : QByteArrayView()), secretMarksIn(application.text)))
+        return std::nullopt;
+    return checkLevel(node.gossip.view()->members, encodingLevel, "A reference with an encoding");
+}
 
 Result<Document, Problem> pinApplication(const NodeContext &node, Document application, const RecordPointer &base,
                                          PinChoice choice)
@@ -27,6 +40,8 @@ Result<Document, Problem> pinApplication(const NodeContext &node, Document appli
         return pinned;
     const bool keepsPins = base && secretPinsIn(base->body()) == pins;
     auto problem = keepsPins ? std::nullopt : checkSecretsLevel(node, "A reference to a secret");
+    if (!problem)
+        problem = checkLevelOfMarks(node, *pinned, base);
     const auto isAlive = [&node](const ResourcePath &host) { return node.liveness.isAlive(host); };
     if (!problem && !choice.ignoresOldInstances)
         problem = checkOldInstances(node.store, isAlive, *pinned);
@@ -67,11 +82,14 @@ Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values)
         }
         const QByteArrayList parts = value.split(':');
         const bool isText = parts.last() == "none";
-        if (parts.size() != 2 || !ResourcePath::isName(parts[0]) || !(isText || isSecretVersionId(asStd(parts[1])))
-            || !choice.given.emplace(asStd(parts[0]), isText ? "" : asStd(parts[1])).second)
+        const std::string_view id = asStd(parts.last());
+        const bool isResolved = parts[0].contains('|') ? id == resolvedMark : isSecretVersionId(id);
+        if (parts.size() != 2 || !isReferenceKey(asStd(parts[0])) || !(isText || isResolved)
+            || !choice.given.emplace(asStd(parts[0]), isText ? "" : id).second)
             return Problem{400, "bad-pin",
                            "?pin must be the name of a secret and one of its versions, such as db:5f0c2a9e41d7b386, "
-                           "with each name only once. A write also takes NAME:none and latest."};
+                           "with each name only once. A write also takes NAME:none, NAME|ENCODING:resolved, "
+                           "NAME|ENCODING:none and latest."};
     }
     return choice;
 }
@@ -87,10 +105,26 @@ std::vector<std::string> warnOfFailedPins(const Store &store, const Document &ap
             + " is kept, because the rollout of its latest version was rolled back. To try it again: nesoi secret "
               "rotate "
             + secret + " --to " + toByteArray(id);
-        if (!choice->given.contains(name) && application.text.contains(QByteArray('(' + secret + ')')))
+        if (!choice->given.contains(name)
+            && (application.text.contains(QByteArray('(' + secret + ')'))
+                || application.text.contains(QByteArray('(' + secret + '|'))))
             warnings.push_back(warning.toStdString());
     }
     return warnings;
+}
+
+std::optional<Problem> checkOldRotation(const Record &application, const QByteArrayList &values)
+{
+    const auto choice = parsePinChoice(values);
+    const SecretNames marks = choice ? secretMarksIn(application.body()) : SecretNames();
+    const SecretNames keys = marks.empty() ? marks : referenceKeysOf(parseJsonOrNull(asStd(application.body())));
+    for (const std::string &mark : marks) {
+        if (const std::string name = secretOfKey(mark); choice->given.contains(name) && !keys.contains(name))
+            return Problem{400, "bad-pin",
+                           "This release of nesoi cannot change the pin of nesoi-secret(" + toByteArray(mark)
+                               + "): upgrade nesoi."};
+    }
+    return std::nullopt;
 }
 
 std::optional<Problem> choosePins(PendingWrite &write)
@@ -128,9 +162,14 @@ std::optional<Problem> checkKeptPins(PendingWrite &write)
     const NodeContext &node = write.node;
     const Document &document = write.request.document;
     const SecretPins pins = write.stores(ResourceKind::Application) ? secretPinsIn(document.text) : SecretPins();
-    if (pins.empty() || write.isForced || ignoresOldInstances(write) || !write.changesContent())
+    if (pins.empty())
         return std::nullopt;
-    if (write.way == PendingWrite::Way::Restore) // RestoredSecrets decides which versions exist afterwards.
+    const bool isRestore = write.way == PendingWrite::Way::Restore;
+    if (auto problem = isRestore ? checkLevelOfMarks(node, document, node.store.find(document.path)) : std::nullopt)
+        return problem;
+    if (write.isForced || ignoresOldInstances(write) || !write.changesContent())
+        return std::nullopt;
+    if (isRestore) // RestoredSecrets decides which versions exist afterwards.
         return checkOldInstances(node.store, std::bind_front(&Liveness::isAlive, &node.liveness), document);
     for (const auto &[name, id] : pins) {
         const auto version = findSecretVersion(node.store, name, id);

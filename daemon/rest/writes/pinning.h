@@ -24,6 +24,10 @@ namespace nesoi
 [[nodiscard]] std::vector<std::string> warnOfFailedPins(const Store &store, const Document &application,
                                                         const QByteArrayList &values);
 
+/// Compat(0.3.0): Refuses the dry run of its `secret rotate` if each reference to the secret has an encoding. That
+/// client would see no change, and report the rotation as done. values: those of ?pin.
+[[nodiscard]] std::optional<Problem> checkOldRotation(const Record &application, const QByteArrayList &values);
+
 /// Gives an application its pins, which follow the version that it replaces, and checks that all members and instances
 /// understand them.
 [[nodiscard]] std::optional<Problem> choosePins(PendingWrite &write);

@@ -602,6 +602,10 @@ class NodeWithKey(ApiTest):
         pins = f"?pin=db:{version}&pin=text:none"
         self.send(200, "POST", f"/app/shop/check{pins}", application)
         self.send(201, "PUT", f"/app/shop{pins}", application)
+        self.send(201, "PUT", "/secrets/jks", b"AAAA")
+        self.send(201, "PUT", "/app/jks/config?format=text&pin=jks%7Cbase64-decode:resolved",
+                  b"nesoi-secret(jks|base64-decode)")
+        self.assertIn("Nesoi-Warning", self.send(201, "PUT", "/secrets/jks", b"?").fields)
         self.send(200, "PUT", "/app/shop/config?pin=latest", application["config"])
         self.send(200, "PATCH", "/app/shop?pin=latest", {})
         self.send(200, "POST", "/batch?pin=latest", {"requests": [{"method": "GET", "path": "/app/shop"}]})

@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rest/writes/secretwarnings.h"
+
+#include "config/editing/secretvalues.h"
+#include "rest/access/accesscontrol.h"
+#include "rest/access/tokenindex.h"
+#include "rest/writes/pinning.h"
+#include "secrets/secretversion.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns whether a request can afford to write the values into a file. Many references can make a small file huge.
+bool isCheapToResolve(const ConfigFile &file, const SecretValues &values)
+{
+    constexpr size_t maxBytes = size_t(256) << 10U;
+    size_t bytes = 0;
+    for (const SecretReference &reference : findSecretReferences(file.text)) {
+        if (const auto value = values.find(reference.key); value != values.end())
+            bytes += value->second.size();
+    }
+    return bytes > 0 && bytes <= maxBytes;
+}
+
+/// namesRefusal: also warns of a value that cannot be written into the file. Instances with only --env accept that.
+std::vector<std::string> warnOfValuesIn(const ConfigValue &document, SecretValues secrets, bool namesRefusal)
+{
+    const auto values = withEncodedValues(std::move(secrets), secretMarksOf(document));
+    if (!values)
+        return {values.error().detail};
+    const std::optional<EffectiveFile> effective = effectiveFile(document);
+    if (!effective || !isCheapToResolve(effective->file, *values))
+        return {};
+    if (namesRefusal) {
+        if (const auto file = withSecretValues(effective->file, *values); !file)
+            return {file.error().detail};
+    }
+    return warnOfMisreadSecrets(effective->file, *values);
+}
+
+SecretValues findReadableValues(const NodeContext &node, const TokenPointer &access, const SecretPins &pins)
+{
+    SecretValues values;
+    for (const auto &[name, id] : pins) {
+        const auto secret = ResourcePath::secrets().member(QByteArrayView(name));
+        if (!access || !secret || missingRightTo(Right::Read, access->rules, *secret))
+            continue;
+        const auto record = findSecretVersion(node.store, name, id);
+        if (const auto value = record ? decryptSecret(*node.secretKeys.get(), *record) : record.error())
+            values.emplace(name, asStd(*value));
+    }
+    return values;
+}
+
+} // namespace
+
+std::vector<std::string> warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access,
+                                             const Document &application)
+{
+    if (application.path.kind() != ResourceKind::Application || !mentionsSecrets(application.text) || !hasSecrets(node))
+        return {};
+    const ConfigValue document = parseJsonOrNull(asStd(application.text));
+    std::vector<std::string> warnings
+        = warnOfValuesIn(document, findReadableValues(node, access, secretPinsOf(document)), false);
+    const SecretNames marks = secretMarksOf(document);
+    const auto isText
+        = [&marks](const std::string &key) { return !encodingOfKey(key).empty() && !marks.contains(key); };
+    if (std::ranges::any_of(referenceKeysOf(document), isText))
+        warnings.emplace_back("A reference with an encoding stays ordinary text, which a program will get as it is. To "
+                              "resolve it, store its secret, and use nesoi apply or ?pin=latest.");
+    return warnings;
+}
+
+std::vector<std::string> warnOfNewValue(const Store &store, const TokenPointer &access, const ResourcePath &secret,
+                                        QByteArrayView value)
+{
+    const std::string name(asStd(secret.name()));
+    std::vector<std::string> warnings;
+    bool hasHiddenWarning = false;
+    for (const RecordPointer &application : store.recordsMentioning(secret, ResourceKind::Application)) {
+        if (!secretPinsIn(application->body()).contains(name))
+            continue;
+        const ConfigValue document = parseJsonOrNull(asStd(application->body()));
+        for (const std::string &warning : warnOfValuesIn(document, {{name, std::string(asStd(value))}}, true)) {
+            if (mayRead(access, application->pathText()))
+                warnings.push_back(std::string(asStd(application->pathText())).append(": ").append(warning));
+            else if (!std::exchange(hasHiddenWarning, true))
+                warnings.emplace_back("The value may not suit the file of an application that the token cannot read. "
+                                      "For a password, letters, digits, - and _ are safe.");
+        }
+    }
+    return warnings;
+}
+
+} // namespace nesoi

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rest/writes/pendingwrite.h"
+
+#include <string>
+#include <vector>
+
+// Warns a client that a program would not get the value of a secret exactly. A warning tells a little about the value,
+// so only a client that has sent the value, or may read it, gets one.
+
+namespace nesoi
+{
+
+/// Returns the warnings for a client that writes an application. The application has its pins.
+[[nodiscard]] std::vector<std::string> warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access,
+                                                           const Document &application);
+
+/// Returns the warnings for a client that stores a value, about the applications that pin a version of its secret.
+[[nodiscard]] std::vector<std::string> warnOfNewValue(const Store &store, const TokenPointer &access,
+                                                      const ResourcePath &secret, QByteArrayView value);
+
+} // namespace nesoi
