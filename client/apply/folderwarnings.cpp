@@ -3,8 +3,13 @@
 
 #include "apply/folderwarnings.h"
 #include "config/advice/warnings.h"
+#include "config/differences/difference.h"
 #include "config/formats/outline.h"
+#include "config/formats/parsers.h"
+#include "config/text/encoding.h"
 
+#include <map>
+#include <string_view>
 #include <utility>
 
 namespace nesoi
@@ -20,6 +25,82 @@ std::vector<FileWarning> warningsOfFolderFile(const FolderFile &file, const std:
     return source ? findWarnings(decoded, *source, schemas) : std::vector<FileWarning>();
 }
 
+/// Returns a key in lower case, and without these separators, unless they stand between digits.
+std::string foldedKey(std::string_view key, std::string_view separators)
+{
+    const auto isDigit = [key](std::size_t i) { return i < key.size() && key[i] >= '0' && key[i] <= '9'; };
+    std::string folded;
+    for (std::size_t i = 0; i < key.size(); ++i) {
+        if (separators.find(key[i]) == std::string_view::npos || (isDigit(i - 1) && isDigit(i + 1)))
+            folded += key[i] >= 'A' && key[i] <= 'Z' ? static_cast<char>(key[i] - 'A' + 'a') : key[i];
+    }
+    return folded;
+}
+
+/// Finds the keys that a later file adds beside those that it was probably meant to change.
+struct SimilarKeySearch {
+    const FolderFile &later;
+    ConfigFormat format;
+    FolderWarnings &warnings;
+
+    void compare(const ConfigValue &base, const ConfigValue &patch, const std::string &parent) const
+    {
+        constexpr std::string_view separators = "-_. ";
+        if (base.type != ConfigValue::Type::Object || patch.type != ConfigValue::Type::Object)
+            return;
+        std::map<std::string_view, const ConfigValue *> added;
+        for (const ConfigValue &member : patch.children)
+            added.emplace(member.key, &member);
+        std::map<std::string, const ConfigValue *> untouched;
+        for (const ConfigValue &member : base.children) {
+            if (const auto change = added.extract(member.key))
+                compare(member, *change.mapped(), keyOfMember(parent, member.key, true));
+            else
+                untouched.emplace(foldedKey(member.key, separators), &member);
+        }
+        for (const auto &[key, member] : added) {
+            if (const auto old = untouched.find(foldedKey(key, separators)); old != untouched.end())
+                warn(*old->second, *member, parent);
+        }
+    }
+
+    void warn(const ConfigValue &old, const ConfigValue &added, const std::string &parent) const
+    {
+        const bool isRefused = format == ConfigFormat::Ini && !parent.empty() && added.type != ConfigValue::Type::Null
+            && foldedKey(old.key, {}) == foldedKey(added.key, {});
+        (isRefused ? warnings.lines : warnings.doubts)
+            .push_back(later.path + ": `" + abbreviate(keyOfMember(parent, added.key, true)) + "` does not replace `"
+                       + abbreviate(keyOfMember(parent, old.key, true)) + "` of an earlier file"
+                       + (isRefused ? ", and configparser refuses a file with both" : "")
+                       + ". If they are one setting, spell them alike.");
+    }
+};
+
+/// Returns the values that take part in a merge: those of the first document that is not empty.
+ConfigValue mergedDocumentOf(const FolderFile &file)
+{
+    ConfigFile decoded = file.decoded();
+    if (file.format == ConfigFormat::Properties)
+        decoded.text.resize(endOfFirstPropertiesDocument(decoded.text));
+    Result<ParsedSource, SyntaxError> source = parseSource(decoded.format, decoded.text);
+    if (!source || source->outline.form != SourceEntry::Form::Documents)
+        return source ? std::move(source->values) : ConfigValue();
+    std::vector<ConfigValue> &documents = source->values.children;
+    std::erase_if(documents, [](const ConfigValue &document) { return document.type == ConfigValue::Type::Null; });
+    return documents.empty() ? ConfigValue() : std::move(documents.front());
+}
+
+void warnOfSimilarKeys(const FolderFile &file, FolderWarnings &warnings)
+{
+    ConfigValue merged = file.sources.empty() ? ConfigValue() : mergedDocumentOf(file.sources.front());
+    for (std::size_t i = 1; i < file.sources.size(); ++i) {
+        const ConfigValue patch = mergedDocumentOf(file.sources[i]);
+        SimilarKeySearch{file.sources[i], file.format, warnings}.compare(merged, patch, {});
+        if (patch.type != ConfigValue::Type::Null)
+            applyMergePatch(merged, patch);
+    }
+}
+
 } // namespace
 
 FolderWarnings findFolderWarnings(const FolderFile &file, const ConfigValue &schema)
@@ -28,6 +109,7 @@ FolderWarnings findFolderWarnings(const FolderFile &file, const ConfigValue &sch
         return {};
     const std::vector<ConfigValue> schemas(schema.type == ConfigValue::Type::Null ? 0 : 1, schema);
     FolderWarnings result;
+    warnOfSimilarKeys(file, result);
     std::set<std::pair<FileWarning::Kind, std::string>> named;
     // Each source is checked by itself, so that a warning names the file and the line that the user must correct.
     for (const FolderFile &source : file.sources) {

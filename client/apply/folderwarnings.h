@@ -15,6 +15,7 @@ namespace nesoi
 
 struct FolderWarnings {
     std::vector<std::string> lines; ///< Such as "base/shop.yaml: Line 3…"
+    std::vector<std::string> doubts; ///< Further lines about what may be intended, so that --strict accepts them
     std::set<std::string> ofNode; ///< What a node says about the merged file. `lines` covers it.
 };
 

@@ -209,6 +209,10 @@ private:
         m_knownWarnings = warnings.ofNode;
         for (const std::string &line : warnings.lines)
             warn(line);
+        for (const std::string &line : warnings.doubts) {
+            m_progress.clear();
+            log("Warning: " + line);
+        }
         if (config.exists() && !makeDocument(application))
             return;
         const bool changesConfig = config.exists()

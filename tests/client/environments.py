@@ -29,6 +29,13 @@ class LayersTest(ChangeTest):
 
 
 class Environments(LayersTest):
+    def test_a_new_key_without_a_value_does_not_vanish_in_another_format(self):
+        self.write({"base/shop.json": {"old": {"a": 1}}, "prod/shop.yaml": "old: ~\nnone: null\nnew:\n"})
+        self.run_with(0, "apply", "base prod")
+        self.assertEqual(self.config(), {"new": None})
+        self.write({"base/mail.toml": "a = 1\n", "prod/mail.yaml": "new:\n"})
+        self.assert_has(self.run_with(1, "apply", "base prod"), "has no null")
+
     def test_later_files_are_written_into_the_base(self):
         self.write({"base/shop.yaml": "# shop\na: 1 # one\nb: [1, 2]\nc: 3\n", "prod/shop.json": {"a": 2, "c": None},
                     "eu/shop.yml": "b: [3]\n", "base/mail.env": "A='1'\nB=2\n", "eu/mail.env": "B\nC=007\n",
@@ -125,6 +132,16 @@ class FolderWarnings(LayersTest):
             self.assert_has(self.run_with(2, "diff", "base", "--strict"), "replace /app/shop", "Warning: ", "--strict")
             self.assert_has(self.run_with(1, "apply", "base", "--strict"), "Nothing was written.")
         self.assertEqual(self.files(), {"shop": "min: 10\n"})
+
+    def test_a_key_in_another_spelling_fails_strict_only_if_a_reader_refuses_it(self):
+        self.write({"base/a.yaml": "p: {max-size: 1}\n---\nb: 1\n", "prod/a.yaml": "p: {maxSize: 2}\n",
+                    "base/b.json": {"Log": 1, "Old": 1, "1.10": 1},
+                    "prod/b.json": {"log": 2, "Old": None, "old": 2, "11.0": 2}})
+        output = self.run_with(0, "apply", "base prod", "--strict")
+        self.assert_has(output, "prod/a.yaml: `p.maxSize` does not replace `p.max-size`", "prod/b.json: `log`")
+        self.assertEqual(output.count("Warning"), 2, output)
+        self.write({"base/c.ini": "[db]\nHost = a\n", "prod/c.ini": "[db]\nhost = b\n"})
+        self.assert_has(self.run_with(1, "apply", "base prod", "--strict"), "configparser refuses")
 
     def test_the_schema_of_the_folder_counts(self):
         schema = {"properties": {"pool": {"properties": {"max": {"maximum": 10}}}}}

@@ -100,7 +100,7 @@ void TestEditing::changesOnlyTheValues_data()
         "a : 1\nb=\\ \\u00E9\nc\\ d=true\n");
     add("properties", "before a profile", "a=1\n#---\nb=2\n", R"({"c":3})", "a=1\nc=3\n#---\nb=2\n");
     add("env", "quotes", "export A=\"1\" # one\nexport B=2\n", R"({"A":"$x","B":"a b","C":80})",
-        "export A=\"\\$x\" # one\nexport B='a b'\nexport C=80\n");
+        "export A='$x' # one\nexport B='a b'\nexport C=80\n");
     add("env", "variables", "A=\"${H}/x\"\nB=${H}\nC=1\n", R"({"A":"${H}/$y","B":"${H}/y","C":"${H}"})",
         "A=\"${H}/\\$y\"\nB=${H}/y\nC='${H}'\n");
     add("env", "repeated key", "A=1\nB=2\nA=3\nB=4\n", R"({"A":5,"B":null})", "A=1\nA=5\n");
@@ -126,6 +126,8 @@ void TestEditing::refusesWithAReason_data()
     addColumns();
     QTest::addColumn<int>("cause");
     add("toml", "null", "a = 1", R"({"b":[null]})", "b[0]") << int(Unsupported);
+    add("ini", "in braces", "[r]\nA = {\n k = 1\n}\nB = {\n j = 2\n}\n", R"({"r":{"x":"1"}})", "r.x") << int(Layout);
+    add("ini", "for braces", "[r]\nA = {\n k = 1\n}\n", R"({"r":{"A.k":"2"}})", "r.\"A.k\"") << int(Layout);
     add("env", "list", "A=1", R"({"B":[1]})", "B") << int(Unsupported);
     add("env", "name", "A=1", R"({"B=C\nD":"1"})", "\"B=C\\nD\"") << int(Unsupported);
     add("ini", "section in a value", "[a]\nb=1", R"({"a":{"b":"1\n[c]\nd=2 ;\"'"}})", "a.b") << int(Unsupported);
@@ -160,6 +162,14 @@ void TestEditing::mergesFiles_data()
     add("yaml", "profiles", "a: 1\n---\na: 2\n", "---\na: 3\n---\n", "a: 3\n---\na: 2\n");
     add("yaml", "empty patch", "a: 1\n", "# nothing yet\n", "a: 1\n");
     add("env", "expansion", "# base\nURL=x\nDEBUG=1\n", "URL=pg://${HOST}/x\nDEBUG\n", "# base\nURL=pg://${HOST}/x\n");
+    add("env", "new variables", "# top\nA=1\n# url\nU=x\n", "D=d\nH=$D\nU=${H}/x\nZ=1\n",
+        "# top\nA=1\nD=d\nH=$D\n# url\nU=${H}/x\nZ=1\n");
+    add("env", "used by the base", "# top\r\nU=\"$H\"", "H=h\n", "# top\r\nH=h\r\nU=\"$H\"\r\n");
+    add("env", "defined later", "U=x\nD=d\n# host\nH=$D\n", "U=${H:-h}\n", "D=d\n# host\nH=$D\nU=${H:-h}\n");
+    add("env", "order of one file", "A=$B\nB=$B\nC='$E'\n", "D=$E\nE=1\n", "A=$B\nB=$B\nC='$E'\nD=$E\nE=1\n");
+    add("env", "no value", "A=1\n", "B\n", "A=1\nB\n");
+    add("yaml", "no value", "p:\n  a:\n  b: 1\n", "p:\n  a:\n  b:\n  c:\n  d: null\nv:\n  data:\n",
+        "p:\n  a:\n  c: null\nv:\n  data: null\n");
     add("toml", "date", "a = \"x\"\n", "a = 2026-01-02\nb = 0xFF\n", "a = 2026-01-02\nb = 0xFF\n");
     add("properties", "profiles", "a=1\n#---\nb=2\n", "b=3\n", "a=1\nb=3\n#---\nb=2\n");
     add("yaml", "keys", "codes:\n  404: a\n", "codes:\n  500: b\n  '501': c\n",
@@ -193,6 +203,8 @@ void TestEditing::refusesAMisleadingPatch_data()
     add("yaml", "nested key", "db.debug: true\n", "db:\n  debug: null\n", "db.debug");
     add("yaml", "commented out", "server:\n  port: 1\n", "server:\n#  port: 2\n", "server");
     add("yaml", "tag", "password: a\n", "password: !x7Tq\n", "password");
+    add("env", "cycle", "A=1\nB=$A\n", "A=$B\n", "A");
+    add("env", "repeated definition", "H=1\nU=x\nH=2\n", "U=$H\n", "H");
     add("ini", "repeated in the patch", "[p]\ne=curl\n", "[p]\ne=gd\ne=intl\n", "p.e");
     add("ini", "repeated in the base", "[p]\ne=curl\ne=gd\n", "[p]\ne=gd\n", "p.e");
 }

@@ -7,6 +7,7 @@
 #include "config/editing/entryplan.h"
 #include "config/editing/filepatch.h"
 #include "config/editing/rewriter.h"
+#include "config/editing/variableorder.h"
 #include "config/formats/parsers.h"
 #include "config/text/encoding.h"
 
@@ -162,9 +163,10 @@ EditError invalidFile(const SyntaxError &error)
     return {EditError::Cause::InvalidFile, {}, "The file is invalid in " + error.message() + '.'};
 }
 
+/// Keeps only the difference between a written null and a missing value.
 void forgetSpelling(ConfigValue &value)
 {
-    value.spelling.clear();
+    value.spelling = value.type == ConfigValue::Type::Null && !value.spelling.empty() ? "null" : "";
     std::ranges::for_each(value.children, forgetSpelling);
 }
 
@@ -256,9 +258,11 @@ Result<ConfigFile, EditError> mergeFiles(const ConfigFile &base, const ConfigFil
     WriterOptions options;
     if (base.format == ConfigFormat::Yaml && patch.format == ConfigFormat::Yaml)
         collectPlainKeys(changes->outline, patch.text, options.plainKeys);
-    auto edited = editSource(first, *std::move(source), std::move(wanted), {}, std::move(options));
+    auto edited = editSource(first, *source, std::move(wanted), {}, std::move(options));
     if (!edited)
         return edited.error();
+    if (base.format == ConfigFormat::Env)
+        return withVariablesInOrder(*edited, source->values, changes->values);
     edited->file.text += base.text.substr(first.text.size());
     return std::move(edited->file);
 }

@@ -47,9 +47,9 @@ struct EditedFile {
 [[nodiscard]] Result<EditedFile, EditError>
 editFile(const ConfigFile &file, const std::function<void(ConfigValue &)> &change, const ParseLimits &limits = {});
 
-/// Writes the values of `patch` into `base` as a merge patch: null, or a key of env without a value, removes a
-/// key. If the base has several documents, such as Spring's profiles, only the first one is patched. A text replaces
-/// the base as a whole. Files of different formats are merged by their values alone.
+/// Writes the values of `patch` into `base` as a merge patch: null removes a key, and a key without a value
+/// removes one that has a value. If the base has several documents, such as Spring's profiles, only the first one is
+/// patched. A text replaces the base as a whole. Files of different formats are merged by their values alone.
 [[nodiscard]] Result<ConfigFile, EditError> mergeFiles(const ConfigFile &base, const ConfigFile &patch);
 
 } // namespace nesoi

@@ -70,14 +70,17 @@ public:
         return std::nullopt;
     }
 
-    /// In INI, a key without a value is a flag, such as MySQL's skip-name-resolve. It removes only a key that has a
-    /// value.
+    /// A key without a value is a flag, such as MySQL's skip-name-resolve, or `batch:` in YAML. Unlike a written null,
+    /// it removes only a key that has a value.
     void findFlags(const ConfigValue &patch, const std::string &key, Flags &flags) const
     {
+        if (patch.type != ConfigValue::Type::Object)
+            return;
         for (const ConfigValue &member : patch.children) {
             const std::string path = pathTo(key, member.key);
             const ConfigValue *old = findInBase(path);
-            if (member.type == ConfigValue::Type::Null && (!old || old->type == ConfigValue::Type::Null))
+            if (member.type == ConfigValue::Type::Null && member.spelling.empty()
+                && (!old || old->type == ConfigValue::Type::Null))
                 flags.emplace(key, member.key);
             findFlags(member, path, flags);
         }
@@ -132,7 +135,7 @@ std::optional<EditError> applyFilePatch(const SourceDocument &base, const Source
     if (auto error = check.check(patch.values, {}, {}))
         return error;
     Flags flags;
-    if (patch.format == ConfigFormat::Ini)
+    if (patch.format != ConfigFormat::Json)
         check.findFlags(patch.values, {}, flags);
     applyMergePatch(base.values, patch.values);
     if (!flags.empty())

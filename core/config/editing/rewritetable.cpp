@@ -9,7 +9,9 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <set>
 #include <utility>
+#include <vector>
 
 namespace nesoi
 {
@@ -48,6 +50,28 @@ const SourceEntry *findModel(const SourceEntry &table)
             return model;
     }
     return nullptr;
+}
+
+/// Returns whether a new key of INI would stand in a group such as `REALM = { … }` of krb5.conf, or is meant for one.
+/// Nesoi reads the keys of all groups as those of their section.
+bool touchesGroupInBraces(const SourceEntry &section, std::string_view text, size_t place,
+                          const EntryPlan::Values &members)
+{
+    std::vector<const SourceEntry *> open;
+    std::set<std::string_view> groups;
+    for (const SourceEntry &entry : section.children) {
+        if (entry.valueIn(text) == "{") {
+            open.push_back(&entry);
+        } else if (!open.empty() && entry.key == "}") {
+            if (open.back()->begin < place && place <= entry.begin)
+                return true;
+            groups.insert(open.back()->key);
+            open.pop_back();
+        }
+    }
+    return std::ranges::any_of(members, [&groups](const ConfigValue *member) {
+        return groups.contains(std::string_view(member->key).substr(0, member->key.rfind('.')));
+    });
 }
 
 /// Indents all lines but the first.
@@ -209,6 +233,8 @@ void Rewriter::addStatements(const Change &table, const EntryPlan::Values &membe
         place = entry.children.empty() ? m_firstDocumentEnd
                                        : m_splices.blanksBefore(firstPlaceOf(entry.children.front()));
     }
+    if (m_format == ConfigFormat::Ini && !isRoot && touchesGroupInBraces(entry, m_text, place, members))
+        return fail(EditError::Cause::Layout, keyOfMember(table.key, members.front()->key, true));
     for (const ConfigValue *member : members) {
         if (!m_writer.canWrite(*member))
             return fail(EditError::Cause::Unsupported, keyOfMember(table.key, member->key, true));
