@@ -16,7 +16,7 @@ import string
 import subprocess
 from pathlib import Path
 
-from support.npm import install_package
+from support.programs.provider import install_package
 from support.processes import LIMIT, MEMORY
 
 from .secret_delivery import SecretTest
