@@ -2,12 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "apply/folderwarnings.h"
+#include "base/misreadvalues.h"
 #include "config/advice/warnings.h"
 #include "config/differences/difference.h"
 #include "config/formats/outline.h"
 #include "config/formats/parsers.h"
+#include "config/formats/readers.h"
 #include "config/text/encoding.h"
 
+#include <algorithm>
+#include <iterator>
 #include <map>
 #include <string_view>
 #include <utility>
@@ -90,12 +94,50 @@ ConfigValue mergedDocumentOf(const FolderFile &file)
     return documents.empty() ? ConfigValue() : std::move(documents.front());
 }
 
-void warnOfSimilarKeys(const FolderFile &file, FolderWarnings &warnings)
+/// Warns where a later file does not act on the variables of env as it would if a shell read one file after the other.
+void warnOfLostVariables(const ConfigValue &base, const ConfigValue &patch, const std::string &path,
+                         FolderWarnings &warnings)
 {
-    ConfigValue merged = file.sources.empty() ? ConfigValue() : mergedDocumentOf(file.sources.front());
+    std::map<std::string_view, std::string_view> earlier;
+    for (const ConfigValue &variable : base.children)
+        earlier[variable.key] = variable.spelling;
+    std::map<std::string_view, std::string_view> spellings = earlier;
+    for (const ConfigValue &variable : patch.children)
+        spellings[variable.key] = variable.spelling;
+    std::set<std::string_view> used;
+    for (const auto &[name, spelling] : spellings)
+        std::ranges::copy(variablesUsedIn(spelling), std::inserter(used, used.end()));
+    for (const ConfigValue &variable : patch.children) {
+        const auto warn = [&](const char *text) {
+            warnings.doubts.push_back(path + ": `" + abbreviate(variable.key) + "` " + text);
+        };
+        const bool removes = variable.type == ConfigValue::Type::Null;
+        if (removes && !earlier.contains(variable.key))
+            warn("has no value and removes nothing, so it is left out. Give it a value, even an empty one, or delete "
+                 "it.");
+        else if (removes && used.contains(variable.key))
+            warn("is removed, but another variable still uses it. Change that one, too.");
+        else if (earlier.contains(variable.key)
+                 && std::ranges::count(variablesUsedIn(variable.spelling), variable.key) > 0)
+            warn("replaces its earlier definition, so it cannot use that. Write its whole value.");
+    }
+}
+
+void warnOfMerge(const FolderFile &file, FolderWarnings &warnings)
+{
+    if (file.sources.empty())
+        return;
+    ConfigValue merged = mergedDocumentOf(file.sources.front());
+    if (std::ranges::count(file.sources, file.format, &FolderFile::format) == 1) { // Nesoi has spelt each new value.
+        for (const std::string &warning : warnOfMisreadValues(file.format, merged, mergedDocumentOf(file)))
+            warnings.doubts.push_back(file.path + ": " + warning);
+    }
     for (std::size_t i = 1; i < file.sources.size(); ++i) {
-        const ConfigValue patch = mergedDocumentOf(file.sources[i]);
-        SimilarKeySearch{file.sources[i], file.format, warnings}.compare(merged, patch, {});
+        const FolderFile &later = file.sources[i];
+        const ConfigValue patch = mergedDocumentOf(later);
+        SimilarKeySearch{later, file.format, warnings}.compare(merged, patch, {});
+        if (later.format == ConfigFormat::Env)
+            warnOfLostVariables(merged, patch, later.path, warnings);
         if (patch.type != ConfigValue::Type::Null)
             applyMergePatch(merged, patch);
     }
@@ -109,7 +151,7 @@ FolderWarnings findFolderWarnings(const FolderFile &file, const ConfigValue &sch
         return {};
     const std::vector<ConfigValue> schemas(schema.type == ConfigValue::Type::Null ? 0 : 1, schema);
     FolderWarnings result;
-    warnOfSimilarKeys(file, result);
+    warnOfMerge(file, result);
     std::set<std::pair<FileWarning::Kind, std::string>> named;
     // Each source is checked by itself, so that a warning names the file and the line that the user must correct.
     for (const FolderFile &source : file.sources) {

@@ -60,11 +60,14 @@ Result<Configuration, Error> withSecrets(Configuration configuration, const Secr
     configuration.values = *std::move(values);
     configuration.bytes.clear();
     const ConfigFile source = std::exchange(configuration.file, {});
-    if (!needsFile)
+    const bool isBinary = encoded->contains(binaryReferenceOf(source));
+    if (!needsFile && !isBinary)
         return configuration;
     const Result<ConfigFile, SecretRefusal> file = withSecretValues(source, *encoded);
     if (!file)
         return Error{file.error().detail};
+    if (isBinary) // The same value as after a start from the file alone
+        configuration.values.text = file->text;
     configuration.bytes = file->bytes();
     configuration.secretWarnings = warnOfMisreadSecrets(source, *encoded);
     return configuration;

@@ -5,21 +5,19 @@
 #include "base/differences.h"
 #include "base/document.h"
 #include "base/exitcode.h"
+#include "base/misreadvalues.h"
 #include "base/output.h"
 #include "base/pins.h"
 #include "commands/assignment.h"
 #include "commands/common/options.h"
-#include "config/differences/difference.h"
 #include "config/editing/editing.h"
 #include "config/formats/configfile.h"
-#include "config/formats/readers.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 #include "rollout/rolloutstart.h"
 
-#include <map>
 #include <memory>
 #include <utility>
 
@@ -52,37 +50,6 @@ std::optional<Error> checkSet(SetOptions &options)
     return std::nullopt;
 }
 
-/// Replaces each reference by a simple value, because no program reads the reference itself.
-std::string withSampleSecrets(std::string text)
-{
-    for (const SecretReference &reference : findSecretReferences(text))
-        text.replace(reference.begin, reference.end - reference.begin, reference.end - reference.begin, 'x');
-    return text;
-}
-
-/// Warns of the changed values that a common reader of env or INI would get wrong.
-void warnOfMisreadValues(ConfigFormat format, const ConfigValue &before, const ConfigValue &after,
-                         const std::string &key)
-{
-    std::map<std::string_view, const ConfigValue *> oldMembers;
-    for (const ConfigValue &member : before.children)
-        oldMembers.emplace(member.key, &member);
-    const ConfigValue missing;
-    for (const ConfigValue &member : after.children) {
-        const ConfigValue *old = oldMembers[member.key];
-        warnOfMisreadValues(format, old != nullptr ? *old : missing, member, keyOfMember(key, member.key, true));
-    }
-    if (before.text == after.text)
-        return;
-    ReaderNames readers = findMisreaders(format, withSampleSecrets(after.text), withSampleSecrets(after.spelling));
-    if (quoteAround(before.text, before.spelling) != '\0') { // The file is not meant for a reader that keeps quotes.
-        for (const std::string_view reader : findMisreaders(format, "x", "'x'"))
-            std::erase(readers, reader);
-    }
-    if (!readers.empty())
-        log("Warning: " + describeMisreading(format, readers, "the value of " + key));
-}
-
 /// Returns the file of an application with the assignments written into it.
 Result<ConfigFile, Error> fileWithAssignments(const SetOptions &options, const ConfigFile &file)
 {
@@ -100,8 +67,8 @@ Result<ConfigFile, Error> fileWithAssignments(const SetOptions &options, const C
         return *std::move(problem);
     if (!edited)
         return Error{edited.error().detail};
-    if (hasOnlyStringValues(file.format))
-        warnOfMisreadValues(file.format, before, edited->source.values, {});
+    for (const std::string &warning : warnOfMisreadValues(file.format, before, edited->source.values))
+        log("Warning: " + warning);
     return std::move(edited->file);
 }
 

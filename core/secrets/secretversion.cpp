@@ -89,7 +89,7 @@ Result<Document, Problem> newSecretVersion(const Store &store, const SecretKeys 
     if (value.isEmpty() || value.contains('\0') || !isUtf8(asStd(value)))
         return Problem{400, "bad-secret",
                        "The value of a secret must be UTF-8 without NUL characters, and not empty. Encode binary "
-                       "data, for example with base64."};
+                       "data, for example with base64, and refer to it as nesoi-secret(NAME|base64-decode)."};
     const ResourcePath path = *secret.member(NodeId{id}.toHex());
     const std::vector<SecretVersion> earlier = secretVersionsOf(store, asStd(secret.name()));
     // It must become the latest one, even if the clock of another node was ahead.

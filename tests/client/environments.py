@@ -143,6 +143,12 @@ class FolderWarnings(LayersTest):
         self.write({"base/c.ini": "[db]\nHost = a\n", "prod/c.ini": "[db]\nhost = b\n"})
         self.assert_has(self.run_with(1, "apply", "base prod", "--strict"), "configparser refuses")
 
+    def test_what_a_merge_of_env_loses_gets_a_warning(self):
+        self.write({"base/a.env": "O=-a\nH=h\nU=$H\n", "prod/a.env": 'O="$O -b"\nH\nDEBUG\n',
+                    "base/b.env": "P=1\n", "prod/b.json": {"P": "it's$5x"}})
+        self.assert_has(self.run_with(0, "apply", "base prod", "--strict"), "`O` replaces", "`H` is removed",
+                        "`DEBUG` has no value", "would misread the value of P")
+
     def test_the_schema_of_the_folder_counts(self):
         schema = {"properties": {"pool": {"properties": {"max": {"maximum": 10}}}}}
         self.write({"base/shop.schema.json": schema, "base/shop.yaml": "a: 1\n", "prod/shop.yaml": "pool.max: 99"})

@@ -216,6 +216,13 @@ class SecretWarnings(SecretTest):
         self.assertIn("an application that the token cannot read", log)
         self.assertNotIn("shop", log)
 
+    def test_strict_fails_only_if_a_reader_gets_a_wrong_value(self):
+        self.store("a\\")
+        (self.files / "mail.env").write_text("P=nesoi-secret(db)\nZ=z\n")
+        self.assertIn("cannot be written", self.admin(0, "apply", self.files, "--strict").stderr)
+        (self.files / "mail.env").write_text("P=nesoi-secret(db)\nZ='z'\n")
+        self.assertIn("python-dotenv", self.admin(1, "apply", self.files, "--strict").stderr)
+
     def test_the_writer_of_a_reference_is_warned_only_if_it_may_read_the_value(self):
         self.store("hunter#2")
         self.add_instance()

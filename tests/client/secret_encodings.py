@@ -56,6 +56,14 @@ class EncodedDelivery(secret_delivery.SecretTest):
         self.node.kill()
         self.assertEqual(base64.b64decode(self.shell("nesoi run --app shop=out -- base64 out").stdout), data)
 
+    def test_a_template_gets_the_decoded_file_with_and_without_nodes(self):
+        self.put_secret(base64.b64encode(b"plain").decode())
+        self.deliver("nesoi-secret(db|base64-decode)")
+        command = "printf '{{app/shop}}' >in; nesoi run --app shop=out --template in=rendered -- cat rendered"
+        self.assertEqual(self.shell(command).stdout, "plain")
+        self.node.kill()
+        self.assertEqual(self.shell(command).stdout, "plain")
+
 
 class EncodedPins(secret_commands.SecretTest):
     def setUp(self):

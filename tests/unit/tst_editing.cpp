@@ -167,7 +167,9 @@ void TestEditing::mergesFiles_data()
     add("env", "used by the base", "# top\r\nU=\"$H\"", "H=h\n", "# top\r\nH=h\r\nU=\"$H\"\r\n");
     add("env", "defined later", "U=x\nD=d\n# host\nH=$D\n", "U=${H:-h}\n", "D=d\n# host\nH=$D\nU=${H:-h}\n");
     add("env", "order of one file", "A=$B\nB=$B\nC='$E'\n", "D=$E\nE=1\n", "A=$B\nB=$B\nC='$E'\nD=$E\nE=1\n");
-    add("env", "no value", "A=1\n", "B\n", "A=1\nB\n");
+    add("env", "no value", "A=1\n", "B\n", "A=1\n");
+    add("env", "other uses", "U=x\n", "A=1\nB=2\nC=3\nU=$((1+A))${#B}'${C}'\n",
+        "A=1\nB=2\nC=3\nU=$((1+A))${#B}'${C}'\n");
     add("yaml", "no value", "p:\n  a:\n  b: 1\n", "p:\n  a:\n  b:\n  c:\n  d: null\nv:\n  data:\n",
         "p:\n  a:\n  c: null\nv:\n  data: null\n");
     add("toml", "date", "a = \"x\"\n", "a = 2026-01-02\nb = 0xFF\n", "a = 2026-01-02\nb = 0xFF\n");

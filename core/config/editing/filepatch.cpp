@@ -135,7 +135,7 @@ std::optional<EditError> applyFilePatch(const SourceDocument &base, const Source
     if (auto error = check.check(patch.values, {}, {}))
         return error;
     Flags flags;
-    if (patch.format != ConfigFormat::Json)
+    if (patch.format == ConfigFormat::Ini || patch.format == ConfigFormat::Yaml) // A shell would run a name in env.
         check.findFlags(patch.values, {}, flags);
     applyMergePatch(base.values, patch.values);
     if (!flags.empty())

@@ -190,6 +190,7 @@ struct MisreadSecrets {
 
     ConfigFormat format;
     const SecretValues &secrets;
+    std::string_view text; ///< Of the file with the secrets
     std::vector<std::string> warnings{};
 
     /// The arguments are the same value with its references, with samples, and with the secrets.
@@ -199,7 +200,7 @@ struct MisreadSecrets {
             check(stored.children[i], sample.children[i], real.children[i]);
         if (sample.text == real.text)
             return;
-        ReaderNames readers = findMisreaders(format, real.text, real.spelling);
+        ReaderNames readers = findMisreaders(format, real.text, real.spelling, text);
         // The file cannot be meant for a reader that gets even a sample wrong.
         for (const std::string_view reader : findMisreaders(format, sample.text, sample.spelling))
             std::erase(readers, reader);
@@ -224,7 +225,7 @@ Result<SecretValues, SecretRefusal> withEncodedValues(SecretValues secrets, cons
         if (!encoded)
             return SecretRefusal{"The secret " + secret->first
                                  + (encodingOfKey(mark) == binaryEncoding
-                                        ? " is not Base64. Store the output of `base64 FILE`."
+                                        ? " is not Base64. Store the output of `base64 -w0 FILE`."
                                         : " has a control character that XML forbids. Store another value.")};
         secrets[mark] = *std::move(encoded);
     }
@@ -279,9 +280,10 @@ std::vector<std::string> warnOfMisreadSecrets(const ConfigFile &file, const Secr
     for (const auto &[key, value] : secrets)
         values[key] = value;
     const auto real = writeSecretValues(file, values);
-    MisreadSecrets misread{file.format, secrets};
-    if (sample && real)
-        misread.check(*stored, sample->source.values, real->source.values);
+    if (!sample || !real)
+        return {};
+    MisreadSecrets misread{file.format, secrets, real->file.text};
+    misread.check(*stored, sample->source.values, real->source.values);
     return std::move(misread.warnings);
 }
 

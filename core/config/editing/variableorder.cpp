@@ -22,14 +22,6 @@ namespace
 
 using EntryIndexes = std::vector<std::size_t>;
 
-/// expansion: from expansionsIn().
-std::string_view variableOfExpansion(std::string_view expansion)
-{
-    constexpr std::string_view characters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
-    expansion.remove_prefix(expansion.starts_with("${") ? 2 : 1);
-    return expansion.substr(0, expansion.find_first_not_of(characters));
-}
-
 /// Sorts the entries of a merged file topologically. The file and the values must outlive it.
 class VariableSorter
 {
@@ -97,8 +89,8 @@ private:
         const Variable &user = m_variables.at(m_entries[entry].key);
         const bool isOfPatch = user.lineInPatch > 0 && user.entries.back() == entry;
         EntryIndexes needed;
-        for (const std::string_view expansion : expansionsIn(m_entries[entry].valueIn(m_text))) {
-            const auto found = m_variables.find(variableOfExpansion(expansion));
+        for (const std::string_view name : variablesUsedIn(m_entries[entry].valueIn(m_text))) {
+            const auto found = m_variables.find(name);
             if (found == m_variables.end() || &found->second == &user || found->second.entries.empty())
                 continue;
             const Variable &used = found->second;

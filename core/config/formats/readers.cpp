@@ -34,7 +34,14 @@ bool hasDotenvVariable(std::string_view text)
     return false;
 }
 
-ReaderNames findEnvMisreaders(std::string_view text, std::string_view written)
+/// Returns whether the closing quote of a value is the last one of its kind in a file.
+bool hasLastQuote(std::string_view spelling, std::string_view file)
+{
+    const std::size_t begin = file.find(spelling);
+    return begin != std::string_view::npos && file.rfind(spelling.back()) < begin + spelling.size();
+}
+
+ReaderNames findEnvMisreaders(std::string_view text, std::string_view written, std::string_view file)
 {
     ReaderNames readers;
     std::string spelling(written);
@@ -43,8 +50,8 @@ ReaderNames findEnvMisreaders(std::string_view text, std::string_view written)
     const bool hasEscapes = quote == '\0' && spelling != text;
     if (hasAnyOf(text, "\r"))
         readers.emplace_back("shells");
-    // It takes a final backslash for the escape of the closing quote.
-    if (text.ends_with('\\') || (hasEscapes && hasEscapeOf(spelling, "$`"))
+    // It takes a final backslash for the escape of the closing quote, if another quote follows.
+    if ((text.ends_with('\\') && !hasLastQuote(written, file)) || (hasEscapes && hasEscapeOf(spelling, "$`"))
         || (quote == '"' && hasEscapeOf(text, "\\'abfnrtv"))
         || (quote == '\'' && (hasEscapeOf(text, "\\") || hasDotenvVariable(text))))
         readers.emplace_back("python-dotenv");
@@ -117,10 +124,10 @@ ReaderNames findIniMisreaders(std::string_view text, std::string_view spelling)
 
 } // namespace
 
-ReaderNames findMisreaders(ConfigFormat format, std::string_view text, std::string_view spelling)
+ReaderNames findMisreaders(ConfigFormat format, std::string_view text, std::string_view spelling, std::string_view file)
 {
     if (format == ConfigFormat::Env)
-        return findEnvMisreaders(text, spelling);
+        return findEnvMisreaders(text, spelling, file);
     return format == ConfigFormat::Ini ? findIniMisreaders(text, spelling) : ReaderNames();
 }
 
@@ -150,6 +157,25 @@ std::vector<std::string_view> expansionsIn(std::string_view spelling)
             expansions.push_back(spelling.substr(i, spelling.find_first_of("}$", i + 1) - i));
     }
     return expansions;
+}
+
+std::vector<std::string_view> variablesUsedIn(std::string_view spelling)
+{
+    constexpr std::string_view letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
+    constexpr std::size_t none = std::string_view::npos;
+    std::vector<std::string_view> names;
+    const auto addWord = [&](std::string_view text) {
+        return names.emplace_back(text.substr(0, text.find_first_not_of(letters))).size();
+    };
+    for (const std::string_view expansion : expansionsIn(spelling)) {
+        addWord(expansion.substr(expansion.starts_with("${#") ? 3 : expansion.starts_with("${") ? 2 : 1));
+        const std::string_view sum = expansion.starts_with("$((") ? expansion.substr(0, expansion.find("))")) : "";
+        for (std::size_t at = sum.find_first_of(letters); at != none; at = sum.find_first_of(letters, at))
+            at += addWord(sum.substr(at));
+    }
+    for (std::size_t at = spelling.find("${"); at != none; at = spelling.find("${", at + 1)) // python-dotenv
+        names.push_back(spelling.substr(at + 2, spelling.find_first_of(":}$", at + 2) - at - 2));
+    return names;
 }
 
 bool isLiteralAfterDollar(std::string_view rest)

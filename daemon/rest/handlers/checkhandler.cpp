@@ -133,7 +133,7 @@ std::optional<Problem> checkProposedConditions(const ApiCall &call, const Resour
 QByteArray takeWarningsOfCheck(const ApiCall &call, ProposedChange &change)
 {
     QByteArray header = takeWarningHeader(call, change.document, change.newSchema);
-    std::vector<std::string> warnings = warnOfPinnedSecrets(call.node, call.access, change.document);
+    std::vector<std::string> warnings = warnOfPinnedSecrets(call.node, call.access, change.document, true);
     if (change.skipsSchema)
         warnings.insert(warnings.begin(), "No schema was checked, because the token has no read permission on it.");
     if (warnings.empty())

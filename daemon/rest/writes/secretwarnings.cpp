@@ -30,20 +30,22 @@ bool isCheapToResolve(const ConfigFile &file, const SecretValues &values)
     return bytes > 0 && bytes <= maxBytes;
 }
 
-/// namesRefusal: also warns of a value that cannot be written into the file. Instances with only --env accept that.
-std::vector<std::string> warnOfValuesIn(const ConfigValue &document, SecretValues secrets, bool namesRefusal)
+struct ValueWarnings {
+    std::vector<std::string> lines{};
+    bool isRefusal = false; ///< The value cannot be written into the file. Instances with only --env accept that.
+};
+
+ValueWarnings warnOfValuesIn(const ConfigValue &document, SecretValues secrets)
 {
     const auto values = withEncodedValues(std::move(secrets), secretMarksOf(document));
     if (!values)
-        return {values.error().detail};
+        return {{values.error().detail}};
     const std::optional<EffectiveFile> effective = effectiveFile(document);
     if (!effective || !isCheapToResolve(effective->file, *values))
         return {};
-    if (namesRefusal) {
-        if (const auto file = withSecretValues(effective->file, *values); !file)
-            return {file.error().detail};
-    }
-    return warnOfMisreadSecrets(effective->file, *values);
+    if (const auto file = withSecretValues(effective->file, *values); !file)
+        return {{file.error().detail}, true};
+    return {warnOfMisreadSecrets(effective->file, *values)};
 }
 
 SecretValues findReadableValues(const NodeContext &node, const TokenPointer &access, const SecretPins &pins)
@@ -63,17 +65,18 @@ SecretValues findReadableValues(const NodeContext &node, const TokenPointer &acc
 } // namespace
 
 std::vector<std::string> warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access,
-                                             const Document &application)
+                                             const Document &application, bool isCheck)
 {
     if (application.path.kind() != ResourceKind::Application || !mentionsSecrets(application.text) || !hasSecrets(node))
         return {};
     const ConfigValue document = parseJsonOrNull(asStd(application.text));
-    std::vector<std::string> warnings
-        = warnOfValuesIn(document, findReadableValues(node, access, secretPinsOf(document)), false);
+    auto [warnings, isRefusal] = warnOfValuesIn(document, findReadableValues(node, access, secretPinsOf(document)));
+    if (isRefusal && isCheck)
+        warnings.clear();
     const SecretNames marks = secretMarksOf(document);
     const auto isText
         = [&marks](const std::string &key) { return !encodingOfKey(key).empty() && !marks.contains(key); };
-    if (std::ranges::any_of(referenceKeysOf(document), isText))
+    if (!isCheck && std::ranges::any_of(referenceKeysOf(document), isText))
         warnings.emplace_back("A reference with an encoding stays ordinary text, which a program will get as it is. To "
                               "resolve it, store its secret, and use nesoi apply or ?pin=latest.");
     return warnings;
@@ -89,9 +92,11 @@ std::vector<std::string> warnOfNewValue(const Store &store, const TokenPointer &
         if (!secretPinsIn(application->body()).contains(name))
             continue;
         const ConfigValue document = parseJsonOrNull(asStd(application->body()));
-        for (const std::string &warning : warnOfValuesIn(document, {{name, std::string(asStd(value))}}, true)) {
-            if (mayRead(access, application->pathText()))
-                warnings.push_back(std::string(asStd(application->pathText())).append(": ").append(warning));
+        const ValueWarnings found = warnOfValuesIn(document, {{name, std::string(asStd(value))}});
+        for (const std::string &warning : found.lines) {
+            if (mayRead(access, application->pathText())) // The header may not have room for all.
+                warnings.insert(found.isRefusal ? warnings.begin() : warnings.end(),
+                                std::string(asStd(application->pathText())).append(": ").append(warning));
             else if (!std::exchange(hasHiddenWarning, true))
                 warnings.emplace_back("The value may not suit the file of an application that the token cannot read. "
                                       "For a password, letters, digits, - and _ are safe.");

@@ -15,8 +15,9 @@ namespace nesoi
 {
 
 /// Returns the warnings for a client that writes an application. The application has its pins.
+/// isCheck: leaves out those about what may be intended, because they would fail --strict.
 [[nodiscard]] std::vector<std::string> warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access,
-                                                           const Document &application);
+                                                           const Document &application, bool isCheck = false);
 
 /// Returns the warnings for a client that stores a value, about the applications that pin a version of its secret.
 [[nodiscard]] std::vector<std::string> warnOfNewValue(const Store &store, const TokenPointer &access,
