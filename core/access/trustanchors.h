@@ -4,8 +4,8 @@
 #pragma once
 
 #include <QList>
-#include <QSslCertificate>
-#include <QSslError>
+#include <QtNetwork/QSslCertificate>
+#include <QtNetwork/QSslError>
 
 #include <openssl/x509.h>
 
