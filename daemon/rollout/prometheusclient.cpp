@@ -9,6 +9,7 @@
 #include <QNetworkAccessManager>
 #include <QNetworkProxy>
 #include <QNetworkReply>
+#include <QSslConfiguration>
 
 #include <optional>
 #include <utility>
@@ -62,21 +63,25 @@ void PrometheusClient::ask(const QByteArray &query, std::function<void(MetricRea
 void PrometheusClient::correctRanges(const QByteArray &query, QDeadlineTimer deadline, const MetricReading &first,
                                      const std::function<void(MetricReading)> &done)
 {
-    const QByteArray intervalQuery = scrapeIntervalQuery(query);
-    if (intervalQuery.isEmpty() || first.lacksSamples)
+    static const MetricReading tooShort{.problem = "The range has fewer than two samples.", .lacksSamples = true};
+    const std::optional<QByteArray> inRange = shortenRanges(query, 1); // It rounds the present time down to a second.
+    if (inRange == query || first.lacksSamples)
         return done(first);
-    send(intervalQuery, deadline, [this, query, deadline, first, done](const PrometheusResponse &response) {
+    if (!inRange)
+        return done(tooShort);
+    const auto receive = [this, inRange = *inRange, deadline, first, done](const PrometheusResponse &response) {
         const MetricReading &interval = response.reading;
         const std::optional<double> seconds = interval.value ? interval.value : interval.highestOfPart;
         if (interval.lacksSamples || interval.isHopeless) // The ranges have no series, or this is another server.
             done(first);
         else if (!seconds)
             done(interval);
-        else if (const auto shortened = shortenRanges(query, *seconds))
+        else if (const auto shortened = shortenRanges(inRange, *seconds))
             send(*shortened, deadline, [done](const PrometheusResponse &last) { done(last.reading); });
         else
-            done({.problem = "The range has fewer than two samples.", .lacksSamples = true});
-    });
+            done(tooShort);
+    };
+    send(scrapeIntervalQuery(*inRange), deadline, receive);
 }
 
 void PrometheusClient::send(const QByteArray &query, QDeadlineTimer deadline, const Receive &receive)
@@ -84,6 +89,11 @@ void PrometheusClient::send(const QByteArray &query, QDeadlineTimer deadline, co
     const auto request = m_server.request();
     if (!request)
         return receive({{.problem = request.error().toUtf8()}});
+    if (!m_server.caFile.isEmpty()) { // Qt keeps the CAs of a server's first request.
+        const QList<QSslCertificate> authorities = request->sslConfiguration().caCertificates();
+        if (std::exchange(m_authorities, authorities) != authorities)
+            m_network->clearConnectionCache();
+    }
     // Without nocache, VictoriaMetrics evaluates the query 30 seconds in the past. Prometheus ignores it.
     QNetworkReply *reply = m_network->post(*request, "query=" + query.toPercentEncoding() + "&nocache=1");
     boundReply(reply, std::chrono::milliseconds(deadline.remainingTime()), maxQueryResponseBytes);

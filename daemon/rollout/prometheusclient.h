@@ -7,6 +7,8 @@
 #include "rollout/prometheusserver.h"
 
 #include <QDeadlineTimer>
+#include <QList>
+#include <QSslCertificate>
 #include <QThread>
 
 #include <chrono>
@@ -41,6 +43,7 @@ private:
     const PrometheusServer m_server;
     const std::chrono::seconds m_timeout;
     std::unique_ptr<QNetworkAccessManager> m_network; ///< Lives in m_thread.
+    QList<QSslCertificate> m_authorities; ///< Those of its connections, if they are from a file.
     QThread m_thread;
 };
 

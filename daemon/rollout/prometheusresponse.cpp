@@ -112,7 +112,7 @@ PrometheusResponse PrometheusResponse::read(QNetworkReply &reply)
 {
     const QNetworkRequest request = reply.request();
     const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
-    if (status == 0)
+    if (status == 0 || status == 407) // The latter is from a proxy.
         return {{.problem = "Cannot reach Prometheus: " + printableBeginningOf(reply.errorString(), request) + '.'}};
     const QByteArray body = reply.readAll();
     const QJsonDocument response = QJsonDocument::fromJson(body);

@@ -32,8 +32,6 @@ QByteArray scrapeIntervalQuery(const QByteArray &query)
     for (const QRegularExpressionMatch &selector : findRangeSelectors(QString::fromUtf8(query)))
         intervals.append("nesoi_interval("_L1 + selector.captured() + u')');
     intervals.removeDuplicates();
-    if (intervals.isEmpty())
-        return {};
     return "WITH (nesoi_interval(r) = max(scrape_interval(r) if (count_over_time(r) > 1)) "
            "or count(rate(r), count_over_time(r)) * Inf) max("
         + intervals.join(u',').toUtf8() + ')';

@@ -15,7 +15,7 @@ namespace nesoi
 // which is from before the change. So the ranges of {{elapsed}} must be one scrape interval shorter for it. These are
 // the ranges in milliseconds: see fillQuery().
 
-/// Returns a query for the longest scrape interval in such ranges, in seconds; empty if there is no such range. Its
+/// Returns a query for the longest scrape interval in such ranges, in seconds. There must be one. Its
 /// result is infinite if a selector has series, but none with two samples in the range.
 [[nodiscard]] QByteArray scrapeIntervalQuery(const QByteArray &query);
 

@@ -118,7 +118,6 @@ private Q_SLOTS:
         QCOMPARE(shortenRanges("a:b {x=~\"}\\\"\"} [9000ms] + {y=`1`}[ 9000ms ]" + rest, 2.5).value_or(""),
                  "a:b {x=~\"}\\\"\"} [6500ms] + {y=`1`}[ 6500ms ]" + rest);
         QVERIFY(!shortenRanges("a[9000ms]", 9));
-        QCOMPARE(scrapeIntervalQuery(rest), "");
     }
 
     void anInvalidQueryIsHopelessAndItsErrorIsOneShortLine()

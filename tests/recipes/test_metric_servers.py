@@ -142,6 +142,13 @@ class WithHostedServer(MetricTest):
         self.assertEqual(self.trial(ERRORS, timeout=60), "good 0")
         self.assertEqual((self.server.seen["authorization"], self.server.seen["x-scope-orgid"]), ("Bearer new", "shop"))
 
+    def test_a_new_ca_needs_no_restart(self):
+        right, file = self.make_certificate("cert.pem", "key.pem"), self.make_certificate("ca.pem", "other.pem")
+        self.use_server(self.serve(right), "--prometheus-ca", file)
+        self.assertIn("SSL", self.trial(ERRORS))
+        right.replace(file)
+        self.assertEqual(self.trial(ERRORS, timeout=60), "good 0")
+
     def test_a_proxy_gets_the_query(self):
         closed = f"http://{LOOPBACK}:{free_port()}"
         self.use_server(closed, "--prometheus-proxy", self.serve())

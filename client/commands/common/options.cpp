@@ -226,7 +226,7 @@ Option formatOption(std::string &format, const std::string &defaultHelp, std::st
 
 void warnOfOldSamples(const std::string &query)
 {
-    if (!query.empty() && query.find("{{elapsed}}") == std::string::npos)
+    if (!query.empty() && query.find("{{elapsed}}]") == std::string::npos)
         log("The metric may judge samples from before the change. Give its selectors the range [{{elapsed}}].");
 }
 
