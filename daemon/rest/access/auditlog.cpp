@@ -28,11 +28,17 @@ namespace
 constexpr qsizetype maxPendingAuditBytes = 8 * 1024 * 1024;
 constexpr auto droppedLinesInterval = std::chrono::seconds(1); ///< Dropped lines are reported within this time.
 
-// flush() may take a tenth of the time for waits that are not short. It can borrow that for two seconds ahead.
-constexpr auto shortAuditWait = std::chrono::milliseconds(1);
-constexpr auto maxAuditWait = std::chrono::milliseconds(100);
+constexpr auto maxAuditWait = std::chrono::milliseconds(250);
+// A file is slow if writes that are not quick take a tenth of the time. It can borrow that for five seconds ahead.
+constexpr auto quickAuditWrite = std::chrono::milliseconds(1);
 constexpr int timePerAuditStall = 10;
-constexpr auto auditStallCredit = std::chrono::seconds(2);
+constexpr auto auditStallCredit = std::chrono::seconds(5);
+
+bool endsInsideLine(const QString &path)
+{
+    QFile file(path);
+    return file.size() > 0 && file.open(QFile::ReadOnly) && file.seek(file.size() - 1) && file.read(1) != "\n";
+}
 
 QString cannotWriteAuditLog(const QString &file)
 {
@@ -87,12 +93,8 @@ void AuditLog::add(const QByteArray &line)
 void AuditLog::flush()
 {
     std::unique_lock lock(m_mutex);
-    const auto begin = std::chrono::steady_clock::now();
-    if (m_isStuck || m_stallsPaidAt > begin + auditStallCredit)
-        return;
-    m_isStuck = !m_progress.wait_for(lock, maxAuditWait, [this, added = m_added] { return m_handled >= added; });
-    if (const auto waited = std::chrono::steady_clock::now() - begin; waited > shortAuditWait)
-        m_stallsPaidAt = std::max(m_stallsPaidAt, begin) + waited * timePerAuditStall;
+    if (!m_isStuck && m_stallsPaidAt < std::chrono::steady_clock::now() + auditStallCredit)
+        m_isStuck = !m_progress.wait_for(lock, maxAuditWait, [this, added = m_added] { return m_handled >= added; });
 }
 
 /// Keeps the previous file if it fails.
@@ -101,9 +103,12 @@ bool AuditLog::open()
     const int opened = m_file == u"-"
         ? fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0)
         : ::open(QFile::encodeName(m_file).constData(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
-    if (opened >= 0)
-        m_descriptor = Descriptor(opened);
-    return opened >= 0;
+    if (opened < 0)
+        return false;
+    m_descriptor = Descriptor(opened);
+    if (m_file != u"-")
+        m_isInLine = endsInsideLine(m_file);
+    return true;
 }
 
 void AuditLog::run(const std::stop_token &stop)
@@ -118,9 +123,14 @@ void AuditLog::run(const std::stop_token &stop)
         if (m_mustReopen.exchange(false) && !open())
             qCWarning(lcAccess, "Cannot open the audit log %ls again, so the previous file stays in use: %ls.",
                       qUtf16Printable(m_file), qUtf16Printable(qt_error_string(errno)));
+        const auto begin = std::chrono::steady_clock::now();
         write(lines);
+        const auto end = std::chrono::steady_clock::now();
 
         lock.lock();
+        if (end - begin > quickAuditWrite)
+            m_stallsPaidAt = std::min(std::max(m_stallsPaidAt, begin) + (end - begin) * timePerAuditStall,
+                                      end + 2 * auditStallCredit);
         m_handled = added;
         m_isStuck = false;
         lock.unlock();

@@ -67,7 +67,7 @@ private:
     quint64 m_added = 0; ///< Lines.
     quint64 m_handled = 0; ///< Those of them that were written or dropped.
     bool m_isStuck = false; ///< flush() has given up, and the thread has made no progress since.
-    std::chrono::steady_clock::time_point m_stallsPaidAt; ///< Each long wait in flush() moves it forward.
+    std::chrono::steady_clock::time_point m_stallsPaidAt; ///< Each slow write moves it forward.
     std::jthread m_thread; ///< Destroyed first. It writes the pending lines before it stops.
 };
 

@@ -203,6 +203,12 @@ class Audit(TokenTest):
             self.node.start()
         self.assertEqual([line["event"] for line in self.lines()], ["write", "interrupted", "write"])
 
+    def test_a_torn_line_does_not_swallow_the_next_one(self):
+        self.node.kill()
+        self.file.write_text('{"time": "20')
+        self.node.start()
+        self.assertEqual([line["event"] for line in self.lines()], ["interrupted"])
+
     def test_a_blocked_log_blocks_no_request_and_catches_up(self):
         pipe = self.folder / "pipe"
         os.mkfifo(pipe)
