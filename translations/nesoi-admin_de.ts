@@ -2863,6 +2863,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Die Vorlage der Instanz lässt sich mit der Änderung nicht ausfüllen.</translation>
     </message>
     <message>
+        <source>Its --reload or --restart command failed with the change.</source>
+        <translation>Der --reload- oder --restart-Befehl ist mit der Änderung fehlgeschlagen.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>Der Host ist nach der Änderung abgelaufen.</translation>
     </message>

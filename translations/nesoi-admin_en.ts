@@ -2863,6 +2863,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Its template cannot be rendered with the change.</translation>
     </message>
     <message>
+        <source>Its --reload or --restart command failed with the change.</source>
+        <translation>Its --reload or --restart command failed with the change.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>It expired after the change.</translation>
     </message>

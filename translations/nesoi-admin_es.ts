@@ -2863,6 +2863,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Su plantilla no se puede procesar con el cambio.</translation>
     </message>
     <message>
+        <source>Its --reload or --restart command failed with the change.</source>
+        <translation>Su orden --reload o --restart ha fallado con el cambio.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>Ha caducado tras el cambio.</translation>
     </message>

@@ -2863,6 +2863,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Son modèle ne peut pas être généré avec la modification.</translation>
     </message>
     <message>
+        <source>Its --reload or --restart command failed with the change.</source>
+        <translation>Sa commande --reload ou --restart a échoué avec la modification.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>Il a expiré depuis la modification.</translation>
     </message>

@@ -2839,6 +2839,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>この変更ではテンプレートを展開できません。</translation>
     </message>
     <message>
+        <source>Its --reload or --restart command failed with the change.</source>
+        <translation>変更後に --reload または --restart コマンドが失敗しました。</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>変更後、期限切れになりました。</translation>
     </message>

@@ -2863,6 +2863,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dess mall kan inte fyllas i med ändringen.</translation>
     </message>
     <message>
+        <source>Its --reload or --restart command failed with the change.</source>
+        <translation>Dess --reload- eller --restart-kommando misslyckades med ändringen.</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>Den har gått ut efter ändringen.</translation>
     </message>

@@ -2839,6 +2839,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>它的模板无法使用此更改进行渲染。</translation>
     </message>
     <message>
+        <source>Its --reload or --restart command failed with the change.</source>
+        <translation>其 --reload 或 --restart 命令在此更改后执行失败。</translation>
+    </message>
+    <message>
         <source>It expired after the change.</source>
         <translation>更改后它已过期。</translation>
     </message>

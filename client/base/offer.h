@@ -17,7 +17,8 @@ namespace nesoi
 
 /// A version of a configuration that `nesoi run` can give to its program.
 struct Offer {
-    enum class Source { Application, Rollout, File, Cache };
+    /// Original stands for the files from before the first version. It has no values, so no template can use it.
+    enum class Source { Application, Rollout, File, Cache, Original };
 
     Configuration configuration;
     Source source = Source::Application;
@@ -30,6 +31,7 @@ struct Offer {
     std::string secretFailure{};
 
     [[nodiscard]] bool isCandidate() const { return source == Source::Rollout; }
+    [[nodiscard]] bool isOriginal() const { return source == Source::Original; }
     [[nodiscard]] const std::string &version() const { return configuration.version; }
 };
 

@@ -31,6 +31,18 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
          &arguments.onChange,
          "What happens to the program after a change: HUP,\nUSR1 or USR2 sends a signal, restart restarts it",
          {Completion::Kind::Words, {"HUP", "USR1", "USR2", "restart"}}},
+        {.synopsis = "--reload COMMAND",
+         .target = &arguments.reloadCommand,
+         .help = "Runs after each change, such as 'systemctl reload\nnginx'. If it fails, the old files come back",
+         .excludes = {"--on-change"}},
+        {.synopsis = "--restart COMMAND",
+         .target = &arguments.restartCommand,
+         .help = "Like --reload, but the host first leaves discovery\nand is drained. Only without a program",
+         .excludes = {"--on-change", "--reload"}},
+        {.synopsis = "--reload-timeout SECONDS",
+         .target = &arguments.run.reloadTimeout,
+         .help = "The command fails if it takes longer than this.\nDefault: 30 for --reload, and 120 for --restart",
+         .range = {0.1, 86400}},
         {"--verify [NAME=]COMMAND", &arguments.verifyCommands,
          "Uses a new file only if this command accepts it, such\nas 'nginx -t -c'. Its path is appended, or replaces "
          "{}"},
@@ -94,7 +106,7 @@ std::vector<Option> registrationOptions(RunArguments &arguments)
          .range = {1, 86400}},
         {.synopsis = "--drain SECONDS",
          .target = &arguments.run.drain,
-         .help = "Waits after the host is deleted and before the\nprogram gets SIGTERM. Default: 0",
+         .help = "Waits after the host is deleted and before the\nprogram is stopped or restarted. Default: 0",
          .needs = "--srv",
          .range = {0, 86400}},
     };
@@ -127,19 +139,21 @@ Command makeRunCommand(CommonOptions &common)
     const auto options = std::make_shared<RunArguments>();
     Command command;
     command.name = "run";
-    command.summary = "Runs a program with its configuration and registers it as a host";
+    command.summary = "Configures and registers a program, and can also start it";
     command.options
         = joinOptions({configurationOptions(*options), registrationOptions(*options), electionOptions(*options)});
-    command.program = "-- PROGRAM [ARGUMENT]...";
+    command.program = "[-- PROGRAM [ARGUMENT]...]";
     command.examples = {
         {"Keep a file up to date, and signal each change",
          "nesoi run --app shop=/etc/shop.yml --on-change HUP --fallback 5m -- ./shop-server"},
+        {"Configure a service that systemd runs",
+         "nesoi run --app web=/etc/nginx/conf.d/web.conf --reload 'systemctl reload nginx'"},
         {"Pass the configuration as variables",
          "nesoi run --app shop --env SHOP_ --on-change restart --splay 1m -- ./shop-server"},
         {"Register the program while it accepts connections",
          "nesoi run --srv shop --endpoint http=http://:8080/ --check tcp://127.0.0.1:8080 -- ./shop-server"},
     };
-    command.check = [options, &common] { return readRunOptions(*options, common.program); };
+    command.check = [options, &common] { return readRunOptions(*options, common.program, common.hasDashes); };
     command.run = [options, &common] { return run(common.nodes, options->run); };
     return command;
 }

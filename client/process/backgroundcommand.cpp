@@ -29,7 +29,7 @@ BackgroundCommand::~BackgroundCommand()
 void BackgroundCommand::start(ProgramStart start, Clock::duration timeout, const std::string &temporaryFile)
 {
     cancel();
-    start.endsWithParent = true;
+    start.endsWithParent = !start.controlsService;
     const Result<Keeper, StartFailure> keeper = startCommandKeeper(start, temporaryFile);
     m_keeper = keeper ? *keeper : Keeper();
     m_failureTimer.start(keeper ? timeout : Clock::duration());

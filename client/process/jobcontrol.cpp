@@ -68,4 +68,11 @@ void suspendThisProcess()
     sigtimedwait(&continuation, nullptr, &noWait);
 }
 
+bool isSignalIgnored(int signal)
+{
+    using Action = struct sigaction;
+    Action action{};
+    return sigaction(signal, nullptr, &action) == 0 && action.sa_handler == SIG_IGN;
+}
+
 } // namespace nesoi

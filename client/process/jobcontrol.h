@@ -21,4 +21,7 @@ void reclaimTerminal();
 /// SIGTSTP and SIGCONT must be blocked.
 void suspendThisProcess();
 
+/// Returns whether this process was started with the signal ignored, as by `nohup`.
+bool isSignalIgnored(int signal);
+
 } // namespace nesoi

@@ -17,6 +17,7 @@
 #include <csignal>
 #include <cstring>
 #include <functional>
+#include <optional>
 #include <tuple>
 
 namespace nesoi
@@ -119,8 +120,8 @@ void runKeeper(const ProgramStart &start, pid_t supervisor, int pipe)
     kill(-getpid(), SIGKILL); // The keeper's process group can also be found without /proc.
 }
 
-/// Returns the exit code of the command. Kills it if the supervisor ends or sends SIGTERM.
-int awaitCommand(pid_t command, pid_t supervisor, const sigset_t &signals)
+/// Returns the exit code of the command. Returns nothing if the supervisor ends or sends SIGTERM.
+std::optional<int> awaitCommand(pid_t command, pid_t supervisor, const sigset_t &signals)
 {
     siginfo_t signal{};
     while (getppid() == supervisor && (signal.si_signo != SIGTERM || signal.si_pid != supervisor)) {
@@ -131,8 +132,7 @@ int awaitCommand(pid_t command, pid_t supervisor, const sigset_t &signals)
         if (child <= 0)
             sigwaitinfo(&signals, &signal);
     }
-    kill(command, SIGKILL);
-    return 128 + SIGKILL;
+    return std::nullopt;
 }
 
 void runCommandKeeper(ProgramStart start, const std::string &temporaryFile, pid_t supervisor, int pipe)
@@ -146,11 +146,16 @@ void runCommandKeeper(ProgramStart start, const std::string &temporaryFile, pid_
     reportNumber(pipe, started ? *started : -started.error());
     if (!started)
         return;
-    const int code = awaitCommand(*started, supervisor, all);
-    killOwnDescendants();
+    const std::optional<int> code = awaitCommand(*started, supervisor, all);
+    if (start.controlsService && (code || getppid() != supervisor))
+        return reportNumber(pipe, code.value_or(0));
+    if (!code)
+        kill(*started, SIGKILL);
+    if (!start.controlsService)
+        killOwnDescendants();
     unlink(temporaryFile.c_str());
-    reportNumber(pipe, code);
-    kill(-getpid(), SIGKILL); // For a system without /proc
+    reportNumber(pipe, code.value_or(128 + SIGKILL));
+    kill(-getpid(), SIGKILL); // This also works without /proc.
 }
 
 Result<Keeper, StartFailure> forkKeeper(const ProgramStart &start, const std::function<void(pid_t, int)> &run)

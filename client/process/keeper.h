@@ -28,6 +28,9 @@ Result<Keeper, StartFailure> startKeeper(const ProgramStart &start);
 ///
 /// If the command or `nesoi run` ends, or on SIGTERM, this keeper kills all descendants and removes the temporary file.
 /// It writes the exit code after that.
+///
+/// With ProgramStart::controlsService, the descendants may be the service. So only SIGTERM kills any, and only those in
+/// the command's process group.
 Result<Keeper, StartFailure> startCommandKeeper(const ProgramStart &start, const std::string &temporaryFile);
 
 } // namespace nesoi

@@ -22,6 +22,7 @@ struct ProgramStart {
     int input = -1; ///< File descriptor of its standard input; -1: that of this process
     int output = -1; ///< The same for its standard output
     bool discardsOutput = false; ///< Its standard output is /dev/null. Only for startCommandKeeper().
+    bool controlsService = false; ///< See startCommandKeeper().
     bool endsWithParent = false; ///< The system kills the program if this process ends.
     /// Signals that the program does not inherit as ignored. Shells and Java could not handle them otherwise.
     std::vector<int> defaultSignals{};

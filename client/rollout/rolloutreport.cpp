@@ -122,8 +122,8 @@ std::vector<std::string> RolloutReport::warnings() const
     if (!m_state.unproven.empty())
         lines.push_back(namesOf(m_state.unproven)
                         + " cannot show that the program has loaded the file, and may pass without trying it. Give "
-                          "nesoi run --on-change restart, or --check-proves-reload with a health check that fails "
-                          "after a rejected reload.");
+                          "nesoi run --on-change restart, --restart with a health check, or --check-proves-reload with "
+                          "a health check that fails after a rejected reload.");
     return lines;
 }
 

@@ -13,6 +13,8 @@ FallbackRule::FallbackRule(Duration probation, bool hasChecks, State state)
     , m_hasChecks(hasChecks)
     , m_state(std::move(state))
 {
+    if (m_probation == Duration())
+        m_state.earlier.clear();
 }
 
 void FallbackRule::deliver(const SharedOffer &offer, bool isDifferent, Time now)
@@ -24,7 +26,7 @@ void FallbackRule::deliver(const SharedOffer &offer, bool isDifferent, Time now)
         return;
     if (current && offer->version() != current->version())
         refusal.reset();
-    if (current && isDifferent) {
+    if (current && isDifferent && m_probation != Duration()) {
         if (earlier.empty() || m_isHealthy) {
             earlier.resize(earlier.empty() ? 0 : 1);
             earlier.push_back(current);
@@ -58,6 +60,12 @@ bool FallbackRule::fallBack(RefusedVersion failure, Time now)
     m_isReturning = m_hasChecks;
     beginProbation(now);
     return true;
+}
+
+void FallbackRule::refuseUndelivered(SharedOffer kept, RefusedVersion refusal)
+{
+    m_state.current = std::move(kept);
+    m_state.refusal = std::move(refusal);
 }
 
 bool FallbackRule::acquit(const RefusedVersion &failure, Time now)

@@ -16,7 +16,7 @@ namespace nesoi
 /// Decides for --fallback to which version of an application a failing program returns. It has no I/O and no clock.
 ///
 /// A new version is on probation for the given time, and beyond that until the program is healthy. The time begins
-/// again when the program is restarted.
+/// again when the program is restarted. With a time of 0, the rule only remembers what the program has got.
 class FallbackRule
 {
 public:
@@ -49,6 +49,9 @@ public:
     /// The program has failed, and no application can fall back. Returns true if this withdraws the refusal, because
     /// the earlier version is no better.
     [[nodiscard]] bool acquit(const RefusedVersion &failure, Time now);
+    /// The program has not loaded a version. kept: state().current, unless that is null.
+    void refuseUndelivered(SharedOffer kept, RefusedVersion refusal);
+    void withdrawRefusal() { m_state.refusal.reset(); }
     /// Call it at dueTime().
     void advanceTo(Time now);
 

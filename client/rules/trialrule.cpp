@@ -25,10 +25,11 @@ TrialRule::TrialRule(std::chrono::seconds ttl, Duration fallback)
 {
 }
 
-void TrialRule::programStarted(Time now)
+void TrialRule::programStarted(Time now, bool isMeasurable)
 {
     setCandidate(nullptr, now);
     m_startedAt = now;
+    m_isStartMeasurable = isMeasurable;
     m_healthyAt.reset();
 }
 
@@ -51,7 +52,7 @@ TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
     if (m_lapses.count() > maxCheckLapses) { // The successes in between would keep the host alive.
         m_failsAt = now;
     } else if (isHealthy) {
-        if (!m_healthyAt)
+        if (!m_healthyAt && m_isStartMeasurable)
             m_startTime = now - m_startedAt;
         m_healthyAt = now;
         m_healthyCandidate = m_candidate;

@@ -23,7 +23,8 @@ public:
     /// ttl: that of the host. fallback: the value of --fallback.
     explicit TrialRule(std::chrono::seconds ttl, Duration fallback = {});
 
-    void programStarted(Time now);
+    /// isMeasurable: false if it may have started earlier.
+    void programStarted(Time now, bool isMeasurable = true);
     /// candidate: what the program tries from now on, or null.
     void setCandidate(const SharedOffer &candidate, Time now);
     /// Returns an upper limit for the time until the next check.
@@ -44,6 +45,7 @@ private:
     int m_failures = 0; ///< Checks with the candidate since the last success
     std::bitset<60> m_lapses; ///< Which of the last checks with the candidate have failed right after a success
     Time m_startedAt;
+    bool m_isStartMeasurable = true;
     std::optional<Time> m_healthyAt; ///< The last success since the start
     std::optional<Duration> m_startTime; ///< From a start to its first success, the last time there was one
     Time m_recoveryEnd; ///< Until then, the program may be on its way back from a candidate.

@@ -150,7 +150,8 @@ void VersionRule::cancelFallback()
 bool VersionRule::hasFallenBack() const
 {
     return m_applicationRefusal
-        && (m_applicationRefusal->cause == HostCause::Exit || m_applicationRefusal->cause == HostCause::Check);
+        && (m_applicationRefusal->cause == HostCause::Exit || m_applicationRefusal->cause == HostCause::Check
+            || m_applicationRefusal->cause == HostCause::Reload);
 }
 
 void VersionRule::prepareStart()
@@ -182,7 +183,7 @@ bool VersionRule::differ(const Offer &a, const Offer &b) const
 {
     if (&a == &b)
         return false;
-    if (m_options.usesFile && a.configuration.bytes != b.configuration.bytes)
+    if (a.isOriginal() != b.isOriginal() || (m_options.usesFile && a.configuration.bytes != b.configuration.bytes))
         return true;
     return m_options.usesValues
         && (a.configuration.storedFormat != b.configuration.storedFormat

@@ -45,16 +45,22 @@ void Admission::pause()
         putBack();
 }
 
+void Admission::hold(bool isHeld)
+{
+    m_isHeld = isHeld;
+    pause();
+}
+
 void Admission::stop()
 {
     cancelTrial();
-    m_next.stop();
-    m_pause.stop();
-    m_retry.stop();
+    m_isStopped = true;
 }
 
 void Admission::advance()
 {
+    if (m_isStopped)
+        return;
     dropOvertakenTrials();
     followHosts();
     m_changed(); // A trial builds on the renderings of what is chosen.
@@ -159,7 +165,7 @@ void Admission::beginTrial()
     else if (!variables)
         return;
     m_placesFiles = std::ranges::any_of(*files, &Verifier::File::isPlaced);
-    if (m_placesFiles && m_pause.isActive())
+    if (m_placesFiles && (m_isHeld || m_pause.isActive()))
         return;
     m_isVerifying = true;
     m_trialStart = Clock::now();

@@ -34,7 +34,9 @@ public:
     void update() { m_next.start({}); }
     /// The program is about to read its files. Until it has had the time for that, no file is placed.
     void pause();
-    /// The program has exited for good.
+    /// Like pause(), but the time begins only when this is called with false.
+    void hold(bool isHeld);
+    /// `nesoi run` is about to exit.
     void stop();
     /// Handles SIGCHLD.
     void collectVerification() { m_verifier.collectResult(); }
@@ -93,6 +95,8 @@ private:
     bool m_hasRefused = false; ///< In this round
     unsigned m_rounds = 0;
     bool m_hasSettled = false;
+    bool m_isHeld = false;
+    bool m_isStopped = false;
 };
 
 } // namespace nesoi

@@ -6,6 +6,7 @@
 #include "run/environment.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <optional>
 #include <utility>
 
@@ -19,6 +20,15 @@ namespace
 bool isDelivered(const ApplicationWatch &watch)
 {
     return !watch.application().isOnlyInTemplates;
+}
+
+/// Calls a member function of each element. Returns whether any call has returned true.
+bool callAll(auto &elements, auto function, const auto &...arguments)
+{
+    bool result = false;
+    for (auto &element : elements)
+        result |= std::invoke(function, element, arguments...);
+    return result;
 }
 
 } // namespace
@@ -37,8 +47,10 @@ ApplicationSet::ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &
         m_watches.emplace_back(
             loop, nodes, application, options, [this] { m_admission.update(); },
             [this, &application] { pollOthers(application.name); });
+    for (ApplicationWatch &watch : m_watches)
+        m_files.push_back(&watch.file());
     for (const RunOptions::Rendering &rendering : options.renderings)
-        m_templates.emplace_back(loop, m_sources, rendering, options);
+        m_files.push_back(&m_templates.emplace_back(loop, m_sources, rendering, options).file());
 }
 
 void ApplicationSet::start()
@@ -48,13 +60,18 @@ void ApplicationSet::start()
     m_admission.update();
 }
 
-void ApplicationSet::finish()
+bool ApplicationSet::finish()
 {
     m_admission.stop();
-    for (ApplicationWatch &watch : m_watches)
-        watch.file().restoreGoodFile();
-    for (TemplateFile &file : m_templates)
-        file.file().restoreGoodFile();
+    return callAll(m_files, &DeliveredFile::restoreGoodFile);
+}
+
+bool ApplicationSet::dropLeftovers()
+{
+    m_admission.pause();
+    const bool hasAny = std::ranges::any_of(m_files, &DeliveredFile::hasLeftover);
+    std::ranges::for_each(m_files, &DeliveredFile::dropLeftover);
+    return hasAny;
 }
 
 /// Applications often change together. One whose watch pauses, as after a rollback, would arrive up to a second late.
@@ -135,10 +152,7 @@ void ApplicationSet::setHealthy(bool isHealthy)
 
 bool ApplicationSet::refuseTriedCandidates(const RefusedVersion &refusal)
 {
-    bool hasRefused = false;
-    for (ApplicationWatch &watch : m_watches)
-        hasRefused |= watch.refuseTriedCandidate(refusal);
-    return hasRefused;
+    return callAll(m_watches, &ApplicationWatch::refuseTriedCandidate, refusal);
 }
 
 bool ApplicationSet::blame(const RefusedVersion &failure)
@@ -155,6 +169,52 @@ bool ApplicationSet::blame(const RefusedVersion &failure)
     for (ApplicationWatch &watch : m_watches)
         watch.acquit(failure);
     return false;
+}
+
+void ApplicationSet::confirmLoad()
+{
+    if (!m_options.reloads())
+        return;
+    std::ranges::for_each(m_watches, &ApplicationWatch::confirmLoad);
+    std::ranges::for_each(m_templates, &TemplateFile::confirmLoad);
+}
+
+bool ApplicationSet::blameReload(const RefusedVersion &failure)
+{
+    m_admission.update();
+    return callAll(m_watches, &ApplicationWatch::refuseUnloadedCandidate, failure)
+        || callAll(m_watches, &ApplicationWatch::suspectUnloadedVersion, failure)
+        || callAll(m_watches, &ApplicationWatch::withdrawSuspicion)
+        || callAll(m_templates, &TemplateFile::withdrawSuspicion)
+        || callAll(m_templates, &TemplateFile::holdBack, failure);
+}
+
+void ApplicationSet::forgetAcquittals()
+{
+    std::ranges::for_each(m_watches, &ApplicationWatch::forgetAcquittal);
+}
+
+bool ApplicationSet::holdsRenderings() const
+{
+    return std::ranges::any_of(m_templates, &TemplateFile::isHeldBack);
+}
+
+void ApplicationSet::releaseRenderings()
+{
+    std::ranges::for_each(m_templates, &TemplateFile::release);
+}
+
+bool ApplicationSet::owesReload() const
+{
+    return std::ranges::any_of(m_files, &DeliveredFile::owesReload);
+}
+
+bool ApplicationSet::hasFiles() const
+{
+    return std::ranges::all_of(m_files, [](const DeliveredFile *file) {
+        std::error_code error;
+        return file->path().empty() || file->isStream() || std::filesystem::is_regular_file(file->path(), error);
+    });
 }
 
 bool ApplicationSet::isAvailable() const
@@ -215,11 +275,22 @@ Versions ApplicationSet::versions() const
     return versions;
 }
 
+Versions ApplicationSet::settledVersions() const
+{
+    Versions versions;
+    for (const ApplicationWatch &watch : m_watches) {
+        if (std::string version = watch.settledVersion(); !version.empty())
+            versions[watch.path()] = std::move(version);
+    }
+    return versions;
+}
+
 Refusals ApplicationSet::refusals() const
 {
     Refusals refusals;
     for (const ApplicationWatch &watch : m_watches) {
-        if (const std::optional<RefusedVersion> refusal = watch.rule().refusal())
+        // A refusal that may still be withdrawn must not cause an automatic revert.
+        if (const std::optional<RefusedVersion> refusal = watch.rule().refusal(); refusal && !watch.hasSuspect())
             refusals[watch.path()] = *refusal;
     }
     return refusals;

@@ -29,8 +29,11 @@ public:
     ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, std::function<void()> changed);
 
     void start();
-    /// The program has exited for good. Leaves nothing in the files that is not known to be good.
-    void finish();
+    /// `nesoi run` is about to exit. Leaves nothing in the files that is not known to be good. Returns whether one of
+    /// them had a candidate.
+    bool finish();
+    /// See DeliveredFile::start(). Returns whether there was any.
+    bool dropLeftovers();
     void collectVerification() { m_admission.collectVerification(); }
     /// The program is about to read its files, so none may have bytes that are placed for a verification.
     void prepareReload() { m_admission.pause(); }
@@ -40,6 +43,19 @@ public:
     bool refuseTriedCandidates(const RefusedVersion &refusal);
     /// The program has failed. Returns true if apply() returns from a candidate, or from a version on probation.
     bool blame(const RefusedVersion &failure);
+
+    /// Like prepareReload(), for as long as the reload command is due or running.
+    void setReloading(bool isReloading) { m_admission.hold(isReloading); }
+    void confirmLoad();
+    /// The reload command has failed. Returns true if apply() has other files for it.
+    bool blameReload(const RefusedVersion &failure);
+    void forgetAcquittals();
+    /// See TemplateFile::holdBack().
+    [[nodiscard]] bool holdsRenderings() const;
+    void releaseRenderings();
+    [[nodiscard]] bool owesReload() const;
+    /// Returns whether all files exist, whatever they contain.
+    [[nodiscard]] bool hasFiles() const;
 
     /// Returns whether the program can start for the first time.
     [[nodiscard]] bool isAvailable() const;
@@ -55,6 +71,8 @@ public:
     [[nodiscard]] std::vector<std::string> variables() const;
     /// Returns the attribute `using` of the host.
     [[nodiscard]] Versions versions() const;
+    /// Returns it while the program does not have the current versions.
+    [[nodiscard]] Versions settledVersions() const;
     /// Returns the attribute `refused` of the host.
     [[nodiscard]] Refusals refusals() const;
     /// Returns the versions of the rollouts whose leader needs to know if the program stops or fails.
@@ -71,6 +89,7 @@ private:
     std::list<ApplicationWatch> m_watches;
     TemplateSources m_sources;
     std::list<TemplateFile> m_templates;
+    std::vector<DeliveredFile *> m_files; ///< Of both lists
     Admission m_admission;
 };
 

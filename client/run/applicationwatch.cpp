@@ -37,7 +37,7 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
               if (!isAvailable())
                   useLocalCopy("cannot be read: The nodes that respond have an older version.");
           })
-    , m_file(loop, application.file)
+    , m_file(loop, application.file, options)
     , m_copy(m_file, nodes, application, options)
     , m_applicationSecrets(loop, nodes, m_path, !application.file.empty(), [this] { offerApplication(); })
     , m_candidateSecrets(loop, nodes, m_path, !application.file.empty(), [this] { followRollout(); })
@@ -54,8 +54,8 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
 
 void ApplicationWatch::start()
 {
-    m_file.restoreGoodFile();
-    if (m_options.fallback > 0)
+    m_file.start();
+    if (m_options.fallback > 0 || m_options.reloads())
         m_fallback.emplace(toDuration(m_options.fallback), m_options.host.has_value(), m_fallbackFile.read());
     else // It would be outdated when the option is used again.
         m_fallbackFile.remove();
@@ -72,6 +72,8 @@ void ApplicationWatch::receive(const HttpResponse &response)
         log("The application " + m_path + " was deleted. The program keeps its configuration.");
     else if (response.status == 404 && m_application.isOnlyInTemplates)
         log("A template needs " + m_path + ": It does not exist.");
+    else if (response.status == 404 && !m_options.hasProgram())
+        useLocalCopy("does not exist.");
     else if (response.status == 404)
         log("The application " + m_path + " does not exist yet. The program starts when it is created.");
     else if (isAvailable())
@@ -163,7 +165,7 @@ void ApplicationWatch::useLocalCopy(const std::string &reason)
     else if (m_application.isOnlyInTemplates)
         log("A template needs " + m_path + ", which " + reason);
     else
-        log("The program starts when it has a configuration. " + m_path + ' ' + reason);
+        log(m_options.startsWhen() + "it has a configuration. " + m_path + ' ' + reason);
     m_hasAsked = true;
     loadLocalCopy();
     m_changed();
@@ -212,9 +214,9 @@ void ApplicationWatch::accept(const SharedOffer &offer)
 
 void ApplicationWatch::processAccepted(const Offer &offer)
 {
-    if (!offer.isCandidate())
+    if (!offer.isCandidate() && !m_options.reloads())
         m_copy.cache(offer);
-    else if (!offer.configuration.warning.empty())
+    else if (offer.isCandidate() && !offer.configuration.warning.empty())
         log(m_path + ": " + offer.configuration.warning);
 }
 
@@ -291,12 +293,80 @@ bool ApplicationWatch::fallBack(const RefusedVersion &failure)
 
 void ApplicationWatch::acquit(const RefusedVersion &failure)
 {
-    if (!m_fallback || !m_fallback->acquit(failure, Clock::now()))
-        return;
+    if (m_fallback && m_fallback->acquit(failure, Clock::now()))
+        cancelFallback();
+}
+
+void ApplicationWatch::cancelFallback()
+{
     log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused.");
     m_rule.cancelFallback();
     choose();
     followFallback();
+}
+
+void ApplicationWatch::confirmLoad()
+{
+    m_file.confirmLoad();
+    m_suspectedVersion.clear();
+    forgetAcquittal();
+    if (std::exchange(m_loaded, m_rule.current()) == m_rule.current() || m_loaded->isCandidate())
+        return;
+    m_copy.cache(*m_loaded);
+    if (m_options.triesCandidates(m_application))
+        noteDelivery();
+    followFallback();
+}
+
+bool ApplicationWatch::refuseUnloadedCandidate(const RefusedVersion &failure)
+{
+    return m_rule.isTrying() && m_rule.current() != m_loaded && refuseTriedCandidate(failure);
+}
+
+bool ApplicationWatch::suspectUnloadedVersion(RefusedVersion failure)
+{
+    const SharedOffer current = m_rule.current();
+    const bool isInNewFile = m_file.owesReload() || m_options.isInTemplate(m_application);
+    if (!isInNewFile || !current || current->source != Offer::Source::Application
+        || current->version() == m_acquittedVersion)
+        return false;
+    SharedOffer kept = m_fallback->state().current;
+    if (!kept)
+        kept
+            = std::make_shared<const Offer>(Offer{{m_file.loadedBytes(), ConfigFormat::Text}, Offer::Source::Original});
+    if (!m_rule.differ(*kept, *current))
+        return false;
+
+    m_suspectedVersion = failure.version = current->version();
+    log(m_path + " (version " + failure.version + ") is refused: " + failure.detail + " The old files come back.");
+    m_fallback->refuseUndelivered(kept, failure);
+    m_rule.fallBack(kept, failure);
+    choose();
+    followFallback();
+    return true;
+}
+
+bool ApplicationWatch::withdrawSuspicion()
+{
+    if (!hasSuspect())
+        return false;
+    m_acquittedVersion = std::exchange(m_suspectedVersion, {});
+    m_fallback->withdrawRefusal();
+    cancelFallback();
+    return true;
+}
+
+std::string ApplicationWatch::settledVersion() const
+{
+    if (m_options.reloads())
+        return m_fallback->state().current ? m_fallback->state().current->version() : std::string();
+    return m_rule.current() ? m_rule.good()->version() : WatchPosition(m_path, m_copy.position()).updatedAt();
+}
+
+void ApplicationWatch::noteDelivery()
+{
+    const SharedOffer &last = m_fallback->state().current;
+    m_fallback->deliver(m_rule.current(), last && m_rule.differ(*last, *m_rule.current()), Clock::now());
 }
 
 void ApplicationWatch::followFallback()
@@ -326,8 +396,8 @@ std::optional<Error> ApplicationWatch::apply(bool isStart)
     m_rule.confirmDelivery(isStart, Clock::now());
     // Without --on-change restart, variables reach the program only at its next start.
     if (m_fallback && !chosen->isCandidate() && (isStart || m_options.triesCandidates(m_application))) {
-        const SharedOffer &last = m_fallback->state().current;
-        m_fallback->deliver(chosen, last && m_rule.differ(*last, *chosen), Clock::now());
+        if (!m_options.reloads() || (isStart && m_options.hasProgram())) // Otherwise in confirmLoad()
+            noteDelivery();
         if (isStart)
             m_fallback->programStarted(Clock::now());
         followFallback();
@@ -353,7 +423,9 @@ std::optional<Error> ApplicationWatch::write(bool isStart)
         return std::nullopt;
     if (!chosen->configuration.pins.empty())
         m_file.warnIfPublic();
-    const bool isNeeded = m_file.needsWrite(isStart, m_rule.hasChanged(), m_options.onChange);
+    const bool isNeeded = m_file.needsWrite(isStart, m_rule.hasChanged());
+    if (chosen->isOriginal())
+        return m_file.writeBack(chosen->configuration.bytes, isNeeded);
     if (chosen->isCandidate())
         return m_file.writeCandidate(chosen->configuration.bytes, m_rule.good()->configuration, isNeeded);
     return m_file.write(chosen->configuration, isNeeded, chosen->position);

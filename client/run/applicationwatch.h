@@ -56,6 +56,19 @@ public:
     bool fallBack(const RefusedVersion &failure);
     void acquit(const RefusedVersion &failure);
 
+    // Only with a reload command. Those that return true have chosen another version.
+
+    /// The program has loaded the current version.
+    void confirmLoad();
+    /// The command has failed. Refuses the current version if it is a candidate that was not loaded before.
+    bool refuseUnloadedCandidate(const RefusedVersion &failure);
+    /// The same for a stored version. It is only a suspect until the command succeeds with the earlier one.
+    bool suspectUnloadedVersion(RefusedVersion failure);
+    /// The command has failed with the earlier version, too. The new one is no suspect again before forgetAcquittal().
+    bool withdrawSuspicion();
+    void forgetAcquittal() { m_acquittedVersion.clear(); }
+    [[nodiscard]] bool hasSuspect() const { return !m_suspectedVersion.empty(); }
+
     [[nodiscard]] const VersionRule &rule() const { return m_rule; }
     [[nodiscard]] const RunOptions::Application &application() const { return m_application; }
     [[nodiscard]] const std::string &path() const { return m_path; }
@@ -66,6 +79,8 @@ public:
     [[nodiscard]] bool hasAsked() const { return m_hasAsked; }
     /// Returns FallbackRule::watched().
     [[nodiscard]] SharedOffer versionOnProbation() const { return m_fallback ? m_fallback->watched() : nullptr; }
+    /// Returns the last stored version that the program has got, even in an earlier run, or an empty string.
+    [[nodiscard]] std::string settledVersion() const;
     /// Returns CandidateRule::versionToReport().
     [[nodiscard]] std::string rolloutToReport() const;
 
@@ -81,6 +96,8 @@ private:
     void choose();
     void processAccepted(const Offer &offer);
     void refuseCandidate(const RefusedVersion &refusal);
+    void noteDelivery();
+    void cancelFallback();
     void followFallback();
     [[nodiscard]] std::optional<Error> write(bool isStart);
 
@@ -99,6 +116,9 @@ private:
     FallbackFile m_fallbackFile;
     std::optional<FallbackRule> m_fallback;
     Timer m_probationEnd;
+    SharedOffer m_loaded; ///< The current version at the last confirmLoad()
+    std::string m_suspectedVersion;
+    std::string m_acquittedVersion;
     bool m_hasAsked = false;
     bool m_isHealthy = false;
 };

@@ -11,16 +11,38 @@
 namespace nesoi
 {
 
-DeliveredFile::DeliveredFile(EventLoop &loop, std::string path)
+DeliveredFile::DeliveredFile(EventLoop &loop, std::string path, const RunOptions &options)
     : m_path(std::move(path))
+    , m_options(options)
     , m_writer(loop, m_path)
 {
 }
 
-bool DeliveredFile::needsWrite(bool isStart, bool hasChanged, RunOptions::OnChange onChange) const
+void DeliveredFile::start()
+{
+    if (!isRegular())
+        return;
+    if (const std::optional<std::string> kept = placementFile().read())
+        m_placement = Placement{.before = kept->empty() ? std::nullopt : std::optional(kept->substr(1))};
+    putBack();
+    m_owesReload = m_options.reloads() && reloadMark().read();
+    if (m_owesReload)
+        m_loaded = content();
+    m_hasLeftover = readGoodFile(m_path).has_value();
+    if (m_options.hasProgram())
+        dropLeftover();
+}
+
+void DeliveredFile::dropLeftover()
+{
+    if (m_hasLeftover && !(m_placement && m_placement->bytes))
+        restoreGoodFile();
+}
+
+bool DeliveredFile::needsWrite(bool isStart, bool hasChanged) const
 {
     // A stream is read once, so it is not written for a program that is about to be stopped.
-    const bool waitsForStart = isStream() && onChange == RunOptions::OnChange::Restart;
+    const bool waitsForStart = isStream() && m_options.onChange == RunOptions::OnChange::Restart;
     return isStart || (hasChanged && !waitsForStart);
 }
 
@@ -65,22 +87,58 @@ std::optional<Error> DeliveredFile::writeCandidate(const std::string &bytes, con
 /// Writes the bytes, and ends a placement.
 std::optional<Error> DeliveredFile::replace(const std::string &bytes)
 {
-    std::optional<Error> problem = hasPlaced(bytes) ? std::nullopt : m_writer.write(bytes);
+    m_hasLeftover = false;
+    const bool isThere = !m_options.hasProgram() && content() == bytes; // The service may watch its file.
+    if (!isThere && m_options.reloads() && !std::exchange(m_owesReload, true) && isRegular()) {
+        m_loaded = content();
+        std::ignore = reloadMark().write({});
+    }
+    std::optional<Error> problem = (m_placement ? hasPlaced(bytes) : isThere) ? std::nullopt : m_writer.write(bytes);
     if (!problem && std::exchange(m_placement, std::nullopt))
         placementFile().remove();
     return problem;
 }
 
-void DeliveredFile::restoreGoodFile()
+/// Returns what the file has apart from a placement, or nothing if it is missing.
+std::optional<std::string> DeliveredFile::content() const
 {
-    if (const std::optional<std::string> kept = isRegular() && !m_placement ? placementFile().read() : std::nullopt)
-        m_placement = Placement{.before = kept->empty() ? std::nullopt : std::optional(kept->substr(1))};
+    if (m_placement)
+        return m_placement->before;
+    return isRegular() ? readRegularFile(m_path) : std::nullopt;
+}
+
+void DeliveredFile::removeFile() const
+{
+    std::error_code error;
+    std::filesystem::remove(std::filesystem::canonical(m_path, error), error);
+}
+
+void DeliveredFile::confirmLoad()
+{
+    m_loaded.reset();
+    if (std::exchange(m_owesReload, false) && isRegular())
+        reloadMark().remove();
+}
+
+std::optional<Error> DeliveredFile::writeBack(const std::string &bytes, bool isNeeded)
+{
+    if (!isNeeded || !isRegular())
+        return std::nullopt;
+    std::optional<Error> problem = write({bytes, ConfigFormat::Text}, true);
+    if (bytes.empty() && m_owesReload && !m_loaded)
+        removeFile();
+    return problem;
+}
+
+bool DeliveredFile::restoreGoodFile()
+{
     putBack();
     const std::optional<Configuration> good = isRegular() ? readGoodFile(m_path) : std::nullopt;
     if (!good)
-        return;
+        return false;
     const std::optional<Error> problem = write(*good, true);
     log(problem ? problem->text : m_path + " has the version from before the rollout again.");
+    return !problem;
 }
 
 void DeliveredFile::warnIfPublic()
@@ -128,8 +186,8 @@ void DeliveredFile::putBack()
     m_placement->bytes.reset();
     const std::optional<std::string> &before = m_placement->before;
     std::optional<Error> problem;
-    if (std::error_code error; !before)
-        std::filesystem::remove(std::filesystem::canonical(m_path, error), error);
+    if (!before)
+        removeFile();
     else if (readRegularFile(m_path) != before)
         problem = m_writer.write(*before);
     placementFile().remove();

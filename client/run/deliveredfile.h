@@ -17,25 +17,40 @@ namespace nesoi
 /// The file of an application or a template, as the program reads it.
 ///
 /// While it has a candidate, or bytes that are placed for a verification, a SideFile has what it must return to. So the
-/// next start can repair it if this process is killed.
+/// next start can repair it if this process is killed. Another one exists while the file waits for a reload command.
 class DeliveredFile
 {
 public:
     /// path: empty if there is no file. Then all functions succeed without any effect.
-    DeliveredFile(EventLoop &loop, std::string path);
+    DeliveredFile(EventLoop &loop, std::string path, const RunOptions &options);
+
+    /// Repairs what a killed process has left. But a service that is still running keeps its candidate, which may have
+    /// been promoted, until the first write or dropLeftover().
+    void start();
+    [[nodiscard]] bool hasLeftover() const { return m_hasLeftover; }
+    void dropLeftover();
 
     /// Returns `isNeeded` for the writes. isStart: the program starts next. hasChanged: it lacks the new bytes.
-    [[nodiscard]] bool needsWrite(bool isStart, bool hasChanged, RunOptions::OnChange onChange) const;
+    [[nodiscard]] bool needsWrite(bool isStart, bool hasChanged) const;
     /// Writes a version that is no candidate. isNeeded: false if the program has these bytes. position: optional; see
     /// recordPosition().
     std::optional<Error> write(const Configuration &content, bool isNeeded, const std::string &position = {});
     /// Like write(), but keeps the good version first.
     std::optional<Error> writeCandidate(const std::string &bytes, const Configuration &good, bool isNeeded);
-    /// Puts the good version back if the file may have a candidate or placed bytes.
-    void restoreGoodFile();
+    /// Puts the good version back if the file may have a candidate or placed bytes. Returns whether it had the former.
+    bool restoreGoodFile();
 
     /// The file is about to get a secret. It keeps its mode, because the program may read it as another user.
     void warnIfPublic();
+
+    /// Returns whether the file has changed since the last confirmLoad(), even in an earlier run.
+    [[nodiscard]] bool owesReload() const { return m_owesReload; }
+    /// The reload command has succeeded.
+    void confirmLoad();
+    /// Returns what the file had at that time, or else at the start.
+    [[nodiscard]] std::string loadedBytes() const { return (m_owesReload ? m_loaded : content()).value_or(""); }
+    /// Writes earlier loadedBytes(). Removes the file if it did not exist.
+    std::optional<Error> writeBack(const std::string &bytes, bool isNeeded);
 
     /// Lets a regular file have these bytes until putBack(), or until a write that is needed.
     std::optional<Error> place(const std::string &bytes);
@@ -57,13 +72,20 @@ private:
 
     [[nodiscard]] std::optional<Error> writeGood(const std::string &bytes);
     [[nodiscard]] std::optional<Error> replace(const std::string &bytes);
+    [[nodiscard]] std::optional<std::string> content() const;
+    void removeFile() const;
     [[nodiscard]] bool keepPlacement() const;
+    [[nodiscard]] SideFile reloadMark() const { return {m_path, "reload"}; }
     [[nodiscard]] SideFile placementFile() const { return {m_path, "placed"}; }
     [[nodiscard]] Error copyProblem(const std::string &occasion) const;
 
     std::string m_path;
+    const RunOptions &m_options;
     FileWriter m_writer;
     std::optional<Placement> m_placement;
+    bool m_hasLeftover = false;
+    bool m_owesReload = false;
+    std::optional<std::string> m_loaded; ///< content() before the reload was owed
     bool m_hasWarned = false; ///< That a placement cannot be kept
     bool m_hasCheckedMode = false;
 };

@@ -27,7 +27,8 @@ SideFile fallbackFileOf(const DeliveredFile &file, const RunOptions::Application
             return {output.file, "fallback-" + application.name};
     }
     // Several programs on one machine may use the same application.
-    const std::string program = options.host ? options.host->path() : options.command.front();
+    const std::string &name = options.hasProgram() ? options.command.front() : application.file;
+    const std::string program = options.host ? options.host->path() : name;
     return SideFile(CacheEntry("fallback", {"/app/" + application.name, program}));
 }
 
@@ -83,7 +84,7 @@ void FallbackFile::write(const FallbackRule::State &state)
     m_file.remove(); // An outdated state could bring a refused version back.
     if (!std::exchange(m_hasWarned, true))
         log("The last good version of /app/" + m_name
-            + " cannot be kept, so --fallback loses it when nesoi is restarted. Set XDG_CACHE_HOME to a folder of this "
+            + " cannot be kept, so it is lost when nesoi is restarted. Set XDG_CACHE_HOME to a folder of this "
               "user with free space.");
 }
 

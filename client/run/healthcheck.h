@@ -22,6 +22,8 @@ public:
     struct Options {
         std::string url; ///< With http, https or tcp; may be empty
         std::vector<std::string> command; ///< May be empty
+
+        [[nodiscard]] bool isEmpty() const { return url.empty() && command.empty(); }
     };
     struct Fault {
         std::string sentence; ///< For the log

@@ -31,7 +31,7 @@ std::vector<std::string> cacheKeysOf(const Nodes &nodes, const RunOptions::Appli
 
 } // namespace
 
-LocalCopy::LocalCopy(const DeliveredFile &file, const Nodes &nodes, const RunOptions::Application &application,
+LocalCopy::LocalCopy(DeliveredFile &file, const Nodes &nodes, const RunOptions::Application &application,
                      const RunOptions &options)
     : m_file(file)
     , m_name(application.name)
@@ -45,6 +45,7 @@ LocalCopy::LocalCopy(const DeliveredFile &file, const Nodes &nodes, const RunOpt
 SharedOffer LocalCopy::read() const
 {
     if (m_file.isRegular()) {
+        m_file.dropLeftover();
         std::optional<Configuration> last = m_file.readLast();
         return last ? std::make_shared<const Offer>(Offer{*std::move(last), Offer::Source::File}) : nullptr;
     }
@@ -61,7 +62,7 @@ std::string LocalCopy::position() const
     const std::string position
         = m_file.isRegular() ? recordedPosition(m_file.path()) : m_cachedPosition.read().value_or("");
     // Without the last configuration, an older one is better than none.
-    return !position.empty() && read() ? position : std::string();
+    return !position.empty() && (m_file.hasLeftover() || read()) ? position : std::string();
 }
 
 void LocalCopy::cache(const Offer &application)

@@ -18,10 +18,10 @@ namespace nesoi
 class LocalCopy
 {
 public:
-    LocalCopy(const DeliveredFile &file, const Nodes &nodes, const RunOptions::Application &application,
+    LocalCopy(DeliveredFile &file, const Nodes &nodes, const RunOptions::Application &application,
               const RunOptions &options);
 
-    /// Returns the configuration of the last run without its version, or null.
+    /// Returns the configuration of the last run without its version, or null. The file loses a leftover candidate.
     [[nodiscard]] SharedOffer read() const;
     /// Returns where read() looks.
     [[nodiscard]] const std::string &source() const { return m_file.isRegular() ? m_file.path() : m_cache.path(); }
@@ -32,7 +32,7 @@ public:
     void cache(const Offer &application);
 
 private:
-    const DeliveredFile &m_file;
+    DeliveredFile &m_file;
     std::string m_name;
     const Instance &m_instance;
     CacheEntry m_cache; ///< Has the document if no regular file has the configuration

@@ -384,6 +384,20 @@ void Registration::remove(std::function<void()> done)
         sendDeletion();
 }
 
+void Registration::leaveHost(EventLoop &loop)
+{
+    Timer limit(loop, [] {});
+    limit.start(2s);
+    m_checkTimer.stop();
+    m_check.cancel();
+    check();
+    while (limit.isActive() && (!m_checkTimer.isActive() || m_request.isInFlight() || m_isHeartbeatDue))
+        loop.processEvents();
+    m_checkTimer.stop();
+    m_check.cancel();
+    m_request.cancel();
+}
+
 void Registration::sendDeletion()
 {
     HttpRequest request = makeRequest();

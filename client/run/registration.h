@@ -88,6 +88,11 @@ public:
     /// Stops the checks, deletes the host and calls the function: after five seconds at the latest, and at once if the
     /// host is not registered. The function of an earlier call is not called any more.
     void remove(std::function<void()> done);
+    /// Lets the next remove() also delete a host with the same endpoints that an earlier process has left.
+    void adoptHost() { m_mayBeRegistered = m_otherWrittenAt.empty(); }
+    /// Makes a last check and sends its heartbeat, so that the host lasts for a whole `ttl`. Handles events meanwhile,
+    /// for two seconds at most.
+    void leaveHost(EventLoop &loop);
     /// The process is about to exit.
     void finish() { m_health.finish(); }
 

@@ -24,7 +24,7 @@ public:
     void update();
     /// The program was told to exit. A refusal of the candidate outweighs this.
     void noteStop();
-    /// isUnlisted: the host was deleted, and the program has not started since.
+    /// isUnlisted: the host gets no heartbeats at present, because it was deleted or is left to expire.
     void setUnlisted(bool isUnlisted);
     /// The process is about to exit. Handles events until the report is stored, for two seconds at most.
     void finish();

@@ -37,6 +37,9 @@ struct RunOptions {
     std::optional<std::string> environmentPrefix; ///< Set if the program gets environment variables
     OnChange onChange = OnChange::Nothing;
     int signal = 0; ///< For OnChange::Signal
+    std::vector<std::string> reloadCommand; ///< Of --reload or --restart; may be empty
+    bool reloadInterrupts = false; ///< It is that of --restart.
+    double reloadTimeout = 0; ///< In seconds
     double splay = 0; ///< In seconds
     double verifyTimeout = 30; ///< In seconds
     double fallback = 0; ///< In seconds; 0: the program does not fall back.
@@ -46,7 +49,17 @@ struct RunOptions {
     std::string roleFile; ///< Empty if there is none
     int roleSignal = 0; ///< 0 if there is none
     bool spreads = false; ///< Whether the instance has its own order of the nodes
-    std::vector<std::string> command;
+    std::vector<std::string> command; ///< Empty if something else starts the program
+
+    [[nodiscard]] bool hasProgram() const { return !command.empty(); }
+    [[nodiscard]] bool hasHealthCheck() const { return host && !host->check.isEmpty(); }
+    [[nodiscard]] bool reloads() const { return !reloadCommand.empty(); }
+    [[nodiscard]] std::string reloadOption() const { return reloadInterrupts ? "--restart" : "--reload"; }
+    /// Returns the beginning of a message about a missing configuration.
+    [[nodiscard]] std::string startsWhen() const
+    {
+        return hasProgram() ? "The program starts when " : "nesoi waits until ";
+    }
 
     [[nodiscard]] bool isInTemplate(const Application &application) const
     {
@@ -75,7 +88,7 @@ inline Clock::duration toDuration(double seconds)
     return std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(seconds));
 }
 
-/// Runs a program with its configuration and registers it as a host. Returns its exit code.
+/// Does the work of `nesoi run`, and returns its exit code.
 int run(Nodes nodes, RunOptions options);
 
 } // namespace nesoi

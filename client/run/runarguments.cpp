@@ -50,8 +50,51 @@ std::optional<Error> readOnChange(const std::string &text, RunOptions &run)
     }
     run.signal = parseSignal(text);
     if (run.signal == 0)
-        return Error{"--on-change must be HUP, USR1, USR2 or restart, not \"" + text + "\"."};
+        return Error{"--on-change must be HUP, USR1, USR2 or restart, not \"" + text
+                     + "\". To run a command, use --reload."};
     run.onChange = RunOptions::OnChange::Signal;
+    return std::nullopt;
+}
+
+std::optional<Error> readReloadCommand(RunArguments &arguments)
+{
+    RunOptions &run = arguments.run;
+    const std::optional<std::string> &text
+        = arguments.restartCommand ? arguments.restartCommand : arguments.reloadCommand;
+    if (!text && run.reloadTimeout > 0)
+        return Error{"--reload-timeout needs --reload or --restart."};
+    if (!text)
+        return std::nullopt;
+    run.reloadInterrupts = arguments.restartCommand.has_value();
+    if (run.reloadInterrupts && run.hasProgram())
+        return Error{"--restart is for a service that something else has started. Use --on-change restart."};
+    if (run.renderings.empty()
+        && std::ranges::all_of(run.applications, &std::string::empty, &RunOptions::Application::file))
+        return Error{run.reloadOption() + " needs a file: add --app NAME=FILE or --template IN=OUT."};
+    Result<std::vector<std::string>, Error> words = parseCommand(*text, run.reloadOption());
+    if (!words)
+        return words.error();
+    run.reloadCommand = *std::move(words);
+    if (run.reloadTimeout <= 0)
+        run.reloadTimeout = run.reloadInterrupts ? 120 : 30;
+    return std::nullopt;
+}
+
+std::optional<Error> checkWithoutProgram(const RunArguments &arguments, bool hasDashes)
+{
+    const std::string advice = "Name the program after \"--\": nesoi run [OPTION]... -- PROGRAM [ARGUMENT]...";
+    if (hasDashes)
+        return Error{advice};
+    if (arguments.run.environmentPrefix || arguments.run.elects)
+        return Error{std::string(arguments.run.elects ? "--elect" : "--env") + " needs a program. " + advice};
+    if (!arguments.onChange.empty())
+        return Error{"--on-change needs a program after \"--\". Without one, use --reload or --restart."};
+    for (const std::string &text : arguments.applications) {
+        if (isName(text))
+            return Error{"Without a program after \"--\", an application needs a file: use --app " + text + "=FILE."};
+    }
+    if (arguments.applications.empty() && arguments.templates.empty() && arguments.service.empty())
+        return Error{"There is nothing to do. Add --app, --template or --srv, or name a program after \"--\"."};
     return std::nullopt;
 }
 
@@ -133,10 +176,11 @@ std::optional<Error> checkTemplates(RunArguments &arguments)
         };
         if (!file.empty() && std::ranges::count_if(files, isSameFile) > 1)
             return Error{"--template cannot write " + output.file + ": it is a template, or is written twice."};
-        if (run.onChange == RunOptions::OnChange::Restart && !service.empty() && source.usesService(service))
+        const bool restarts = run.onChange == RunOptions::OnChange::Restart || run.reloadInterrupts;
+        if (restarts && !service.empty() && source.usesService(service))
             return Error{source.path
                          + " lists the service of --srv, so each restart would cause the next one. Use a signal for "
-                           "--on-change."};
+                           "--on-change, or --reload."};
     }
     return std::nullopt;
 }
@@ -241,9 +285,11 @@ std::optional<Error> readCheckCommand(RunArguments &arguments)
             return words.error();
         host.check.command = *std::move(words);
     }
-    if (arguments.provesReload && host.check.url.empty() && host.check.command.empty())
+    if (arguments.provesReload && host.check.isEmpty())
         return Error{"--check-proves-reload needs a health check: add --check or --check-command."};
-    host.isUnproven = arguments.run.onChange != RunOptions::OnChange::Restart && !arguments.provesReload;
+    const bool seesFailedRestart = arguments.run.onChange == RunOptions::OnChange::Restart
+        || (arguments.run.reloadInterrupts && !host.check.isEmpty());
+    host.isUnproven = !seesFailedRestart && !arguments.provesReload;
     return std::nullopt;
 }
 
@@ -307,15 +353,18 @@ ConfigValue rolloutSupportOf(const RunOptions &run)
 
 } // namespace
 
-std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command)
+std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command, bool hasDashes)
 {
-    if (command.empty())
-        return Error{"Name the program after \"--\": nesoi run [OPTION]... -- PROGRAM [ARGUMENT]..."};
-    std::optional<Error> problem = readOnChange(arguments.onChange, arguments.run);
+    arguments.run.command = command;
+    std::optional<Error> problem = command.empty() ? checkWithoutProgram(arguments, hasDashes) : std::nullopt;
+    if (!problem)
+        problem = readOnChange(arguments.onChange, arguments.run);
     if (!problem)
         problem = readTemplates(arguments.templates, arguments.run);
     if (!problem)
         problem = readApplications(arguments.applications, arguments.run);
+    if (!problem)
+        problem = readReloadCommand(arguments);
     if (!problem)
         problem = readVerifyCommands(arguments);
     if (!problem)
@@ -339,7 +388,6 @@ std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<s
     arguments.registration.rolloutSupport = rolloutSupportOf(arguments.run);
     if (!arguments.service.empty())
         arguments.run.host = arguments.registration;
-    arguments.run.command = command;
     return std::nullopt;
 }
 

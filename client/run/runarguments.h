@@ -23,6 +23,8 @@ struct RunArguments {
     std::optional<std::string> checkCommand;
     bool provesReload = false;
     std::string onChange;
+    std::optional<std::string> reloadCommand;
+    std::optional<std::string> restartCommand;
     std::string onRole;
     std::string service; ///< "SERVICE" or "SERVICE/HOST"
     std::vector<std::string> endpoints; ///< "NAME=URI"
@@ -31,7 +33,7 @@ struct RunArguments {
     HostOptions registration;
 };
 
-/// Checks the arguments and completes their member `run`. command: the words after "--".
-std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command);
+/// Checks the arguments and completes their member `run`. command: the words after "--", if `hasDashes`.
+std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<std::string> &command, bool hasDashes);
 
 } // namespace nesoi

@@ -15,7 +15,7 @@ TemplateFile::TemplateFile(EventLoop &loop, TemplateSources &sources, const RunO
     : m_sources(sources)
     , m_rendering(rendering)
     , m_options(options)
-    , m_file(loop, rendering.output.file)
+    , m_file(loop, rendering.output.file, options)
 {
 }
 
@@ -25,7 +25,8 @@ void TemplateFile::start()
     if (std::ranges::any_of(m_rendering.source.tokens, hasReference))
         log("Warning: nesoi-secret(…) in " + m_rendering.source.path
             + " is ordinary text. Put the reference into an application, and print it as {{app/NAME/KEY}}.");
-    m_file.restoreGoodFile();
+    m_file.start();
+    m_mayHoldBack = !m_file.owesReload() && !m_file.hasLeftover();
     m_sources.follow(m_rendering.source, m_rendering.output.file);
     updateHosts(); // A template may have no services.
 }
@@ -48,9 +49,14 @@ Offers TemplateFile::ownOf(const Offers &offers) const
     return own;
 }
 
+bool TemplateFile::needsOriginal(const Offers &offers) const
+{
+    return std::ranges::any_of(ownOf(offers), [](const auto &offer) { return offer.second->isOriginal(); });
+}
+
 bool TemplateFile::canRender(const Offers &offers, const SharedHosts &hosts) const
 {
-    return hosts && ownOf(offers).size() == m_rendering.source.applications.size();
+    return hosts && ownOf(offers).size() == m_rendering.source.applications.size() && !needsOriginal(offers);
 }
 
 Result<std::string, Error> TemplateFile::render(const Offers &offers, const TemplateValues &hosts) const
@@ -74,6 +80,12 @@ void TemplateFile::logFailure(const std::string &message)
 
 void TemplateFile::choose(const Offers &chosen, const Offers &good)
 {
+    if (needsOriginal(chosen)) {
+        if (!m_originalBytes)
+            m_originalBytes = m_file.loadedBytes();
+        m_chosen = Content{.bytes = *m_originalBytes, .isOriginal = true};
+        m_heldBytes.reset();
+    }
     Content content{.bytes = {}, .offers = ownOf(chosen), .hosts = m_hosts};
     if (!canRender(chosen, m_hosts) || (m_chosen && m_chosen->offers == content.offers && m_chosen->hosts == m_hosts))
         return;
@@ -84,8 +96,12 @@ void TemplateFile::choose(const Offers &chosen, const Offers &good)
             return;
         bytes = *m_chosen->goodBytes;
     }
-    content.bytes = *bytes;
-    if (content.offers != ownOf(good)) {
+    if (m_heldBytes != *bytes)
+        m_heldBytes.reset();
+    content.bytes = m_heldBytes ? m_chosen->bytes : *bytes;
+    if (needsOriginal(good)) {
+        content.goodBytes = m_originalBytes;
+    } else if (content.offers != ownOf(good)) {
         const Result<std::string, Error> goodBytes = render(good, *m_hosts);
         content.goodBytes = goodBytes ? *goodBytes : m_chosen ? m_chosen->goodBytes.value_or(m_chosen->bytes) : *bytes;
     }
@@ -98,9 +114,10 @@ void TemplateFile::useLastFile()
 {
     if (m_chosen || std::exchange(m_hasLookedForLastFile, true))
         return;
+    m_file.dropLeftover();
     std::optional<Configuration> last = m_file.readLast();
     if (!last) {
-        log("The program starts when " + m_file.path() + " is rendered.");
+        log(m_options.startsWhen() + m_file.path() + " is rendered.");
         return;
     }
     log("The program uses " + m_file.path() + " as it is.");
@@ -110,19 +127,54 @@ void TemplateFile::useLastFile()
 std::optional<Error> TemplateFile::apply(bool isStart)
 {
     const auto asText = [](const std::string &bytes) { return Configuration{bytes, ConfigFormat::Text}; };
-    const bool isNeeded = m_file.needsWrite(isStart, hasChanged(), m_options.onChange);
+    const bool isNeeded = m_file.needsWrite(isStart, hasChanged());
     if (std::ranges::any_of(m_chosen->offers, [](const auto &one) { return !one.second->configuration.pins.empty(); }))
         m_file.warnIfPublic();
     std::optional<Error> problem;
     if (m_chosen->goodBytes)
         problem = m_file.writeCandidate(m_chosen->bytes, asText(*m_chosen->goodBytes), isNeeded);
+    else if (m_chosen->isOriginal || m_heldBytes)
+        problem = m_file.writeBack(m_chosen->bytes, isNeeded);
     else if (m_chosen->hosts)
         problem = m_file.write(asText(m_chosen->bytes), isNeeded);
+    if (m_current && m_current->offers != m_chosen->offers)
+        m_mayHoldBack = false;
     if (!problem)
         m_current = m_chosen;
     else if (m_chosen->goodBytes && m_current && !m_current->goodBytes) // A part of the file may be overwritten.
         m_file.restoreGoodFile();
     return problem;
+}
+
+void TemplateFile::confirmLoad()
+{
+    m_file.confirmLoad();
+    m_mayHoldBack = true;
+}
+
+bool TemplateFile::holdBack(const RefusedVersion &failure)
+{
+    if (!m_mayHoldBack || !m_file.owesReload() || !m_file.isRegular() || hasChanged())
+        return false;
+    log(failure.detail + ' ' + m_file.path() + " gets its old content until the command succeeds with the new one.");
+    m_heldBytes = std::exchange(m_chosen->bytes, m_file.loadedBytes());
+    return true;
+}
+
+void TemplateFile::release()
+{
+    if (m_heldBytes)
+        m_chosen->bytes = *std::exchange(m_heldBytes, std::nullopt);
+}
+
+bool TemplateFile::withdrawSuspicion()
+{
+    if (!m_heldBytes || !m_file.owesReload())
+        return false;
+    log("The command also fails with the old content of " + m_file.path() + ", so the file gets the new one.");
+    m_mayHoldBack = false;
+    release();
+    return true;
 }
 
 bool TemplateFile::lacks(const std::string &application) const

@@ -46,6 +46,14 @@ public:
     void useLastFile();
     std::optional<Error> apply(bool isStart);
 
+    void confirmLoad();
+    /// The reload has failed although no version is new. Chooses the old file until release(), or until the rendering
+    /// changes. Returns false if this file cannot be the cause.
+    bool holdBack(const RefusedVersion &failure);
+    void release();
+    [[nodiscard]] bool isHeldBack() const { return m_heldBytes.has_value(); }
+    bool withdrawSuspicion();
+
     [[nodiscard]] const RunOptions::Rendering &rendering() const { return m_rendering; }
     [[nodiscard]] DeliveredFile &file() { return m_file; }
     [[nodiscard]] bool hasAsked() const { return m_latestHosts || m_sources.failureOf(m_rendering.source) != Success; }
@@ -64,9 +72,11 @@ private:
         Offers offers{};
         SharedHosts hosts{}; ///< Null if the bytes are from the last run
         std::optional<std::string> goodBytes{}; ///< Set if one of the offers is a candidate
+        bool isOriginal = false; ///< One of the applications has Offer::Source::Original.
     };
 
     [[nodiscard]] Offers ownOf(const Offers &offers) const;
+    [[nodiscard]] bool needsOriginal(const Offers &offers) const;
 
     TemplateSources &m_sources;
     const RunOptions::Rendering &m_rendering;
@@ -76,6 +86,9 @@ private:
     SharedHosts m_hosts;
     std::optional<Content> m_chosen;
     std::optional<Content> m_current;
+    std::optional<std::string> m_originalBytes; ///< The file for Offer::Source::Original
+    std::optional<std::string> m_heldBytes; ///< The rendering, while m_chosen has the old file instead
+    bool m_mayHoldBack = false; ///< The old file has the current versions, and has not been tried in vain.
     std::string m_message; ///< The last failure that was logged
     bool m_hasLookedForLastFile = false;
 };

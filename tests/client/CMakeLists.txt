@@ -87,10 +87,16 @@ foreach(case
     Passwords
     ProcessTree
     Registration
+    ReloadedPrograms
+    ReloadedTemplates
+    Reloading
     Reports
+    Restarting
     Reverts
     SecretDelivery
     SecretFormats
+    SidecarStarts
+    SidecarStops
     SilentNodes
     Supervision
     Templates

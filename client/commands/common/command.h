@@ -78,6 +78,7 @@ struct CommonOptions {
     std::string context; ///< The name of the context in use; empty if there is none
     bool printsJson = false;
     std::vector<std::string> program; ///< The words after "--"
+    bool hasDashes = false; ///< Even if no word follows them
 };
 
 /// A command of `nesoi`. Its functions own the variables to which its options point.

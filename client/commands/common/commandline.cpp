@@ -233,6 +233,7 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
 {
     // The words after "--" belong to another program, so they are not parsed.
     if (const auto dashes = std::ranges::find(words, "--"); dashes != words.end()) {
+        m_common.hasDashes = true;
         m_common.program.assign(dashes + 1, words.end());
         words.erase(dashes, words.end());
     }

@@ -26,6 +26,7 @@ public:
         Write,
         Template,
         Secret,
+        Reload,
         Expired,
         Silent,
         Restarts,
@@ -70,7 +71,7 @@ struct RolloutHost {
     std::string path{}; ///< Such as "/srv/shop/web1".
     HostCause cause{};
     std::string detail{}; ///< A sentence for people; only of a failure.
-    std::optional<int> exitCode{}; ///< Of the program, or of its --verify command.
+    std::optional<int> exitCode{}; ///< Of the program, or of a command such as that of --verify.
 
     /// Also reads an entry of the attribute `refused`, which has no path.
     [[nodiscard]] static RolloutHost parse(const ConfigValue &object);

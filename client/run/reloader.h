@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "process/backgroundcommand.h"
+#include "run/applicationset.h"
+#include "run/run.h"
+
+#include <functional>
+#include <optional>
+
+namespace nesoi
+{
+
+/// Runs the command of --reload or --restart, tells the applications its result, and asks for it again after a failure.
+class Reloader
+{
+public:
+    /// ended: called after each command; its argument says that ApplicationSet::apply() is due at once.
+    /// retry: called when it is time for another attempt.
+    Reloader(EventLoop &loop, const RunOptions &options, ApplicationSet &applications,
+             std::function<void(bool hasOtherFiles)> ended, std::function<void()> retry);
+
+    /// The program may not accept a reload yet. So for a while, a failure says nothing about its files.
+    void expectStart();
+    void noteCheck(bool isHealthy);
+
+    /// The files have changed. They must stay as they are until the command has ended.
+    void prepare();
+    /// Does nothing unless it follows prepare().
+    void run();
+    /// `nesoi run` is being stopped. isFinal: no other files can follow the next command.
+    void noteStop(bool isFinal);
+    /// The program has exited or is being stopped, so it needs no reload.
+    void cancel();
+    /// Handles SIGCHLD.
+    void collectResult() { m_command.collectResult(); }
+
+    /// Returns whether the command is prepared or running.
+    [[nodiscard]] bool isBusy() const { return m_state == State::Prepared || m_state == State::Running; }
+    /// Returns whether the program may lack the current files.
+    [[nodiscard]] bool isOwed() const { return m_state != State::Idle; }
+
+private:
+    enum class State { Idle, Prepared, Running, Failed };
+
+    void processResult(const std::optional<BackgroundCommand::Fault> &failure);
+    [[nodiscard]] bool blame(const BackgroundCommand::Fault &failure);
+    void scheduleRetry();
+    void retry();
+
+    const RunOptions &m_options;
+    ApplicationSet &m_applications;
+    std::function<void(bool)> m_ended;
+    std::function<void()> m_retry;
+    BackgroundCommand m_command;
+    Timer m_retryTimer;
+    State m_state = State::Idle;
+    int m_retries = 0;
+    Clock::time_point m_startEnd; ///< Until then, the program may still be starting.
+    bool m_isEarly = false; ///< The command has begun before m_startEnd.
+    bool m_isHealthy = false; ///< Always false without a health check
+    bool m_isStopping = false;
+    bool m_isFinal = false;
+};
+
+} // namespace nesoi

@@ -1,0 +1,251 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "run/supervisor.h"
+
+#include "base/output.h"
+#include "process/jobcontrol.h"
+
+#include <sys/signalfd.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <functional>
+#include <tuple>
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace std::chrono_literals;
+
+Supervisor::Supervisor(Nodes nodes, RunOptions options)
+    : Runner(std::move(nodes), std::move(options))
+    , m_tree(
+          m_loop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); })
+    , m_changeSignal(m_loop, m_tree, m_options.signal, "configuration", [this] { publishVersions(); })
+    , m_roleSignal(m_loop, m_tree, m_options.roleSignal, "role", [] {})
+    , m_drain(m_loop, [this] { m_tree.terminate(); })
+{
+    if (m_registration && m_options.elects)
+        m_election.emplace(m_loop, m_nodes, *m_registration, *m_options.host, m_options.roleFile,
+                           [this] { signalRole(); });
+}
+
+int Supervisor::exec()
+{
+    // Signals that report an error of this process, or stop it in the background, keep their usual effect.
+    sigset_t signals;
+    sigfillset(&signals);
+    for (const int signal : {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGPIPE, SIGSEGV, SIGSYS, SIGTRAP, SIGTTIN, SIGTTOU})
+        sigdelset(&signals, signal);
+    m_loop.handleSignals(signals, [this](const signalfd_siginfo &info) { handleSignal(info); });
+    m_tree.collectEndedChildren(); // Those of a script that has become this process
+
+    if (const std::optional<Error> problem = m_election ? m_election->writeRole() : std::nullopt) {
+        log(problem->text);
+        return 1;
+    }
+    processEvents();
+    return finish();
+}
+
+void Supervisor::handleSignal(const signalfd_siginfo &info)
+{
+    const auto signal = static_cast<int>(info.ssi_signo);
+    const auto sender = static_cast<pid_t>(info.ssi_pid);
+    if (signal == SIGCHLD) {
+        m_tree.collectEndedChildren();
+        collectCommands();
+        return;
+    }
+    // SIGXFSZ comes from this process. A script with `trap 'kill 0' EXIT` returns the SIGTERM that it has received.
+    if (sender == getpid() || (signal == SIGTERM && m_tree.isBeingTerminated(sender)))
+        return;
+    const bool isHangUp = signal == SIGHUP && (m_restartRule.state() == State::Waiting || info.ssi_code == SI_KERNEL);
+    const bool asksToEnd = signal == SIGINT || signal == SIGQUIT || (isHangUp && !isSignalIgnored(SIGHUP));
+    if (asksToEnd) {
+        m_restartRule.askedToExit();
+        m_changeSignal.forgetLast();
+        m_roleSignal.forgetLast();
+    }
+    if (signal == SIGTERM)
+        terminate();
+    else if (signal == SIGTSTP)
+        suspend(isFromTerminal(info) && m_tree.sharesProcessGroup());
+    else if (!m_tree.isEmpty())
+        forwardSignal(info);
+    else if (asksToEnd)
+        exitWith(128 + signal);
+}
+
+void Supervisor::forwardSignal(const signalfd_siginfo &info)
+{
+    if (isFromTerminal(info) && m_tree.sharesProcessGroup())
+        return;
+    const auto signal = static_cast<int>(info.ssi_signo);
+    const bool isReload = (signal == SIGHUP || signal == SIGUSR1 || signal == SIGUSR2) && info.ssi_code != SI_KERNEL;
+    if (isReload)
+        m_applications.prepareReload();
+    if (signal == SIGINT || signal == SIGQUIT)
+        m_tree.sendThroughShells(signal);
+    else if (!isReload || !m_tree.sendToHandlers(signal))
+        m_tree.sendToProgram(signal);
+}
+
+/// hasProgramSignal: the terminal has also sent SIGTSTP to the program.
+void Supervisor::suspend(bool hasProgramSignal)
+{
+    if (isSignalIgnored(SIGTSTP))
+        return;
+    if (!hasProgramSignal) // Outside the job of a shell, SIGTSTP has no effect.
+        m_tree.sendToAll(m_tree.sharesProcessGroup() ? SIGTSTP : SIGSTOP);
+    suspendThisProcess();
+    m_tree.sendToAll(SIGCONT);
+}
+
+void Supervisor::terminate()
+{
+    const bool isRepeated = std::exchange(m_isTerminating, true);
+    m_restartRule.cancelRestart();
+    if (!isRepeated)
+        noteStop();
+    if (m_restartRule.state() == State::Waiting)
+        exitWith(128 + SIGTERM);
+    else if (m_restartRule.isRunning())
+        stopProgram();
+    else if (isRepeated) // Waits no longer for clients.
+        m_drain.start(0s);
+}
+
+void Supervisor::processEndOfProgram(int code)
+{
+    if (m_restartRule.isRunning() && m_changeSignal.mayHaveCaused(code)) {
+        log("The program exited on the --on-change signal, so it is restarted. Use --on-change restart for this "
+            "program.");
+        m_restartRule.restart();
+    } else if (m_restartRule.isRunning() && m_roleSignal.mayHaveCaused(code)) {
+        log("The program exited on the --on-role signal, so it is restarted. Handle the signal in the program, or omit "
+            "--on-role.");
+        m_restartRule.restart();
+    } else if (m_restartRule.blamesConfiguration() && blameExit(code)) {
+        m_restartRule.restart();
+    } else if (m_restartRule.isRunning() && !m_restartRule.blamesConfiguration()) {
+        noteStop();
+    }
+    m_programExitCode = code;
+    m_restartRule.stop();
+    m_drain.stop();
+    publishRefusals();
+    removeHost([] {});
+}
+
+/// Returns whether the program is to be started again.
+bool Supervisor::blameExit(int code)
+{
+    // A reload may have killed the program, and the failure of its command may already have brought the old files back.
+    const bool wasReloading = m_options.fallback > 0 && m_reloader.isOwed();
+    if (wasReloading)
+        m_applications.confirmLoad();
+    // Compat(0.3.0): Client and console match "with exit code N." at the end.
+    const std::string detail = "The program exited with exit code " + std::to_string(code) + '.';
+    return m_applications.blame({HostCause::Exit, detail, {}, code}) || wasReloading;
+}
+
+void Supervisor::restartOrExit()
+{
+    removeHost([this] {
+        if (m_restartRule.restarts())
+            start();
+        else
+            m_exitCode = m_programExitCode;
+    });
+}
+
+void Supervisor::announceChange()
+{
+    if (m_options.onChange == RunOptions::OnChange::Restart) {
+        restartProgram();
+    } else if (m_options.onChange == RunOptions::OnChange::Signal) {
+        m_changeSignal.send();
+    } else if (m_options.reloads()) {
+        m_reloader.prepare();
+        m_reloader.run();
+    } else {
+        publishVersions();
+    }
+}
+
+void Supervisor::restartProgram()
+{
+    log("The configuration has changed. The program is restarted.");
+    m_restartRule.restart();
+    m_tree.killAfter(toDuration(m_options.drain) + ProcessTree::maxStopTime);
+    stopProgram();
+}
+
+void Supervisor::signalRole()
+{
+    if (m_options.roleSignal == 0)
+        return;
+    m_applications.prepareReload();
+    if (m_restartRule.isRunning())
+        m_roleSignal.send();
+    else // Without a handler, the signal would end the program before its SIGTERM.
+        std::ignore = m_tree.sendToHandlers(m_options.roleSignal);
+}
+
+void Supervisor::start()
+{
+    if (!writeFiles(true) && m_restartRule.state() == State::Waiting) { // A restart can use the files that exist.
+        exitWith(1);
+        return;
+    }
+    std::vector<std::string> variables = m_applications.variables();
+    ProgramStart program{.command = m_options.command, .variables = variables, .defaultSignals = {SIGTERM}};
+    if (m_options.onChange == RunOptions::OnChange::Signal)
+        program.defaultSignals.push_back(m_options.signal);
+    if (m_options.roleSignal != 0)
+        program.defaultSignals.push_back(m_options.roleSignal);
+    if (const std::optional<StartFailure> failure = m_tree.start(std::move(program))) {
+        if (m_applications.blame({HostCause::Exit, "The program cannot be started."}))
+            start();
+        else
+            exitWith(*failure);
+        return;
+    }
+    m_restartRule.programStarted();
+    m_hasPendingChange = false;
+    m_changeSignal.forgetLast();
+    m_roleSignal.forgetLast();
+    m_applications.confirmLoad();
+    m_reloader.expectStart();
+    registerHost(m_applications.versions(), std::move(variables), true);
+    if (m_election)
+        m_election->start();
+}
+
+/// Deletes the host, waits until clients have noticed this, and ends the program.
+void Supervisor::stopProgram()
+{
+    m_restartRule.stop();
+    removeHost([this] { m_drain.start(toDuration(m_options.drain)); });
+}
+
+void Supervisor::exitWith(int code)
+{
+    m_restartRule.stop();
+    removeHost([this, code] { m_exitCode = code; });
+}
+
+void Supervisor::removeHost(std::function<void()> done)
+{
+    m_changeSignal.cancel();
+    m_roleSignal.cancel();
+    if (m_election)
+        m_election->stop();
+    m_reloader.cancel();
+    deleteHost(std::move(done));
+}
+
+} // namespace nesoi

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "process/changesignal.h"
+#include "process/processtree.h"
+#include "run/masterelection.h"
+#include "run/runner.h"
+
+#include <functional>
+#include <optional>
+
+namespace nesoi
+{
+
+/// `nesoi run` with a program: starts, signals and stops it.
+class Supervisor final : public Runner
+{
+public:
+    Supervisor(Nodes nodes, RunOptions options);
+
+    /// Returns the exit code when the program has ended.
+    int exec();
+
+private:
+    void start() override;
+    void announceChange() override;
+    [[nodiscard]] bool isAnnouncing() const override { return Runner::isAnnouncing() || m_changeSignal.isPending(); }
+
+    void handleSignal(const signalfd_siginfo &info);
+    void forwardSignal(const signalfd_siginfo &info);
+    void suspend(bool hasProgramSignal);
+    void terminate();
+    void processEndOfProgram(int code);
+    [[nodiscard]] bool blameExit(int code);
+    void restartOrExit();
+    void restartProgram();
+    void signalRole();
+    void stopProgram();
+    void exitWith(int code);
+    void removeHost(std::function<void()> done);
+
+    std::optional<MasterElection> m_election;
+    ProcessTree m_tree;
+    ChangeSignal m_changeSignal;
+    ChangeSignal m_roleSignal;
+    Timer m_drain;
+    bool m_isTerminating = false; ///< SIGTERM has come.
+    int m_programExitCode = 0;
+};
+
+} // namespace nesoi
