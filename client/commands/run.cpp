@@ -147,7 +147,7 @@ Command makeRunCommand(CommonOptions &common)
         {"Keep a file up to date, and signal each change",
          "nesoi run --app shop=/etc/shop.yml --on-change HUP --fallback 5m -- ./shop-server"},
         {"Configure a service that systemd runs",
-         "nesoi run --app web=/etc/nginx/conf.d/web.conf --reload 'systemctl reload nginx'"},
+         "nesoi run --app web=/etc/nginx/conf.d/web.conf --reload \"systemctl reload nginx\""},
         {"Pass the configuration as variables",
          "nesoi run --app shop --env SHOP_ --on-change restart --splay 1m -- ./shop-server"},
         {"Register the program while it accepts connections",

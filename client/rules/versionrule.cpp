@@ -122,6 +122,7 @@ bool VersionRule::refuseCandidate(RefusedVersion refusal)
     if (m_candidateRefusal && m_candidateRefusal->version >= refusal.version)
         return false;
     m_candidateRefusal = std::move(refusal);
+    m_isCandidateAcquitted = false;
     return true;
 }
 
@@ -208,7 +209,9 @@ bool VersionRule::needsRetry() const
 
 std::optional<RefusedVersion> VersionRule::refusal() const
 {
-    if (m_candidateRefusal && (!m_applicationRefusal || m_applicationRefusal->version < m_candidateRefusal->version))
+    const bool isWithdrawn = m_isCandidateAcquitted && !(m_candidate && isRefused(*m_candidate));
+    if (m_candidateRefusal && !isWithdrawn
+        && (!m_applicationRefusal || m_applicationRefusal->version < m_candidateRefusal->version))
         return m_candidateRefusal;
     const bool isOvertaken = m_applicationRefusal && isTrying() && m_applicationRefusal->version < m_current->version();
     return isOvertaken ? std::nullopt : m_applicationRefusal;

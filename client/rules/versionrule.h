@@ -60,6 +60,8 @@ public:
     bool refuseApplication(RefusedVersion refusal);
     /// Returns to the good version if this candidate is chosen. Returns false if the refusal is known or outdated.
     bool refuseCandidate(RefusedVersion refusal);
+    /// The program also fails without the refused candidate. The host reports that only until its rollout has ended.
+    void acquitCandidate() { m_isCandidateAcquitted = true; }
     /// The program has failed with the application. Makes an earlier version the good one, unless a later one is.
     void fallBack(SharedOffer earlier, RefusedVersion refusal);
     /// The program has also failed with the earlier version.
@@ -116,6 +118,7 @@ private:
     SharedOffer m_candidate;
     SharedOffer m_acceptedCandidate;
     std::optional<RefusedVersion> m_candidateRefusal;
+    bool m_isCandidateAcquitted = false;
 
     SharedOffer m_chosen;
     SharedOffer m_current;

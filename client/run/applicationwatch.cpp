@@ -308,6 +308,7 @@ void ApplicationWatch::cancelFallback()
 void ApplicationWatch::confirmLoad()
 {
     m_file.confirmLoad();
+    m_isLeavingCandidate = false;
     m_suspectedVersion.clear();
     forgetAcquittal();
     if (std::exchange(m_loaded, m_rule.current()) == m_rule.current() || m_loaded->isCandidate())
@@ -320,7 +321,10 @@ void ApplicationWatch::confirmLoad()
 
 bool ApplicationWatch::refuseUnloadedCandidate(const RefusedVersion &failure)
 {
-    return m_rule.isTrying() && m_rule.current() != m_loaded && refuseTriedCandidate(failure);
+    if (m_isLeavingCandidate)
+        m_rule.acquitCandidate();
+    m_isLeavingCandidate = m_rule.isTrying() && m_rule.current() != m_loaded && refuseTriedCandidate(failure);
+    return m_isLeavingCandidate;
 }
 
 bool ApplicationWatch::suspectUnloadedVersion(RefusedVersion failure)

@@ -117,6 +117,7 @@ private:
     std::optional<FallbackRule> m_fallback;
     Timer m_probationEnd;
     SharedOffer m_loaded; ///< The current version at the last confirmLoad()
+    bool m_isLeavingCandidate = false; ///< The last command has failed with one.
     std::string m_suspectedVersion;
     std::string m_acquittedVersion;
     bool m_hasAsked = false;

@@ -65,10 +65,11 @@ void Sidecar::handleSignal(int signal)
         noteStop();
     else if (m_reporter) // A service that is being restarted has not failed.
         m_reporter->noteStop();
-    m_reloader.noteStop(false);
+    m_reloader.noteStop(signal == SIGQUIT); // During a shutdown, each reload fails.
     m_readinessLimit.stop();
     if (signal == SIGQUIT) {
         m_isLeaving = true;
+        m_restartRule.stop();
     } else if (std::exchange(m_isTerminating, true)) {
         m_restartRule.stop();
         m_exitCode = 0;
@@ -94,6 +95,8 @@ void Sidecar::start()
     if (m_applications.owesReload()) {
         announceChange();
     } else {
+        if (m_options.reloads())
+            log("The files are unchanged, so the " + m_options.reloadOption() + " command does not run.");
         m_applications.confirmLoad();
         publishVersions();
     }
@@ -140,7 +143,7 @@ void Sidecar::advance()
         return;
     if (m_host == Host::Deleted && !m_isLeaving)
         checkHost();
-    if (m_restartRule.state() == State::Stopping)
+    if (m_hasFinalFiles)
         m_exitCode = 0;
     else if (m_isTerminating || m_isLeaving)
         restoreFiles();
@@ -171,6 +174,7 @@ void Sidecar::restoreFiles()
 {
     m_restartRule.stop();
     m_reloader.noteStop(true);
+    m_hasFinalFiles = true;
     m_hasRestoredFiles = m_applications.finish();
     if (m_hasRestoredFiles && m_options.reloads())
         m_reloader.prepare();

@@ -50,7 +50,8 @@ private:
     bool m_mayHaveClients = false; ///< A check has passed since the last drain.
     bool m_isTerminating = false; ///< SIGTERM or the like has come.
     bool m_isLeaving = false; ///< SIGQUIT has come: the service is about to stop.
-    bool m_hasRestoredFiles = false;
+    bool m_hasFinalFiles = false; ///< restoreFiles() was called.
+    bool m_hasRestoredFiles = false; ///< It has taken a candidate back.
 };
 
 } // namespace nesoi

@@ -94,6 +94,15 @@ class Reloading(ReloadTest):
         self.shell("rm down")
         self.await_using(version)
 
+    def test_a_rollout_rolls_back_even_then(self):
+        client = self.run_beside()
+        self.shell("touch down")
+        self.roll_out(b"2")
+        self.assertEqual(self.await_state("taken-back")["failure"]["cause"], "reload")
+        client.await_output("tries again")
+        eventually("the refusal is withdrawn", lambda: "refused" not in self.host())
+        self.assertEqual(self.content(), 1)
+
     def test_the_files_stay_while_the_command_runs(self):
         self.run_beside(f"{USUAL} --verify 'cp {{}} verified'")
         self.shell("touch hold")

@@ -100,6 +100,13 @@ class SidecarStops(ReloadTest):
         self.assertEqual((client.stop(), self.host(), self.loaded()), (0, {}, [1]))
         self.assertGreaterEqual(time.monotonic() - before, 1)
 
+    def test_a_service_that_is_about_to_stop_gets_no_change(self):
+        client = self.run_beside(f"{USUAL} --drain 3")
+        client.process.send_signal(signal.SIGQUIT)
+        eventually("the host is deleted", lambda: not self.host())
+        self.store(2)
+        self.assertEqual((client.exit_code(), self.content(), self.loaded()), (0, 1, [1]))
+
     def test_a_stop_takes_a_candidate_back_and_the_rollout_goes_on(self):
         client = self.run_beside()
         candidate = self.roll_out(b"2")
