@@ -3,6 +3,7 @@
 
 #include "run/run.h"
 #include "commands/common/options.h"
+#include "run/dryrun.h"
 #include "run/runarguments.h"
 
 #include <memory>
@@ -132,16 +133,33 @@ std::vector<Option> electionOptions(RunArguments &arguments)
     };
 }
 
+std::vector<Option> settingsFileOptions(CommonOptions &common, bool &isDryRun)
+{
+    return {
+        {.synopsis = "--config FILE",
+         .target = &common.optionsFile,
+         .help = "Reads options from lines such as 'ttl = 30'. An\noption on the command line replaces all its lines",
+         .completion = {Completion::Kind::Files},
+         .refusesEmptyValue = true,
+         .canBeInFile = false},
+        {.synopsis = "--dry-run",
+         .target = &isDryRun,
+         .help = "Only checks the options, permissions, files and\ncommands, and shows what would be written",
+         .canBeInFile = false},
+    };
+}
+
 } // namespace
 
 Command makeRunCommand(CommonOptions &common)
 {
     const auto options = std::make_shared<RunArguments>();
+    const auto isDryRun = std::make_shared<bool>();
     Command command;
     command.name = "run";
     command.summary = "Configures and registers a program, and can also start it";
-    command.options
-        = joinOptions({configurationOptions(*options), registrationOptions(*options), electionOptions(*options)});
+    command.options = joinOptions({configurationOptions(*options), registrationOptions(*options),
+                                   electionOptions(*options), settingsFileOptions(common, *isDryRun)});
     command.program = "[-- PROGRAM [ARGUMENT]...]";
     command.examples = {
         {"Keep a file up to date, and signal each change",
@@ -154,7 +172,9 @@ Command makeRunCommand(CommonOptions &common)
          "nesoi run --srv shop --endpoint http=http://:8080/ --check tcp://127.0.0.1:8080 -- ./shop-server"},
     };
     command.check = [options, &common] { return readRunOptions(*options, common.program, common.hasDashes); };
-    command.run = [options, &common] { return run(common.nodes, options->run); };
+    command.run = [options, isDryRun, &common] {
+        return *isDryRun ? dryRun(common.nodes, options->run) : run(common.nodes, options->run);
+    };
     return command;
 }
 

@@ -72,6 +72,7 @@ foreach(case
     Configuration
     Delivery
     DependentFiles
+    DryRun
     Election
     EncodedDelivery
     FailingCandidates
@@ -84,6 +85,7 @@ foreach(case
     KeptVersions
     KilledWriters
     LateHeartbeats
+    OptionsFile
     Passwords
     ProcessTree
     Registration

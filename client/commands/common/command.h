@@ -51,6 +51,7 @@ struct Option {
     Range range{}; ///< The limits for an int or a double
     bool refusesEmptyValue = false; ///< An unset variable of a script must not select the default.
     bool hasCommas = false; ///< Commas separate several values.
+    bool canBeInFile = true; ///< False: it is an error in the file of --config.
     /// Optional; returns what is wrong with a value as a phrase, or an empty text. The parser calls it.
     std::function<std::string(const std::string &)> checkValue{};
     /// Optional; checks the target before Command::check, also if the option is missing.
@@ -76,6 +77,7 @@ struct CommonOptions {
     std::optional<std::string> tokenCommand;
     std::optional<std::string> certificates;
     std::string context; ///< The name of the context in use; empty if there is none
+    std::string optionsFile; ///< The value of --config, for a command that has this option
     bool printsJson = false;
     std::vector<std::string> program; ///< The words after "--"
     bool hasDashes = false; ///< Even if no word follows them

@@ -8,6 +8,7 @@
 #include "buildversion.h"
 #include "commands/common/nodeoptions.h"
 #include "commands/common/options.h"
+#include "commands/common/optionsfile.h"
 #include "config/text/duration.h"
 #include "config/text/spelling.h"
 
@@ -18,7 +19,9 @@
 #include <chrono>
 #include <cmath>
 #include <cstdio>
+#include <iterator>
 #include <memory>
+#include <set>
 #include <utility>
 
 namespace nesoi
@@ -218,6 +221,35 @@ void addCommands(CLI::App &app, const std::vector<Command> &commands)
                  "  $ nesoi run --app shop=/etc/shop.yml --on-change HUP -- ./shop-server");
 }
 
+void parseWords(CLI::App &app, std::vector<std::string> words)
+{
+    std::ranges::reverse(words); // CLI11 takes them from the end.
+    protectBrackets(words);
+    app.parse(words);
+}
+
+/// Like parseWords(), but an option may lack one that it needs if there is a file that can have it.
+void parseWordsBeforeFile(CLI::App &app, const std::vector<std::string> &words, const CommonOptions &common)
+{
+    try {
+        parseWords(app, words);
+    } catch (const CLI::RequiresError &) {
+        if (common.optionsFile.empty())
+            throw;
+    }
+}
+
+/// Returns the names of the options in the parsed words.
+std::set<std::string> givenOptions(const CLI::App *app)
+{
+    std::set<std::string> names;
+    for (const CLI::Option *option : app->parse_order())
+        names.insert(option->get_name());
+    for (const CLI::App *command : app->get_subcommands())
+        names.merge(givenOptions(command));
+    return names;
+}
+
 /// Returns "a, b or c". last: what stands before the last name.
 std::string listNames(const std::vector<std::string> &names, const char *last)
 {
@@ -245,10 +277,17 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
     app.set_version_flag("--version", std::string("nesoi ") + buildVersion(), "Shows the version");
     addOptions(app, general);
     addCommands(app, m_commands);
+    std::optional<OptionsFile> file;
     try {
-        std::ranges::reverse(words); // CLI11 takes them from the end.
-        protectBrackets(words);
-        app.parse(words);
+        parseWordsBeforeFile(app, words, m_common);
+        if (!m_common.optionsFile.empty()) {
+            file.emplace(m_common.optionsFile, joinOptions({find(selectedName(&app))->options, general}),
+                         givenOptions(&app));
+            if (!file->read([](const Option &option, std::string value) { return convertValue(option, value); }))
+                return WrongUsage;
+            std::ranges::copy(file->words(), std::back_inserter(words));
+            parseWords(app, words);
+        }
     } catch (const CLI::Success &request) { // --help and --version
         return app.exit(request);
     } catch (const CLI::ParseError &error) {
@@ -269,7 +308,7 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
         return logError("Name a command, such as `nesoi members`. `nesoi --help` lists all of them.", WrongUsage);
     m_chosen = find(selectedName(&app));
     if (const std::optional<Error> problem = check())
-        return logError(problem->text, WrongUsage);
+        return logError(file ? file->withPlace(problem->text) : problem->text, WrongUsage);
     return std::nullopt;
 }
 

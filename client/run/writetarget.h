@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/document.h"
+
+#include <sys/types.h>
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// What a write to a path reaches: the end of its chain of symbolic links. It need not exist.
+struct WriteTarget {
+    std::filesystem::path path;
+    bool isDescriptor = false; ///< The path is a link in /proc, which names an open file.
+    std::vector<uid_t> linkOwners{};
+
+    static WriteTarget of(const std::string &file);
+    /// Like of(), but refuses what `nesoi run` never writes to, such as a folder.
+    static Result<WriteTarget, Error> checked(const std::string &file);
+
+    /// Returns the number if the target is a file descriptor of this process.
+    [[nodiscard]] std::optional<int> ownDescriptor() const;
+};
+
+} // namespace nesoi
