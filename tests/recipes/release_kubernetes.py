@@ -140,6 +140,18 @@ class Manual(PodTest):
         return self.try_kubectl("create", f"--raw=/api/v1/namespaces/test/pods/{name}/eviction", "--filename=-",
                                 text=json.dumps(eviction))
 
+    def test_the_api_server_accepts_the_sidecar(self):
+        self.kubectl("label", "namespace", "test", "pod-security.kubernetes.io/warn=restricted")
+        (self.folder / "deployment.yaml").symlink_to(ROOT / "packaging/kubernetes/sidecar/deployment.yaml")
+        for name in "token", "ca.pem":
+            (self.folder / name).write_text("any")
+        self.follow(recipe("guides/sidecar.md", "Deploy the application", "kubectl"))
+        spec = json.loads(self.kubectl("get", "deployment/shop", "--output=json"))["spec"]["template"]["spec"]
+        self.assertEqual(spec["initContainers"][0]["restartPolicy"], "Always")
+        seconds = spec["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]
+        self.assertIn(f"--drain={seconds}", spec["initContainers"][0]["command"])
+        self.kubectl("get", "secret", spec["volumes"][1]["secret"]["secretName"])
+
     def test_the_life_of_a_cluster(self):
         self.customize(recipe("operating/kubernetes.md", "Install", "images", {"REGISTRY": "registry.example"}))
         self.follow(recipe("operating/kubernetes.md", "Install", "kubectl"))

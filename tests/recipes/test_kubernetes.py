@@ -6,7 +6,6 @@
 
 import base64
 import contextlib
-import json
 import os
 import subprocess
 from pathlib import Path
@@ -15,15 +14,12 @@ from support.patience import eventually
 from support.processes import clean_environment
 from support.recipes import HOST_COUNTS, ROOT
 
-from .kubelet import Pod, PodTest, by_kind_and_name, service_links
+from .kubelet import Pod, PodTest, by_kind_and_name, parse_yaml, service_links
 
 
 def read_manifests() -> dict:
     text = "\n---\n".join(file.read_text() for file in (ROOT / "packaging/kubernetes").glob("*.yaml"))
-    convert = "import json, sys, yaml; json.dump(list(yaml.safe_load_all(sys.stdin)), sys.stdout)"
-    # The first Python in PATH may be another one than that of the system's packages.
-    objects = json.loads(subprocess.check_output(["/usr/bin/python3", "-c", convert], input=text, text=True))
-    return by_kind_and_name(one for one in objects if one["kind"] != "Kustomization")
+    return by_kind_and_name(one for one in parse_yaml(text) if one["kind"] != "Kustomization")
 
 
 def http_threads(pod: Pod) -> list[str]:
