@@ -224,9 +224,10 @@ SharedOffer Admission::offerOnTrial(const ApplicationWatch &watch) const
 /// Returns null if the template's file is not in this trial.
 SharedHosts Admission::hostsOnTrial(const TemplateFile &file) const
 {
+    const bool isRendered = file.hosts() && !file.isOriginal();
     const bool takesLatest
-        = file.hosts() ? std::ranges::count(m_trials.front(), &file, &Change::file) > 0 : concerns(file);
-    return takesLatest ? file.unaccepted() : file.hosts();
+        = isRendered ? std::ranges::count(m_trials.front(), &file, &Change::file) > 0 : concerns(file);
+    return takesLatest && file.unaccepted() ? file.unaccepted() : file.hosts();
 }
 
 /// Returns whether the trial changes the hosts of a template or one of its applications.

@@ -168,6 +168,7 @@ bool ApplicationSet::blame(const RefusedVersion &failure)
         return true;
     for (ApplicationWatch &watch : m_watches)
         watch.acquit(failure);
+    m_admission.reconsider();
     return false;
 }
 
@@ -182,6 +183,8 @@ void ApplicationSet::confirmLoad()
 bool ApplicationSet::blameReload(const RefusedVersion &failure)
 {
     m_admission.update();
+    if (std::ranges::any_of(m_watches, &ApplicationWatch::hasSuspect))
+        m_admission.reconsider();
     return callAll(m_watches, &ApplicationWatch::refuseUnloadedCandidate, failure)
         || callAll(m_watches, &ApplicationWatch::suspectUnloadedVersion, failure)
         || callAll(m_watches, &ApplicationWatch::withdrawSuspicion)

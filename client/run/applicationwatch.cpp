@@ -165,7 +165,9 @@ void ApplicationWatch::useLocalCopy(const std::string &reason)
     else if (m_application.isOnlyInTemplates)
         log("A template needs " + m_path + ", which " + reason);
     else
-        log(m_options.startsWhen() + "it has a configuration. " + m_path + ' ' + reason);
+        log((m_options.hasProgram() ? "The program starts when it has a configuration. "
+                                    : "Waiting for a configuration. ")
+            + m_path + ' ' + reason);
     m_hasAsked = true;
     loadLocalCopy();
     m_changed();
@@ -357,6 +359,9 @@ bool ApplicationWatch::withdrawSuspicion()
     m_acquittedVersion = std::exchange(m_suspectedVersion, {});
     m_fallback->withdrawRefusal();
     cancelFallback();
+    // It has just been verified, and a service that starts now should find it.
+    if (const SharedOffer offer = m_rule.toVerify(); offer && offer->version() == m_acquittedVersion)
+        accept(offer);
     return true;
 }
 

@@ -14,6 +14,17 @@ namespace nesoi
 
 using namespace std::chrono_literals;
 
+namespace
+{
+
+/// If the service is ordered after the unit of this process, systemd lets its jobs wait until that unit has stopped.
+bool waitsForStop(const std::vector<std::string> &command)
+{
+    return std::filesystem::path(command.front()).filename() == "systemctl";
+}
+
+} // namespace
+
 Reloader::Reloader(EventLoop &loop, const RunOptions &options, ApplicationSet &applications,
                    std::function<void(bool)> ended, std::function<void()> retry)
     : m_options(options)
@@ -22,6 +33,7 @@ Reloader::Reloader(EventLoop &loop, const RunOptions &options, ApplicationSet &a
     , m_retry(std::move(retry))
     , m_command(loop, [this](const std::optional<BackgroundCommand::Fault> &failure) { processResult(failure); })
     , m_retryTimer(loop, [this] { this->retry(); })
+    , m_unblock(loop, [this] { startCommand(); })
 {
 }
 
@@ -59,9 +71,13 @@ void Reloader::run()
         return;
     m_state = State::Running;
     m_isEarly = Clock::now() < m_startEnd;
+    startCommand();
+}
+
+void Reloader::startCommand()
+{
     std::vector<std::string> command = m_options.reloadCommand;
-    // If the service is ordered after the unit of this process, systemd would let each of the two wait for the other.
-    if (m_isStopping && std::filesystem::path(command.front()).filename() == "systemctl")
+    if (m_isStopping && waitsForStop(command))
         command.insert(command.begin() + 1, "--job-mode=ignore-dependencies");
     m_command.start({.command = std::move(command), .variables = {}, .controlsService = true},
                     toDuration(m_options.reloadTimeout));
@@ -69,8 +85,9 @@ void Reloader::run()
 
 void Reloader::noteStop(bool isFinal)
 {
-    m_isStopping = true;
     m_isFinal = m_isFinal || isFinal;
+    if (!std::exchange(m_isStopping, true) && m_state == State::Running && waitsForStop(m_options.reloadCommand))
+        m_unblock.start(2s);
 }
 
 void Reloader::cancel()
@@ -85,6 +102,7 @@ void Reloader::cancel()
 
 void Reloader::processResult(const std::optional<BackgroundCommand::Fault> &failure)
 {
+    m_unblock.stop();
     m_state = failure ? State::Failed : State::Idle;
     m_applications.setReloading(false);
     if (!failure) {
@@ -102,7 +120,9 @@ void Reloader::processResult(const std::optional<BackgroundCommand::Fault> &fail
 bool Reloader::blame(const BackgroundCommand::Fault &failure)
 {
     const std::string detail = "The " + m_options.reloadOption() + " command " + failure.text;
-    if (!m_isFinal && !m_isEarly && m_applications.blameReload({HostCause::Reload, detail, {}, failure.exitCode}))
+    const bool mayHaveWaited = m_isStopping && !failure.exitCode; // A script may have called systemctl.
+    if (!m_isFinal && !m_isEarly && !mayHaveWaited
+        && m_applications.blameReload({HostCause::Reload, detail, {}, failure.exitCode}))
         return true;
     log(detail + (m_isEarly ? " The program may not have started yet." : "") + " The files stay, and nesoi tries again "
         + (m_isStopping                     ? "at its next start."

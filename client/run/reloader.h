@@ -45,6 +45,7 @@ public:
 private:
     enum class State { Idle, Prepared, Running, Failed };
 
+    void startCommand();
     void processResult(const std::optional<BackgroundCommand::Fault> &failure);
     [[nodiscard]] bool blame(const BackgroundCommand::Fault &failure);
     void scheduleRetry();
@@ -56,6 +57,7 @@ private:
     std::function<void()> m_retry;
     BackgroundCommand m_command;
     Timer m_retryTimer;
+    Timer m_unblock; ///< Replaces a command that may be waiting for the end of this process.
     State m_state = State::Idle;
     int m_retries = 0;
     Clock::time_point m_startEnd; ///< Until then, the program may still be starting.

@@ -55,11 +55,6 @@ struct RunOptions {
     [[nodiscard]] bool hasHealthCheck() const { return host && !host->check.isEmpty(); }
     [[nodiscard]] bool reloads() const { return !reloadCommand.empty(); }
     [[nodiscard]] std::string reloadOption() const { return reloadInterrupts ? "--restart" : "--reload"; }
-    /// Returns the beginning of a message about a missing configuration.
-    [[nodiscard]] std::string startsWhen() const
-    {
-        return hasProgram() ? "The program starts when " : "nesoi waits until ";
-    }
 
     [[nodiscard]] bool isInTemplate(const Application &application) const
     {

@@ -164,8 +164,11 @@ void Sidecar::drainHost()
     m_host = Host::Draining;
     m_isHealthy.reset();
     m_earlyCheck.stop();
-    if (m_registration)
+    if (m_registration) {
+        log("The host " + m_options.host->path() + " is being removed, because the service is about to "
+            + (m_isLeaving ? "stop." : "restart."));
         m_registration->adoptHost();
+    }
     deleteHost([this, mayHaveClients] { m_drain.start(toDuration(mayHaveClients ? m_options.drain : 0)); });
 }
 

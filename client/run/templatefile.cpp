@@ -117,7 +117,7 @@ void TemplateFile::useLastFile()
     m_file.dropLeftover();
     std::optional<Configuration> last = m_file.readLast();
     if (!last) {
-        log(m_options.startsWhen() + m_file.path() + " is rendered.");
+        log((m_options.hasProgram() ? "The program starts when " : "Waiting until ") + m_file.path() + " is rendered.");
         return;
     }
     log("The program uses " + m_file.path() + " as it is.");

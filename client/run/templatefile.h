@@ -58,6 +58,7 @@ public:
     [[nodiscard]] DeliveredFile &file() { return m_file; }
     [[nodiscard]] bool hasAsked() const { return m_latestHosts || m_sources.failureOf(m_rendering.source) != Success; }
     [[nodiscard]] bool isAvailable() const { return m_chosen.has_value(); }
+    [[nodiscard]] bool isOriginal() const { return m_chosen && m_chosen->isOriginal; }
     [[nodiscard]] bool isChosen(const std::string &bytes) const { return m_chosen && m_chosen->bytes == bytes; }
     [[nodiscard]] bool hasChosenPlaced() const { return m_chosen && m_file.hasPlaced(m_chosen->bytes); }
     [[nodiscard]] bool hasChanged() const { return !m_current || !isChosen(m_current->bytes); }

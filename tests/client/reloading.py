@@ -85,7 +85,7 @@ class Reloading(ReloadTest):
         self.await_loaded(1, "bad", 1, 2, "bad", 2)
 
     def test_the_refusal_is_withdrawn_if_the_old_files_fail_too(self):
-        client = self.run_beside()
+        client = self.run_beside(f"{USUAL} --verify true")
         self.shell("touch down")
         version = self.store(2)
         client.await_output("tries again")
@@ -187,11 +187,14 @@ class ReloadedTemplates(ReloadTest):
     def test_a_bad_first_version_leaves_the_file_as_it_was(self):
         self.file.write_text('"own"')
         bad = self.store({"mode": "bad"})
-        self.start(f"nesoi run {self.OPTIONS}")
+        self.add_host("gone")
+        client = self.start(f"nesoi run {self.OPTIONS}")
         self.await_refusal(bad, "reload")
+        self.node.request("DELETE", "/srv/db/gone")
+        client.await_output("The list is empty")
         self.await_using(self.roll_out(b'{"mode": "tried"}'))
         self.end_rollout("abort")
-        self.await_loaded("bad", "own", "tried", "own")
+        self.await_loaded("bad gone", "own", "tried", "own")
         self.await_using(self.store({"mode": "good"}))
         self.assertEqual(self.loaded()[-1], "good")
 
