@@ -36,6 +36,8 @@ public:
 
     /// Handles SIGCHLD.
     void collectResult();
+    /// Returns 0 if no command is in flight.
+    [[nodiscard]] pid_t process() const { return m_keeper.program; }
 
 private:
     void finish(std::optional<Fault> failure);

@@ -11,6 +11,8 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <iterator>
+#include <sstream>
 #include <string>
 
 namespace nesoi
@@ -85,6 +87,15 @@ std::vector<pid_t> ProcessTable::withDescendants(std::vector<pid_t> processes) c
         processes.insert(processes.end(), children.begin(), children.end());
     }
     return processes;
+}
+
+std::string processIdentity(pid_t process)
+{
+    constexpr std::size_t startField = 19; // After the name, the state is field 0.
+    const std::string stat = readProcFile(procFolder(process) / "stat");
+    std::istringstream rest(stat.substr(stat.rfind(')') + 1));
+    const std::vector<std::string> fields(std::istream_iterator<std::string>(rest), {});
+    return fields.size() > startField && fields[0] != "Z" ? std::to_string(process) + ' ' + fields[startField] : "";
 }
 
 bool isShell(pid_t process)

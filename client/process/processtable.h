@@ -6,6 +6,7 @@
 #include <sys/types.h>
 
 #include <map>
+#include <string>
 #include <vector>
 
 namespace nesoi
@@ -25,6 +26,9 @@ public:
 private:
     std::multimap<pid_t, pid_t> m_children; ///< By parent
 };
+
+/// Returns the ID of a process and the time of its start, or an empty text if it has ended.
+std::string processIdentity(pid_t process);
 
 /// Returns whether a process is a shell. Shells do not pass signals on to their commands.
 bool isShell(pid_t process);

@@ -294,6 +294,7 @@ Recovery RolloutFollower::inspectHosts()
     Recovery recovery;
     std::map<std::string, std::optional<JsonMembers>> services;
     std::vector<std::string> absent;
+    std::vector<std::string> quiet; // Without a program, a nesoi that stops leaves its host.
     for (const std::string &path : m_state.remainingHosts()) {
         const auto [service, isNew] = services.try_emplace(nameInPath(path));
         if (isNew)
@@ -319,8 +320,13 @@ Recovery RolloutFollower::inspectHosts()
         }
         // A host that fails sends nothing, so its record from before the change is alive until the ttl has passed.
         const bool isRecent = hasRefused || host.at("updated_at").text > m_state.endedAt;
-        (isRecent && !used.empty() && used != m_state.version ? recovery.healthy : recovery.missing).push_back(path);
+        const bool isBack = !used.empty() && used != m_state.version;
+        if (isBack && !isRecent && path != m_state.failure.blamedPath())
+            quiet.push_back(path);
+        else
+            (isBack && isRecent ? recovery.healthy : recovery.missing).push_back(path);
     }
+    std::ranges::copy(quiet, std::back_inserter(absent));
     std::ranges::copy(skipGoneHosts(absent), std::back_inserter(recovery.missing));
     return recovery;
 }

@@ -122,8 +122,8 @@ std::vector<std::string> RolloutReport::warnings() const
     if (!m_state.unproven.empty())
         lines.push_back(namesOf(m_state.unproven)
                         + " cannot show that the program has loaded the file, and may pass without trying it. Give "
-                          "nesoi run --on-change restart, --restart with a health check, or --check-proves-reload with "
-                          "a health check that fails after a rejected reload.");
+                          "nesoi run a health check that fails after a rejected reload, with --check-proves-reload. Or "
+                          "use --on-change restart, or without a program, --restart and any health check.");
     return lines;
 }
 

@@ -63,6 +63,12 @@ void ApplicationSet::start()
 bool ApplicationSet::finish()
 {
     m_admission.stop();
+    // A promotion may not be applied yet, because another change waits for --splay.
+    const auto needsReturn = [](const VersionRule &rule) {
+        return rule.current() && rule.current()->isCandidate() && rule.differ(*rule.current(), *rule.good());
+    };
+    if (triedCandidate() && std::ranges::none_of(m_watches, needsReturn, &ApplicationWatch::rule))
+        std::ranges::for_each(m_files, &DeliveredFile::keepCandidate);
     return callAll(m_files, &DeliveredFile::restoreGoodFile);
 }
 
@@ -195,6 +201,18 @@ bool ApplicationSet::blameReload(const RefusedVersion &failure)
 void ApplicationSet::forgetAcquittals()
 {
     std::ranges::for_each(m_watches, &ApplicationWatch::forgetAcquittal);
+}
+
+void ApplicationSet::retrySuspects()
+{
+    std::ranges::for_each(m_watches, &ApplicationWatch::retrySuspect);
+    m_admission.reconsider();
+    chooseRenderings();
+}
+
+bool ApplicationSet::hasReturned() const
+{
+    return std::ranges::any_of(m_watches, &ApplicationWatch::hasReturned);
 }
 
 bool ApplicationSet::holdsRenderings() const

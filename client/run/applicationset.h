@@ -50,6 +50,8 @@ public:
     /// The reload command has failed. Returns true if apply() has other files for it.
     bool blameReload(const RefusedVersion &failure);
     void forgetAcquittals();
+    void retrySuspects();
+    [[nodiscard]] bool hasReturned() const;
     /// See TemplateFile::holdBack().
     [[nodiscard]] bool holdsRenderings() const;
     void releaseRenderings();

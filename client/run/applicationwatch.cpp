@@ -295,13 +295,14 @@ bool ApplicationWatch::fallBack(const RefusedVersion &failure)
 
 void ApplicationWatch::acquit(const RefusedVersion &failure)
 {
-    if (m_fallback && m_fallback->acquit(failure, Clock::now()))
-        cancelFallback();
+    if (!m_fallback || !m_fallback->acquit(failure, Clock::now()))
+        return;
+    log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused.");
+    cancelFallback();
 }
 
 void ApplicationWatch::cancelFallback()
 {
-    log("The program also fails with the earlier version of " + m_path + ", so the new one is not refused.");
     m_rule.cancelFallback();
     choose();
     followFallback();
@@ -313,11 +314,11 @@ void ApplicationWatch::confirmLoad()
     m_isLeavingCandidate = false;
     m_suspectedVersion.clear();
     forgetAcquittal();
-    if (std::exchange(m_loaded, m_rule.current()) == m_rule.current() || m_loaded->isCandidate())
-        return;
-    m_copy.cache(*m_loaded);
-    if (m_options.triesCandidates(m_application))
-        noteDelivery();
+    if (std::exchange(m_loaded, m_rule.current()) != m_rule.current() && !m_loaded->isCandidate()) {
+        m_copy.cache(*m_loaded);
+        if (m_options.triesCandidates(m_application))
+            noteDelivery();
+    }
     followFallback();
 }
 
@@ -356,13 +357,32 @@ bool ApplicationWatch::withdrawSuspicion()
 {
     if (!hasSuspect())
         return false;
+    log("The command also fails with the old files, so " + m_path + " is not refused.");
+    clearSuspect();
+    return true;
+}
+
+void ApplicationWatch::retrySuspect()
+{
+    if (!hasReturned() || std::exchange(m_retriedVersion, m_suspectedVersion) == m_suspectedVersion)
+        return;
+    log("The program is running now, so " + m_path + " (version " + m_suspectedVersion + ") is tried once more.");
+    clearSuspect();
+}
+
+bool ApplicationWatch::hasReturned() const
+{
+    return hasSuspect() && m_rule.current() == m_fallback->state().current && !m_rule.current()->isOriginal();
+}
+
+void ApplicationWatch::clearSuspect()
+{
     m_acquittedVersion = std::exchange(m_suspectedVersion, {});
     m_fallback->withdrawRefusal();
     cancelFallback();
     // It has just been verified, and a service that starts now should find it.
     if (const SharedOffer offer = m_rule.toVerify(); offer && offer->version() == m_acquittedVersion)
         accept(offer);
-    return true;
 }
 
 std::string ApplicationWatch::settledVersion() const
@@ -380,7 +400,10 @@ void ApplicationWatch::noteDelivery()
 
 void ApplicationWatch::followFallback()
 {
-    m_fallbackFile.write(m_fallback->state());
+    FallbackRule::State state = m_fallback->state();
+    if (hasSuspect()) // The next start could not withdraw it.
+        state.refusal.reset();
+    m_fallbackFile.write(state);
     m_probationEnd.setDue(m_fallback->dueTime());
 }
 

@@ -66,6 +66,10 @@ public:
     bool suspectUnloadedVersion(RefusedVersion failure);
     /// The command has failed with the earlier version, too. The new one is no suspect again before forgetAcquittal().
     bool withdrawSuspicion();
+    /// The service was down, and has come up with the earlier version. So the suspect gets one more trial.
+    void retrySuspect();
+    /// Returns whether the files have the version from before the suspect.
+    [[nodiscard]] bool hasReturned() const;
     void forgetAcquittal() { m_acquittedVersion.clear(); }
     [[nodiscard]] bool hasSuspect() const { return !m_suspectedVersion.empty(); }
 
@@ -98,6 +102,7 @@ private:
     void refuseCandidate(const RefusedVersion &refusal);
     void noteDelivery();
     void cancelFallback();
+    void clearSuspect();
     void followFallback();
     [[nodiscard]] std::optional<Error> write(bool isStart);
 
@@ -120,6 +125,7 @@ private:
     bool m_isLeavingCandidate = false; ///< The last command has failed with one.
     std::string m_suspectedVersion;
     std::string m_acquittedVersion;
+    std::string m_retriedVersion;
     bool m_hasAsked = false;
     bool m_isHealthy = false;
 };

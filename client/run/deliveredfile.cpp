@@ -141,6 +141,12 @@ bool DeliveredFile::restoreGoodFile()
     return !problem;
 }
 
+void DeliveredFile::keepCandidate() const
+{
+    if (isRegular())
+        removeGoodFile(m_path);
+}
+
 void DeliveredFile::warnIfPublic()
 {
     namespace fs = std::filesystem;

@@ -39,6 +39,8 @@ public:
     std::optional<Error> writeCandidate(const std::string &bytes, const Configuration &good, bool isNeeded);
     /// Puts the good version back if the file may have a candidate or placed bytes. Returns whether it had the former.
     bool restoreGoodFile();
+    /// The candidate has become the good version.
+    void keepCandidate() const;
 
     /// The file is about to get a secret. It keeps its mode, because the program may read it as another user.
     void warnIfPublic();

@@ -4,9 +4,12 @@
 #include "run/reloader.h"
 
 #include "base/output.h"
+#include "process/processtable.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
+#include <tuple>
 #include <utility>
 
 namespace nesoi
@@ -23,6 +26,18 @@ bool waitsForStop(const std::vector<std::string> &command)
     return std::filesystem::path(command.front()).filename() == "systemctl";
 }
 
+std::vector<std::string> deliveredPathsOf(const RunOptions &options)
+{
+    std::vector<std::string> paths;
+    const auto add = [&paths](const RunOptions::Application &output) {
+        std::error_code error;
+        paths.push_back(std::filesystem::absolute(output.file, error));
+    };
+    std::ranges::for_each(options.applications, add);
+    std::ranges::for_each(options.renderings, add, &RunOptions::Rendering::output);
+    return paths;
+}
+
 } // namespace
 
 Reloader::Reloader(EventLoop &loop, const RunOptions &options, ApplicationSet &applications,
@@ -33,7 +48,10 @@ Reloader::Reloader(EventLoop &loop, const RunOptions &options, ApplicationSet &a
     , m_retry(std::move(retry))
     , m_command(loop, [this](const std::optional<BackgroundCommand::Fault> &failure) { processResult(failure); })
     , m_retryTimer(loop, [this] { this->retry(); })
-    , m_unblock(loop, [this] { startCommand(); })
+    , m_startTimer(loop, [this] { startCommand(); })
+    , m_runningCommand("command", deliveredPathsOf(options))
+    , m_earlierCommand(m_runningCommand.read().value_or(""))
+    , m_earlierCommandEnd(Clock::now() + toDuration(options.reloadTimeout))
 {
 }
 
@@ -76,18 +94,22 @@ void Reloader::run()
 
 void Reloader::startCommand()
 {
+    if (!m_earlierCommand.empty() && Clock::now() < m_earlierCommandEnd
+        && processIdentity(std::atoi(m_earlierCommand.c_str())) == m_earlierCommand)
+        return m_startTimer.start(100ms);
     std::vector<std::string> command = m_options.reloadCommand;
     if (m_isStopping && waitsForStop(command))
         command.insert(command.begin() + 1, "--job-mode=ignore-dependencies");
     m_command.start({.command = std::move(command), .variables = {}, .controlsService = true},
                     toDuration(m_options.reloadTimeout));
+    std::ignore = m_runningCommand.write(processIdentity(m_command.process()));
 }
 
 void Reloader::noteStop(bool isFinal)
 {
     m_isFinal = m_isFinal || isFinal;
     if (!std::exchange(m_isStopping, true) && m_state == State::Running && waitsForStop(m_options.reloadCommand))
-        m_unblock.start(2s);
+        m_startTimer.start(2s);
 }
 
 void Reloader::cancel()
@@ -95,6 +117,7 @@ void Reloader::cancel()
     if (isBusy())
         m_applications.setReloading(false);
     m_command.cancel();
+    m_startTimer.stop();
     m_retryTimer.stop();
     m_state = State::Idle;
     m_isHealthy = false;
@@ -102,12 +125,15 @@ void Reloader::cancel()
 
 void Reloader::processResult(const std::optional<BackgroundCommand::Fault> &failure)
 {
-    m_unblock.stop();
+    m_startTimer.stop();
+    m_runningCommand.remove();
     m_state = failure ? State::Failed : State::Idle;
     m_applications.setReloading(false);
     if (!failure) {
         log("The " + m_options.reloadOption() + " command has succeeded.");
         m_startEnd = {};
+        if (std::exchange(m_awaitsRecovery, false))
+            m_applications.retrySuspects();
         m_applications.confirmLoad();
     }
     if (failure || m_applications.holdsRenderings())
@@ -120,15 +146,28 @@ void Reloader::processResult(const std::optional<BackgroundCommand::Fault> &fail
 bool Reloader::blame(const BackgroundCommand::Fault &failure)
 {
     const std::string detail = "The " + m_options.reloadOption() + " command " + failure.text;
+    if (!m_isEarly && !std::exchange(m_awaitsRecovery, false))
+        awaitRecovery();
     const bool mayHaveWaited = m_isStopping && !failure.exitCode; // A script may have called systemctl.
     if (!m_isFinal && !m_isEarly && !mayHaveWaited
         && m_applications.blameReload({HostCause::Reload, detail, {}, failure.exitCode}))
         return true;
     log(detail + (m_isEarly ? " The program may not have started yet." : "") + " The files stay, and nesoi tries again "
         + (m_isStopping                     ? "at its next start."
-               : m_options.reloadInterrupts ? "unless a health check passes."
+               : m_options.reloadInterrupts ? "at its next start, or earlier unless a health check passes."
                                             : "later."));
     return false;
+}
+
+/// If a version has brought the service down, no reload can succeed. So --fallback gives it time to start again.
+void Reloader::awaitRecovery()
+{
+    const bool judgesByHealth = m_options.fallback > 0 && m_options.hasHealthCheck() && !m_options.hasProgram();
+    if (!judgesByHealth || m_options.reloadInterrupts || !m_applications.hasReturned())
+        return;
+    m_awaitsRecovery = m_isEarly = true;
+    m_isHealthy = false; // The next check that passes ends the wait.
+    m_startEnd = Clock::now() + std::min<Clock::duration>(60s, toDuration(m_options.fallback));
 }
 
 void Reloader::scheduleRetry()
@@ -145,6 +184,8 @@ void Reloader::retry()
     scheduleRetry();
     if (m_isStopping || (m_options.reloadInterrupts && m_isHealthy)) // No retry interrupts a service that works.
         return;
+    if (m_isHealthy && m_retries % 5 == 0) // The command may work again, and fail only because of the version.
+        m_applications.forgetAcquittals();
     m_applications.releaseRenderings();
     m_retry();
 }

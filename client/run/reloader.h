@@ -48,6 +48,7 @@ private:
     void startCommand();
     void processResult(const std::optional<BackgroundCommand::Fault> &failure);
     [[nodiscard]] bool blame(const BackgroundCommand::Fault &failure);
+    void awaitRecovery();
     void scheduleRetry();
     void retry();
 
@@ -57,11 +58,15 @@ private:
     std::function<void()> m_retry;
     BackgroundCommand m_command;
     Timer m_retryTimer;
-    Timer m_unblock; ///< Replaces a command that may be waiting for the end of this process.
+    Timer m_startTimer; ///< Calls startCommand().
+    CacheEntry m_runningCommand; ///< Has its processIdentity(), because it outlives a kill of this process.
+    std::string m_earlierCommand; ///< What that had at the start
+    Clock::time_point m_earlierCommandEnd;
     State m_state = State::Idle;
     int m_retries = 0;
     Clock::time_point m_startEnd; ///< Until then, the program may still be starting.
     bool m_isEarly = false; ///< The command has begun before m_startEnd.
+    bool m_awaitsRecovery = false; ///< Until m_startEnd, the service may come up with the old files.
     bool m_isHealthy = false; ///< Always false without a health check
     bool m_isStopping = false;
     bool m_isFinal = false;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "run/runarguments.h"
+#include "base/output.h"
 #include "base/proxy.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/text/names.h"
@@ -89,9 +90,12 @@ std::optional<Error> checkWithoutProgram(const RunArguments &arguments, bool has
         return Error{std::string(arguments.run.elects ? "--elect" : "--env") + " needs a program. " + advice};
     if (!arguments.onChange.empty())
         return Error{"--on-change needs a program after \"--\". Without one, use --reload or --restart."};
+    std::set<std::string> files;
     for (const std::string &text : arguments.applications) {
         if (isName(text))
             return Error{"Without a program after \"--\", an application needs a file: use --app " + text + "=FILE."};
+        if (const auto application = splitPair(text); application && !files.insert(application->second).second)
+            return Error{"--app names " + application->second + " twice. Give each application its own file."};
     }
     if (arguments.applications.empty() && arguments.templates.empty() && arguments.service.empty())
         return Error{"There is nothing to do. Add --app, --template or --srv, or name a program after \"--\"."};
@@ -388,6 +392,10 @@ std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<s
     arguments.registration.rolloutSupport = rolloutSupportOf(arguments.run);
     if (!arguments.service.empty())
         arguments.run.host = arguments.registration;
+    if (const RunOptions &run = arguments.run;
+        command.empty() && !run.hasHealthCheck() && (run.host || run.fallback > 0))
+        log(std::string("Warning: Without a health check, nesoi cannot see whether the service works. Add ")
+            + (run.host ? "" : "--srv with ") + "--check or --check-command.");
     return std::nullopt;
 }
 

@@ -108,7 +108,8 @@ void Runner::retryReload()
 /// Returns an upper limit for the time until the next check.
 Clock::duration Runner::processCheck(bool isHealthy)
 {
-    if (m_restartRule.blamesConfiguration()) // A program that is exiting may fail its checks.
+    // A program that is exiting may fail its checks. One that is reloading does not fail because of its old version.
+    if (m_restartRule.blamesConfiguration() && (isHealthy || !m_reloader.isBusy()))
         m_applications.setHealthy(isHealthy);
     if (!isAnnouncing())
         noteCandidate(); // A probation may have ended.
@@ -185,7 +186,6 @@ void Runner::registerHost(Versions versions, std::vector<std::string> variables,
 
 void Runner::deleteHost(std::function<void()> done)
 {
-    m_applications.setHealthy(false);
     if (!m_registration) {
         done();
         return;

@@ -35,9 +35,6 @@ int Sidecar::exec()
     std::signal(SIGCHLD, SIG_DFL);
     m_loop.handleSignals(signalSet({SIGCHLD, SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGXFSZ}),
                          [this](const signalfd_siginfo &info) { handleSignal(static_cast<int>(info.ssi_signo)); });
-    if (!m_options.hasHealthCheck() && (m_options.host || m_options.fallback > 0))
-        log(std::string("Warning: Without a health check, nesoi cannot see whether the service works. Add ")
-            + (m_options.host ? "" : "--srv with ") + "--check or --check-command.");
     m_readinessLimit.start(25s); // nesoi@.service allows 30 s.
     if (m_applications.hasFiles()) // The host must not expire because a node or a verification is slow.
         m_earlyCheck.start(500ms);
@@ -165,7 +162,7 @@ void Sidecar::drainHost()
     m_isHealthy.reset();
     m_earlyCheck.stop();
     if (m_registration) {
-        log("The host " + m_options.host->path() + " is being removed, because the service is about to "
+        log("The host " + m_options.host->path() + " leaves discovery, because the service is about to "
             + (m_isLeaving ? "stop." : "restart."));
         m_registration->adoptHost();
     }

@@ -245,6 +245,7 @@ void Supervisor::removeHost(std::function<void()> done)
     if (m_election)
         m_election->stop();
     m_reloader.cancel();
+    m_applications.setHealthy(false);
     deleteHost(std::move(done));
 }
 

@@ -132,7 +132,7 @@ class Fallback(FragileTest):
         self.run_fragile(f"{FILE} {RESTARTED}", 2)
 
     def test_the_new_version_comes_back_if_the_old_one_is_unhealthy_too(self):
-        self.run_fragile(f"{FILE} {HASTY} {RELOADED}")
+        self.run_fragile(f"{FILE} {HASTY} {RELOADED} --verify true")
         (self.folder / "sick").touch()
         version = self.store(2)
         self.await_loaded(1, 2, 1, 2)

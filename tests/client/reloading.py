@@ -135,6 +135,25 @@ class Reloading(ReloadTest):
         self.await_state("taken-back")
         self.await_loaded(1, "sick", 1, 2, "sick", 2)
 
+    def test_a_service_that_is_down_can_come_up_with_the_old_files(self):
+        client = self.run_beside(f"{FILE} {HASTY} {RELOAD} --fallback 1h")
+        self.shell("rm healthy; touch down")
+        version = self.store(2)
+        client.await_output("tries again")
+        self.assertEqual((self.content(), self.host().get("refused")), (1, None))
+        self.shell("rm down")
+        self.await_using(version)
+
+    def test_a_version_that_brings_the_service_down_twice_is_refused(self):
+        (self.folder / "reload").write_text("grep -q crash shop.json && rm -f healthy && touch down" + SCRIPT)
+        self.run_beside(f"{USUAL} --fallback 1h")
+        version = self.store("crash")
+        for crashes in 1, 2:
+            eventually("the old file is back",
+                       lambda: self.loaded().count("crash") == crashes and self.loaded()[-1] == 1)
+            self.shell("rm down")
+        self.await_refusal(version, "reload")
+
     def test_only_a_health_check_can_prove_a_change(self):
         for options, expected in ((f"{PATIENT} {RELOAD}", True), (f"{PATIENT} {RELOAD} --check-proves-reload", None),
                                   (f"{PATIENT} {RESTART}", None), (f"--srv shop/web1 {RESTART}", True)):
@@ -145,9 +164,10 @@ class Reloading(ReloadTest):
         for options, advice in (("", "nothing to do"), (f"{FILE} --", "Name the program"), ("--app shop", "shop=FILE"),
                                 (f"{FILE} --env ''", "--env needs a program"), ("--srv a --elect", "--elect needs a"),
                                 (f"{FILE} --on-change HUP", "use --reload"), (f"--srv a {RELOAD}", "needs a file"),
-                                (f"{FILE} {RESTART} -- true", "--on-change restart"), (f"{USUAL} {RESTART}", "excludes"),
+                                (f"{FILE} {RESTART} -- true", "--on-change restart"),
+                                (f"{USUAL} {RESTART}", "excludes"),
                                 (f"{FILE} --reload 'a && b'", "no shell"), (f"{FILE} --reload ''", "needs a command"),
-                                (f"{FILE} --reload-timeout 5", "needs --reload")):
+                                (f"{FILE} --reload-timeout 5", "needs --reload"), (f"{FILE} {FILE}", "twice")):
             self.assertIn(advice, self.shell(f"nesoi run {options}", 2).stderr)
 
 
@@ -215,6 +235,12 @@ class Restarting(ReloadTest):
         self.await_refusal(self.roll_out(b'"bad"'), "reload")
         self.await_state("taken-back")
         self.await_loaded(1, "bad", 1)
+
+    def test_a_fallback_returns_to_the_last_healthy_version(self):
+        self.run_beside(f"{FILE} {HASTY} {RESTART} --fallback 1h")
+        self.await_using(self.store(2))
+        self.await_refusal(self.store("sick"), "check")
+        self.await_loaded(1, 2, "sick", 2)
 
     def test_the_host_returns_if_the_command_never_works(self):
         client = self.run_beside(f"{FILE} {PATIENT} {RESTART}")

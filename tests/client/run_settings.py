@@ -46,6 +46,7 @@ class OptionsFile(RunTest):
     def test_an_error_names_its_line_and_quotes_no_secret(self):
         for line, message in [
             ("fallbak = marker", 'There is no option "fallbak". Did you mean fallback?'),
+            ("destination = marker", 'There is no option "destination".'),
             ("--ttl = 5", "Did you mean ttl?"),
             ("TOKEN = marker", "Did you mean token-file?"),
             ("marker", "Write option = value"),

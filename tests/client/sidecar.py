@@ -51,6 +51,18 @@ class SidecarStarts(ReloadTest):
         self.await_refusal(bad, "reload")
         self.await_loaded(1, "bad", "bad", 1)
 
+    def test_it_waits_for_the_command_of_a_killed_process(self):
+        options = f"{FILE} {PATIENT} --reload 'flock --nonblock lock sh reload'"
+        client = self.run_beside(options)
+        self.shell("touch hold")
+        version = self.store(2)
+        eventually("the command runs", lambda: list(self.folder.glob("cache/nesoi/run/command-*")))
+        client.kill()
+        client = self.run_beside(options, self.base)
+        self.shell("rm hold")
+        self.await_using(version)
+        self.assertNotIn("failed", client.output())
+
     def test_the_host_does_not_wait_for_a_slow_verification(self):
         self.run_beside().stop()
         self.run_beside(f"{USUAL} --verify \"sh -c 'sleep 600'\" --verify-timeout 600")
@@ -118,6 +130,21 @@ class SidecarStops(ReloadTest):
         self.assertEqual((client.stop(), self.loaded()), (0, [1, 2, 1, 2, 1]))
         self.assertEqual(self.host()["using"], {SHOP: self.base})
         self.await_state("running")
+        self.assertNotIn("not back", self.shell(f"nesoi rollout {SHOP} --abort").stdout)
+
+    def test_a_stop_keeps_a_promotion_that_has_not_been_applied_yet(self):
+        self.node.put("/app/other", {"config": 1})
+        client = self.start(f"nesoi run {USUAL} --app other=other.json --verify 'other=cp {{}} verified'")
+        eventually("the instance runs", lambda: self.host().get("using"))
+        self.shell("touch hold")
+        self.roll_out(b"2")
+        self.await_loaded(1, 2)
+        self.end_rollout("promote")
+        self.node.put("/app/other", {"config": 3})
+        eventually("a later write has arrived", lambda: "3" in (self.folder / "verified").read_text())
+        client.process.terminate()
+        self.shell("rm hold")
+        self.assertEqual((client.exit_code(), self.loaded(), self.content()), (0, [1, 2], 2))
 
     def test_a_stop_waits_for_the_command_and_for_the_old_files(self):
         client = self.run_beside()

@@ -117,6 +117,9 @@ Error OptionsFile::unknownOption(const std::string &name) const
             names.push_back(option.name().substr(2));
     }
     const std::vector<std::string> similar = similarNames(lowerCaseWord(name), names);
+    const auto isOfOption = [](char c) { return (c >= 'a' && c <= 'z') || c == '-' || c == '_'; };
+    if (similar.empty() && name.size() <= 20 && std::ranges::all_of(name, isOfOption))
+        return {"There is no option \"" + name + "\". --help lists the options."};
     if (similar.empty()) // A key in base64 ends with an equals sign, too.
         return {"The text before \"=\" is not an option. --help lists the options."};
     return {"There is no option \"" + name + "\". Did you mean " + similar.front() + '?'};
