@@ -30,7 +30,7 @@ function(nesoi_manual package)
     install(FILES ${top}/bench/README.md DESTINATION ${folder}/bench COMPONENT ${package})
     install(FILES ${top}/tests/README.md DESTINATION ${folder}/tests COMPONENT ${package})
     install(FILES nesoid.conf DESTINATION ${folder}/packaging COMPONENT ${package})
-    install(DIRECTORY kubernetes prometheus DESTINATION ${folder}/packaging COMPONENT ${package})
+    install(DIRECTORY kubernetes prometheus run DESTINATION ${folder}/packaging COMPONENT ${package})
     foreach(page IN LISTS ARGN)
         cmake_path(GET page FILENAME name)
         file(CREATE_LINK docs/${page} ${CMAKE_CURRENT_BINARY_DIR}/${name} SYMBOLIC)
@@ -56,6 +56,17 @@ install(CODE "
 
 nesoi_command(nesoi nesoi-client 1 "client of Nesoi, the configuration and service discovery server" --help-option=--help-all)
 nesoi_manual(nesoi-client reference/client.md guides/run.md guides/files.md guides/apply.md)
+file(CREATE_LINK packaging/run ${CMAKE_CURRENT_BINARY_DIR}/examples SYMBOLIC)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/examples DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoi-client
+    COMPONENT nesoi-client)
+install(CODE "
+    if(CMAKE_INSTALL_PREFIX MATCHES \"^(.*)/usr$\")
+        set(root \"\${CMAKE_MATCH_1}\")
+        file(INSTALL DESTINATION \"\${root}/etc/nesoi/run\" TYPE DIRECTORY FILES \"\")
+        file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoi@.service\" \"${CMAKE_CURRENT_SOURCE_DIR}/nesoi-drain@.service\"
+            \"${CMAKE_CURRENT_SOURCE_DIR}/nesoi-ready@.target\" DESTINATION \"\${root}/usr/lib/systemd/system\")
+    endif()
+" COMPONENT nesoi-client)
 
 add_custom_target(nesoi-completions ALL)
 if(NESOI_HELP2MAN)
@@ -114,14 +125,18 @@ set(CPACK_DEBIAN_NESOID_PACKAGE_NAME nesoid)
 set(CPACK_DEBIAN_NESOID_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_NESOID_PACKAGE_DEPENDS "ca-certificates, passwd") # For https web-hooks, and useradd.
 set(CPACK_DEBIAN_NESOID_PACKAGE_CONTROL_EXTRA
-    ${CMAKE_CURRENT_SOURCE_DIR}/conffiles
-    ${CMAKE_CURRENT_SOURCE_DIR}/debian/postinst
-    ${CMAKE_CURRENT_SOURCE_DIR}/debian/prerm
-    ${CMAKE_CURRENT_SOURCE_DIR}/debian/postrm)
+    ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoid/conffiles
+    ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoid/postinst
+    ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoid/prerm
+    ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoid/postrm)
 
 set(CPACK_DEBIAN_NESOI-CLIENT_PACKAGE_NAME nesoi-client)
 set(CPACK_DEBIAN_NESOI-CLIENT_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_NESOI-CLIENT_PACKAGE_DEPENDS ca-certificates)
+set(CPACK_DEBIAN_NESOI-CLIENT_PACKAGE_CONTROL_EXTRA
+    ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoi-client/postinst
+    ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoi-client/prerm
+    ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoi-client/postrm)
 
 set(CPACK_DEBIAN_NESOI-ADMIN_PACKAGE_NAME nesoi-admin)
 set(CPACK_DEBIAN_NESOI-ADMIN_PACKAGE_SECTION net)
