@@ -28,7 +28,7 @@ class Machine:
     def __init__(self, address: str, folder: Path):
         """Starts to boot. Changes of its files go to the folder."""
         self.address = address
-        name = "machine" + address.rpartition(".")[2]
+        self.name = name = "machine" + address.rpartition(".")[2]
         self.root = folder / "root"
         for part in ("root", "upper", "work"):
             (folder / part).mkdir(parents=True)
@@ -41,16 +41,18 @@ class Machine:
         run("ip", "link", "add", name, "up", "master", "switch", "type", "veth", "peer", "eth0", "netns", name)
         run("ip", "-n", name, "address", "add", f"{address}/24", "dev", "eth0")
         run("ip", "-n", name, "link", "set", "eth0", "up")
+        self._log = folder / "boot.log"
+        self.power_on()
 
+    def power_on(self) -> None:
         # In one control group, the machines would take each other's services for their own.
         self._cgroup = Path(tempfile.mkdtemp(prefix="nesoi-test-", dir=CGROUPS))
         self._cgroup.chmod(0o755)
-        self._log = folder / "boot.log"
         with self._log.open("wb") as log:
             self._nspawn = subprocess.Popen(
                 ["systemd-nspawn", "--quiet", "--register=no", "--keep-unit", "--resolv-conf=off", "--link-journal=no",
-                 "--capability=CAP_NET_ADMIN", f"--machine={name}", f"--directory={self.root}",
-                 f"--network-namespace-path=/run/netns/{name}", "--boot"],
+                 "--capability=CAP_NET_ADMIN", f"--machine={self.name}", f"--directory={self.root}",
+                 f"--network-namespace-path=/run/netns/{self.name}", "--boot"],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 preexec_fn=lambda: (self._cgroup / "cgroup.procs").write_text(str(os.getpid())))
 
@@ -76,7 +78,15 @@ class Machine:
         assert result.returncode == 0, f"On {self.address}: {command}\n{result.stdout}{result.stderr}"
         return result.stdout
 
+    def shut_down(self) -> None:
+        """Stops all units in order, as `systemctl poweroff` does."""
+        self._nspawn.terminate()
+        self._nspawn.wait(PATIENCE)
+        self.power_off()
+
     def power_off(self) -> None:
+        if not self._cgroup.exists():
+            return
         (self._cgroup / "cgroup.kill").write_text("1")
         self._nspawn.wait()
         eventually(f"{self.address} is off", lambda: "populated 0" in (self._cgroup / "cgroup.events").read_text())
@@ -86,16 +96,19 @@ class Machine:
 
 @contextmanager
 def boot(*addresses: str) -> Iterator[list[Machine]]:
-    """Runs machines in one /24 network. After an exception, prints the logs of their nodes.
+    """Runs machines in 10.0.0.0/24, where this process can reach them. After an exception, prints Nesoi's logs.
 
     This process moves to namespaces of its own, so the mounts and the network of the system stay as they are."""
     if ctypes.CDLL(None).unshare(NEW_NAMESPACES) != 0:
         raise PermissionError("This test needs root.")
     run("mount", "--make-rprivate", "/")
+    run("mount", "-t", "tmpfs", "tmpfs", CGROUPS)  # Linux does not mount cgroup2 directly on top of itself.
     run("mount", "-t", "cgroup2", "cgroup2", CGROUPS)
     run("mount", "-t", "tmpfs", "tmpfs", "/run")
     run("mount", "-t", "tmpfs", "tmpfs", "/mnt")
-    run("ip", "link", "add", "switch", "up", "type", "bridge")
+    # Without a fixed address, the bridge would take that of one of its ports.
+    run("ip", "link", "add", "switch", "up", "address", "02:00:00:00:00:01", "type", "bridge")
+    run("ip", "address", "add", "10.0.0.254/24", "dev", "switch")
     machines = []
     with ExitStack() as stack:
         for address in addresses:
@@ -107,5 +120,6 @@ def boot(*addresses: str) -> Iterator[list[Machine]]:
             yield machines
         except Exception:
             for machine in machines:
-                print(f"--- {machine.address}\n{machine.try_command('sudo journalctl -n 30 -u nesoid').stdout}")
+                print(f"--- {machine.address}", flush=True)
+                subprocess.run(["journalctl", f"--root={machine.root}", "--no-pager", "--lines=40", "--unit=nesoi*"])
             raise
