@@ -7,6 +7,7 @@ import os
 import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime, timedelta
 
 from support.patience import eventually
 from support.recipes import ROOT, recipe
@@ -103,7 +104,10 @@ class Units(unittest.TestCase):
             web.machine.run("sudo dpkg --install nesoi-client_*.deb")
             self.assertNotIn(web.show("nesoi@nginx", "MainPID"), (old, "0"))
         webs[0].machine.run("sudo systemctl kill --signal=KILL nesoi@nginx")
-        time.sleep(TTL)  # The heartbeats of the old processes last for this time.
+        webs[1].machine.run("sudo systemctl kill --signal=TERM nesoi@nginx")
+        end = (datetime.now(UTC) + timedelta(seconds=TTL)).strftime("%Y-%m-%d %H:%M:%S")
+        eventually("the hosts have outlived the heartbeats of the old processes",
+                   lambda: all(host["updated_at"] > end for host in self.node.discover("web").values()))
         self.assertEqual(list(map(count_loads, webs)), loads)
 
     def check_stop_with_candidate(self, webs: list[Service]):
