@@ -47,7 +47,8 @@ def compare(cluster: Cluster, state: str, changes: int) -> bool:
     connections = [count_connections(client.pid) for client in clients]
     is_met = memory[0] <= MAX_MEGABYTES and connections[0] <= connections[1]
     cells = " | ".join(f"{size:.1f} MB, {count} connections" for size, count in zip(memory, connections))
-    print(f"| {state} | {cells} | ≤ {MAX_MEGABYTES} MB, no more connections{'' if is_met else ': MISSED'} |", flush=True)
+    print(f"| {state} | {cells} | ≤ {MAX_MEGABYTES} MB, no more connections{'' if is_met else ': MISSED'} |",
+          flush=True)
     return is_met
 
 

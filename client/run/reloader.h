@@ -4,11 +4,13 @@
 #pragma once
 
 #include "process/backgroundcommand.h"
+#include "rules/reloadrule.h"
 #include "run/applicationset.h"
 #include "run/run.h"
 
 #include <functional>
 #include <optional>
+#include <string>
 
 namespace nesoi
 {
@@ -23,7 +25,7 @@ public:
              std::function<void(bool hasOtherFiles)> ended, std::function<void()> retry);
 
     /// The program may not accept a reload yet. So for a while, a failure says nothing about its files.
-    void expectStart();
+    void expectStart() { m_rule.expectStart(m_applications.owesReload(), Clock::now()); }
     void noteCheck(bool isHealthy);
 
     /// The files have changed. They must stay as they are until the command has ended.
@@ -48,26 +50,21 @@ private:
     void startCommand();
     void processResult(const std::optional<BackgroundCommand::Fault> &failure);
     [[nodiscard]] bool blame(const BackgroundCommand::Fault &failure);
-    void awaitRecovery();
-    void scheduleRetry();
+    void scheduleRetry(bool isNeeded);
     void retry();
 
     const RunOptions &m_options;
     ApplicationSet &m_applications;
     std::function<void(bool)> m_ended;
     std::function<void()> m_retry;
+    ReloadRule m_rule;
     BackgroundCommand m_command;
     Timer m_retryTimer;
-    Timer m_startTimer; ///< Calls startCommand().
+    Timer m_startTimer; ///< Runs while the command waits for m_earlierCommand.
     CacheEntry m_runningCommand; ///< Has its processIdentity(), because it outlives a kill of this process.
     std::string m_earlierCommand; ///< What that had at the start
     Clock::time_point m_earlierCommandEnd;
     State m_state = State::Idle;
-    int m_retries = 0;
-    Clock::time_point m_startEnd; ///< Until then, the program may still be starting.
-    bool m_isEarly = false; ///< The command has begun before m_startEnd.
-    bool m_awaitsRecovery = false; ///< Until m_startEnd, the service may come up with the old files.
-    bool m_isHealthy = false; ///< Always false without a health check
     bool m_isStopping = false;
     bool m_isFinal = false;
 };
