@@ -161,7 +161,7 @@ bool ApplicationSet::refuseTriedCandidates(const RefusedVersion &refusal)
     return callAll(m_watches, &ApplicationWatch::refuseTriedCandidate, refusal);
 }
 
-bool ApplicationSet::blame(const RefusedVersion &failure)
+bool ApplicationSet::blame(const RefusedVersion &failure, bool isLoaded)
 {
     m_admission.update();
     // A program that has not reloaded since a rollback may still exit because of the candidate.
@@ -172,6 +172,8 @@ bool ApplicationSet::blame(const RefusedVersion &failure)
         fallsBack |= watch.fallBack(failure);
     if (fallsBack) // Otherwise two applications would bring each other's refused version back without end.
         return true;
+    if (!isLoaded)
+        return false;
     for (ApplicationWatch &watch : m_watches)
         watch.acquit(failure);
     m_admission.reconsider();
@@ -184,6 +186,11 @@ void ApplicationSet::confirmLoad()
         return;
     std::ranges::for_each(m_watches, &ApplicationWatch::confirmLoad);
     std::ranges::for_each(m_templates, &TemplateFile::confirmLoad);
+}
+
+void ApplicationSet::trustOriginals()
+{
+    std::ranges::for_each(m_watches, &ApplicationWatch::trustOriginal);
 }
 
 bool ApplicationSet::blameReload(const RefusedVersion &failure)

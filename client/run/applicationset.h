@@ -42,11 +42,13 @@ public:
     /// Returns false if the program runs no candidate.
     bool refuseTriedCandidates(const RefusedVersion &refusal);
     /// The program has failed. Returns true if apply() returns from a candidate, or from a version on probation.
-    bool blame(const RefusedVersion &failure);
+    /// isLoaded: false if it has not got the current files, so that its failure says nothing about an earlier version.
+    bool blame(const RefusedVersion &failure, bool isLoaded = true);
 
     /// Like prepareReload(), for as long as the reload command is due or running.
     void setReloading(bool isReloading) { m_admission.hold(isReloading); }
     void confirmLoad();
+    void trustOriginals();
     /// The reload command has failed. Returns true if apply() has other files for it.
     bool blameReload(const RefusedVersion &failure);
     void forgetAcquittals();

@@ -308,8 +308,16 @@ void ApplicationWatch::cancelFallback()
     followFallback();
 }
 
+SharedOffer ApplicationWatch::original() const
+{
+    return std::make_shared<const Offer>(
+        Offer{{m_file.original().value_or(""), ConfigFormat::Text}, Offer::Source::Original});
+}
+
 void ApplicationWatch::confirmLoad()
 {
+    if (m_trustsOriginal && !m_fallback->state().current && m_rule.current() && mayBeInNewFile())
+        m_fallback->deliver(original(), false, Clock::now());
     m_file.confirmLoad();
     m_isLeavingCandidate = false;
     m_suspectedVersion.clear();
@@ -333,14 +341,10 @@ bool ApplicationWatch::refuseUnloadedCandidate(const RefusedVersion &failure)
 bool ApplicationWatch::suspectUnloadedVersion(RefusedVersion failure)
 {
     const SharedOffer current = m_rule.current();
-    const bool isInNewFile = m_file.owesReload() || m_options.isInTemplate(m_application);
-    if (!isInNewFile || !current || current->source != Offer::Source::Application
+    if (!mayBeInNewFile() || !current || current->source != Offer::Source::Application
         || current->version() == m_acquittedVersion)
         return false;
-    SharedOffer kept = m_fallback->state().current;
-    if (!kept)
-        kept
-            = std::make_shared<const Offer>(Offer{{m_file.loadedBytes(), ConfigFormat::Text}, Offer::Source::Original});
+    const SharedOffer kept = m_fallback->state().current ? m_fallback->state().current : original();
     if (!m_rule.differ(*kept, *current))
         return false;
 
@@ -457,7 +461,7 @@ std::optional<Error> ApplicationWatch::write(bool isStart)
         m_file.warnIfPublic();
     const bool isNeeded = m_file.needsWrite(isStart, m_rule.hasChanged());
     if (chosen->isOriginal())
-        return m_file.writeBack(chosen->configuration.bytes, isNeeded);
+        return m_file.writeBack(m_file.original(), isNeeded);
     if (chosen->isCandidate())
         return m_file.writeCandidate(chosen->configuration.bytes, m_rule.good()->configuration, isNeeded);
     return m_file.write(chosen->configuration, isNeeded, chosen->position);

@@ -58,6 +58,8 @@ public:
 
     // Only with a reload command. Those that return true have chosen another version.
 
+    /// The service was healthy before this process had changed anything, so --fallback can return to those files.
+    void trustOriginal() { m_trustsOriginal = true; }
     /// The program has loaded the current version.
     void confirmLoad();
     /// The command has failed. Refuses the current version if it is a candidate that was not loaded before.
@@ -100,6 +102,8 @@ private:
     void choose();
     void processAccepted(const Offer &offer);
     void refuseCandidate(const RefusedVersion &refusal);
+    [[nodiscard]] SharedOffer original() const;
+    [[nodiscard]] bool mayBeInNewFile() const { return m_file.owesReload() || m_options.isInTemplate(m_application); }
     void noteDelivery();
     void cancelFallback();
     void clearSuspect();
@@ -122,6 +126,7 @@ private:
     std::optional<FallbackRule> m_fallback;
     Timer m_probationEnd;
     SharedOffer m_loaded; ///< The current version at the last confirmLoad()
+    bool m_trustsOriginal = false;
     bool m_isLeavingCandidate = false; ///< The last command has failed with one.
     std::string m_suspectedVersion;
     std::string m_acquittedVersion;

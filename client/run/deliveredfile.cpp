@@ -26,8 +26,8 @@ void DeliveredFile::start()
         m_placement = Placement{.before = kept->empty() ? std::nullopt : std::optional(kept->substr(1))};
     putBack();
     m_owesReload = m_options.reloads() && reloadMark().read();
-    if (m_owesReload)
-        m_loaded = content();
+    if (m_options.reloads())
+        m_loaded = m_original = content();
     m_hasLeftover = readGoodFile(m_path).has_value();
     if (m_options.hasProgram())
         dropLeftover();
@@ -120,12 +120,12 @@ void DeliveredFile::confirmLoad()
         reloadMark().remove();
 }
 
-std::optional<Error> DeliveredFile::writeBack(const std::string &bytes, bool isNeeded)
+std::optional<Error> DeliveredFile::writeBack(const std::optional<std::string> &bytes, bool isNeeded)
 {
     if (!isNeeded || !isRegular())
         return std::nullopt;
-    std::optional<Error> problem = write({bytes, ConfigFormat::Text}, true);
-    if (bytes.empty() && m_owesReload && !m_loaded)
+    std::optional<Error> problem = write({bytes.value_or(""), ConfigFormat::Text}, true);
+    if (!bytes)
         removeFile();
     return problem;
 }

@@ -49,10 +49,11 @@ public:
     [[nodiscard]] bool owesReload() const { return m_owesReload; }
     /// The reload command has succeeded.
     void confirmLoad();
-    /// Returns what the file had at that time, or else at the start.
-    [[nodiscard]] std::string loadedBytes() const { return (m_owesReload ? m_loaded : content()).value_or(""); }
-    /// Writes earlier loadedBytes(). Removes the file if it did not exist.
-    std::optional<Error> writeBack(const std::string &bytes, bool isNeeded);
+    /// Return what the file had at that time, and at the start. They return nothing if it was missing.
+    [[nodiscard]] std::optional<std::string> loaded() const { return m_owesReload ? m_loaded : content(); }
+    [[nodiscard]] const std::optional<std::string> &original() const { return m_original; }
+    /// Writes one of these.
+    std::optional<Error> writeBack(const std::optional<std::string> &bytes, bool isNeeded);
 
     /// Lets a regular file have these bytes until putBack(), or until a write that is needed.
     std::optional<Error> place(const std::string &bytes);
@@ -88,6 +89,7 @@ private:
     bool m_hasLeftover = false;
     bool m_owesReload = false;
     std::optional<std::string> m_loaded; ///< content() before the reload was owed
+    std::optional<std::string> m_original; ///< Only with a reload command
     bool m_hasWarned = false; ///< That a placement cannot be kept
     bool m_hasCheckedMode = false;
 };

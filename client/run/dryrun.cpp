@@ -148,7 +148,7 @@ void DryRun::checkTemplate(const RunOptions::Rendering &rendering)
     const bool hasSecrets = std::ranges::any_of(m_offers, [&](const auto &offer) {
         return rendering.source.applications.contains(offer.first) && !offer.second->configuration.pins.empty();
     });
-    checkFile(rendering.output.file, bytes ? &*bytes : nullptr, rendering.source.path, hasSecrets);
+    checkFile(rendering.output.file, bytes ? &*bytes : nullptr, "the template " + rendering.source.path, hasSecrets);
     checkVerifyCommand(rendering.output);
 }
 

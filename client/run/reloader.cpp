@@ -129,8 +129,7 @@ bool Reloader::blame(const BackgroundCommand::Fault &failure)
     if (!m_isFinal && !isExcused && !mayHaveWaited
         && m_applications.blameReload({HostCause::Reload, detail, {}, failure.exitCode}))
         return true;
-    const char *usually
-        = m_options.reloadInterrupts ? "at its next start, or earlier unless a health check passes." : "later.";
+    const char *usually = m_options.reloadInterrupts ? "later, but not while a health check passes." : "later.";
     log(detail + (isExcused ? " The program may not have started yet." : "") + " The files stay, and nesoi tries again "
         + (m_isStopping ? "at its next start." : usually));
     return false;

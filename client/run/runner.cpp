@@ -126,7 +126,8 @@ void Runner::processFailedTrial()
         return;
     m_trialRule->setCandidate(nullptr, Clock::now());
     if (m_restartRule.blamesConfiguration()
-        && m_applications.blame({HostCause::Check, "The health check has been failing since the change."}))
+        && m_applications.blame({HostCause::Check, "The health check has been failing since the change."},
+                                !m_reloader.isOwed()))
         applyChange();
 }
 

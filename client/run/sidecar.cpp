@@ -58,10 +58,9 @@ void Sidecar::handleSignal(int signal)
     }
     if (signal == SIGXFSZ || (signal == SIGHUP && isSignalIgnored(SIGHUP)))
         return;
-    if (m_isHealthy == false && !m_reloader.isBusy())
-        noteStop();
-    else if (m_reporter) // A service that is being restarted has not failed.
-        m_reporter->noteStop();
+    // Taking a candidate back with a restart makes the service unavailable. So the rollout must not go on without it.
+    if (signal == SIGQUIT || !m_options.reloadInterrupts || !m_applications.triedCandidate())
+        reportStop();
     m_reloader.noteStop(signal == SIGQUIT); // During a shutdown, each reload fails.
     m_readinessLimit.stop();
     if (signal == SIGQUIT) {
@@ -72,6 +71,14 @@ void Sidecar::handleSignal(int signal)
         m_exitCode = 0;
     }
     advance();
+}
+
+void Sidecar::reportStop()
+{
+    if (m_isHealthy == false && !m_reloader.isBusy())
+        noteStop();
+    else if (m_reporter) // A service that is being restarted has not failed.
+        m_reporter->noteStop();
 }
 
 void Sidecar::start()
@@ -120,6 +127,8 @@ void Sidecar::announceChange()
 
 void Sidecar::afterCheck(bool isHealthy)
 {
+    if (!std::exchange(m_wasChecked, true) && isHealthy)
+        m_applications.trustOriginals();
     m_mayHaveClients |= isHealthy;
     if (!std::exchange(m_isHealthy, isHealthy).has_value())
         m_next.start({});
@@ -161,11 +170,11 @@ void Sidecar::drainHost()
     m_host = Host::Draining;
     m_isHealthy.reset();
     m_earlyCheck.stop();
-    if (m_registration) {
+    if (m_registration && mayHaveClients)
         log("The host " + m_options.host->path() + " leaves discovery, because the service is about to "
             + (m_isLeaving ? "stop." : "restart."));
+    if (m_registration)
         m_registration->adoptHost();
-    }
     deleteHost([this, mayHaveClients] { m_drain.start(toDuration(mayHaveClients ? m_options.drain : 0)); });
 }
 

@@ -34,6 +34,7 @@ private:
     void afterReload() override { advance(); }
 
     void handleSignal(int signal);
+    void reportStop();
     void stopWaiting();
     void advance();
     void checkHost();
@@ -47,6 +48,7 @@ private:
     Timer m_next; ///< Calls advance().
     Host m_host = Host::Unknown;
     std::optional<bool> m_isHealthy; ///< Nothing while no check has ended since checkHost()
+    bool m_wasChecked = false;
     bool m_mayHaveClients = false; ///< A check has passed since the last drain.
     bool m_isTerminating = false; ///< SIGTERM or the like has come.
     bool m_isLeaving = false; ///< SIGQUIT has come: the service is about to stop.

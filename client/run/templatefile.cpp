@@ -81,9 +81,7 @@ void TemplateFile::logFailure(const std::string &message)
 void TemplateFile::choose(const Offers &chosen, const Offers &good)
 {
     if (needsOriginal(chosen)) {
-        if (!m_originalBytes)
-            m_originalBytes = m_file.loadedBytes();
-        m_chosen = Content{.bytes = *m_originalBytes, .isOriginal = true};
+        m_chosen = Content{.bytes = m_file.original().value_or(""), .isOriginal = true};
         m_heldBytes.reset();
     }
     Content content{.bytes = {}, .offers = ownOf(chosen), .hosts = m_hosts};
@@ -100,7 +98,7 @@ void TemplateFile::choose(const Offers &chosen, const Offers &good)
         m_heldBytes.reset();
     content.bytes = m_heldBytes ? m_chosen->bytes : *bytes;
     if (needsOriginal(good)) {
-        content.goodBytes = m_originalBytes;
+        content.goodBytes = m_file.original().value_or("");
     } else if (content.offers != ownOf(good)) {
         const Result<std::string, Error> goodBytes = render(good, *m_hosts);
         content.goodBytes = goodBytes ? *goodBytes : m_chosen ? m_chosen->goodBytes.value_or(m_chosen->bytes) : *bytes;
@@ -134,7 +132,7 @@ std::optional<Error> TemplateFile::apply(bool isStart)
     if (m_chosen->goodBytes)
         problem = m_file.writeCandidate(m_chosen->bytes, asText(*m_chosen->goodBytes), isNeeded);
     else if (m_chosen->isOriginal || m_heldBytes)
-        problem = m_file.writeBack(m_chosen->bytes, isNeeded);
+        problem = m_file.writeBack(m_heldBytes ? m_file.loaded() : m_file.original(), isNeeded);
     else if (m_chosen->hosts)
         problem = m_file.write(asText(m_chosen->bytes), isNeeded);
     if (m_current && m_current->offers != m_chosen->offers)
@@ -157,7 +155,7 @@ bool TemplateFile::holdBack(const RefusedVersion &failure)
     if (!m_mayHoldBack || !m_file.owesReload() || !m_file.isRegular() || hasChanged())
         return false;
     log(failure.detail + ' ' + m_file.path() + " gets its old content until the command succeeds with the new one.");
-    m_heldBytes = std::exchange(m_chosen->bytes, m_file.loadedBytes());
+    m_heldBytes = std::exchange(m_chosen->bytes, m_file.loaded().value_or(""));
     return true;
 }
 

@@ -87,7 +87,6 @@ private:
     SharedHosts m_hosts;
     std::optional<Content> m_chosen;
     std::optional<Content> m_current;
-    std::optional<std::string> m_originalBytes; ///< The file for Offer::Source::Original
     std::optional<std::string> m_heldBytes; ///< The rendering, while m_chosen has the old file instead
     bool m_mayHoldBack = false; ///< The old file has the current versions, and has not failed itself.
     std::string m_message; ///< The last failure that was logged

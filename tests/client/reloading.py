@@ -127,6 +127,22 @@ class Reloading(ReloadTest):
         self.await_state("promoted")
         self.await_loaded("bad", None, "bad", "own", 2)
 
+    def test_a_first_version_can_fall_back_to_the_file_with_which_the_service_was_healthy(self):
+        self.file.write_text('"own"')
+        version = self.store("sick")
+        self.start(f"nesoi run {FILE} {HASTY} {RELOAD} --fallback 1h")
+        self.await_refusal(version, "check")
+        self.await_loaded("sick", "own")
+
+    def test_a_fallback_stands_while_the_service_has_not_loaded_the_old_files(self):
+        (self.folder / "reload").write_text(SCRIPT.replace("*sick*) rm -f healthy", "*sick*) mv healthy down"))
+        client = self.run_beside(f"{FILE} {HASTY} {RELOAD} --fallback 1h")
+        version = self.store("sick")
+        eventually("the attempts have outlasted a trial", lambda: client.output().count("tries again") >= 4)
+        self.shell("rm down")
+        self.await_refusal(version, "check")
+        self.assertEqual(self.loaded().count("sick"), 1)
+
     def test_the_health_check_decides_on_a_rollout_and_on_a_fallback(self):
         self.run_beside(f"{FILE} {HASTY} {RELOAD} --fallback 1h")
         self.await_refusal(self.store("sick"), "check")

@@ -109,7 +109,7 @@ class DryRun(SecretTest):
         owner = self.shell("stat -c %U:%G etc/b").stdout.strip()
         self.assert_has(self.dry_run(words),
                         f"etc/a would be created: {SHOP}, version {self.version}, owner {owner}, mode 600",
-                        f"etc/b would be changed: in, owner {owner}, mode 644", "etc/b gets a secret",
+                        f"etc/b would be changed: the template in, owner {owner}, mode 644", "etc/b gets a secret",
                         "--reload: /.*/touch would run now", "/srv/shop/web1 would be registered", "no problems")
         self.shell(f"nesoi run {files} -- true")
         self.assert_has(self.dry_run(words), "etc/a is unchanged", "etc/b is unchanged", "would not run now")

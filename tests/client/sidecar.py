@@ -126,11 +126,18 @@ class SidecarStops(ReloadTest):
         self.assertEqual((client.stop(), self.loaded()), (0, [1, 2, 1]))
         self.assertEqual(self.host()["using"], {SHOP: self.base})
         self.assertEqual(self.node.get(f"{HOST}/report")["stopped"], {SHOP: candidate})
-        client = self.run_beside(f"{FILE} {PATIENT} {RESTART}", candidate)
-        self.assertEqual((client.stop(), self.loaded()), (0, [1, 2, 1, 2, 1]))
-        self.assertEqual(self.host()["using"], {SHOP: self.base})
         self.await_state("running")
         self.assertNotIn("not back", self.shell(f"nesoi rollout {SHOP} --abort").stdout)
+
+    def test_the_rollout_waits_if_that_takes_a_restart(self):
+        client = self.run_beside(f"{FILE} {PATIENT} {RESTART}")
+        candidate = self.roll_out(b"2")
+        self.await_using(candidate)
+        self.assertEqual((client.stop(), self.loaded()), (0, [1, 2, 1]))
+        self.assertEqual(self.host()["using"], {SHOP: self.base})
+        self.assertEqual(self.node.request("GET", f"{HOST}/report")[0], 404)
+        self.run_beside(f"{FILE} {PATIENT} {RESTART}", candidate)
+        self.await_state("running")
 
     def test_a_stop_keeps_a_promotion_that_has_not_been_applied_yet(self):
         self.node.put("/app/other", {"config": 1})
