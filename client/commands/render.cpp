@@ -41,12 +41,8 @@ int printRendered(Nodes nodes, const RenderOptions &options)
         return logError(source.error().text, WrongUsage);
     EventLoop loop;
     TemplateSources sources(loop, nodes, [] {});
-    sources.follow(*source, {});
-    while (!sources.hasValuesFor(*source)) {
-        if (const ExitCode failure = sources.failureOf(*source); failure != Success)
-            return failure;
-        loop.processEvents();
-    }
+    if (const ExitCode failure = sources.await(*source); failure != Success)
+        return failure;
     TemplateValues values = sources.hostsFor(*source);
     for (const std::string &name : source->applications) {
         const HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", "/app/" + name));

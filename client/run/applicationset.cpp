@@ -22,6 +22,17 @@ bool isDelivered(const ApplicationWatch &watch)
     return !watch.application().isOnlyInTemplates;
 }
 
+/// Leaves out the applications whose version is empty.
+Versions versionsOf(const std::list<ApplicationWatch> &watches, std::string (ApplicationWatch::*versionOf)() const)
+{
+    Versions versions;
+    for (const ApplicationWatch &watch : watches) {
+        if (std::string version = (watch.*versionOf)(); !version.empty())
+            versions[watch.path()] = std::move(version);
+    }
+    return versions;
+}
+
 /// Calls a member function of each element. Returns whether any call has returned true.
 bool callAll(auto &elements, auto function, const auto &...arguments)
 {
@@ -167,10 +178,8 @@ bool ApplicationSet::blame(const RefusedVersion &failure, bool isLoaded)
     // A program that has not reloaded since a rollback may still exit because of the candidate.
     if ((failure.cause == HostCause::Exit || triedCandidate()) && refuseTriedCandidates(failure))
         return true;
-    bool fallsBack = false;
-    for (ApplicationWatch &watch : m_watches)
-        fallsBack |= watch.fallBack(failure);
-    if (fallsBack) // Otherwise two applications would bring each other's refused version back without end.
+    // No acquittal follows, or two applications would bring each other's refused version back without end.
+    if (callAll(m_watches, &ApplicationWatch::fallBack, failure))
         return true;
     if (!isLoaded)
         return false;
@@ -305,12 +314,7 @@ Versions ApplicationSet::versions() const
 
 Versions ApplicationSet::settledVersions() const
 {
-    Versions versions;
-    for (const ApplicationWatch &watch : m_watches) {
-        if (std::string version = watch.settledVersion(); !version.empty())
-            versions[watch.path()] = std::move(version);
-    }
-    return versions;
+    return versionsOf(m_watches, &ApplicationWatch::settledVersion);
 }
 
 Refusals ApplicationSet::refusals() const
@@ -326,12 +330,7 @@ Refusals ApplicationSet::refusals() const
 
 Versions ApplicationSet::rolloutsToReport() const
 {
-    Versions versions;
-    for (const ApplicationWatch &watch : m_watches) {
-        if (std::string version = watch.rolloutToReport(); !version.empty())
-            versions[watch.path()] = std::move(version);
-    }
-    return versions;
+    return versionsOf(m_watches, &ApplicationWatch::rolloutToReport);
 }
 
 } // namespace nesoi

@@ -25,7 +25,7 @@ void DeliveredFile::start()
     if (const std::optional<std::string> kept = placementFile().read())
         m_placement = Placement{.before = kept->empty() ? std::nullopt : std::optional(kept->substr(1))};
     putBack();
-    m_owesReload = m_options.reloads() && reloadMark().read();
+    m_owesReload = m_options.reloads() && reloadMarkOf(m_path).read();
     if (m_options.reloads())
         m_loaded = m_original = content();
     m_hasLeftover = readGoodFile(m_path).has_value();
@@ -88,10 +88,11 @@ std::optional<Error> DeliveredFile::writeCandidate(const std::string &bytes, con
 std::optional<Error> DeliveredFile::replace(const std::string &bytes)
 {
     m_hasLeftover = false;
-    const bool isThere = !m_options.hasProgram() && content() == bytes; // The service may watch its file.
+    std::optional<std::string> before = m_options.reloads() || !m_options.hasProgram() ? content() : std::nullopt;
+    const bool isThere = !m_options.hasProgram() && before == bytes; // The service may watch its file.
     if (!isThere && m_options.reloads() && !std::exchange(m_owesReload, true) && isRegular()) {
-        m_loaded = content();
-        std::ignore = reloadMark().write({});
+        m_loaded = std::move(before);
+        std::ignore = reloadMarkOf(m_path).write({});
     }
     std::optional<Error> problem = (m_placement ? hasPlaced(bytes) : isThere) ? std::nullopt : m_writer.write(bytes);
     if (!problem && std::exchange(m_placement, std::nullopt))
@@ -117,7 +118,7 @@ void DeliveredFile::confirmLoad()
 {
     m_loaded.reset();
     if (std::exchange(m_owesReload, false) && isRegular())
-        reloadMark().remove();
+        reloadMarkOf(m_path).remove();
 }
 
 std::optional<Error> DeliveredFile::writeBack(const std::optional<std::string> &bytes, bool isNeeded)
@@ -155,7 +156,7 @@ void DeliveredFile::warnIfPublic()
     std::error_code error;
     const fs::perms mode = fs::status(m_path, error).permissions();
     if (!error && (mode & fs::perms::others_read) != fs::perms::none)
-        log("Warning: " + m_path + " gets a secret, and its mode lets all users read it. Use chmod o-r.");
+        warnOfPublicSecret(m_path);
 }
 
 std::optional<Error> DeliveredFile::place(const std::string &bytes)
@@ -216,6 +217,11 @@ Error DeliveredFile::copyProblem(const std::string &occasion) const
 {
     return {"No copy of " + m_path + " can be kept during the " + occasion
             + ". Make its folder writable, or set XDG_CACHE_HOME to a folder of this user with free space."};
+}
+
+void warnOfPublicSecret(const std::string &path)
+{
+    log("Warning: " + path + " gets a secret, and its mode lets all users read it. Use chmod o-r.");
 }
 
 } // namespace nesoi

@@ -78,7 +78,6 @@ private:
     [[nodiscard]] std::optional<std::string> content() const;
     void removeFile() const;
     [[nodiscard]] bool keepPlacement() const;
-    [[nodiscard]] SideFile reloadMark() const { return {m_path, "reload"}; }
     [[nodiscard]] SideFile placementFile() const { return {m_path, "placed"}; }
     [[nodiscard]] Error copyProblem(const std::string &occasion) const;
 
@@ -93,5 +92,13 @@ private:
     bool m_hasWarned = false; ///< That a placement cannot be kept
     bool m_hasCheckedMode = false;
 };
+
+/// Returns the file that exists while DeliveredFile::owesReload().
+inline SideFile reloadMarkOf(const std::string &path)
+{
+    return {path, "reload"};
+}
+
+void warnOfPublicSecret(const std::string &path);
 
 } // namespace nesoi

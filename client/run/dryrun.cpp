@@ -4,6 +4,7 @@
 #include "run/dryrun.h"
 #include "base/output.h"
 #include "net/offline.h"
+#include "run/deliveredfile.h"
 #include "run/localchecks.h"
 #include "run/secretresolver.h"
 #include "template/templatesource.h"
@@ -156,18 +157,14 @@ std::optional<std::string> DryRun::render(const Template &source)
 {
     const std::size_t problems = m_problems.size();
     for (const auto &[name, selection] : source.selections) // The wait below ends with the first failure.
-        checkReadPermission("/srv/" + selection.service + "/nesoi-check-of-rights",
+        checkReadPermission("/srv/" + selection.service + permissionProbe,
                             source.path + " needs read permission on all of /srv/" + selection.service);
     if (!m_asksNodes || m_problems.size() > problems)
         return std::nullopt;
     TemplateSources services(m_loop, m_nodes, [] {});
-    services.follow(source, {});
-    while (!services.hasValuesFor(source)) {
-        if (const ExitCode failure = services.failureOf(source); failure != Success) {
-            fail(source.path + " cannot be rendered without its services.", failure);
-            return std::nullopt;
-        }
-        m_loop.processEvents();
+    if (const ExitCode failure = services.await(source); failure != Success) {
+        fail(source.path + " cannot be rendered without its services.", failure);
+        return std::nullopt;
     }
     TemplateValues values = services.hostsFor(source);
     for (const std::string &name : source.applications) {
@@ -193,12 +190,12 @@ void DryRun::checkFile(const std::string &path, const std::string *bytes, const 
         return;
     }
     const bool changes = file->isStream || readRegularFile(path) != *bytes;
-    m_needsReload = m_needsReload || changes || SideFile(path, "reload").read(); // See DeliveredFile::owesReload().
+    m_needsReload = m_needsReload || changes || reloadMarkOf(path).read();
     const char *effect = !file->exists ? " would be created: " : changes ? " would be changed: " : " is unchanged: ";
     printLines({file->isStream ? path + " would be written: " + source + '.'
                                : path + effect + source + ", " + file->permissions + '.'});
     if (hasSecrets && file->isPublic)
-        log("Warning: " + path + " gets a secret, and its mode lets all users read it. Use chmod o-r.");
+        warnOfPublicSecret(path);
 }
 
 void DryRun::checkVerifyCommand(const RunOptions::Application &output)
@@ -233,7 +230,7 @@ void DryRun::checkHost(const HostOptions &host)
             fail(host.path() + " cannot be registered: " + problemOf(*response));
     }
     if (m_options.elects)
-        checkReadPermission("/srv/" + host.service + "/nesoi-check-of-rights",
+        checkReadPermission("/srv/" + host.service + permissionProbe,
                             "--elect needs read permission on all of /srv/" + host.service);
     if (const std::string role = "standby\n"; !m_options.roleFile.empty())
         checkFile(m_options.roleFile, &role, "the role", false);

@@ -47,7 +47,7 @@ Reloader::Reloader(EventLoop &loop, const RunOptions &options, ApplicationSet &a
     , m_retryTimer(loop, [this] { this->retry(); })
     , m_startTimer(loop, [this] { startCommand(); })
     , m_runningCommand("command", deliveredPathsOf(options))
-    , m_earlierCommand(m_runningCommand.read().value_or(""))
+    , m_earlierCommand(options.reloads() ? m_runningCommand.read().value_or("") : "")
     , m_earlierCommandEnd(Clock::now() + toDuration(options.reloadTimeout))
 {
 }

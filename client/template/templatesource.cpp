@@ -111,7 +111,7 @@ void TemplateSource::checkRights()
         return;
     }
     HttpRequest request;
-    request.url = m_path + "/nesoi-check-of-rights";
+    request.url = m_path + permissionProbe;
     m_rightsRequest.send(std::move(request), [this, hosts = m_receivedHosts](const HttpResponse &response) {
         processRights(response, hosts);
     });
@@ -166,6 +166,17 @@ void TemplateSources::follow(const Template &source, const std::string &output)
 {
     m_templates.emplace_back(&source, output);
     updateSources();
+}
+
+ExitCode TemplateSources::await(const Template &source)
+{
+    follow(source, {});
+    while (!hasValuesFor(source)) {
+        if (const ExitCode failure = failureOf(source); failure != Success)
+            return failure;
+        m_loop.processEvents();
+    }
+    return Success;
 }
 
 /// Follows exactly the paths that the templates need.

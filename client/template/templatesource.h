@@ -20,6 +20,9 @@
 namespace nesoi
 {
 
+/// After the path of a service, it names a host that a token may read only if it may read all of them.
+inline constexpr const char *permissionProbe = "/nesoi-check-of-rights";
+
 /// Returns the exit code for a response without the value that a template needs.
 ExitCode failureOfSource(const HttpResponse &response);
 
@@ -76,6 +79,8 @@ public:
     /// Follows the services of this template. It must outlive this object. output: the file that it is rendered to; may
     /// be empty.
     void follow(const Template &source, const std::string &output);
+    /// Follows a template without a file, and handles events until it has its values. Returns failureOf().
+    [[nodiscard]] ExitCode await(const Template &source);
 
     [[nodiscard]] bool hasValuesFor(const Template &source) const;
     /// Returns Success, or why a value of this template is missing.

@@ -15,7 +15,6 @@
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
-#include <cctype>
 #include <chrono>
 #include <cmath>
 #include <cstdio>
@@ -370,8 +369,7 @@ std::vector<const Command *> CommandLine::listedCommands(const std::string &grou
 std::string CommandLine::describeUnknownCommand(const std::string &name) const
 {
     std::vector<std::string> names;
-    std::string word = name;
-    std::ranges::transform(word, word.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    std::string word = toLowerCase(name);
     for (const Command *command : listedCommands()) {
         names.push_back(command->name);
         if (std::ranges::count(command->synonyms, word) > 0)

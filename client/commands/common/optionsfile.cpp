@@ -3,11 +3,11 @@
 
 #include "commands/common/optionsfile.h"
 #include "base/output.h"
+#include "config/formats/parsers.h"
 #include "config/text/encoding.h"
 #include "config/text/spelling.h"
 
 #include <algorithm>
-#include <cctype>
 #include <cstddef>
 #include <map>
 #include <utility>
@@ -17,18 +17,6 @@ namespace nesoi
 
 namespace
 {
-
-std::string_view withoutOuterBlanks(std::string_view text)
-{
-    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-    return text.substr(0, text.find_last_not_of(" \t") + 1);
-}
-
-std::string lowerCaseWord(std::string word)
-{
-    std::ranges::transform(word, word.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-    return word;
-}
 
 bool excludeEachOther(const Option &a, const Option &b)
 {
@@ -72,7 +60,7 @@ bool OptionsFile::read(const ValueCheck &checkValue)
     std::string_view rest = text;
     for (int number = 1; !rest.empty(); ++number) {
         const std::size_t end = rest.find_first_of("\r\n");
-        const std::optional<Error> problem = parseLine(number, withoutOuterBlanks(rest.substr(0, end)));
+        const std::optional<Error> problem = parseLine(number, trimBlanks(rest.substr(0, end)));
         if (problem && problems.size() < maxProblems)
             problems[number] = *problem;
         rest.remove_prefix(end + (rest.substr(end, 2) == "\r\n" ? 2 : 1));
@@ -97,15 +85,15 @@ std::optional<Error> OptionsFile::parseLine(int number, std::string_view line)
     const std::size_t sign = line.find('=');
     if (sign == std::string_view::npos || sign == 0)
         return Error{"Write option = value, such as ttl = 30 or spread = true, or begin a comment with #."};
-    const std::string name(withoutOuterBlanks(line.substr(0, sign)));
+    const std::string name(trimBlanks(line.substr(0, sign)));
     const auto option = std::ranges::find(m_options, "--" + name, &Option::name);
     if (option == m_options.end())
         return unknownOption(name);
     if (!option->canBeInFile)
         return Error{"--" + name + " works only on the command line. Remove this line."};
-    const std::string value(withoutOuterBlanks(line.substr(sign + 1)));
+    const std::string value(trimBlanks(line.substr(sign + 1)));
     if (!isReplaced(*option))
-        m_entries.push_back({number, *option, option->isFlag() ? lowerCaseWord(value) : value}); // Ansible writes True.
+        m_entries.push_back({number, *option, option->isFlag() ? toLowerCase(value) : value}); // Ansible writes True.
     return std::nullopt;
 }
 
@@ -116,7 +104,7 @@ Error OptionsFile::unknownOption(const std::string &name) const
         if (option.canBeInFile)
             names.push_back(option.name().substr(2));
     }
-    const std::vector<std::string> similar = similarNames(lowerCaseWord(name), names);
+    const std::vector<std::string> similar = similarNames(toLowerCase(name), names);
     const auto isOfOption = [](char c) { return (c >= 'a' && c <= 'z') || c == '-' || c == '_'; };
     if (similar.empty() && name.size() <= 20 && std::ranges::all_of(name, isOfOption))
         return {"There is no option \"" + name + "\". --help lists the options."};

@@ -6,6 +6,7 @@
 #include "config/formats/parsers.h"
 #include "config/text/encoding.h"
 #include "config/text/linenumbers.h"
+#include "config/text/spelling.h"
 #include "config/values/jsonsyntax.h"
 
 #include <algorithm>
@@ -53,14 +54,6 @@ std::optional<ConfigFormat> findFormat(Predicate matches)
 {
     const auto *row = std::ranges::find_if(formatRows, matches);
     return row == formatRows.end() ? std::nullopt : std::optional(ConfigFormat(row - formatRows.begin()));
-}
-
-std::string toLowerCase(std::string_view text)
-{
-    std::string lower(text);
-    for (char &c : lower)
-        c = c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
-    return lower;
 }
 
 /// Removes up to maxSize of these characters from the beginning of a text, and returns them.

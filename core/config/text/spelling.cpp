@@ -45,4 +45,12 @@ std::vector<std::string> similarNames(std::string_view unknown, const std::vecto
     return nearest;
 }
 
+std::string toLowerCase(std::string_view text)
+{
+    std::string lower(text);
+    for (char &c : lower)
+        c = c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
+    return lower;
+}
+
 } // namespace nesoi

@@ -14,4 +14,7 @@ namespace nesoi
 /// with it, or else the nearest ones. Returns none if all are too different.
 [[nodiscard]] std::vector<std::string> similarNames(std::string_view unknown, const std::vector<std::string> &known);
 
+/// Converts only the letters of ASCII.
+[[nodiscard]] std::string toLowerCase(std::string_view text);
+
 } // namespace nesoi
