@@ -122,13 +122,14 @@ void Completer::keepValue(const Option &option, std::string value)
 /// Returns null if the options for the nodes are wrong, or name a pipe. Reading that could wait, or use up its text.
 Nodes *Completer::usableNodes()
 {
+    const auto isPipe = [](const std::string &file) { return !file.empty() && !canBeReadAgain(file); };
+    const char *variable = std::getenv("NESOI_CONTEXT_FILE");
+    if (isPipe(m_common.contextFile.value_or(variable != nullptr ? variable : "")))
+        return nullptr;
     if (chooseNodes(m_common) || m_common.tokenCommand) // The Tab key must not run a command.
         return nullptr;
-    for (const std::string &file : {m_common.tokenFile.value_or(""), m_common.certificates.value_or("")}) {
-        std::error_code error;
-        if (!file.empty() && (isNamelessFile(file) || !std::filesystem::is_regular_file(file, error)))
-            return nullptr;
-    }
+    if (isPipe(m_common.tokenFile.value_or("")) || isPipe(m_common.certificates.value_or("")))
+        return nullptr;
     return openCredentialFiles(m_common) ? nullptr : &m_common.nodes;
 }
 

@@ -42,6 +42,8 @@ int changeContexts(const std::string &result, const std::function<std::optional<
 /// Checks the general options, which become the content of a context. A token from a pipe is read now.
 std::optional<Error> readContextOptions(CommonOptions &common)
 {
+    if (common.contextFile)
+        return Error{"For a context file, use `nesoi context import NAME FILE`."};
     std::optional<Error> problem = normalizeNodeUrls(common.nodes.urls);
     if (!problem)
         problem = checkTokenName(common.nodes);
@@ -67,7 +69,10 @@ int setContext(CommonOptions &common, const std::string &name)
             context.nodes = common.nodes.urls;
         if (context.nodes.empty())
             return Error{"A new context needs --node."};
-        context.certificates = common.certificates.value_or(context.certificates);
+        if (common.certificates) {
+            context.certificates = *common.certificates;
+            context.certificateText.clear();
+        }
         context.tokenName = common.nodes.tokenName.value_or(context.tokenName);
         if (common.tokenFile || common.tokenCommand) {
             context.forgetCredentials();
@@ -75,6 +80,23 @@ int setContext(CommonOptions &common, const std::string &name)
             context.tokenCommand = common.tokenCommand.value_or("");
             context.token = common.nodes.tokenFile.token();
         }
+        return std::nullopt;
+    });
+}
+
+int importContext(const std::string &name, const std::string &path)
+{
+    const Result<ContextFile, Error> file = readContextFile(path);
+    if (!file)
+        return logError(file.error().text, WrongUsage);
+    return changeContexts("saved the context " + name, [&](ClientSettings &settings) -> std::optional<Error> {
+        Context &context = settings.contexts[name];
+        if (!context.nodes.empty() && std::ranges::find_first_of(context.nodes, file->nodes) == context.nodes.end())
+            return Error{"The context " + name + " has none of the file's nodes, so it may be of another cluster. "
+                         + "Choose another name, or run `nesoi context delete " + name + "` first."};
+        context = Context::of(*file);
+        if (settings.current != name)
+            log("To make it the current context, run `nesoi context use " + name + "`.");
         return std::nullopt;
     });
 }
@@ -88,7 +110,8 @@ int useContext(const std::string &name)
             return unknownContext(name);
         settings.current = name;
         if (!name.empty())
-            warnOfVariables({"NESOI_CONTEXT", "NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_TOKEN_COMMAND", "NESOI_TOKEN"});
+            warnOfVariables({"NESOI_CONTEXT", "NESOI_CONTEXT_FILE", "NESOI_NODE", "NESOI_TOKEN_FILE",
+                             "NESOI_TOKEN_COMMAND", "NESOI_TOKEN"});
         return std::nullopt;
     });
 }
@@ -169,6 +192,20 @@ Command makeContextSetCommand(CommonOptions &common)
         {"Store a token from the standard input in it", "nesoi context set prod --token-file -"},
     };
     command.run = [name, &common] { return setContext(common, *name); };
+    return command;
+}
+
+Command makeContextImportCommand(CommonOptions & /*common*/)
+{
+    const auto name = std::make_shared<std::string>();
+    const auto file = std::make_shared<std::string>();
+    Command command = commandWithoutNodes("context import", "Saves the content of a context file in a context");
+    command.options = {
+        contextArgument("NAME", *name),
+        {"FILE", file.get(), "What --as-context has printed; - is the standard input", {Completion::Kind::Files}},
+    };
+    command.examples = {{"Use the file that your administrator has sent", "nesoi context import prod my.context"}};
+    command.run = [name, file] { return importContext(*name, *file); };
     return command;
 }
 

@@ -113,7 +113,7 @@ int logIn(CommonOptions &common, const LoginOptions &options)
         return logError(problem->text);
     if (login->refreshToken.empty())
         log("Warning: The issuer has sent no refresh token, so you must sign in again when the ID token expires.");
-    warnOfVariables({"NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_TOKEN_COMMAND", "NESOI_TOKEN"});
+    warnOfVariables({"NESOI_CONTEXT_FILE", "NESOI_NODE", "NESOI_TOKEN_FILE", "NESOI_TOKEN_COMMAND", "NESOI_TOKEN"});
     return tryLogin(common, *login);
 }
 

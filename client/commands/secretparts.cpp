@@ -91,8 +91,9 @@ std::string checkSecretVersionOrLatest(const std::string &value)
 
 std::optional<Error> checkSecretInput(const CommonOptions &common)
 {
-    if (common.tokenFile == "-" || common.certificates == "-")
-        return Error{"The standard input is needed for the value, so --token-file and --ca must name files."};
+    if (common.readsInput())
+        return Error{
+            "The standard input is needed for the value, so --context-file, --token-file and --ca must name files."};
     return std::nullopt;
 }
 

@@ -12,6 +12,7 @@
 #include "net/copies.h"
 #include "net/refusal.h"
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <chrono>
@@ -48,10 +49,35 @@ HttpResponse writeToken(Nodes &nodes, HttpRequest request)
     return response;
 }
 
-/// Prints nothing but the secret on the standard output, and returns the exit code.
+Option asContextOption(CommonOptions &common)
+{
+    return {.synopsis = "--as-context",
+            .target = &common.printsContext,
+            .help = "Prints the nodes, the CA and the token as one file,\nfor --context-file and nesoi context import",
+            .check = [&common]() -> std::optional<Error> {
+                if (common.printsContext && common.printsJson)
+                    return Error{"Use either --as-context or --json."};
+                return std::nullopt;
+            }};
+}
+
+void printContextFile(const Nodes &nodes, const ConfigValue &token)
+{
+    ContextFile file{nodes.urls, nodes.certificates.text(), stringMember(token, "token")};
+    if (token.find("trust") != nullptr)
+        file.tokenName = stringMember(token, "name");
+    using Status = struct stat;
+    if (Status output{}; fstat(STDOUT_FILENO, &output) == 0 && S_ISREG(output.st_mode))
+        fchmod(STDOUT_FILENO, 0600);
+    printBody(file.print());
+}
+
+/// Prints nothing but the secret or its context file on the standard output, and returns the exit code.
 int printSecret(const CommonOptions &common, const HttpResponse &response)
 {
-    if (common.printsJson)
+    if (common.printsContext)
+        printContextFile(common.nodes, parseResponse(response.body));
+    else if (common.printsJson)
         printBody(response.body);
     else if (const std::string secret = stringMember(parseResponse(response.body), "token"); !secret.empty())
         printLines({secret});
@@ -308,7 +334,8 @@ Command makeTokenCreateCommand(CommonOptions &common)
     });
     for (Option &option : command.options)
         option.refusesEmptyValue = !option.isFlag();
-    command.options = joinOptions({command.options, {reasonOption(common), copiesOption(common)}});
+    command.options
+        = joinOptions({command.options, {asContextOption(common), reasonOption(common), copiesOption(common)}});
     command.examples = {
         {"For one instance", "nesoi token create web1 --preset instance --app shop --srv shop/web1 >web1.token"},
         {"For a CI job", "nesoi token create deploy --preset ci --app shop --srv shop --expires 90d >deploy.token"},
@@ -359,6 +386,7 @@ Command makeTokenRotateCommand(CommonOptions &common)
          .target = overlap.get(),
          .help = "How long the old secret still works. Default: 1h",
          .range = {0, 30 * 86400}},
+        asContextOption(common),
         reasonOption(common),
         copiesOption(common),
     };

@@ -52,7 +52,7 @@ CacheEntry positionEntry(const Nodes &nodes, const std::string &path, const std:
     std::string place = std::filesystem::current_path(error);
     for (const std::string &word : command)
         place += '\0' + word;
-    std::vector<std::string> keys = command.empty() ? nodes.urls : std::vector{place};
+    std::vector<std::string> keys = command.empty() ? nodes.cacheKeys() : std::vector{place};
     keys.push_back(path);
     return {"watch", std::move(keys)};
 }

@@ -31,7 +31,9 @@ constexpr std::size_t maxSettingsBytes = 16U << 20U;
 constexpr std::chrono::seconds maxLockWait{15}; ///< Longer than a request to an issuer, during which the lock is held
 constexpr std::chrono::milliseconds lockInterval{20};
 
-constexpr std::array contextTexts{std::pair("ca", &Context::certificates), std::pair("token_file", &Context::tokenFile),
+constexpr std::array contextTexts{std::pair("ca", &Context::certificates),
+                                  std::pair("ca_text", &Context::certificateText),
+                                  std::pair("token_file", &Context::tokenFile),
                                   std::pair("token", &Context::token),
                                   std::pair("token_command", &Context::tokenCommand),
                                   std::pair("token_name", &Context::tokenName)};
@@ -119,6 +121,16 @@ Result<int, Error> lockSettings(const std::filesystem::path &settings)
 }
 
 } // namespace
+
+Context Context::of(const ContextFile &file)
+{
+    Context context;
+    context.nodes = file.nodes;
+    context.certificateText = file.certificates;
+    context.token = file.token;
+    context.tokenName = file.tokenName;
+    return context;
+}
 
 bool Context::hasNodes(const std::vector<std::string> &urls) const
 {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/document.h"
+#include "config/signin/contextfile.h"
 #include "config/signin/loginflow.h"
 
 #include <functional>
@@ -20,12 +21,14 @@ namespace nesoi
 struct Context {
     std::vector<std::string> nodes;
     std::string certificates; ///< An absolute path, or empty
+    std::string certificateText; ///< Takes the place of that file
     std::string tokenFile; ///< An absolute path, or empty
     std::string tokenCommand;
     std::string token;
     std::string tokenName;
     Login login;
 
+    [[nodiscard]] static Context of(const ContextFile &file);
     /// Returns whether all these URLs are nodes of the context. No other nodes may get its credentials.
     [[nodiscard]] bool hasNodes(const std::vector<std::string> &urls) const;
     void forgetCredentials();

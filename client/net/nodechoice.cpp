@@ -29,7 +29,7 @@ NodeChoice::Step NodeChoice::skip(bool mayCatchUp, std::size_t preferred)
         m_staleNode = m_node;
     if (m_outdated)
         return Step::Search;
-    if (!m_isTried[preferred]) { // Another request has found a node that works.
+    if (!isTried(preferred)) { // Another request has found a node that works.
         select(preferred);
         return Step::Try;
     }
@@ -49,7 +49,7 @@ NodeChoice::Step NodeChoice::avoid(Outdated outdated, std::size_t preferred, boo
 {
     if (!m_outdated)
         m_outdated = std::move(outdated);
-    if (m_isTried[preferred])
+    if (isTried(preferred))
         return maySearch ? Step::Search : Step::UseOutdated;
     select(preferred); // Another request has found a better node meanwhile.
     return Step::Try;

@@ -36,7 +36,8 @@ public:
 
     [[nodiscard]] std::size_t first() const { return m_first; }
     [[nodiscard]] std::size_t node() const { return m_node; }
-    [[nodiscard]] bool isTried(std::size_t node) const { return m_isTried[node]; }
+    /// A node that was added after the request began counts as tried.
+    [[nodiscard]] bool isTried(std::size_t node) const { return node >= m_isTried.size() || m_isTried[node]; }
     /// Returns whether the response of a node that is cut off or stale is good enough.
     [[nodiscard]] bool acceptsOutdated() const { return m_acceptsOutdated; }
     /// Returns the first node that was avoided. Call it only after the steps Search and UseOutdated.

@@ -89,6 +89,7 @@ bool hasProblemType(const HttpResponse &response, ProblemName type)
 
 std::optional<std::string> Nodes::currentToken(bool isRefused)
 {
+    followContextFile(*this);
     if (login)
         return login->currentToken();
     return tokenCommand ? tokenCommand(isRefused) : tokenFile.currentToken();
@@ -99,6 +100,11 @@ std::string Nodes::tokenHint() const
     if (login)
         return login->hint();
     return tokenCommand ? "The token is from --token-command." : tokenFile.tokenHint();
+}
+
+std::vector<std::string> Nodes::cacheKeys() const
+{
+    return contextFile.path.empty() ? urls : std::vector{contextFile.path};
 }
 
 std::string problemOf(const HttpResponse &response)
@@ -123,8 +129,6 @@ NodeRequest::NodeRequest(EventLoop &loop, Nodes &nodes)
     , m_raceTimer(loop, [this] { extendRace(); })
     , m_silentNodeProbe(loop)
 {
-    while (m_transfers.size() < nodes.urls.size())
-        m_transfers.emplace_back(loop);
 }
 
 void NodeRequest::send(HttpRequest request, HttpTransfer::Done done)
@@ -170,11 +174,13 @@ void NodeRequest::prepare(HttpRequest request)
         m_request.fields.emplace_back("Nesoi-Emergency: true");
     if (m_nodes.isEmergency) // A node stays stale if it has lost all other nodes.
         m_request.needsCurrentData = false;
+    m_token = m_nodes.currentToken();
+    m_tokenRetries = 0;
     m_nodes.certificates.refresh();
     if (m_nodes.certificates.isOpen())
         m_request.certificates = m_nodes.certificates.text();
-    m_token = m_nodes.currentToken();
-    m_tokenRetries = 0;
+    while (m_transfers.size() < m_nodes.urls.size())
+        m_transfers.emplace_back(m_loop);
 }
 
 /// Returns whether another node may get the request after one has responded.
@@ -277,8 +283,8 @@ void NodeRequest::extendRace()
     if (m_nodes.probeBudget == 0)
         return;
     --m_nodes.probeBudget;
-    const std::size_t node = (m_choice.node() + m_racingNodes) % m_nodes.urls.size();
-    if (++m_racingNodes < m_nodes.urls.size())
+    const std::size_t node = (m_choice.node() + m_racingNodes) % m_transfers.size();
+    if (++m_racingNodes < m_transfers.size())
         m_raceTimer.start(headStart);
     if (node == m_choice.node()) {
         HttpRequest request = probeRequest(node, "/livez", m_request.timeout);
@@ -447,7 +453,7 @@ void NodeRequest::searchBetterNode()
         m_nodes.nextSearch = Clock::now() + searchPause;
         useOutdatedNode();
     };
-    for (std::size_t node = 0; node < m_nodes.urls.size(); ++node) {
+    for (std::size_t node = 0; node < m_transfers.size(); ++node) {
         if (m_choice.isTried(node))
             continue;
         probe(node, "/livez", std::min(m_request.timeout / 3, maxSearchTime), [=, this](const HttpResponse &response) {

@@ -6,6 +6,7 @@
 #include "config/problems/apiproblem.h"
 #include "net/credentials.h"
 #include "net/eventloop.h"
+#include "net/followedcontext.h"
 #include "net/login.h"
 #include "net/nodechoice.h"
 
@@ -25,7 +26,9 @@ enum class Freshness { Current, CutOff, Stale };
 
 /// The nodes of a cluster, and how to reach them.
 struct Nodes {
-    std::vector<std::string> urls; ///< Such as "http://127.0.0.1:6553"; at least one
+    std::vector<std::string> urls; ///< Such as "http://127.0.0.1:6553"; at least one. It may grow at any request.
+    std::string spreadKey; ///< For spreadOverNodes(); empty if the URLs keep their order
+    FollowedContext contextFile;
     CredentialFile tokenFile; ///< Read for each request, so that a new token needs no restart
     std::optional<LoginSession> login; ///< Takes the place of tokenFile
     std::function<std::string(bool isRefused)> tokenCommand; ///< The same; may be null
@@ -52,6 +55,8 @@ struct Nodes {
     [[nodiscard]] std::optional<std::string> currentToken(bool isRefused = false);
     /// Returns a sentence that says what to do if a node refuses the token.
     [[nodiscard]] std::string tokenHint() const;
+    /// Returns what names this cluster in the cache. It stays the same if a context file lists other nodes.
+    [[nodiscard]] std::vector<std::string> cacheKeys() const;
 };
 
 /// Returns a sentence that says why a request failed.
@@ -137,7 +142,7 @@ private:
 
     EventLoop &m_loop;
     Nodes &m_nodes;
-    std::deque<HttpTransfer> m_transfers; ///< One for each node
+    std::deque<HttpTransfer> m_transfers; ///< One for each node that there was when the request began
     HttpRequest m_request;
     std::optional<std::string> m_token; ///< The one that m_request is sent with
     int m_tokenRetries = 0;

@@ -39,7 +39,7 @@ CandidateWatch::CandidateWatch(EventLoop &loop, Nodes &nodes, const std::string 
                       processChange();
                   })
     , m_refreshTimer(loop, [this] { fetch(false); })
-    , m_lastFailure("rollout", {CacheEntry(application + options.host->path(), nodes.urls).path()})
+    , m_lastFailure("rollout", {CacheEntry(application + options.host->path(), nodes.cacheKeys()).path()})
     , m_rule(options.host->path(), m_lastFailure.read().value_or(""))
     , m_storedFailure(m_rule.lastFailure())
 {

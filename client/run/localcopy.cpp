@@ -20,7 +20,7 @@ namespace
 std::vector<std::string> cacheKeysOf(const Nodes &nodes, const RunOptions::Application &application,
                                      const RunOptions &options)
 {
-    std::vector<std::string> keys = nodes.urls;
+    std::vector<std::string> keys = nodes.cacheKeys();
     for (const RunOptions::Rendering &rendering : options.renderings) {
         std::error_code error;
         if (application.isOnlyInTemplates && rendering.source.applications.contains(application.name))

@@ -16,8 +16,10 @@ int run(Nodes nodes, RunOptions options)
 {
     reserveStandardDescriptors();
     removeAbandonedCacheFiles();
-    if (options.spreads)
-        spreadOverNodes(nodes.urls, options.host ? options.host->path() : options.instance.host);
+    if (options.spreads) {
+        nodes.spreadKey = options.host ? options.host->path() : options.instance.host;
+        spreadOverNodes(nodes.urls, nodes.spreadKey);
+    }
     if (options.hasProgram())
         return Supervisor(std::move(nodes), std::move(options)).exec();
     return Sidecar(std::move(nodes), std::move(options)).exec();

@@ -72,15 +72,19 @@ struct Option {
 /// The values of the options that all commands have.
 struct CommonOptions {
     Nodes nodes; ///< Complete when Command::check is called
-    // chooseNodes() completes these four from the variables and the settings.
+    // chooseNodes() completes these five from the variables and the settings.
     std::optional<std::string> tokenFile;
     std::optional<std::string> tokenCommand;
     std::optional<std::string> certificates;
+    std::optional<std::string> contextFile;
     std::string context; ///< The name of the context in use; empty if there is none
     std::string optionsFile; ///< The value of --config, for a command that has this option
     bool printsJson = false;
+    bool printsContext = false; ///< --as-context, for a command that has this option
     std::vector<std::string> program; ///< The words after "--"
     bool hasDashes = false; ///< Even if no word follows them
+
+    [[nodiscard]] bool readsInput() const { return tokenFile == "-" || certificates == "-" || contextFile == "-"; }
 };
 
 /// A command of `nesoi`. Its functions own the variables to which its options point.

@@ -210,7 +210,8 @@ void addCommands(CLI::App &app, const std::vector<Command> &commands)
     }
     app.footer("Instead of --node, --token-file, --ca and --context, you can set the variables NESOI_NODE\n"
                "(with commas between several URLs), NESOI_TOKEN_FILE, NESOI_CA and NESOI_CONTEXT.\n"
-               "NESOI_TOKEN can hold the token itself. There are also NESOI_TOKEN_COMMAND and NESOI_TOKEN_NAME.\n"
+               "NESOI_TOKEN can hold the token itself. There are also NESOI_CONTEXT_FILE,\n"
+               "NESOI_TOKEN_COMMAND and NESOI_TOKEN_NAME.\n"
                + std::string(secondsHelp)
                + "`nesoi help COMMAND` shows the options of a command, and more examples.\n\n"
                  "Examples:\n"

@@ -58,23 +58,62 @@ void applyVariables(CommonOptions &common)
         !token.empty() && !common.tokenFile && !common.tokenCommand)
         common.nodes.tokenFile.assign("NESOI_TOKEN", token);
     common.context = valueOfVariable("NESOI_CONTEXT");
+    setIfMissing(common.contextFile, valueOfVariable("NESOI_CONTEXT_FILE"));
 }
 
-void applyContext(CommonOptions &common, const Context &context)
+bool hasTokenSource(const CommonOptions &common)
+{
+    return common.tokenFile || common.tokenCommand || common.nodes.tokenFile.isOpen();
+}
+
+/// origin: names the context in messages.
+void applyContext(CommonOptions &common, const Context &context, const std::string &origin)
 {
     Nodes &nodes = common.nodes;
     if (nodes.urls.empty())
         nodes.urls = context.nodes;
     setIfMissing(common.certificates, context.certificates);
-    if (common.tokenFile || common.tokenCommand || nodes.tokenFile.isOpen())
+    if (!common.certificates && !context.certificateText.empty())
+        nodes.certificates.assign(origin, context.certificateText);
+    if (hasTokenSource(common))
         return;
     setIfMissing(nodes.tokenName, context.tokenName);
     if (!context.login.idToken.empty())
         nodes.login.emplace(common.context, nodes.urls, context.login);
     else if (!context.token.empty())
-        nodes.tokenFile.assign("the context " + common.context, context.token);
+        nodes.tokenFile.assign(origin, context.token);
     else
         setTokenSource(common, context.tokenFile, context.tokenCommand);
+}
+
+Error foreignNode(const std::string &origin)
+{
+    return {"--node or NESOI_NODE names a node that is not in " + origin + ". Name either the nodes or the context."};
+}
+
+/// yields: as for selectContext().
+std::optional<Error> applyContextFile(CommonOptions &common, const std::string &path, bool yields)
+{
+    if (!common.context.empty())
+        return Error{"Set either NESOI_CONTEXT or NESOI_CONTEXT_FILE."};
+    if (path.find("\"nesoi_context\"") != std::string::npos) // Other errors would print the token.
+        return Error{"--context-file needs the path of a file, and not its content. So does NESOI_CONTEXT_FILE."};
+    const Result<ContextFile, Error> file = readContextFile(path);
+    if (!file)
+        return Error{"--context-file: " + file.error().text};
+    const Context context = Context::of(*file);
+    if (!context.hasNodes(common.nodes.urls))
+        return yields ? std::nullopt : std::optional(foreignNode(path));
+    if (std::error_code error; canBeReadAgain(path)) {
+        common.nodes.contextFile = {.path = std::filesystem::absolute(path, error),
+                                    .nodes = file->nodes,
+                                    .givesToken = !hasTokenSource(common),
+                                    .givesCertificates = !common.certificates};
+    }
+    if (file->token.empty()) // The name is meant for a JWT from another option.
+        setIfMissing(common.nodes.tokenName, file->tokenName);
+    applyContext(common, context, "the context file");
+    return std::nullopt;
 }
 
 /// Applies the named context, or else the current one. yields: nodes of other clusters are no error.
@@ -93,12 +132,11 @@ std::optional<Error> selectContext(CommonOptions &common, bool yields)
     if (found->second.nodes.empty())
         return Error{"The context " + common.context + " has no nodes. Add them with `nesoi context set`."};
     if (found->second.hasNodes(common.nodes.urls))
-        applyContext(common, found->second);
+        applyContext(common, found->second, "the context " + common.context);
     else if (yields)
         common.context.clear();
     else
-        return Error{"--node or NESOI_NODE names a node that is not in the context " + common.context
-                     + ". Name either the nodes or the context."};
+        return foreignNode("the context " + common.context);
     return std::nullopt;
 }
 
@@ -120,12 +158,15 @@ std::optional<Error> chooseNodes(CommonOptions &common)
 {
     std::vector<std::string> &urls = common.nodes.urls;
     const bool hasNodeOption = !urls.empty();
-    const bool hasContextOption = !common.context.empty();
+    const bool hasContextOption = !common.context.empty() || common.contextFile;
     if (!hasContextOption) // Otherwise the variables may belong to another cluster.
         applyVariables(common);
     std::optional<Error> problem = normalizeNodeUrls(urls);
-    if (!problem && (urls.empty() || !common.context.empty()))
-        problem = selectContext(common, hasNodeOption && !hasContextOption);
+    const bool yields = hasNodeOption && !hasContextOption;
+    if (!problem && common.contextFile)
+        problem = applyContextFile(common, *common.contextFile, yields);
+    else if (!problem && (urls.empty() || !common.context.empty()))
+        problem = selectContext(common, yields);
     if (urls.empty())
         urls = {"http://127.0.0.1:6553"};
     return problem ? problem : checkTokenName(common.nodes);
@@ -161,12 +202,18 @@ void warnOfVariables(std::initializer_list<const char *> names)
     }
 }
 
+bool canBeReadAgain(const std::string &path)
+{
+    std::error_code error;
+    return !isNamelessFile(path) && std::filesystem::is_regular_file(path, error);
+}
+
 std::optional<Error> makeLastingPath(const std::string &option, std::string &path)
 {
     if (path.empty())
         return std::nullopt;
     std::error_code error;
-    if (isNamelessFile(path) || !std::filesystem::is_regular_file(path, error))
+    if (!canBeReadAgain(path))
         return Error{option + ": " + path + " must be a regular file, because the context remembers its path."};
     if (const std::optional<Error> problem = CredentialFile().open(path))
         return Error{option + ": " + problem->text};

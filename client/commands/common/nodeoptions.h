@@ -29,6 +29,9 @@ std::optional<Error> checkTokenName(const Nodes &nodes);
 /// Warns of each of these variables that is set, because it takes precedence over the current context.
 void warnOfVariables(std::initializer_list<const char *> names);
 
+/// Returns whether a path names a regular file, and will still do so later.
+bool canBeReadAgain(const std::string &path);
+
 /// Replaces the path in an option by an absolute one, which a context can remember. Refuses pipes, and files that
 /// cannot be read. Keeps an empty path.
 std::optional<Error> makeLastingPath(const std::string &option, std::string &path);

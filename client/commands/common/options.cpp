@@ -121,6 +121,12 @@ std::vector<Option> generalOptions(CommonOptions &common)
          = "Uses the nodes and credentials of this context, and\nignores the variables. Default: the current context",
          .completion = {Completion::Kind::Contexts},
          .refusesEmptyValue = true},
+        {.synopsis = "--context-file FILE",
+         .target = &common.contextFile,
+         .help = "Like --context, for a file that --as-context has\nprinted. It is read again when it changes",
+         .completion = {Completion::Kind::Files},
+         .excludes = {"--context"},
+         .refusesEmptyValue = true},
         {"--json", &common.printsJson, "Prints responses as the REST API sends them"},
     };
 }
@@ -405,7 +411,7 @@ std::optional<Error> checkCopies(const CommonOptions &common, const std::string 
 
 std::optional<Error> checkInput(const CommonOptions &common, const std::string &file, const std::string &argument)
 {
-    if (file == "-" && (common.tokenFile == "-" || common.certificates == "-"))
+    if (file == "-" && common.readsInput())
         return Error{"The standard input can be read only once: name a " + argument + '.'};
     return std::nullopt;
 }

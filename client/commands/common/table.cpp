@@ -62,6 +62,7 @@ std::vector<Command> makeCommands(CommonOptions &common)
         NESOI_COMMAND(makeWhoamiCommand),
         NESOI_COMMAND(makeContextCommand),
         NESOI_COMMAND(makeContextSetCommand),
+        NESOI_COMMAND(makeContextImportCommand),
         NESOI_COMMAND(makeContextUseCommand),
         NESOI_COMMAND(makeContextListCommand),
         NESOI_COMMAND(makeContextDeleteCommand),
