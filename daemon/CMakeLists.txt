@@ -7,6 +7,8 @@ list(REMOVE_ITEM sources main.cpp)
 add_library(nesoi-daemon STATIC ${sources})
 nesoi_target(nesoi-daemon)
 qt_add_resources(nesoi-daemon openapi PREFIX / BASE ${PROJECT_SOURCE_DIR}/docs FILES ${PROJECT_SOURCE_DIR}/docs/openapi.json)
+# --init replaces the settings file only if it equals this one.
+qt_add_resources(nesoi-daemon settings PREFIX / BASE ${PROJECT_SOURCE_DIR}/packaging FILES ${PROJECT_SOURCE_DIR}/packaging/nesoid.conf)
 target_include_directories(nesoi-daemon PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-daemon
     PUBLIC nesoi-core nesoi-build-version Qt6::Network Qt6::HttpServer Threads::Threads

@@ -5,16 +5,11 @@
 
 #include "http/textfile.h"
 #include "logging.h"
-#include "storage/descriptor.h"
+#include "storage/newfile.h"
 
 #include <QFile>
-#include <QFileInfo>
 
-#include <cerrno>
 #include <utility>
-
-#include <fcntl.h>
-#include <unistd.h>
 
 using namespace Qt::StringLiterals;
 
@@ -36,17 +31,6 @@ QByteArray withoutKeyComments(const QByteArray &text)
     for (QByteArray &line : lines)
         line = QString::fromUtf8(line).section(u'#', 0, 0).trimmed().toUtf8();
     return lines.join('\n');
-}
-
-/// Syncs a new file and its name. Sets errno if it fails.
-bool syncWithFolder(const QFile &file)
-{
-    if (fsync(file.handle()) != 0)
-        return false;
-    const Descriptor folder(QFileInfo(file).path(), O_RDONLY);
-    if (folder.get() < 0)
-        return syncfs(file.handle()) == 0; // The user may write to the folder, but not read it.
-    return fsync(folder.get()) == 0 || errno == EINVAL; // Some file systems cannot sync folders.
 }
 
 } // namespace
@@ -79,17 +63,9 @@ Result<ClusterKeys, QString> KeyFile::read(Kind kind, const QString &file, const
 
 std::optional<QString> KeyFile::create(Kind kind, const QString &file)
 {
-    QFile keyFile(file);
-    const QByteArray line = ClusterKeys::newLine();
-    const QString failure = u"The "_s + keyKindName(kind) + u" key file %1 cannot be created: %2."_s;
-    if (!keyFile.open(QFile::WriteOnly | QFile::NewOnly, QFile::ReadOwner | QFile::WriteOwner))
-        return failure.arg(file, keyFile.errorString());
-    const bool isWritten = keyFile.write(line) == line.size() && keyFile.flush();
-    if (isWritten && syncWithFolder(keyFile))
-        return std::nullopt;
-    const QString reason = isWritten ? qt_error_string(errno) : keyFile.errorString();
-    QFile::remove(file); // Otherwise the next attempt would fail because it exists.
-    return failure.arg(file, reason);
+    if (const auto reason = writeNewFile(file, ClusterKeys::newLine()))
+        return u"The %1 key file %2 cannot be created: %3."_s.arg(keyKindName(kind), file, *reason);
+    return std::nullopt;
 }
 
 std::optional<QString> KeyFile::checkPermissions(const QString &file)

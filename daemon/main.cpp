@@ -11,6 +11,7 @@
 #include "node.h"
 #include "options.h"
 #include "rest/access/auditlog.h"
+#include "setup/setup.h"
 #include "stopsignals.h"
 #include "storage/restoredfile.h"
 #include "storage/sqlitelog.h"
@@ -181,6 +182,13 @@ int createKey(KeyFile::Kind kind, const QString &file)
     return error ? fail(*error) : Success;
 }
 
+int setUp(const Options &options)
+{
+    const auto error = setUpNode(
+        {options.firstNodes, options.joinFile, options.setupFolder, options.address, options.port, options.advertise});
+    return error ? fail(*error) : Success;
+}
+
 int showAdminToken(const Options &options)
 {
     const auto keys = readKeys(options);
@@ -277,6 +285,8 @@ int main(int argc, char *argv[])
         return check(*options);
     case Options::Action::Restore:
         return restore(*options);
+    case Options::Action::SetUp:
+        return setUp(*options);
     case Options::Action::CreateClusterKey:
         return createKey(KeyFile::Kind::Cluster, options->newKeyFile);
     case Options::Action::CreateSecretsKey:

@@ -150,7 +150,8 @@ Result<Source, QString> fromEnvironment(const QProcessEnvironment &environment)
                                u"NESOI_IN_TOKEN_COMMAND"_s,
                                u"NESOI_TOKEN_NAME"_s,
                                u"NESOI_CA"_s,
-                               u"NESOI_CONTEXT"_s};
+                               u"NESOI_CONTEXT"_s,
+                               u"NESOI_CONTEXT_FILE"_s};
     const QStringList variables = environment.keys();
     for (const QString &variable : variables) {
         if (variable.startsWith("NESOI_"_L1) && !known.contains(variable) && !ofClient.contains(variable))
@@ -264,6 +265,8 @@ Result<Options, QString> read(const Source &source)
                 return *fault;
         }
     }
+    if (options.action == Options::Action::SetUp)
+        return options;
     if (source.contains("restore"_L1)) {
         if (options.action != Options::Action::Restore || source.contains("check"_L1))
             return u"--restore cannot be combined with another action, such as --check."_s;
@@ -289,6 +292,23 @@ Result<Options, QString> read(const Source &source)
         return u"--secrets-key-file needs --cluster-key-file: without a cluster key, anyone could read all secrets. "
                "Make one with --new-cluster-key."_s;
     return options;
+}
+
+/// Reads the command line of --init or --join. They ignore the variables, which are meant for a running node.
+Result<Options, QString> readSetup(const Source &commandLine)
+{
+    const QString action = commandLine.contains("init"_L1) ? u"init"_s : u"join"_s;
+    if (!commandLine.contains(action))
+        return u"--dir needs --init or --join."_s;
+    if (commandLine[action].constFirst().texts.size() > 1)
+        return u"--%1 can be given only once."_s.arg(action);
+    const QStringList allowed{action, u"dir"_s, u"address"_s, u"port"_s, u"advertise"_s};
+    for (const Setting &setting : settings()) {
+        if (commandLine.contains(setting.name) && !allowed.contains(setting.name))
+            return u"--%1 cannot be combined with %2. It takes only --dir, --address, --port and --advertise; add "
+                   "other settings to the file that it writes."_s.arg(action, setting.optionName());
+    }
+    return read(commandLine);
 }
 
 // Help
@@ -344,6 +364,9 @@ Result<Options, QString> Options::parse(const QStringList &arguments, const QPro
         }
     }
 
+    if (commandLine.contains("init"_L1) || commandLine.contains("join"_L1) || commandLine.contains("dir"_L1))
+        return readSetup(commandLine);
+
     const Result<Source, QString> variables = fromEnvironment(withoutServiceLinks(environment));
     if (!variables)
         return variables.error();
@@ -366,6 +389,8 @@ Result<Options, QString> Options::parse(const QStringList &arguments, const QPro
 QString Options::helpText()
 {
     QString text = u"Usage: nesoid --address IP --port PORT --data-file FILE [OPTION]...\n"
+                   u"  or:  nesoid --init ADDRESS,... [--dir FOLDER]\n"
+                   u"  or:  nesoid --join FILE [--dir FOLDER]\n"
                    u"Runs a node of Nesoi, the configuration and service discovery server.\n"_s;
     QLatin1StringView group;
     for (const Setting &setting : settings()) {
@@ -374,7 +399,7 @@ QString Options::helpText()
         text += helpEntry(setting);
     }
     return text + uR"(
-Whatever takes a value may also be set by an environment variable, such as
+A setting with a value may also be set by an environment variable, such as
 NESOI_DATA_FILE for --data-file, and but for --config by a key of the settings
 file, such as data-file. The command line overrides the environment, which
 overrides the file. A SIZE is a number of bytes, or of K, M or G of them.

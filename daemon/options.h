@@ -10,6 +10,7 @@
 #include "network.h"
 #include "result.h"
 #include "rollout/prometheusserver.h"
+#include "setup/nodelist.h"
 #include "writes/writeroster.h"
 
 #include <QByteArray>
@@ -32,6 +33,7 @@ struct Options {
         Run,
         Check,
         Restore,
+        SetUp,
         ShowHelp,
         ShowVersion,
         CreateClusterKey,
@@ -57,6 +59,9 @@ struct Options {
     int gossipMtu = 1400; ///< Maximum size of a datagram in bytes. 512…65,000.
     QString clusterKeyFile; ///< Empty: open mode.
     QString secretsKeyFile; ///< Empty: this node cannot store or read the values of secrets.
+    NodeList firstNodes; ///< These three are of Action::SetUp.
+    QString joinFile;
+    QString setupFolder;
     QString backupToRestore; ///< Of Action::Restore.
     QString newKeyFile; ///< Of Action::CreateClusterKey and Action::CreateSecretsKey.
     bool isOpen = false; ///< Accept a data file that was used with a cluster key.

@@ -391,6 +391,23 @@ Setting::Value actionWithFile(Options::Action action, QString Options::*file)
             }};
 }
 
+Setting::Value firstNodes()
+{
+    return {allowedNodeLists.toString(), [](Options &options, const QString &text) {
+                options.action = Options::Action::SetUp;
+                options.firstNodes = parseNodeList(text).value_or(NodeList());
+                return !options.firstNodes.isEmpty();
+            }};
+}
+
+Setting::Value setupFolder()
+{
+    return {u"the path of a folder"_s, [](Options &options, const QString &text) {
+                options.setupFolder = text;
+                return !text.isEmpty();
+            }};
+}
+
 /// Compat(preview): A setting of that release. It accepts the same numbers as then, and causes a warning.
 Setting withoutEffect(QLatin1StringView name, QLatin1StringView valueName, int maximum, const QString &reason)
 {
@@ -428,6 +445,18 @@ const std::vector<Setting> &settings()
          number(0, 65535, of(&Options::port)), Required},
         {"Required"_L1, "data-file"_L1, "FILE"_L1,
          u"Store all data in this file. It is created if it does not exist."_s, filePath(&Options::dataFile), Required},
+
+        {"Setup"_L1, "init"_L1, "ADDRESS,..."_L1,
+         u"Set up the first node of a production cluster with these nodes: keys, certificate and settings. Writes "
+         "nesoi.join for the other nodes, and admin.context for the client."_s,
+         firstNodes(), Optional, Scope::CommandLine},
+        {"Setup"_L1, "join"_L1, "FILE"_L1,
+         u"Set up another node with the file nesoi.join, or issue a new certificate for one."_s,
+         actionWithFile(Action::SetUp, &Options::joinFile), Optional, Scope::CommandLine},
+        {"Setup"_L1, "dir"_L1, "FOLDER"_L1,
+         u"With --init or --join, write only below this folder. Otherwise they set up and restart the node of the "
+         "Debian package."_s,
+         setupFolder(), Optional, Scope::CommandLine},
 
         {"Cluster"_L1, "seed"_L1, "HOST:PORT"_L1,
          u"A node through which this one finds the cluster. May be given several times. Most clusters need nothing"

@@ -11,6 +11,7 @@
 #include <openssl/pem.h>
 #include <openssl/ssl.h>
 
+#include <array>
 #include <ctime>
 #include <utility>
 
@@ -126,6 +127,13 @@ std::optional<QString> TlsServer::load(const QString &certificateFile, const QSt
     return std::nullopt;
 }
 
+bool TlsServer::isFromSetup(const X509 *certificate)
+{
+    std::array<char, 64> name{};
+    X509_NAME_get_text_by_NID(X509_get_subject_name(certificate), NID_commonName, name.data(), name.size());
+    return qstrcmp(name.data(), nameFromSetup) == 0;
+}
+
 bool TlsServer::isLoaded() const
 {
     const std::lock_guard lock(m_mutex);
@@ -142,7 +150,8 @@ std::optional<TlsServer::Validity> TlsServer::validity() const
         std::tm parts{};
         return ASN1_TIME_to_tm(time, &parts) == 1 ? qint64(timegm(&parts)) * 1'000'000 : 0;
     };
-    return Validity{toMicroseconds(X509_get0_notBefore(certificate)), toMicroseconds(X509_get0_notAfter(certificate))};
+    return Validity{toMicroseconds(X509_get0_notBefore(certificate)), toMicroseconds(X509_get0_notAfter(certificate)),
+                    isFromSetup(certificate)};
 }
 
 TlsSession TlsServer::accept(int descriptor) const

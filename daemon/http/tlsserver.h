@@ -11,6 +11,7 @@
 
 struct ssl_ctx_st;
 struct ssl_st;
+struct x509_st;
 
 namespace nesoi
 {
@@ -25,6 +26,10 @@ using TlsSession = std::unique_ptr<ssl_st, TlsDeleter>;
 class TlsServer
 {
 public:
+    /// The common name of the certificates that --init and --join issue.
+    static constexpr const char *nameFromSetup = "Node of a Nesoi CA";
+    [[nodiscard]] static bool isFromSetup(const x509_st *certificate);
+
     /// Reads the certificate with its chain and the private key, both PEM. New connections use them from now on. If
     /// something is wrong, nothing changes. The error is one sentence that says what to do.
     [[nodiscard]] std::optional<QString> load(const QString &certificateFile, const QString &keyFile);
@@ -35,6 +40,7 @@ public:
     struct Validity {
         qint64 from = 0;
         qint64 until = 0;
+        bool endsWithAuthority = false; ///< Then all clients need a new CA.
     };
     /// Returns when the certificate is valid, or nothing if there is none.
     [[nodiscard]] std::optional<Validity> validity() const;

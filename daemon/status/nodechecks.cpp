@@ -111,7 +111,9 @@ std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &
         StatusEntry entry
             = entryAbout(*self, hasExpired ? StatusType::CertificateExpired : StatusType::CertificateExpiring);
         entry.details[u"expires"] = QString::fromLatin1(printExpiry(valid->until));
-        entry.since = hasExpired ? valid->until : startOfExpiryWarning(valid->from, valid->until);
+        const qint64 warnsAt = valid->endsWithAuthority ? startOfExpiryWarning(valid->from, valid->until, 365)
+                                                        : startOfExpiryWarning(valid->from, valid->until);
+        entry.since = hasExpired ? valid->until : warnsAt;
         if (entry.since <= now)
             entries.push_back(entry);
     }

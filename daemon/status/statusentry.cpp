@@ -48,7 +48,7 @@ constexpr auto statusTable = [] {
         {"node-disk-failing", Critical, "The node {address} cannot write to its data file.",
          "Its /readyz and its log say what to do."},
         {"certificate-expired", Critical, "The certificate of the node {address} expired at {expires} UTC.",
-         "Replace the files of --tls-cert and --tls-key."},
+         "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA."},
         {"secret-destroyed", Critical,
          "Its version of the secret {secret} was destroyed, so no new instance can start.",
          "Give it another version with nesoi secret rotate {secret}."},
@@ -94,7 +94,7 @@ constexpr auto statusTable = [] {
         {"mixed-releases", Warning, "The nodes run different releases: {releases}.",
          "Find the older nodes with nesoi members, and finish the upgrade."},
         {"certificate-expiring", Warning, "The certificate of the node {address} expires at {expires} UTC.",
-         "Replace the files of --tls-cert and --tls-key."},
+         "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA."},
         {"backup-old", Warning, "The backups of the node {address} fail or hang.",
          "Read its log. Check the space and the permissions of --backup-dir."},
         {"token-expiring", Warning, "The expiry of the token is {expires} UTC.",
@@ -215,11 +215,11 @@ QJsonObject withAuthor(QJsonObject details, QByteArrayView client, QByteArrayVie
     return details;
 }
 
-qint64 startOfExpiryWarning(qint64 issued, qint64 expires)
+qint64 startOfExpiryWarning(qint64 issued, qint64 expires, int maxDays)
 {
-    constexpr qint64 twoWeeks = qint64(14) * 24 * 3600 * 1'000'000;
+    constexpr qint64 day = qint64(24) * 3600 * 1'000'000;
     // What is short-lived and renewed in time never causes a warning.
-    return expires - std::clamp<qint64>((expires - issued) / 4, 0, twoWeeks);
+    return expires - std::clamp<qint64>((expires - issued) / 4, 0, maxDays * day);
 }
 
 } // namespace nesoi

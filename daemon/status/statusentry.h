@@ -96,6 +96,6 @@ inline constexpr qint64 goneForUs = qint64(3600) * 1'000'000;
 [[nodiscard]] QJsonObject withAuthor(QJsonObject details, QByteArrayView client, QByteArrayView reason);
 
 /// Returns when a token or a certificate with this lifetime is about to expire. In microseconds since 1970.
-[[nodiscard]] qint64 startOfExpiryWarning(qint64 issued, qint64 expires);
+[[nodiscard]] qint64 startOfExpiryWarning(qint64 issued, qint64 expires, int maxDays = 14);
 
 } // namespace nesoi

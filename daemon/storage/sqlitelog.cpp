@@ -63,8 +63,10 @@ std::optional<StorageError> fillNew(const QString &file, const SqliteLog::Settin
     if (!opened)
         return opened.error();
     Database database = *std::move(opened);
-    if (!database.run("BEGIN IMMEDIATE") || !schema::create(database)
-        || !schema::writeMeta(database, {.node = randomNodeId(), .lacksData = settings.joinsCluster})
+    schema::Meta meta{.node = randomNodeId(), .lacksData = settings.joinsCluster};
+    if (settings.foundsCluster) // As if a row had come and gone, which earlier releases understand, too.
+        meta.lastSequence = meta.deletedRows = 1;
+    if (!database.run("BEGIN IMMEDIATE") || !schema::create(database) || !schema::writeMeta(database, meta)
         || !database.run("COMMIT") || !database.run("PRAGMA journal_mode = WAL"))
         return database.writeError();
     return std::nullopt;
@@ -204,10 +206,11 @@ Result<SqliteLog::CheckReport, StorageError> SqliteLog::check(const Settings &se
     std::optional<StorageError> error = log.openExisting(settings.vfs);
     if (!error)
         error = log.read(settings, countAsCreated);
+    const bool isUsed = !error && log.isUsed();
     log.leaveNoTrace();
     if (error)
         return *error;
-    return CheckReport{.exists = true, .records = log.m_counters.liveRows};
+    return CheckReport{.exists = true, .records = log.m_counters.liveRows, .isUsed = isUsed};
 }
 
 /// Reads only through SQLite: inspectWriteAheadLog() could mistake a log that is being written for a damaged one.
@@ -224,7 +227,7 @@ Result<SqliteLog::CheckReport, StorageError> SqliteLog::checkWhileInUse(const Se
         return *error;
     if (const auto error = log.read(settings, countAsCreated))
         return *error;
-    return CheckReport{.exists = true, .records = log.m_counters.liveRows};
+    return CheckReport{.exists = true, .records = log.m_counters.liveRows, .isUsed = log.isUsed()};
 }
 
 /// Begins the transaction for reading everything. commitStart() or leaveNoTrace() ends it.
@@ -323,11 +326,16 @@ std::optional<StorageError> SqliteLog::readRows(LoadedRecords &records)
     return std::nullopt;
 }
 
+bool SqliteLog::isUsed() const
+{
+    return m_lastSequence > 0 || roster().past != Roster::Past::Alone;
+}
+
 /// Makes the file a new one if its node has only run without seeds, and has neither stored a record nor met another
 /// node. The Debian package leaves such a file. Its emptiness says nothing about the cluster that the node joins.
 std::optional<StorageError> SqliteLog::renewIfUnused()
 {
-    if (m_meta.lacksData || m_lastSequence > 0 || schema::readRoster(*m_database).past != Roster::Past::Alone)
+    if (m_meta.lacksData || isUsed())
         return std::nullopt;
     m_meta = {.node = randomNodeId(), .hasClusterKey = m_meta.hasClusterKey, .lacksData = true};
     if (!schema::writeRoster(*m_database, {}))

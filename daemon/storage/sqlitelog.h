@@ -55,6 +55,7 @@ public:
         /// A new file lacks the cluster's data until markData(). So does a file that was only used without this
         /// setting, and has never had a row or a member: open() resets it.
         bool joinsCluster = false;
+        bool foundsCluster = false; ///< A new file has the data of a new cluster, so joinsCluster never resets it.
     };
 
     /// Applies a record to the state and returns what that changed. Called with all records, in the order in which they
@@ -70,6 +71,7 @@ public:
     struct CheckReport {
         bool exists = false;
         qint64 records = 0;
+        bool isUsed = false; ///< It has had a row or a member.
     };
     /// Checks whether open() would accept the file, and changes nothing (`nesoid --check`).
     [[nodiscard]] static Result<CheckReport, StorageError> check(const Settings &settings);
@@ -157,6 +159,7 @@ private:
     [[nodiscard]] std::optional<StorageError> read(const Settings &settings, const Loader &loader);
     [[nodiscard]] std::optional<StorageError> readMeta(const Settings &settings);
     [[nodiscard]] std::optional<StorageError> readRows(LoadedRecords &records);
+    [[nodiscard]] bool isUsed() const;
     [[nodiscard]] std::optional<StorageError> renewIfUnused();
     [[nodiscard]] std::optional<StorageError> commitStart(HybridTime now);
     void leaveNoTrace();

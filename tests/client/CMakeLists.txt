@@ -14,6 +14,7 @@ foreach(case
     Commands
     Connections
     ConsulImport
+    ContextFiles
     Contexts
     Differences
     DirectWrites
@@ -38,6 +39,7 @@ foreach(case
     ProtectedWrites
     Rendering
     Restoring
+    SettingUp
     Reverting
     RollingOut
     RolloutBatches

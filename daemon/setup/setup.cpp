@@ -1,0 +1,342 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "setup/setup.h"
+
+#include "clocks.h"
+#include "gossip/hostaddress.h"
+#include "http/textfile.h"
+#include "keyfile.h"
+#include "setup/filechanges.h"
+#include "setup/installation.h"
+#include "setup/joinfile.h"
+#include "setup/nodesettings.h"
+#include "storage/sqlitelog.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+#include <cerrno>
+#include <cstdio>
+#include <utility>
+
+#include <sys/file.h>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+namespace
+{
+
+constexpr FileAccess readableByAll{.mode = 0644};
+
+void tellUser(const QString &text, std::FILE *stream = stdout)
+{
+    std::fprintf(stream, "%s\n", qUtf8Printable(text));
+    std::fflush(stream);
+}
+
+bool isPathTaken(const QString &path)
+{
+    const QFileInfo file(path);
+    return file.exists() || file.isSymbolicLink();
+}
+
+/// Returns an empty text if the file cannot be read.
+QByteArray contentOrEmpty(const QString &path)
+{
+    const auto text = readTextFile(path);
+    return text ? *text : QByteArray();
+}
+
+/// Returns a path for a command that the user runs in this folder.
+QString pathForShell(const QString &path)
+{
+    const QString relative = QDir::current().relativeFilePath(path);
+    QString word = relative.startsWith(".."_L1) || relative.startsWith(u'-') ? path : relative;
+    if (!word.contains(QRegularExpression(u"[^\\w/.-]"_s)))
+        return word;
+    return u"'%1'"_s.arg(word.replace(u'\'', "'\\''"_L1));
+}
+
+/// One run of --init or --join. It finds all reasons for a refusal before it stops the node or writes a file.
+class NodeSetup
+{
+public:
+    NodeSetup(const SetupRequest &request, Installation place, JoinFile cluster)
+        : m_request(request)
+        , m_place(std::move(place))
+        , m_cluster(std::move(cluster))
+    {
+    }
+
+    [[nodiscard]] std::optional<QString> run();
+
+private:
+    [[nodiscard]] std::optional<QString> refuseSecondInit() const;
+    [[nodiscard]] std::optional<QString> compareKeys();
+    [[nodiscard]] std::optional<QString> prepareSettings();
+    [[nodiscard]] std::optional<QString> prepareCertificate();
+    [[nodiscard]] std::optional<QString> refuseOtherData(bool mayRun) const;
+    [[nodiscard]] std::optional<QString> writeFiles() const;
+    [[nodiscard]] std::optional<QString> bootstrap() const;
+    [[nodiscard]] std::optional<QString> startNode() const;
+    void tellNextSteps() const;
+    void removeDataFile() const;
+
+    const SetupRequest &m_request;
+    const Installation m_place;
+    const JoinFile m_cluster;
+    const QString m_settingsFile = m_place.file(u"nesoid.conf");
+    const QString m_joinFile = QDir(m_place.outputFolder).filePath(u"nesoi.join"_s);
+    const QString m_contextFile = QDir(m_place.outputFolder).filePath(u"admin.context"_s);
+
+    bool m_isMember = false; ///< The node already has the keys of this cluster.
+    QStringList m_hosts = hostsOfThisMachine(); ///< Those of the certificate after prepareCertificate()
+    QByteArray m_settings; ///< Empty: the file stays.
+    QByteArray m_nodeKey;
+    QByteArray m_certificate;
+};
+
+std::optional<QString> NodeSetup::run()
+{
+    std::optional<QString> error = m_request.isInit() ? refuseSecondInit() : compareKeys();
+    if (!error)
+        error = prepareSettings();
+    if (!error)
+        error = prepareCertificate();
+    const bool needsStop = !m_settings.isEmpty(); // A node reloads its certificate by itself.
+    if (!error && needsStop)
+        error = refuseOtherData(m_place.hasService);
+    if (error)
+        return u"Nothing was changed. %1"_s.arg(*error);
+
+    if (needsStop && !m_place.controlService(u"stop"_s))
+        return u"The node does not stop. Read systemctl status nesoid, and try again."_s;
+    if (needsStop)
+        error = refuseOtherData(false); // A client may have written meanwhile.
+    if (!error)
+        error = writeFiles();
+    if (error) {
+        const bool isRunning = !needsStop || m_place.controlService(u"start"_s);
+        return u"%1 Correct this, and repeat the command.%2"_s.arg(*error,
+                                                                   isRunning ? u""_s : u" The node is stopped."_s);
+    }
+    tellUser(
+        (needsStop ? u"The keys and the settings are in %1."_s : u"The keys and the settings in %1 stay as they are."_s)
+            .arg(m_place.settingsFolder));
+    tellUser(u"The new certificate is valid until %1, for %2."_s.arg(
+        m_cluster.authority.expires.date().toString(Qt::ISODate), m_hosts.join(", "_L1)));
+    error = startNode();
+    tellNextSteps();
+    return error;
+}
+
+std::optional<QString> NodeSetup::refuseSecondInit() const
+{
+    for (const QString &path :
+         {m_place.file(u"cluster.key"), m_place.file(u"secrets.key"), m_joinFile, m_contextFile}) {
+        if (isPathTaken(path))
+            return u"%1 exists, so there already is a cluster, and --init never bootstraps it again. To add or repair "
+                   "a node, use --join with the file nesoi.join. After the loss of all disks, also use --restore."_s
+                       .arg(path);
+    }
+    return std::nullopt;
+}
+
+/// A node belongs to the file's cluster if it has its cluster key, or its CA after a rotation of that key.
+std::optional<QString> NodeSetup::compareKeys()
+{
+    m_isMember = isPathTaken(m_place.file(u"cluster.key"))
+        && isCertificateFromSetup(contentOrEmpty(m_place.file(u"cert.pem")))
+        && contentOrEmpty(m_place.file(u"ca.pem")) == m_cluster.authority.certificate;
+    for (const KeyFile::Kind kind : {KeyFile::Kind::Cluster, KeyFile::Kind::Secrets}) {
+        const bool isClusterKey = kind == KeyFile::Kind::Cluster;
+        const QString path = m_place.file(isClusterKey ? u"cluster.key" : u"secrets.key");
+        if (!isPathTaken(path))
+            continue;
+        const auto present = KeyFile::read(kind, path);
+        if (!present)
+            return present.error();
+        const auto given = ClusterKeys::parse(isClusterKey ? m_cluster.clusterKeys : m_cluster.secretsKeys);
+        if (given && given->adminTokens().contains(present->adminTokens().constFirst()))
+            m_isMember = m_isMember || isClusterKey;
+        else if (m_isMember)
+            tellUser(u"nesoid: warning: %1 lacks the first key of %2. Copy it there before you add a node."_s.arg(
+                         m_request.joinFile, path),
+                     stderr);
+        else
+            return u"%1 has another key than %2, so this node belongs to another cluster. To give up that one, stop "
+                   "the node, and move away its keys, its settings and its data file."_s.arg(path, m_request.joinFile);
+    }
+    return std::nullopt;
+}
+
+std::optional<QString> NodeSetup::prepareSettings()
+{
+    if (isPathTaken(m_settingsFile) && contentOrEmpty(m_settingsFile) != contentOrEmpty(u":/nesoid.conf"_s)) {
+        if (m_isMember)
+            return std::nullopt;
+        return u"%1 has settings that would be lost. Move it away, repeat the command, and add your settings to the "
+               "new file."_s.arg(m_settingsFile);
+    }
+    const auto settings = printNodeSettings(m_request, m_cluster.nodes, m_hosts, m_place);
+    if (!settings)
+        return settings.error();
+    m_settings = *settings;
+    return std::nullopt;
+}
+
+std::optional<QString> NodeSetup::prepareCertificate()
+{
+    const QString certificateFile = m_place.file(u"cert.pem");
+    const QString authorityFile = m_place.file(u"ca.pem");
+    const QString keyFile = m_place.file(u"key.pem");
+    const QString foreign = u"%1 comes from elsewhere, and would be lost. Move it away if you no longer need it."_s;
+    if (isPathTaken(certificateFile) && !isCertificateFromSetup(contentOrEmpty(certificateFile)))
+        return foreign.arg(certificateFile);
+    if (isPathTaken(authorityFile) && contentOrEmpty(authorityFile) != m_cluster.authority.certificate) {
+        if (!m_isMember || !isPathTaken(certificateFile))
+            return foreign.arg(authorityFile);
+        tellUser(u"nesoid: warning: This replaces the CA. Clients that trust only the old one cannot connect."_s,
+                 stderr);
+    }
+
+    if (!m_request.address.isNull() && !isWildcard(m_request.address) && m_request.address.scopeId().isEmpty())
+        m_hosts << m_request.address.toString();
+    if (m_request.advertise)
+        m_hosts << m_request.advertise->address.toString();
+    // Behind NAT or an alias, a node cannot tell which of them it is.
+    for (const ListedNode &node : m_cluster.nodes)
+        m_hosts << node.host;
+    m_hosts.removeDuplicates();
+
+    m_nodeKey = isPathTaken(keyFile) ? contentOrEmpty(keyFile) : newPrivateKey();
+    const auto certificate = m_cluster.authority.issue(m_nodeKey, m_hosts);
+    if (!certificate)
+        return u"No certificate can be issued for the key in %1. Move that file away to get a new key."_s.arg(keyFile);
+    m_certificate = *certificate;
+    return std::nullopt;
+}
+
+/// A member may keep data that it has stored with a cluster key. SqliteLog refuses exactly those without one.
+std::optional<QString> NodeSetup::refuseOtherData(bool mayRun) const
+{
+    return m_place.asNode([&]() -> std::optional<QString> {
+        const auto check = [&](bool hasClusterKey) {
+            const SqliteLog::Settings file{.file = m_place.dataFile, .hasClusterKey = hasClusterKey};
+            const auto report = SqliteLog::check(file);
+            return !report && report.error().isInUse && mayRun ? SqliteLog::checkWhileInUse(file) : report;
+        };
+        const auto report = check(true);
+        if (!report)
+            return report.error().sentence;
+        if (!report->isUsed || (m_isMember && !check(false)))
+            return std::nullopt;
+        return u"This node holds other data in %1. Save what you need with nesoi export. Then stop the node, and move "
+               "that file away with its -wal and -shm."_s.arg(m_place.dataFile);
+    });
+}
+
+/// The data file comes after the keys, so that a crash cannot leave a bootstrapped node that has none.
+std::optional<QString> NodeSetup::writeFiles() const
+{
+    FileChanges files;
+    if (m_request.isInit()) {
+        files.create(m_joinFile, m_cluster.print(), m_place.ofOutput);
+        files.create(m_contextFile, m_cluster.printContext(), m_place.ofOutput);
+    }
+    for (const auto &[path, key] : {std::pair(m_place.file(u"cluster.key"), m_cluster.clusterKeys),
+                                    {m_place.file(u"secrets.key"), m_cluster.secretsKeys},
+                                    {m_place.file(u"key.pem"), m_nodeKey}}) {
+        if (!isPathTaken(path))
+            files.create(path, key, m_place.ofKeys);
+    }
+    files.replace(m_place.file(u"ca.pem"), m_cluster.authority.certificate, readableByAll);
+    files.replace(m_place.file(u"cert.pem"), m_certificate, readableByAll);
+    if (!m_settings.isEmpty())
+        files.replace(m_settingsFile, m_settings, readableByAll);
+    if (!m_request.isInit() || files.error())
+        return files.commit();
+
+    removeDataFile(); // It is unused.
+    std::optional<QString> error = m_place.asNode([this] { return bootstrap(); });
+    if (!error)
+        error = files.commit();
+    if (error)
+        removeDataFile();
+    return error;
+}
+
+void NodeSetup::removeDataFile() const
+{
+    for (const auto suffix : {"-wal"_L1, "-shm"_L1, ""_L1})
+        QFile::remove(m_place.dataFile + suffix);
+}
+
+std::optional<QString> NodeSetup::bootstrap() const
+{
+    const auto log = SqliteLog::open({.file = m_place.dataFile,
+                                      .hasClusterKey = true,
+                                      .now = HybridTime::fromMicroseconds(wallMicroseconds()),
+                                      .foundsCluster = true},
+                                     [](const RecordPointer &) { return Change(); });
+    return log ? std::nullopt : std::optional(log.error().sentence);
+}
+
+std::optional<QString> NodeSetup::startNode() const
+{
+    if (m_settings.isEmpty())
+        tellUser(u"A running node begins to use it within five seconds."_s);
+    if (!m_place.hasService) {
+        tellUser(u"\nTo start this node, run:\n    %1nesoid --config %2"_s.arg(
+            m_place.isPackage ? u"sudo -u nesoi "_s : QString(), pathForShell(m_settingsFile)));
+        return std::nullopt;
+    }
+    tellUser(m_request.isInit() ? u"Starting the node…"_s : u"Waiting until the node has the cluster's data…"_s);
+    if (!m_place.controlService(u"start"_s))
+        return u"The node is set up, but not ready. Read journalctl -u nesoid. If it is waiting for the cluster, check "
+               "that another node runs, and that the firewalls allow UDP and TCP; it then joins by itself."_s;
+    tellUser(u"The node is ready."_s);
+    return std::nullopt;
+}
+
+void NodeSetup::tellNextSteps() const
+{
+    if (m_request.isInit()) {
+        tellUser(
+            u"\nNext, copy %1 to each other machine, and run there:\n    %2\n"
+            "Then work as the administrator:\n    nesoi members --context-file %3"_s.arg(
+                pathForShell(m_joinFile),
+                m_place.isPackage ? u"sudo nesoid --join nesoi.join"_s : u"nesoid --join nesoi.join --dir FOLDER"_s,
+                pathForShell(m_contextFile)));
+    } else {
+        tellUser(
+            u"\nNext, check the cluster from the first machine:\n    nesoi members --context-file admin.context"_s);
+    }
+    tellUser(
+        u"\n%1 holds all keys of the cluster, and you need it to restore a backup.\nStore it in a safe place apart "
+        "from the backups, and delete its copies."_s.arg(m_request.isInit() ? pathForShell(m_joinFile)
+                                                                            : m_request.joinFile));
+}
+
+} // namespace
+
+std::optional<QString> setUpNode(const SetupRequest &request)
+{
+    auto cluster = request.isInit() ? JoinFile::create(request.nodes) : JoinFile::read(request.joinFile);
+    if (!cluster)
+        return cluster.error();
+    auto place = Installation::open(request.folder);
+    if (!place)
+        return place.error();
+    const Descriptor lock(place->settingsFolder, O_RDONLY);
+    if (flock(lock.get(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+        return u"Another --init or --join is setting up this node. Wait until it has finished."_s;
+    return NodeSetup(request, *std::move(place), *std::move(cluster)).run();
+}
+
+} // namespace nesoi
