@@ -4,6 +4,7 @@
 #include "base/apipath.h"
 #include "base/output.h"
 #include "commands/common/options.h"
+#include "commands/common/update.h"
 #include "commands/policydocument.h"
 #include "config/text/names.h"
 #include "net/copies.h"
@@ -69,48 +70,57 @@ int showPolicies(CommonOptions &common, const std::string &path)
     return Success;
 }
 
-/// Prints what a successful write has changed. Returns the exit code.
-int reportSetPolicy(CommonOptions &common, const std::string &path, const ConfigValue &before,
-                    const HttpResponse &response)
+Result<ResourceUpdate, Error> updatePolicy(Nodes &nodes, const PolicyArguments &arguments)
 {
+    warnOfOldSamples(arguments.metric.value_or(""));
+    return updateResource(nodes, "/policies/" + arguments.name,
+                          [&arguments](const ConfigValue &policy) { return changePolicy(policy, arguments); });
+}
+
+/// Creates or changes a policy. Returns the exit code.
+int setPolicy(CommonOptions &common, const PolicyArguments &arguments)
+{
+    const Result<ResourceUpdate, Error> update = updatePolicy(common.nodes, arguments);
+    return update ? reportUpdate(common, *update) : logError(update.error().text, WrongUsage);
+}
+
+/// Sets the second policy of a preset. Prints only a change, and no second document for --json. Returns the exit code.
+int setFloorPolicy(CommonOptions &common, const PolicyArguments &arguments)
+{
+    const Result<ResourceUpdate, Error> update = updatePolicy(common.nodes, arguments);
+    if (!update)
+        return logError(update.error().text);
+    const auto &[path, before, response] = *update;
+    if (response.status / 100 != 2)
+        return logRefusal(response, "The policy for the applications is stored. For the floor, repeat the command.");
+    const ConfigValue after = withoutAddedMembers(path, parseResponse(response.body));
+    if (!common.printsJson && !haveSameValues(withoutAddedMembers(path, before), after))
+        return reportUpdate(common, *update);
     logWarnings(response.warning);
-    if (common.printsJson) {
-        printBody(response.body);
-    } else if (response.status == 201) {
-        printLines({"created " + path});
-    } else {
-        const auto lines = ResourceChanges(common.nodes, path, true).describe(before, parseResponse(response.body));
-        printLines(lines);
-        printLines({lines.empty() ? "Nothing differs." : "replaced " + path});
-    }
     return confirmCopies(response, common.nodes) ? Success : Failure;
 }
 
-/// Creates or changes a policy. Starts again if another write came first. Returns the exit code.
-int setPolicy(CommonOptions &common, const PolicyArguments &arguments)
+/// Sets a policy for applications, and a floor for the services with the same names. Returns the exit code.
+int setPresetPolicies(CommonOptions &common, PolicyArguments arguments)
 {
-    constexpr int maxAttempts = 10;
-    const std::string path = "/policies/" + arguments.name;
-    warnOfOldSamples(arguments.metric.value_or(""));
-    EventLoop loop;
-    for (int attempt = 1;; ++attempt) {
-        const HttpResponse current = sendAndWait(loop, common.nodes, comparisonRequest(path));
-        const bool exists = current.status == 200;
-        if (!exists && (current.status != 404 || isUnknownRoute(current)))
-            return reportRefusal(current, common.printsJson);
-        const ConfigValue before = exists ? parseResponse(current.body) : ConfigValue();
-        const Result<ConfigValue, Error> after = changePolicy(before, arguments);
-        if (!after)
-            return logError(after.error().text, WrongUsage);
-        HttpRequest request = commandRequest("PUT", withCopies(path, common.nodes), printCompact(*after));
-        request.fields = {exists ? "If-Match: " + current.etag : "If-None-Match: *"};
-        const HttpResponse response = sendAndWait(loop, common.nodes, std::move(request));
-        if (response.status / 100 == 2)
-            return reportSetPolicy(common, path, before, response);
-        if (response.status != 412 || attempt == maxAttempts)
-            return reportRefusal(response, common.printsJson,
-                                 hasProblemType(response, "unknown-member") ? "Or upgrade nesoid on all nodes." : "");
-    }
+    const HttpResponse response = sendAndWait(common.nodes, comparisonRequest("/policies"));
+    if (response.status != 200)
+        return reportRefusal(response, common.printsJson);
+    const ConfigValue policies = parseResponse(response.body);
+    const ConfigValue &stored = policies.at(arguments.name);
+    if (!arguments.covers.value_or(stringMember(stored, "covers")).starts_with("/app/"))
+        return setPolicy(common, arguments);
+    const bool hasFloor = arguments.floor != "";
+    const Result<PolicyArguments, Error> floor = planFloorPolicy(policies, arguments);
+    if (hasFloor && !floor)
+        return logError(floor.error().text, WrongUsage);
+    arguments.floor.reset();
+    if (const int exitCode = setPolicy(common, arguments); exitCode != Success)
+        return exitCode;
+    if (arguments.emergencyClients.empty() && stored.find("emergency") == nullptr)
+        log("Only administrators can act in an emergency. Name the people on call with `nesoi policy set "
+            + arguments.name + " --emergency-by TOKEN`.");
+    return hasFloor ? setFloorPolicy(common, *floor) : Success;
 }
 
 int deletePolicy(CommonOptions &common, const std::string &path)
@@ -135,6 +145,14 @@ std::vector<Option> policyOptions(PolicyArguments &arguments)
     };
     const Completion tokens{Completion::Kind::Paths, {"/tokens/*"}, "/tokens/"};
     std::vector<Option> options{
+        {.synopsis = "--preset production",
+         .target = &arguments.preset,
+         .help
+         = "At least 1 approval and 60 s of bake, --auto-revert,\nand a floor of 50% for services with the same names",
+         .completion = {Completion::Kind::Words, {"production"}},
+         .refusesEmptyValue = true,
+         .checkValue
+         = [](const std::string &value) { return value == "production" ? "" : "The only preset is production"; }},
         {.synopsis = "--covers PATH",
          .target = &arguments.covers,
          .help = "An application, a service, or a prefix such as\n'/app/prod-*' or '/srv/prod-*'",
@@ -235,10 +253,14 @@ Command makePolicySetCommand(CommonOptions &common)
                                    {reasonOption(common), copiesOption(common)}});
     command.examples = {
         {"Require a rollout and one approval", "nesoi policy set prod --covers \"/app/prod-*\" --approvals 1"},
+        {"Set the rules for production",
+         "nesoi policy set prod --preset production --covers \"/app/prod-*\" --emergency-by alice"},
         {"Add two rules, and keep the others", "nesoi policy set prod --min-bake 5m --emergency-by oncall"},
         {"Keep services listed if most hosts expire", "nesoi policy set keep --covers \"/srv/prod-*\" --floor 50%"},
     };
-    command.run = [arguments, &common] { return setPolicy(common, *arguments); };
+    command.run = [arguments, &common] {
+        return arguments->preset.empty() ? setPolicy(common, *arguments) : setPresetPolicies(common, *arguments);
+    };
     return command;
 }
 

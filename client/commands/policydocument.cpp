@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "commands/policydocument.h"
+#include "commands/common/options.h"
+#include "config/presets/policypreset.h"
+#include "config/text/names.h"
 
 #include <utility>
 
@@ -32,6 +35,12 @@ void changeClients(ConfigValue &policy, const char *key, std::vector<std::string
         policy.set(key, jsonArray(clients));
 }
 
+/// Returns "/srv/prod-*" for "/app/prod-*", and an empty text for a path without applications.
+std::string servicesNamedLike(const std::string &covers)
+{
+    return covers.starts_with("/app/") ? "/srv/" + covers.substr(5) : "";
+}
+
 } // namespace
 
 Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArguments &arguments)
@@ -42,6 +51,8 @@ Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArgument
     changeField(policy, "covers", arguments.covers, jsonString);
     if (policy.find("covers") == nullptr)
         return Error{"There is no policy " + arguments.name + ". To create it, add --covers, such as '/app/prod-*'."};
+    if (!arguments.preset.empty())
+        applyProductionPreset(policy);
     changeField(policy, "floor", arguments.floor, jsonString);
     changeField(policy, "approvals", arguments.approvals, parseResponse);
     changeField(policy, "min_bake", arguments.minBake, parseResponse);
@@ -67,6 +78,32 @@ Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArgument
     else
         return Error{"A metric needs both --metric and --metric-limit. To remove it, use --metric \"\"."};
     return policy;
+}
+
+Result<PolicyArguments, Error> planFloorPolicy(const ConfigValue &policies, const PolicyArguments &arguments)
+{
+    if (arguments.floor && (!arguments.floor->ends_with('%') || !checkInstanceShare(*arguments.floor, 0).empty()))
+        return wrongValue("--floor needs a percentage from 0 to 100, such as 50%", *arguments.floor);
+    const std::string coveredBefore = stringMember(policies.at(arguments.name), "covers");
+    const std::string services = servicesNamedLike(arguments.covers.value_or(coveredBefore));
+    PolicyArguments floor;
+    floor.preset = arguments.preset;
+    floor.covers = services;
+    floor.floor = arguments.floor;
+    for (const ConfigValue &policy : policies.children) {
+        if (isName(policy.key) && stringMember(policy, "covers") == services) { // Nodes refuse a second one.
+            floor.name = policy.key;
+            return floor;
+        }
+    }
+    floor.name = arguments.name + "-floor";
+    const ConfigValue *stored = policies.find(floor.name);
+    if (isName(floor.name)
+        && (stored == nullptr || stringMember(*stored, "covers") == servicesNamedLike(coveredBefore)))
+        return floor;
+    return Error{"Nothing has changed, because the name " + floor.name + " is "
+                 + (stored != nullptr ? "taken" : "too long")
+                 + ". First set the floor with `nesoi policy set NAME --covers '" + services + "' --floor 50%`."};
 }
 
 } // namespace nesoi

@@ -15,6 +15,7 @@ namespace nesoi
 /// The options of `nesoi policy set`. One that is missing keeps its field, and an empty value removes it.
 struct PolicyArguments {
     std::string name;
+    std::string preset; ///< The other options override its rules.
     std::optional<std::string> covers;
     std::optional<std::string> floor;
     std::optional<std::string> approvals;
@@ -35,5 +36,9 @@ struct PolicyArguments {
 
 /// Returns a policy with the changes that the options name. policy: null for a new one.
 Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArguments &arguments);
+
+/// Returns the options for the policy that gives services their floor. arguments: those of a preset for applications.
+/// policies: all that are stored.
+Result<PolicyArguments, Error> planFloorPolicy(const ConfigValue &policies, const PolicyArguments &arguments);
 
 } // namespace nesoi

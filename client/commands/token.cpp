@@ -6,6 +6,7 @@
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "commands/tokendocument.h"
+#include "commands/tokenrules.h"
 #include "config/text/duration.h"
 #include "config/text/names.h"
 #include "net/clustertime.h"
@@ -110,7 +111,7 @@ int createToken(CommonOptions &common, const ConfigValue &document)
                         + (response.isRepeated
                                ? ", perhaps from this command, because the response of a node was lost. "
                                : ", and is unchanged. ")
-                        + rotation + " To change its permissions, use `nesoi put /tokens/" + name + "`.");
+                        + rotation + " To change its permissions, use `nesoi token set " + name + "`.");
     }
     // Compat(0.2.0): These nodes know neither `quota` nor `trust`.
     if (hasProblemType(response, "unknown-member"))
@@ -252,22 +253,34 @@ int listTokens(CommonOptions &common)
     return Success;
 }
 
+Option allowOption(std::vector<std::string> &rules)
+{
+    return {"--allow PATH=PERMISSION", &rules,
+            "A rule with read, write or none: /app/shop=read.\nFor secrets also store: /secrets/db=store"};
+}
+
 std::vector<Option> presetOptions(TokenArguments &arguments)
 {
+    TokenPreset &preset = arguments.preset;
     const Completion services{Completion::Kind::Paths, {"/srv/*"}, "/srv/"};
     return {
-        {"--preset instance|ci|reader",
-         &arguments.preset,
-         "Gives the permissions that nesoi run, a CI job or a\nreader needs for --app and --srv, and no others",
-         {Completion::Kind::Words, {"instance", "ci", "reader"}}},
-        {"--app NAME", &arguments.applications, "An application that the token reads, or with\n--preset ci also writes",
+        {"--preset ROLE",
+         &preset.role,
+         "Gives the permissions of a role: instance, ci,\nreader, oncall or prometheus",
+         {Completion::Kind::Words, tokenRoles()}},
+        {"--app NAME", &preset.applications, "An application that the token reads, or with\n--preset ci also writes",
          Completion{Completion::Kind::Paths, {"/app/*"}, "/app/"}, "--preset"},
-        {"--srv SERVICE[/HOST]", &arguments.services,
+        {"--srv SERVICE[/HOST]", &preset.services,
          "Where an instance registers; HOST can be {CLAIM}.\nWith other presets, a service that the token reads",
          services, "--preset"},
-        {"--elect", &arguments.elects, "The instance takes part in an election", {}, "--srv"},
-        {"--discover SERVICE", &arguments.discoveredServices, "A service that the instance's templates read", services,
+        {"--elect", &preset.elects, "The instance takes part in an election", {}, "--srv"},
+        {"--discover SERVICE", &preset.discoveredServices, "A service that the instance's templates read", services,
          "--preset"},
+        {"--with-secrets",
+         &arguments.readsSecrets,
+         "The instance reads the secrets that its applications\nrefer to now, but no later ones",
+         {},
+         "--app"},
     };
 }
 
@@ -300,7 +313,7 @@ Command makeTokenCommand(CommonOptions & /*common*/)
 {
     Command command;
     command.name = "token";
-    command.summary = "Creates, lists, rotates and revokes tokens";
+    command.summary = "Creates, lists, changes, rotates and revokes tokens";
     command.examples = {
         {"Create a token for instances", "nesoi token create shop --preset instance --app shop --srv shop >shop.token"},
         {"Replace its secret without an outage", "nesoi token rotate shop --overlap 1h >new.token"},
@@ -324,8 +337,7 @@ Command makeTokenCreateCommand(CommonOptions &common)
         {tokenNameArgument(arguments.name, false)},
         presetOptions(arguments),
         {
-            {"--allow PATH=PERMISSION", &arguments.rules,
-             "A rule with read, write or none: /app/shop=read.\nFor secrets also store: /secrets/db=store"},
+            allowOption(arguments.rules),
             {"--expires TIME", &arguments.expires, "A duration such as 90d, or YYYY-MM-DD [HH:MM:SS]\nin UTC"},
             {"--quota BYTES", &arguments.quota, "How much the token may store, such as 10M"},
         },
@@ -339,11 +351,12 @@ Command makeTokenCreateCommand(CommonOptions &common)
     command.examples = {
         {"For one instance", "nesoi token create web1 --preset instance --app shop --srv shop/web1 >web1.token"},
         {"For a CI job", "nesoi token create deploy --preset ci --app shop --srv shop --expires 90d >deploy.token"},
+        {"For a person on call", "nesoi token create alice --preset oncall >alice.token"},
         {"For the people of a group, who use nesoi login",
          "nesoi token create ops --allow /=write --issuer https://id.example.org --claim groups=ops"},
     };
     command.check = [state]() -> std::optional<Error> {
-        // A dry run needs no node. Otherwise only the form of --expires counts until the cluster's time is known.
+        // Except in a dry run, only the form of --expires counts until the cluster's time is known.
         const std::time_t now = state->isDryRun ? std::time(nullptr) : 0;
         Result<ConfigValue, Error> document = makeTokenDocument(state->arguments, now);
         if (!document)
@@ -352,6 +365,11 @@ Command makeTokenCreateCommand(CommonOptions &common)
         return std::nullopt;
     };
     command.run = [state, &common]() -> int {
+        if (state->arguments.readsSecrets) {
+            const int exitCode = grantPinnedSecrets(common, state->arguments.preset.applications, state->document);
+            if (exitCode != Success)
+                return exitCode;
+        }
         if (state->isDryRun) {
             printBody(printIndented(state->document));
             return Success;
@@ -370,6 +388,30 @@ Command makeTokenListCommand(CommonOptions &common)
     command.summary = "Lists the tokens, and what revoked ones have left behind";
     command.examples = {{"List the tokens", "nesoi token list"}};
     command.run = [&common] { return listTokens(common); };
+    return command;
+}
+
+Command makeTokenSetCommand(CommonOptions &common)
+{
+    const auto changes = std::make_shared<TokenRuleChanges>();
+    Command command;
+    command.name = "token set";
+    command.summary = "Adds or removes rules of a token, and keeps its secret";
+    command.options = {
+        tokenNameArgument(changes->name, true),
+        allowOption(changes->rules),
+        {.synopsis = "--remove PATH",
+         .target = &changes->removedPaths,
+         .help = "Removes the rule with exactly this path",
+         .refusesEmptyValue = true},
+        reasonOption(common),
+        copiesOption(common),
+    };
+    command.examples = {
+        {"Let an instance read another secret", "nesoi token set web1 --allow /secrets/shop-mail=read"},
+        {"Remove that rule", "nesoi token set web1 --remove /secrets/shop-mail"},
+    };
+    command.run = [changes, &common] { return setTokenRules(common, *changes); };
     return command;
 }
 

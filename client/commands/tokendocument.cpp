@@ -10,6 +10,7 @@
 
 #include <fnmatch.h>
 
+#include <algorithm>
 #include <array>
 #include <cctype>
 #include <charconv>
@@ -27,99 +28,71 @@ namespace nesoi
 namespace
 {
 
-using Permissions = std::map<std::string, std::string>; ///< For each path
-
 bool isNameOrPrefix(const std::string &text)
 {
     return text == "*" || isName(text.substr(0, text.size() - (text.ends_with('*') ? 1 : 0)));
 }
 
-/// Adds a rule for an application or a service, without its web-hooks. Their URLs may contain passwords. No rule can
-/// hide the web-hooks below a prefix.
-void grantWithoutWebHooks(Permissions &rules, const std::string &path, const std::string &permission)
+/// Returns whether a text is SERVICE or SERVICE/HOST, where HOST can also be a prefix or have a claim.
+bool isPlaceOfInstance(const std::string &text)
 {
-    if (rules[path] != "write")
-        rules[path] = permission;
-    if (!path.ends_with('*'))
-        rules[path + "/web-hooks"] = "none";
+    const std::size_t slash = text.find('/');
+    const std::string host = slash == std::string::npos ? "*" : text.substr(slash + 1);
+    return isName(text.substr(0, slash)) && host != "web-hooks"
+        && (isNameOrPrefix(host) || host.find('{') != std::string::npos);
 }
 
-/// Adds what `nesoi run --srv SERVICE[/HOST]` needs. The rule for a host also covers its reports to rollouts.
-std::optional<Error> grantRegistration(Permissions &rules, const std::string &value, bool elects)
+std::optional<Error> checkPresetNames(const TokenPreset &preset, bool readsSecrets)
 {
-    const std::size_t slash = value.find('/');
-    const std::string service = value.substr(0, slash);
-    const std::string host = slash == std::string::npos ? "*" : value.substr(slash + 1);
-    if (!isName(service) || host == "web-hooks" || (!isNameOrPrefix(host) && host.find('{') == std::string::npos))
-        return wrongValue("--srv needs a service and perhaps a host, such as shop, shop/web1 or shop/{CLAIM}", value);
-    if (host == "*") {
-        grantWithoutWebHooks(rules, "/srv/" + service, "write");
-        return std::nullopt;
-    }
-    rules["/srv/" + value] = "write";
-    if (host.ends_with('*')) // Compat(0.2.0): On these nodes, the prefix web* also covers the web-hooks.
-        rules["/srv/" + service + "/web-hooks"] = "none";
-    else
-        rules["/srv/" + value + "/maintenance"] = "read";
-    if (elects)
-        grantWithoutWebHooks(rules, "/srv/" + service, "read");
-    return std::nullopt;
-}
-
-std::optional<Error> checkPreset(const TokenArguments &arguments)
-{
-    const std::string &preset = arguments.preset;
-    if (preset != "instance" && preset != "ci" && preset != "reader")
-        return wrongValue("--preset must be instance, ci or reader", preset);
-    if (preset != "instance" && (arguments.elects || !arguments.discoveredServices.empty()))
-        return Error{"--elect and --discover need --preset instance. Here, --srv names the services to read."};
-    if (preset == "ci" && arguments.applications.empty())
-        return Error{"--preset ci needs the applications that the job changes, such as --app shop."};
-    if (preset == "instance" && arguments.applications.empty() && arguments.services.empty()
-        && arguments.discoveredServices.empty())
-        return Error{"--preset instance needs the --app and --srv of the instance, such as --app shop --srv shop."};
-    return std::nullopt;
-}
-
-std::optional<Error> grantPreset(Permissions &rules, const TokenArguments &arguments)
-{
-    if (std::optional<Error> problem = checkPreset(arguments))
-        return problem;
-    for (const std::string &application : arguments.applications) {
+    for (const std::string &application : preset.applications) {
         if (!isNameOrPrefix(application))
             return wrongValue("--app needs a name or a prefix, such as shop or shop-*", application);
-        grantWithoutWebHooks(rules, "/app/" + application, arguments.preset == "ci" ? "write" : "read");
+        if (readsSecrets && !isName(application))
+            return wrongValue("--with-secrets needs the full name of each application in --app", application);
     }
-    const bool isInstance = arguments.preset == "instance";
-    for (const std::string &service : isInstance ? arguments.discoveredServices : arguments.services) {
+    const bool isInstance = preset.role == "instance";
+    for (const std::string &service : isInstance ? preset.discoveredServices : preset.services) {
         if (!isNameOrPrefix(service))
             return wrongValue("A service to read must be a name or a prefix, such as shop or shop-*", service);
-        grantWithoutWebHooks(rules, "/srv/" + service, "read");
     }
-    for (const std::string &service : isInstance ? arguments.services : std::vector<std::string>()) {
-        if (std::optional<Error> problem = grantRegistration(rules, service, arguments.elects))
-            return problem;
-    }
-    if (rules.empty()) // A reader without names
-        rules = {{"/app", "read"}, {"/srv", "read"}};
+    const auto wrong = std::ranges::find_if_not(preset.services, isPlaceOfInstance);
+    if (isInstance && wrong != preset.services.end())
+        return wrongValue("--srv needs a service and perhaps a host, such as shop, shop/web1 or shop/{CLAIM}", *wrong);
     return std::nullopt;
+}
+
+std::optional<Error> checkPreset(const TokenPreset &preset, bool readsSecrets)
+{
+    const std::string &role = preset.role;
+    const bool hasNames
+        = !preset.applications.empty() || !preset.services.empty() || !preset.discoveredServices.empty();
+    if (std::ranges::count(tokenRoles(), role) == 0)
+        return wrongValue("--preset must be instance, ci, reader, oncall or prometheus", role);
+    if (role == "oncall" && hasNames)
+        return Error{"--preset oncall covers all applications and services. To limit it, use --allow."};
+    if (role == "prometheus" && !preset.applications.empty())
+        return Error{"--preset prometheus reads no applications. To limit what it discovers, use --srv."};
+    if (role != "instance" && (preset.elects || !preset.discoveredServices.empty()))
+        return Error{"--elect and --discover need --preset instance. Here, --srv names the services to read."};
+    if (role != "instance" && readsSecrets)
+        return Error{"--with-secrets needs --preset instance. To read or write a reference, a token needs no secret."};
+    if (role == "ci" && preset.applications.empty())
+        return Error{"--preset ci needs the applications that the job changes, such as --app shop."};
+    if (role == "instance" && !hasNames)
+        return Error{"--preset instance needs the --app and --srv of the instance, such as --app shop --srv shop."};
+    return checkPresetNames(preset, readsSecrets);
 }
 
 Result<ConfigValue, Error> makeAllow(const TokenArguments &arguments)
 {
-    Permissions rules;
-    if (std::optional<Error> problem = arguments.preset.empty() ? std::nullopt : grantPreset(rules, arguments))
-        return *problem;
-    for (const std::string &rule : arguments.rules) {
-        const std::size_t sign = rule.rfind('=');
-        const std::string permission = rule.substr(sign + 1);
-        const bool isKnown = permission == "read" || permission == "write" || permission == "none"
-            || (permission == "store" && rule.starts_with("/secrets"));
-        if (!rule.starts_with('/') || !isKnown)
-            return wrongValue(
-                "--allow needs a path and read, write or none, such as /app/shop=read, or store for a secret", rule);
-        rules[rule.substr(0, sign)] = permission;
+    PermissionsByPath rules;
+    if (!arguments.preset.role.empty()) {
+        if (std::optional<Error> problem = checkPreset(arguments.preset, arguments.readsSecrets))
+            return *problem;
+        rules = permissionsOf(arguments.preset);
     }
+    if (std::optional<Error> problem = addRules(rules, arguments.rules))
+        return *problem;
     if (rules.empty())
         return Error{"Give the token permissions, with --preset or --allow."};
     JsonMembers allow;
@@ -197,6 +170,21 @@ Result<ConfigValue, Error> makeTrust(const TokenArguments &arguments)
 }
 
 } // namespace
+
+std::optional<Error> addRules(PermissionsByPath &rules, const std::vector<std::string> &texts)
+{
+    for (const std::string &rule : texts) {
+        const std::size_t sign = rule.rfind('=');
+        const std::string permission = rule.substr(sign + 1);
+        const bool isKnown = permission == "read" || permission == "write" || permission == "none"
+            || (permission == "store" && rule.starts_with("/secrets"));
+        if (!rule.starts_with('/') || !isKnown)
+            return wrongValue(
+                "--allow needs a path and read, write or none, such as /app/shop=read, or store for a secret", rule);
+        rules[rule.substr(0, sign)] = permission;
+    }
+    return std::nullopt;
+}
 
 Result<ConfigValue, Error> makeExpiry(const std::string &text, std::time_t now)
 {

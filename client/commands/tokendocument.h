@@ -4,8 +4,10 @@
 #pragma once
 
 #include "base/document.h"
+#include "config/presets/tokenpreset.h"
 
 #include <ctime>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,11 +21,8 @@ struct TokenArguments {
     std::string expires;
     std::string quota;
 
-    std::string preset;
-    std::vector<std::string> applications;
-    std::vector<std::string> services; ///< SERVICE or SERVICE/HOST
-    std::vector<std::string> discoveredServices;
-    bool elects = false;
+    TokenPreset preset;
+    bool readsSecrets = false;
 
     std::string issuer;
     std::string audience;
@@ -33,10 +32,14 @@ struct TokenArguments {
     std::string keys; ///< The path of a file
 };
 
+/// Adds the values of --allow. Each one replaces a rule for the same path.
+std::optional<Error> addRules(PermissionsByPath &rules, const std::vector<std::string> &texts);
+
 /// Returns the value of --expires as "YYYY-MM-DD HH:MM:SS" in UTC.
 Result<ConfigValue, Error> makeExpiry(const std::string &text, std::time_t now);
 
-/// Returns the body for PUT /tokens/NAME. The node checks the paths of the rules, and the keys.
+/// Returns the body for PUT /tokens/NAME, still without the rules of --with-secrets. The node checks the paths of the
+/// rules, and the keys.
 Result<ConfigValue, Error> makeTokenDocument(const TokenArguments &arguments, std::time_t now);
 
 } // namespace nesoi

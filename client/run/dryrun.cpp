@@ -93,7 +93,7 @@ void DryRun::checkReadPermission(const std::string &path, const std::string &ref
 {
     const std::optional<HttpResponse> response = send("GET", path);
     if (response && response->status == 403)
-        fail(refusal + ". Add this permission to the token.");
+        fail(refusal + ". Add it with `nesoi token set`.");
     else if (response && response->status != 200 && response->status != 404)
         fail(path + ": " + problemOf(*response));
 }

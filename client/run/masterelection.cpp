@@ -92,7 +92,7 @@ void MasterElection::checkRights()
             requestHosts();
         else if (response.status == 403)
             processFailure("--elect needs a token with read permission on all of " + m_service
-                           + ". Add this permission to the token.");
+                           + ". Add it with `nesoi token set`.");
         else
             processFailure(problemOf(response));
     });

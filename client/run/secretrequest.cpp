@@ -43,7 +43,8 @@ SecretFailure failureOfSecrets(const HttpResponse &response, const SecretPins &p
     if (hasProblemType(response, "no-secrets-key") || hasProblemType(response, "secret-unreadable"))
         return failure(Doubtful, "No node can decrypt it.");
     if (response.status == 403 && !hasProblemType(response, "token-changed"))
-        return failure(response.mayBeOutdated() ? Doubtful : Forbidden, "The token has no read permission on it.");
+        return failure(response.mayBeOutdated() ? Doubtful : Forbidden,
+                       "The token has no read permission on it. Add that with `nesoi token set`.");
     if (response.status == 0 || isUnavailable(response))
         return failure(NoNode, "No node is available.");
     return failure(Doubtful, "The nodes refuse the request.");

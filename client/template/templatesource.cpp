@@ -125,7 +125,7 @@ void TemplateSource::processRights(const HttpResponse &response, const ConfigVal
         m_lackedRights |= isForbidden;
         m_checkAgain.start(std::chrono::seconds(2));
         fail(failureOfSource(response),
-             isForbidden ? "The token needs read permission on all of its hosts. Add this permission to the token."
+             isForbidden ? "The token needs read permission on all of its hosts. Add it with `nesoi token set`."
                          : problemOf(response));
     } else if (std::exchange(m_lackedRights, false)) { // Reads the hosts again, with the new rights.
         m_checkAgain.stop();

@@ -36,6 +36,7 @@ foreach(case
     OtherReaders
     OtherRollouts
     Policies
+    Presets
     ProtectedWrites
     Rendering
     Restoring
@@ -57,6 +58,7 @@ foreach(case
     TokenCommands
     TokenFiles
     TokenRenewal
+    TokenRules
     Tokens
     Transfers
     Undoing

@@ -117,7 +117,8 @@ class SecretDelivery(SecretTest):
         version = self.put_shop({"password": REFERENCE, "token": "nesoi-secret(other)"})
         self.await_refusal(version, "secret")
         self.assertEqual(self.host()["refused"][SHOP]["detail"],
-                         "The secret other cannot be read: The token has no read permission on it.")
+                         "The secret other cannot be read: The token has no read permission on it. "
+                         "Add that with `nesoi token set`.")
         self.assertEqual(json.loads(self.file.read_text()), {"password": FIRST})
         self.allow("other")
         self.await_using(version)

@@ -118,8 +118,13 @@ class Tokens(TokenTest):
             ([], "--preset or --allow"),
             (["--allow", SHOP], "such as /app/shop=read"),
             (["--allow", "/srv/shop/{sub}=write"], "needs --issuer"),
-            (["--preset", "root"], "instance, ci or reader"),
+            (["--preset", "root"], "instance, ci, reader, oncall or prometheus"),
             (["--preset", "ci"], "--app shop"),
+            (["--preset", "oncall", "--app", "shop"], "use --allow"),
+            (["--preset", "prometheus", "--app", "shop"], "use --srv"),
+            (["--preset", "ci", "--app", "shop", "--with-secrets"], "needs --preset instance"),
+            (["--preset", "instance", "--srv", "shop", "--with-secrets"], "--app"),
+            (["--preset", "instance", "--app", "shop*", "--with-secrets"], "full name"),
             (["--preset", "reader", "--app", ""], "empty"),
             (["--preset", "instance", "--srv", "shop/"], "shop/web1"),
             (["--preset", "instance", "--srv", "shop/web-hooks"], "shop/web1"),
@@ -134,7 +139,7 @@ class Tokens(TokenTest):
                 self.assertIn(advice, self.expect(2, "token", "create", "shop", *options).stderr)
         self.assertNotIn(self.node.token, self.expect(2, "token", "revoke", self.node.token).stderr)
         for arguments in (["token"], ["token", "delete", "shop"]):
-            self.assertIn("Use nesoi token create, list, rotate or revoke.", self.expect(2, *arguments).stderr)
+            self.assertIn("Use nesoi token create, list, set, rotate or revoke.", self.expect(2, *arguments).stderr)
 
     def test_the_presets_suffice_for_elections_templates_and_rollouts(self):
         self.node.put("/srv/db/one", {"endpoints": {}})

@@ -57,6 +57,7 @@ std::vector<Command> makeCommands(CommonOptions &common)
         NESOI_COMMAND(makeTokenCommand),
         NESOI_COMMAND(makeTokenCreateCommand),
         NESOI_COMMAND(makeTokenListCommand),
+        NESOI_COMMAND(makeTokenSetCommand),
         NESOI_COMMAND(makeTokenRotateCommand),
         NESOI_COMMAND(makeTokenRevokeCommand),
         NESOI_COMMAND(makeWhoamiCommand),
