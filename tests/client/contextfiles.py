@@ -81,7 +81,7 @@ class ContextFiles(SetupTest):
             node.put("/app/shop", {"config": value})
             eventually(f"the instance has {value}", lambda: value in config.read_text())
 
-        self.await_event("start")
+        self.await_event("started")
         self.file.write_text("{")
         instance.await_output("stay in use")
         deliver(self.first, "despite the damage")
@@ -98,7 +98,7 @@ class ContextFiles(SetupTest):
         self.second.kill()
         deliver(self.first, "from the remaining node")
         eventually("the host is alive", self.first.alive_hosts)
-        self.assertEqual(len(self.all_events("start")), 1)
+        self.assertEqual(len(self.all_events("started")), 1)
 
     def test_the_cache_outlasts_a_change_of_the_nodes(self):
         command = ["--context-file", self.file, "run", "--app", "shop", "--env", "SHOP_", "--", "env"]

@@ -94,6 +94,7 @@ class SettingUp(SetupTest):
         self.second.start("/livez")
         self.first.start()
         later.start()
+        eventually("all are members", lambda: self.client(0, "members").stdout.count("alive") == 3)
         self.client(0, "secret", "put", "db", "--copies", 3, text="hunter2")
         self.assertEqual(self.client(0, "secret", "get", "db", "--node", later.url, "--ca", later.certificate,
                                      NESOI_TOKEN=later.token).stdout, "hunter2")
