@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "rollout/rolloutoptions.h"
+#include "config/rollout/stepsizes.h"
 
 #include "config/text/encoding.h"
 #include "rollout/rollout.h"
@@ -9,7 +10,6 @@
 #include <QList>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
 namespace nesoi
@@ -18,7 +18,6 @@ namespace nesoi
 namespace
 {
 
-constexpr qsizetype maxStepSizes = 50;
 constexpr qsizetype maxLabelBytes = 256;
 constexpr const char *percentHint = "In a URL, write %25 for %.";
 static_assert(maxStepSizes + 2 <= Rollout::maxSteps);
@@ -26,23 +25,6 @@ static_assert(maxStepSizes + 2 <= Rollout::maxSteps);
 bool hasOnlyDigits(QByteArrayView text)
 {
     return !text.isEmpty() && std::ranges::all_of(text, [](char c) { return c >= '0' && c <= '9'; });
-}
-
-/// Returns no sizes if the text is invalid.
-std::vector<InstanceShare> parseStepSizes(const QByteArray &text)
-{
-    if (text.count(',') >= maxStepSizes)
-        return {};
-    std::vector<InstanceShare> sizes;
-    std::array<int, 2> last{}; // The last count, and the last percentage.
-    for (const QByteArray &item : text.split(',')) {
-        const std::optional<InstanceShare> size = InstanceShare::parse(asStd(item));
-        if (!size || size->number <= last.at(size->isPercentage))
-            return {};
-        last.at(size->isPercentage) = size->number;
-        sizes.push_back(*size);
-    }
-    return sizes;
 }
 
 /// Returns microseconds, rounded to milliseconds.
@@ -73,7 +55,8 @@ decltype(RolloutOptions::names) RolloutOptions::names{{{"steps", &Parameters::st
 
 Result<RolloutOptions, Problem> RolloutOptions::parse(const Parameters &parameters)
 {
-    RolloutOptions options{.sizes = parseStepSizes(parameters.steps.value_or(parameters.label ? "100%" : "1,25%")),
+    const QByteArray steps = parameters.steps.value_or(parameters.label ? "100%" : "1,25%");
+    RolloutOptions options{.sizes = parseStepSizes(asStd(steps)),
                            .label = parameters.label.value_or(QByteArray()),
                            .allowsUntested = parameters.allowUntested == "true",
                            .isUrgent = parameters.urgent == "true",
