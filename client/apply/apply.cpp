@@ -21,6 +21,7 @@
 #include <array>
 #include <cstdio>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -35,6 +36,16 @@ using PlannedAction = PlannedChange::Action;
 std::string verbOf(PlannedAction action)
 {
     return std::array{"create", "replace", "delete"}[static_cast<std::size_t>(action)];
+}
+
+std::string outcomeOf(const PlannedChange &change)
+{
+    return change.isPending ? "pending" : verbOf(change.action) + 'd';
+}
+
+bool canHaveRollout(const PlannedChange &change)
+{
+    return change.format && change.action == PlannedAction::Replace;
 }
 
 /// Logs the errors of the files, and returns the exit code for them.
@@ -74,7 +85,7 @@ Plan planWithRetries(Nodes &nodes, const Folder &folder, const ApplyOptions &opt
 /// Reads and checks the folders. Logs what it ignores, and all errors.
 Plan planFolder(Nodes &nodes, const ApplyOptions &options)
 {
-    Folder folder = readFolders(options.folders, options.prefix);
+    Folder folder = readFolders(options.folders, options.prefix, options.projectFile);
     std::string ignored;
     for (const IgnoredEntry &entry : folder.ignored)
         ignored.append(ignored.empty() ? "" : ", ").append(entry.shown);
@@ -180,7 +191,7 @@ void printChangesAsJson(const Plan &plan, std::size_t count)
 {
     ObjectBuilder changes;
     for (std::size_t i = 0; i < count; ++i)
-        changes.set(plan.changes[i].path, ConfigValue::string(verbOf(plan.changes[i].action) + 'd'));
+        changes.set(plan.changes[i].path, ConfigValue::string(outcomeOf(plan.changes[i])));
     for (const ChangeInProgress &conflict : plan.conflicts)
         changes.set(conflict.path(), ConfigValue::string("in-progress"));
     for (const std::string &path : plan.unreadable)
@@ -204,6 +215,22 @@ ExitCode checkReplacements(Nodes &nodes, const Plan &plan, const RolloutOptions 
             return Failure;
     }
     return Success;
+}
+
+/// Refuses --no-wait if a write may depend on the result of a rollout.
+ExitCode checkWithoutWaiting(const Plan &plan)
+{
+    std::set<std::string> paths;
+    for (const PlannedChange &change : plan.changes)
+        paths.insert("/app/" + nameInPath(change.path));
+    if (paths.size() > 1)
+        log("--no-wait works only if one application changes, but these do: " + listOf({paths.begin(), paths.end()})
+            + ". Leave out --no-wait.");
+    else if (plan.changes.size() > 1 && canHaveRollout(plan.changes.front()))
+        log(plan.changes.back().path + " can change only after the rollout has succeeded. Leave out --no-wait.");
+    else
+        return Success;
+    return Failure;
 }
 
 /// Writes the changes of a plan in turn, and stops at the first that fails.
@@ -267,7 +294,7 @@ public:
                 break;
             ++m_written;
             if (!m_printsJson) // At once, so that the output is true even if this process is killed.
-                printLines({verbOf(change.action) + "d " + change.path});
+                printLines({outcomeOf(change) + ' ' + change.path});
             if (change.leavesJson) // Compat(0.1.0): Its `nesoi run` delivers only JSON.
                 affected().warnOfOldHosts(change.path);
         }
@@ -331,12 +358,14 @@ private:
 
     bool writeOrRollOut(PlannedChange &change)
     {
-        if (!m_options.rollout || !change.format || change.action != PlannedAction::Replace)
+        if (!m_options.rollout || !canHaveRollout(change))
             return writeDirectly(change);
         m_affected.reset(); // The fleet may change while the rollout runs.
         if (!m_printsJson)
             printLines({"Rollout of " + change.path + ':'});
-        m_exitCode = startRollout(m_nodes, candidateOf(change), *m_options.rollout).exitCode;
+        const RolloutResult result = startRollout(m_nodes, candidateOf(change), *m_options.rollout);
+        m_exitCode = result.exitCode;
+        change.isPending = result.isPending;
         m_isUnknown = m_exitCode > WrongUsage; // The rollout may go on without this process.
         return m_exitCode == Success;
     }
@@ -424,7 +453,7 @@ std::optional<std::string> parseNamePrefix(std::string_view text)
 
 int printFolderFile(const ApplyOptions &options, const std::string &name)
 {
-    const Folder folder = readFolders(options.folders, options.prefix);
+    const Folder folder = readFolders(options.folders, options.prefix, options.projectFile);
     if (reportFolderErrors(folder) != Success)
         return WrongUsage;
     for (const auto &[application, files] : folder.applications) {
@@ -465,6 +494,8 @@ int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
         printPlan(plan);
     if (plan.exitCode == Success && (!reviewPlan(nodes, plan, options) || !writer.checkPolicies()))
         plan.exitCode = Failure;
+    if (plan.exitCode == Success && options.rollout && options.rollout->returnsAtOnce)
+        plan.exitCode = checkWithoutWaiting(plan);
     if (plan.exitCode == Success && plan.needsReplace && !options.replaces)
         plan.exitCode = reportConflicts(plan);
     if (plan.exitCode == Success && options.replaces && options.rollout)

@@ -16,6 +16,8 @@ namespace nesoi
 {
 
 struct ApplyOptions {
+    std::string environment; ///< Its name in nesoi.toml; empty if the command line names the folders
+    std::string projectFile; ///< The path of that nesoi.toml, which is not the file of an application
     std::vector<std::string> folders; ///< The base comes first.
     std::string prefix; ///< Comes before the name of each application
     bool isStrict = false; ///< A warning is an error.

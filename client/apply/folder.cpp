@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "apply/folder.h"
+#include "apply/workingtree.h"
 #include "base/differences.h"
 #include "base/output.h"
 #include "base/progress.h"
@@ -51,34 +52,6 @@ std::optional<ConfigFormat> formatOfFolderEntry(const FilePath &name)
     return format;
 }
 
-/// Returns the top of the git working tree that has this folder, or else the folder.
-FilePath workingTreeOf(const FilePath &folder)
-{
-    std::error_code error;
-    FilePath start = std::filesystem::canonical(folder, error);
-    for (FilePath top = start; top.has_relative_path(); top = top.parent_path()) {
-        if (std::filesystem::exists(top / ".git", error))
-            return top;
-    }
-    return start;
-}
-
-/// Refuses links out of the working tree. In a pull request, one could make a CI job upload or print its own secrets.
-Result<std::string, Error> readFolderEntry(const FilePath &path, const FilePath &workingTree)
-{
-    std::error_code error;
-    const FilePath target = std::filesystem::canonical(path, error);
-    if (error)
-        return Error{path.string() + " cannot be read: " + error.message() + '.'};
-    const FilePath relative = target.lexically_relative(workingTree);
-    if (std::ranges::any_of(relative, [](const FilePath &part) { return part == ".." || part == ".git"; }))
-        return Error{path.string() + " is a link that points outside the files of " + workingTree.string()
-                     + ". Copy its target into the folder."};
-    if (!std::filesystem::is_regular_file(target, error))
-        return Error{path.string() + " is not a regular file. Remove or rename it."};
-    return readFile(path.string(), maxFileDocumentBytes);
-}
-
 /// Most formats would take the markers of git for keys or text.
 std::optional<Error> findMergeConflict(std::string_view bytes)
 {
@@ -115,7 +88,7 @@ void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &app
                       + ". Remove or rename one of the two files.");
     file = {.path = path.string(), .format = format};
 
-    Result<std::string, Error> bytes = readFolderEntry(path, workingTree);
+    Result<std::string, Error> bytes = readInWorkingTree(path, workingTree, maxFileDocumentBytes);
     if (!bytes)
         return folder.unusable.push_back(bytes.error());
     file.bytes = *std::move(bytes);
@@ -123,7 +96,8 @@ void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &app
 }
 
 /// Returns the files of one folder. Adds its other entries and its errors to `all`.
-std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::string &path, bool isOneOfSeveral)
+std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::string &path, bool isOneOfSeveral,
+                                                       const std::string &skippedFile)
 {
     std::error_code error;
     std::set<FilePath> entries;
@@ -137,6 +111,8 @@ std::map<std::string, FolderApplication> readOneFolder(Folder &all, const std::s
     const FilePath workingTree = workingTreeOf(path);
     Progress progress;
     for (const FilePath &entry : entries) {
+        if (!skippedFile.empty() && std::filesystem::equivalent(entry, skippedFile, error))
+            continue;
         progress.show("reading " + entry.string());
         const bool isFolder = std::filesystem::is_directory(entry, error);
         const std::optional<ConfigFormat> format = formatOfFolderEntry(entry.filename());
@@ -215,13 +191,13 @@ ConfigFile FolderFile::decoded() const
     return {format, text.encoding, std::move(text.text)};
 }
 
-Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix)
+Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile)
 {
     Folder folder;
     folder.prefix = prefix;
     folder.isEnvironment = paths.size() > 1 || !prefix.empty();
     for (const std::string &path : paths) {
-        for (auto &[name, later] : readOneFolder(folder, path, paths.size() > 1)) {
+        for (auto &[name, later] : readOneFolder(folder, path, paths.size() > 1, skippedFile)) {
             FolderApplication &files = folder.applications[name];
             mergeFolderFile(folder, files.config, std::move(later.config), false);
             mergeFolderFile(folder, files.schema, std::move(later.schema), true);

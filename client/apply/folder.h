@@ -50,7 +50,7 @@ struct Folder {
 };
 
 /// Reads and parses the files of folders, but not those of their subfolders. A file of a later folder is a merge patch
-/// on the earlier one with its name. prefix: comes before each name.
-Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix);
+/// on the earlier one with its name. prefix: comes before each name. skippedFile: may be empty.
+Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile);
 
 } // namespace nesoi

@@ -34,6 +34,7 @@ struct PlannedChange {
     std::vector<std::string> differences{};
     std::set<std::string> knownWarnings{}; ///< Those of a node that the plan has logged already, in its own words
     bool leavesJson = false; ///< Compat(0.1.0): The configuration was JSON, which is all that its hosts deliver.
+    bool isPending = false; ///< Its rollout or proposal continues without this command.
 
     /// Only for a schema that needs bridgeSchemas(). The bridge is written before the preceding change, which is that
     /// of the configuration. The old schema returns if that change fails.

@@ -14,6 +14,7 @@
 #include "commands/common/commandline.h"
 #include "commands/common/nodeoptions.h"
 #include "commands/common/options.h"
+#include "commands/common/projectfile.h"
 #include "net/contexts.h"
 
 #include <unistd.h>
@@ -162,6 +163,8 @@ std::vector<std::string> Completer::offerValues(const Completion &completion, co
             for (const auto &[name, context] : settings->contexts)
                 offers.push_back(name);
         }
+    } else if (completion.kind == Completion::Kind::Environments) {
+        offers = environmentNames();
     } else if (completion.kind == Completion::Kind::Paths) {
         for (const std::string &path : completePath(usableNodes(), completion.words, completion.root + value))
             offers.push_back(path.substr(completion.root.size()));

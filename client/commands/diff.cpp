@@ -3,6 +3,7 @@
 
 #include "apply/apply.h"
 #include "commands/common/options.h"
+#include "commands/common/projectfile.h"
 
 #include <memory>
 #include <optional>
@@ -27,11 +28,13 @@ Command makeDiffCommand(CommonOptions &common)
     command.examples = {
         {"Compare a folder with the cluster", "nesoi diff config"},
         {"Also show the applications that have no file", "nesoi diff config --prune /app/"},
-        {"Check an environment, and fail on warnings", "nesoi diff base production --prefix prod- --strict"},
+        {"Check an environment, and fail on warnings", "nesoi diff --environment prod --strict"},
         {"Show the file that results from two folders", "nesoi diff base production --print shop"},
     };
     command.outputFailure = WrongUsage; // 1 means that something differs.
-    command.run = [options, printed, &common] {
+    command.run = [options, printed, &common]() -> int {
+        if (RolloutOptions unused; !loadEnvironment(common, *options, unused))
+            return WrongUsage;
         return *printed ? printFolderFile(*options, **printed) : diffFolder(common.nodes, *options, common.printsJson);
     };
     return command;

@@ -155,6 +155,7 @@ std::string EditCommand::resumeCommand() const
 {
     const Nodes &nodes = m_common.nodes;
     return "nesoi edit " + m_path + (m_options.rollsOut ? " --rollout" : "")
+        + (m_options.returnsAtOnce ? " --no-wait" : "")
         + (m_options.isUrgent ? " --urgent --reason " + quotedForShell(nodes.reason) : "")
         + (nodes.isEmergency ? " --emergency --reason " + quotedForShell(nodes.reason) : "") + " --resume "
         + quotedForShell(m_draft.file);

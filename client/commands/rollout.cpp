@@ -74,7 +74,7 @@ Command makeRolloutCommand(CommonOptions &common)
         },
         stepOptions,
         {
-            {"--no-wait", &options->rollout.returnsAtOnce, "Does not wait for approvals or the end of the rollout"},
+            noWaitOption(options->rollout, {}),
             {.synopsis = "--promote",
              .target = &options->promotes,
              .help = "Stores the change without the remaining steps",

@@ -150,6 +150,8 @@ int UndoCommand::undo(const HttpResponse &current)
         printBody(m_common.printsJson ? m_earlier.body : "Nothing is written, because this is a dry run.\n");
         return Success;
     }
+    if (!ofSchema.empty() && m_options.returnsAtOnce)
+        return logError("The schema can return only after the rollout has succeeded. Leave out --no-wait.");
     const bool isOrdinary = !rollsOut && !m_common.nodes.isEmergency && current.status == 200;
     if (!ofSchema.empty() && isOrdinary && get(m_path + "/policy").status == 200)
         return store(current); // The policy refuses it, so the schema must not change.

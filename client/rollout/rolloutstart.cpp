@@ -190,7 +190,9 @@ bool RolloutStarter::isPending(const RolloutRecord &state) const
 RolloutResult RolloutStarter::follow(const RolloutRecord &state)
 {
     m_follower.warn(state);
-    return {m_options.returnsAtOnce ? m_follower.show(state) : m_follower.follow(state)};
+    if (m_options.returnsAtOnce)
+        return {.exitCode = m_follower.show(state), .isPending = !state.hasEnded()};
+    return {m_follower.follow(state)};
 }
 
 RolloutResult RolloutStarter::follow(const ProposalRecord &proposal)
@@ -198,7 +200,10 @@ RolloutResult RolloutStarter::follow(const ProposalRecord &proposal)
     if (m_proposesUntested && hasProblemType(m_preview, "no-instances"))
         log("Warning: no instance of " + m_path + " can try the change, so it will be stored without a rollout.");
     ProposalFollower follower(m_follower, proposal);
-    return {m_options.returnsAtOnce ? follower.show() : follower.follow()};
+    if (m_options.returnsAtOnce)
+        return {.exitCode = follower.show(),
+                .isPending = proposal.isWaiting() || proposal.state == ProposalState::Started};
+    return {follower.follow()};
 }
 
 /// Returns the waiting proposal if it has this candidate and replaces the same version.

@@ -29,8 +29,9 @@ struct Candidate {
 bool hasCandidate(const ConfigValue &application, const Candidate &candidate);
 
 struct RolloutResult {
-    int exitCode = 0; ///< 0 if the change is stored, or if nothing differs
+    int exitCode = 0; ///< 0 if the change is stored or pending, or if nothing differs
     bool hasConflict = false; ///< It has not started, because the application has another version by now.
+    bool isPending = false; ///< With --no-wait: the rollout or the proposal continues.
 };
 
 /// Starts or proposes a rollout, or joins the one that has this candidate already. Prints its steps and its end. In an

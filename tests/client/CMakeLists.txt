@@ -32,11 +32,13 @@ foreach(case
     Members
     Metrics
     NodeChoice
+    NotWaiting
     Offers
     OtherReaders
     OtherRollouts
     Policies
     Presets
+    ProjectFile
     ProtectedWrites
     Rendering
     Restoring

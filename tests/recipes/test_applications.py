@@ -28,26 +28,28 @@ class Applications(SituationTest):
         self.assertEqual(node.request("GET", "/app/shop")[0], 404)
 
     def test_a_ci_job_applies_a_folder(self):
-        self.shell("mkdir config; git init --quiet; git config user.name Test; git config user.email test@localhost")
+        self.shell("mkdir base production; git init --quiet;"
+                   "git config user.name Test; git config user.email test@localhost")
         node = self.start_secure_node("cert.pem")
-        node.put("/app/shop-old", {"config": {}})
+        node.put("/app/prod-old", {"config": {}})
         node.put("/app/other", {"config": {}})
         job = recipe("guides/apply.md", "In a CI job", replace={
             "10.0.0.1:6553": f"{LOOPBACK}:{free_port()}",  # This node is down.
-            "10.0.0.2:6553": f"{LOOPBACK}:{node.port}", "/run/secrets/nesoi": "admin.token",
-            "--rollout": "--rollout --bake 1"})
-        node.put("/app/shop-eu", {"config": {}})
+            "10.0.0.2:6553": f"{LOOPBACK}:{node.port}", "/run/secrets/nesoi": "admin.token"})
+        (self.folder / "nesoi.toml").write_text(
+            recipe("guides/apply.md", "Environments", "[environments.prod]", {'"5m"': "1"}))
+        node.put("/app/prod-shop", {"config": {}})
         self.start_client(node, "run", "--ca", node.certificate, "--token-file", self.folder / "admin.token",
-                          "--srv", "shop-eu", "--app", f"shop-eu={self.folder}/shop.yaml", "--on-change", "restart",
+                          "--srv", "prod-shop", "--app", f"prod-shop={self.folder}/shop.yaml", "--on-change", "restart",
                           "--", "sleep", 3600)
-        eventually("there is an instance for the rollouts", lambda: node.alive_hosts("shop-eu"))
+        eventually("there is an instance for the rollouts", lambda: node.alive_hosts("prod-shop"))
         for count in HOST_COUNTS:
             self.set_host_count([node], count)
-            self.shell(f"echo 'hosts: {count}' >config/shop-eu.yaml; git add config; git commit -q -m 'Use {count}'")
+            self.shell(f"echo 'hosts: {count}' >base/shop.yaml; git add base; git commit -q -m 'Use {count}'")
             self.shell(job, "sh")
-            self.assertEqual(node.get("/app/shop-eu")["config"], {"hosts": count})
-            self.assertIn(f" Use {count}", node.request("GET", "/app/shop-eu/history")[1].decode())
-            self.assertEqual(list(node.get("/app")), ["other", "shop-eu"])
+            self.assertEqual(node.get("/app/prod-shop")["config"], {"hosts": count})
+            self.assertIn(f" Use {count}", node.request("GET", "/app/prod-shop/history")[1].decode())
+            self.assertEqual(list(node.get("/app")), ["other", "prod-shop"])
 
     def test_nginx_gets_only_the_files_that_it_accepts(self):
         nodes = self.start_cluster()

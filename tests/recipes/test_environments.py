@@ -29,14 +29,15 @@ class Environments(SituationTest):
         self.environment["NESOI_NODE"] = node.url
         layout = recipe("guides/apply.md", "Environments", "git ls-files")
         files = FILES | {command.removeprefix("cat "): shown for command, shown in parse_session(layout)[1:]}
+        files["nesoi.toml"] = recipe("guides/apply.md", "Environments", "[environments.prod]", {'"5m"': "0"})
         for name, text in files.items():
             (self.folder / name).parent.mkdir(exist_ok=True)
             (self.folder / name).write_text(text)
         self.shell("git init --quiet; git config user.name Test; git config user.email test@localhost;"
-                   "git add base staging production; git commit -q -m Start")
+                   "git add base staging production nesoi.toml; git commit -q -m Start")
         self.session(layout)
         production, = self.session(recipe("guides/apply.md", "Environments", "--print"))
-        self.session(recipe("guides/apply.md", "Environments", "--prefix"))
+        self.session(recipe("guides/apply.md", "Environments", "nesoi apply"))
         for prefix in "staging-", "prod-":
             self.start_instance(f"{prefix}shop", f"cat {prefix}shop.yml", "--app", f"{prefix}shop={prefix}shop.yml")
             self.start_instance(f"{prefix}mailer", 'echo "$SMTP_HOST:$SMTP_PORT ${DRY_RUN-unset}"',
@@ -52,7 +53,7 @@ class Environments(SituationTest):
         self.shell("nesoi apply base staging --prefix staging- --prune /app/staging- --strict")
         self.await_seen(first | {name: text for name, text in second.items() if name.startswith("staging-")})
         self.assertEqual(node.request("GET", "/app/prod-shop/config")[1].decode(), production)
-        output = self.shell("nesoi apply base production --prefix prod- --prune /app/prod- --rollout --bake 0")
+        output = self.shell("nesoi apply --environment prod --prune /app/prod-")
         self.assertEqual(output.count("Promoted."), 2, output)
         self.await_seen(second)
         self.assertEqual(node.request("GET", "/app/prod-mailer/config")[1],

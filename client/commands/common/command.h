@@ -19,7 +19,7 @@ namespace nesoi
 
 /// What a shell offers for a value.
 struct Completion {
-    enum class Kind : std::uint8_t { Nothing, Words, Commands, Contexts, Files, Folders, Paths };
+    enum class Kind : std::uint8_t { Nothing, Words, Commands, Contexts, Environments, Files, Folders, Paths };
 
     Kind kind = Kind::Nothing;
     /// For Words, these words. For Paths, patterns such as "/app/*/config", in which an asterisk stands for the names

@@ -140,26 +140,6 @@ void protectBrackets(std::vector<std::string> &words)
     }
 }
 
-/// Returns what is wrong with a value, or an empty text.
-std::string convertValue(const Option &option, std::string &value)
-{
-    if (value.ends_with('\0')) // See protectBrackets().
-        value.pop_back();
-    const std::string given = value;
-    if (option.refusesEmptyValue && value.empty())
-        return "The value is empty";
-    if (option.takesSeconds())
-        convertDuration(value);
-    std::string problem;
-    if (std::holds_alternative<int *>(option.target))
-        problem = CLI::Range(static_cast<int>(option.range.min), static_cast<int>(option.range.max))(value);
-    else if (std::holds_alternative<double *>(option.target))
-        problem = CLI::Range(option.range.min, option.range.max)(value);
-    if (!problem.empty())
-        return option.takesSeconds() ? describeSeconds(option) + ", not \"" + given + '"' : problem;
-    return option.checkValue ? option.checkValue(value) : "";
-}
-
 CLI::Option *addTarget(CLI::App &app, const Option &option, bool *target)
 {
     return app.add_flag(option.name(), *target, option.help);
@@ -260,6 +240,25 @@ std::string listNames(const std::vector<std::string> &names, const char *last)
 }
 
 } // namespace
+
+std::string convertValue(const Option &option, std::string &value)
+{
+    if (value.ends_with('\0')) // See protectBrackets().
+        value.pop_back();
+    const std::string given = value;
+    if (option.refusesEmptyValue && value.empty())
+        return "The value is empty";
+    if (option.takesSeconds())
+        convertDuration(value);
+    std::string problem;
+    if (std::holds_alternative<int *>(option.target))
+        problem = CLI::Range(static_cast<int>(option.range.min), static_cast<int>(option.range.max))(value);
+    else if (std::holds_alternative<double *>(option.target))
+        problem = CLI::Range(option.range.min, option.range.max)(value);
+    if (!problem.empty())
+        return option.takesSeconds() ? describeSeconds(option) + ", not \"" + given + '"' : problem;
+    return option.checkValue ? option.checkValue(value) : "";
+}
 
 std::optional<int> CommandLine::parse(std::vector<std::string> words)
 {

@@ -12,6 +12,9 @@
 namespace nesoi
 {
 
+/// Checks the value of an option, and converts a duration. Returns what is wrong as a phrase, or an empty text.
+std::string convertValue(const Option &option, std::string &value);
+
 /// One call of `nesoi`: parses its words by the table of commands, and runs the command that they name.
 class CommandLine
 {

@@ -304,6 +304,11 @@ Option retryOption(RolloutOptions &options, const std::string &needs)
             .needs = needs};
 }
 
+Option noWaitOption(RolloutOptions &options, const std::string &needs)
+{
+    return {"--no-wait", &options.returnsAtOnce, "Does not wait for approvals or the end of the rollout", {}, needs};
+}
+
 std::vector<Option> changeOptions(CommonOptions &common, ChangeOptions &options, bool hasShowSecrets)
 {
     std::vector<Option> all{reasonOption(common), emergencyOption(common), copiesOption(common)};
@@ -313,17 +318,28 @@ std::vector<Option> changeOptions(CommonOptions &common, ChangeOptions &options,
                    .target = &options.rollsOut,
                    .help = "Rolls out the change in steps",
                    .excludes = {"--emergency", "--copies"}}); // The leader writes the application, and not this client.
-    return joinOptions({all, rolloutOptions(common, options, "--rollout")});
+    return joinOptions({all, rolloutOptions(common, options, "--rollout"), {noWaitOption(options, "--rollout")}});
 }
 
 std::vector<Option> folderOptions(ApplyOptions &options)
 {
     return {
-        {"FOLDER",
+        {"[FOLDER]",
          &options.folders,
          "A folder in which shop.yaml defines /app/shop,\nand shop.schema.json defines its schema. A file in\n"
          "a later folder is merged into the earlier one",
          {Completion::Kind::Folders}},
+        {.synopsis = "--environment NAME",
+         .target = &options.environment,
+         .help = "Takes the folders, prefix, steps and times from\nnesoi.toml. For apply, it implies --rollout",
+         .completion = {Completion::Kind::Environments},
+         .excludes = {"FOLDER"},
+         .refusesEmptyValue = true,
+         .check = [&options]() -> std::optional<Error> {
+             if (options.folders.empty() && options.environment.empty())
+                 return Error{"Name a FOLDER, or an environment of nesoi.toml with --environment NAME."};
+             return std::nullopt;
+         }},
         {.synopsis = "--prefix PREFIX",
          .target = &options.prefix,
          .help = "Comes before each name: with prod-, shop.yaml\ndefines /app/prod-shop",
@@ -333,7 +349,11 @@ std::vector<Option> folderOptions(ApplyOptions &options)
          .target = &options.plan.prunedPrefix,
          .help = "Also deletes applications and schemas that have\nthis prefix, such as /app/shop-, but no file",
          .completion = {Completion::Kind::Paths, {"/app/*"}},
-         .check = [&options] { return readPrunedPrefix(options.plan.prunedPrefix, options.prefix); }},
+         .check =
+             [&options] { // With --environment, loadEnvironment() calls this again when the prefix is known.
+                 return options.folders.empty() ? std::nullopt
+                                                : readPrunedPrefix(options.plan.prunedPrefix, options.prefix);
+             }},
         {.synopsis = "--prune-unused-only",
          .target = &options.prunesOnlyUnused,
          .help = "Fails if --prune would delete an application with\nlive instances, or all that have the prefix",

@@ -43,13 +43,14 @@ Option formatOption(std::string &format, const std::string &defaultHelp, std::st
 /// Returns the options that say how a rollout runs. Each of them needs another option.
 std::vector<Option> rolloutOptions(CommonOptions &common, RolloutOptions &options, const std::string &needs);
 Option retryOption(RolloutOptions &options, const std::string &needs);
+Option noWaitOption(RolloutOptions &options, const std::string &needs);
 /// Prints a warning if the query of --metric is not limited to the time of the bake.
 void warnOfOldSamples(const std::string &query);
 
-/// Returns --reason, --emergency, --copies, --rollout and rolloutOptions(), for a command that changes one application.
-/// hasShowSecrets: adds --show-secrets.
+/// Returns --reason, --emergency, --copies, --rollout, rolloutOptions() and --no-wait, for a command that changes one
+/// application. hasShowSecrets: adds --show-secrets.
 std::vector<Option> changeOptions(CommonOptions &common, ChangeOptions &options, bool hasShowSecrets = true);
-/// Returns FOLDER, --prefix, --prune and --strict.
+/// Returns FOLDER, --environment, --prefix, --prune and --strict. The command must call loadEnvironment().
 std::vector<Option> folderOptions(ApplyOptions &options);
 
 std::vector<Option> joinOptions(std::initializer_list<std::vector<Option>> groups);

@@ -1,0 +1,236 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/common/projectfile.h"
+#include "apply/workingtree.h"
+#include "base/output.h"
+#include "commands/common/commandline.h"
+#include "commands/common/options.h"
+#include "config/formats/format.h"
+#include "config/rollout/stepsizes.h"
+#include "config/text/encoding.h"
+#include "config/text/names.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <filesystem>
+#include <optional>
+#include <system_error>
+#include <utility>
+#include <variant>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Each key but the first sets the option of its name, whose target must be a string. Add none that chooses the cluster
+/// or the token, runs a command, shows secrets, deletes, or bypasses a policy.
+std::vector<std::string> environmentKeys()
+{
+    return {"folders", "prefix", "steps", "bake", "timeout"};
+}
+
+const Option &optionOfKey(const std::vector<Option> &options, const std::string &key)
+{
+    return *std::ranges::find(options, "--" + key, &Option::name);
+}
+
+bool isOptionText(const ConfigValue &value)
+{
+    constexpr std::size_t maxBytes = 1000;
+    return (value.type == ConfigValue::Type::String || value.type == ConfigValue::Type::Number) && !value.text.empty()
+        && value.text.size() <= maxBytes && !hasControlCharacter(value.text);
+}
+
+/// Checks a key like its option, and returns the value for the target of that option.
+Result<std::string, Error> parseEnvironmentKey(const ConfigValue &key)
+{
+    CommonOptions common;
+    ApplyOptions apply;
+    RolloutOptions rollout;
+    const std::vector<Option> options = joinOptions({folderOptions(apply), rolloutOptions(common, rollout, {})});
+    const Option &option = optionOfKey(options, key.key);
+    std::string &value = *std::get<std::string *>(option.target);
+    const bool isList = option.synopsis.ends_with(" LIST") && key.type == ConfigValue::Type::Array;
+    for (const ConfigValue &part : isList ? key.children : std::vector{key}) {
+        if (!isOptionText(part))
+            return Error{key.key + " needs a number or a short text in quotes, as for " + option.synopsis + '.'};
+        value.append(value.empty() ? "" : ",").append(part.text);
+    }
+    if (const std::string problem = convertValue(option, value); !problem.empty())
+        return Error{key.key + ": " + problem + '.'};
+    if (const std::optional<Error> problem = option.check ? option.check() : std::nullopt)
+        return *problem;
+    // A node would check the steps only after the pull request is merged.
+    if (!rollout.steps.empty() && parseStepSizes(rollout.steps).empty())
+        return Error{R"(steps needs up to 50 growing counts or percentages, such as [1, "25%", "100%"].)"};
+    return value;
+}
+
+class ProjectFile
+{
+public:
+    /// Parses the nearest file between the current folder and the top of its working tree.
+    [[nodiscard]] std::optional<Error> read();
+    [[nodiscard]] std::vector<std::string> names() const;
+    /// Logs the errors of all environments, and returns whether there is none.
+    [[nodiscard]] bool check();
+    /// Sets the folders, and the options that are still empty. Precondition: check() has succeeded.
+    [[nodiscard]] std::optional<Error> fill(ApplyOptions &apply, const std::vector<Option> &options) const;
+
+private:
+    [[nodiscard]] const ConfigValue &environments() const { return m_values.at("environments"); }
+    [[nodiscard]] std::string placeOf(std::size_t line) const
+    {
+        return m_path.string() + ':' + std::to_string(line) + ": ";
+    }
+    void refuse(const ConfigValue &value, const std::string &message);
+    void checkEnvironment(const ConfigValue &environment);
+    [[nodiscard]] std::optional<Error> addFolder(const ConfigValue &folder, std::vector<std::string> &folders) const;
+
+    std::filesystem::path m_workingTree = workingTreeOf(".");
+    std::filesystem::path m_path = "nesoi.toml"; ///< Relative to the current folder
+    ConfigValue m_values;
+    int m_errors = 0;
+};
+
+std::optional<Error> ProjectFile::read()
+{
+    constexpr std::size_t maxBytes = 65536;
+    std::error_code error;
+    std::filesystem::path folder = std::filesystem::canonical(".", error);
+    while (!std::filesystem::exists(std::filesystem::symlink_status(m_path, error))) {
+        if (folder == m_workingTree || !folder.has_relative_path())
+            return Error{"--environment needs the file nesoi.toml, in the current folder or above it in the same git "
+                         "working tree. Create it, or change to its folder."};
+        folder = folder.parent_path();
+        m_path = ".." / m_path;
+    }
+    const Result<std::string, Error> bytes = readInWorkingTree(m_path, m_workingTree, maxBytes);
+    if (!bytes)
+        return bytes.error();
+    Result<ConfigValue, SyntaxError> values
+        = parseConfig(ConfigFormat::Toml, decodeText(*bytes).text, {.maxDepth = 16});
+    if (!values)
+        return Error{placeOf(values.error().line) + values.error().cause + '.'};
+    m_values = *std::move(values);
+    return std::nullopt;
+}
+
+std::vector<std::string> ProjectFile::names() const
+{
+    std::vector<std::string> all;
+    for (const ConfigValue &environment : environments().children) {
+        if (isName(environment.key))
+            all.push_back(environment.key);
+    }
+    return all;
+}
+
+void ProjectFile::refuse(const ConfigValue &value, const std::string &message)
+{
+    constexpr int maxLogged = 10;
+    if (++m_errors <= maxLogged)
+        log(placeOf(value.line) + message);
+}
+
+bool ProjectFile::check()
+{
+    for (const ConfigValue &table : m_values.children) {
+        if (&table != &environments() || table.type != ConfigValue::Type::Object) {
+            refuse(table, "The file can have only tables such as [environments.prod].");
+            continue;
+        }
+        for (const ConfigValue &environment : table.children)
+            checkEnvironment(environment);
+    }
+    return m_errors == 0;
+}
+
+void ProjectFile::checkEnvironment(const ConfigValue &environment)
+{
+    constexpr std::size_t maxFolders = 16;
+    if (environment.type != ConfigValue::Type::Object || !isName(environment.key))
+        return refuse(environment,
+                      "Write a table such as [environments.prod], with a name of letters, digits and \"._-\".");
+    const ConfigValue &folders = environment.at("folders");
+    if (folders.type != ConfigValue::Type::Array || folders.children.empty() || folders.children.size() > maxFolders
+        || !std::ranges::all_of(folders.children, isOptionText))
+        refuse(folders.line > 0 ? folders : environment,
+               environment.key + R"( needs 1 to 16 folders, as in folders = ["base", "production"].)");
+    const std::vector<std::string> keys = environmentKeys();
+    for (const ConfigValue &key : environment.children) {
+        if (&key == &folders)
+            continue;
+        if (std::ranges::count(keys, key.key) == 0)
+            refuse(key,
+                   "An environment cannot have the key \"" + abbreviate(key.key) + "\", only " + listOf(keys)
+                       + ". Other options belong on the command line.");
+        else if (const Result<std::string, Error> value = parseEnvironmentKey(key); !value)
+            refuse(key, value.error().text);
+    }
+}
+
+std::optional<Error> ProjectFile::addFolder(const ConfigValue &folder, std::vector<std::string> &folders) const
+{
+    const std::string subject = placeOf(folder.line) + '"' + folder.text + '"';
+    std::error_code error;
+    const std::filesystem::path target = std::filesystem::canonical(m_path.parent_path() / folder.text, error);
+    // There is one message for all cases, so that it does not tell what exists outside.
+    if (folder.text.starts_with('/') || !std::filesystem::is_directory(target, error)
+        || !isInWorkingTree(target, m_workingTree))
+        return Error{subject + " must be a folder among the files of " + m_workingTree.string()
+                     + ". Write its path relative to nesoi.toml."};
+    std::string path = std::filesystem::relative(target, error).string();
+    if (std::ranges::count(folders, path) > 0)
+        return Error{subject + " is the same as an earlier folder. Remove one of the two."};
+    folders.push_back(std::move(path));
+    return std::nullopt;
+}
+
+std::optional<Error> ProjectFile::fill(ApplyOptions &apply, const std::vector<Option> &options) const
+{
+    const ConfigValue *environment = environments().find(apply.environment);
+    if (environment == nullptr)
+        return Error{m_path.string() + " has no table [environments." + apply.environment + "]. Add it"
+                     + (names().empty() ? "" : ", or choose from: " + listOf(names())) + '.'};
+    apply.projectFile = m_path.string();
+    for (const ConfigValue &folder : environment->at("folders").children) {
+        if (std::optional<Error> problem = addFolder(folder, apply.folders))
+            return problem;
+    }
+    for (const ConfigValue &key : environment->children) {
+        if (key.key == "folders")
+            continue;
+        if (std::string &target = *std::get<std::string *>(optionOfKey(options, key.key).target); target.empty())
+            target = *parseEnvironmentKey(key);
+    }
+    return optionOfKey(options, "prune").check();
+}
+
+} // namespace
+
+bool loadEnvironment(CommonOptions &common, ApplyOptions &apply, RolloutOptions &rollout)
+{
+    if (apply.environment.empty())
+        return true;
+    ProjectFile file;
+    std::optional<Error> problem = file.read();
+    if (!problem && !file.check())
+        return false;
+    if (!problem)
+        problem = file.fill(apply, joinOptions({folderOptions(apply), rolloutOptions(common, rollout, {})}));
+    if (problem)
+        log(problem->text);
+    return !problem;
+}
+
+std::vector<std::string> environmentNames()
+{
+    ProjectFile file;
+    return file.read() ? std::vector<std::string>() : file.names();
+}
+
+} // namespace nesoi

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "apply/apply.h"
+#include "commands/common/command.h"
+#include "rollout/rollout.h"
+
+#include <string>
+#include <vector>
+
+// nesoi.toml, which describes the environments of a repository. A pull request can change it, so it is not trusted.
+
+namespace nesoi
+{
+
+/// Gives the options that the command line has left out their values from the environment that it names. Reads nothing
+/// if it names none. Logs the errors, and returns whether there is none.
+[[nodiscard]] bool loadEnvironment(CommonOptions &common, ApplyOptions &apply, RolloutOptions &rollout);
+
+/// Returns the valid names in nesoi.toml, if there is such a file. Logs nothing.
+std::vector<std::string> environmentNames();
+
+} // namespace nesoi
