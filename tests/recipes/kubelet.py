@@ -31,12 +31,6 @@ from support.recipes import ROOT, RecipeTest, program
 Objects = Mapping[tuple[str, str], dict]  # Objects of Kubernetes, by kind and name
 
 
-def parse_yaml(text: str) -> list[dict]:
-    convert = "import json, sys, yaml; json.dump(list(yaml.safe_load_all(sys.stdin)), sys.stdout)"
-    # The first Python in PATH may be another one than that of the system's packages.
-    return json.loads(subprocess.check_output(["/usr/bin/python3", "-c", convert], input=text, text=True))
-
-
 def by_kind_and_name(objects: Iterable[dict]) -> dict[tuple[str, str], dict]:
     return {(one["kind"], one["metadata"]["name"]): one for one in objects}
 

@@ -12,9 +12,9 @@ from pathlib import Path
 
 from support.patience import eventually
 from support.processes import clean_environment
-from support.recipes import HOST_COUNTS, ROOT
+from support.recipes import HOST_COUNTS, ROOT, parse_yaml
 
-from .kubelet import Pod, PodTest, by_kind_and_name, parse_yaml, service_links
+from .kubelet import Pod, PodTest, by_kind_and_name, service_links
 
 
 def read_manifests() -> dict:

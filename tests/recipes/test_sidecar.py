@@ -14,10 +14,8 @@ from pathlib import Path
 
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, free_port
-from support.recipes import LOOPBACK, ROOT, adapt, fetch, program, recipe
+from support.recipes import LOOPBACK, ROOT, adapt, fetch, parse_yaml, program, recipe
 from support.situations import SituationTest
-
-from .kubelet import parse_yaml
 
 FIELDS = {"metadata.name": "shop-7d4b9-x2k5q", "status.podIP": "10.66.0.7"}
 POD = FIELDS["metadata.name"]

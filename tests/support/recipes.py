@@ -76,6 +76,12 @@ def adapt(text: str, origin: str, replace: Mapping[str, object] | None) -> str:
                   lambda match: str(replace[match[0]]), text)
 
 
+def parse_yaml(text: str) -> list[dict]:
+    convert = "import json, sys, yaml; json.dump(list(yaml.safe_load_all(sys.stdin)), sys.stdout)"
+    # The first Python in PATH may be another one than that of the system's packages.
+    return json.loads(subprocess.check_output(["/usr/bin/python3", "-c", convert], input=text, text=True))
+
+
 def program(name: str) -> str:
     """Returns the path of a program in PATH or of Debian's."""
     path = shutil.which(name, path=os.environ["PATH"] + ":/usr/sbin:/sbin")

@@ -21,7 +21,7 @@ from .namespaces.scenario import Scenario
 from .processes import ClientTest
 
 TESTS = Path(__file__).resolve().parent.parent
-FOLDERS = ("api", "client", "cluster", "endtoend", "manual", "production", "recipes")
+FOLDERS = ("api", "client", "cluster", "downloads", "endtoend", "manual", "production", "recipes")
 SKIPPED = 77
 
 

@@ -30,7 +30,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: nesoi
-          image: REGISTRY/nesoi-sidecar:1
+          image: REGISTRY/nesoi-client:1
           restartPolicy: Always # Makes this init container a sidecar.
           command:
             - nesoi
