@@ -5,6 +5,7 @@
 
 import json
 import os
+import re
 import shutil
 import signal
 import ssl
@@ -119,6 +120,15 @@ class SettingUp(SetupTest):
             self.shell(f"openssl verify -x509_strict -purpose sslserver -attime $(date -d '3650 days' +%s) "
                        f"-CAfile first/ca.pem -verify_{name} first/cert.pem")
         self.assertIn("\naddress = ::\nport = 6553\n", (self.first.folder / "nesoid.conf").read_text())
+
+    def test_the_reference_sets_up_three_nodes_on_one_machine(self):
+        nodes = {f"700{number}": self.folder_node(f"node{number}") for number in (1, 2, 3)}
+        text = recipe("reference/configuration.md", "Setup")
+        self.shell("set -e\n" + re.sub(r"700\d", lambda port: str(nodes[port[0]].port), text))
+        for node in nodes.values():
+            node.start("/livez")
+        self.admin = self.folder / "node1/admin.context"
+        eventually("all are members", lambda: self.client(0, "members").stdout.count("alive") == 3)
 
     def test_only_the_first_run_bootstraps(self):
         self.init()

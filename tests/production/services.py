@@ -11,18 +11,12 @@ import threading
 import urllib.request
 
 from support.patience import PATIENCE, eventually
+from support.recipes import recipe
+from support.situations import parse_session
 
 from .machines import Machine
 
 EXAMPLES = "/usr/share/doc/nesoi-client/examples"
-NODE_SETTINGS = """
-address = 0.0.0.0
-port = 6553
-data-file = /var/lib/nesoi/nesoi.db
-cluster-key-file = /etc/nesoi/cluster.key
-tls-cert = /etc/nesoi/cert.pem
-tls-key = /etc/nesoi/key.pem
-"""
 
 
 def fetch(url: str) -> str:
@@ -31,16 +25,18 @@ def fetch(url: str) -> str:
 
 
 class Node:
-    """The first node of the examples, with HTTPS and tokens. The other two are down. Any thread may call it."""
+    """A node that is set up as the security guide says, with a certificate from elsewhere. Any thread may call it."""
 
     def __init__(self, machine: Machine):
         self.url = f"https://{machine.address}:6553"
-        machine.run(f"""sudo dpkg --install nesoid_*.deb && sudo tee /etc/nesoi/nesoid.conf &&
-            nesoid --new-cluster-key cluster.key &&
+        settings = recipe("operating/security.md", "With the Debian package", "backup-dir")
+        machine.run(f"""sudo dpkg --install nesoid_*.deb && grep -v ^seed | sudo tee /etc/nesoi/nesoid.conf &&
+            nesoid --new-cluster-key cluster.key && nesoid --new-secrets-key secrets.key &&
             openssl req -x509 -newkey ed25519 -nodes -subj /CN=nesoi -addext subjectAltName=IP:{machine.address} \\
-                -keyout key.pem -out cert.pem &&
-            sudo install --group nesoi --mode 640 cluster.key cert.pem key.pem /etc/nesoi &&
-            sudo systemctl restart nesoid""", NODE_SETTINGS)
+                -keyout key.pem -out cert.pem""", settings)
+        for part in ("--check", "set-environment"):
+            for command, _ in parse_session(recipe("operating/security.md", "With the Debian package", part)):
+                machine.run(command)
         self.certificate = machine.run("cat cert.pem")
         self.token = machine.run("nesoid --cluster-key-file cluster.key --admin-token").strip()
         self._tls = ssl.create_default_context(cadata=self.certificate)
@@ -72,8 +68,8 @@ class Service:
         run, example = self.machine.run, self.unit.partition("@")[0]
         run(f"sudo systemctl enable --now {example}")
         run(f"nesoi token create {self.name}-{self.machine.name} --preset instance --app {self.name} "
-            f"--srv {self.name}/{self.machine.name} >token && "
-            f"sudo install --mode 600 token /etc/nesoi/run/{example}.token")
+            f"--srv {self.name}/{self.machine.name} --as-context >context && "
+            f"sudo mv context /etc/nesoi/run/{example}.context")
         text = run(f"cp {EXAMPLES}/* . && sed -i '{edit}' {example}.conf && cat {example}.conf")
         for command in re.findall(r"^# +\$ (.*)", text, re.MULTILINE):
             run(command)
