@@ -3,6 +3,7 @@
 
 #include "apply/apply.h"
 #include "apply/folder.h"
+#include "apply/planaccess.h"
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/exitcode.h"
@@ -136,6 +137,16 @@ bool checkDeletions(Nodes &nodes, const Plan &plan, const ApplyOptions &options)
     return !isRefused;
 }
 
+/// Otherwise a missing permission shows only after the approval, when the canary fails.
+void pointOutNewSecrets(const PlannedChange &change)
+{
+    for (const auto &[name, version] : change.pins) {
+        if (isSecretVersionId(version) && !change.storedPins.contains(name))
+            log(change.path + " refers to a new secret. If the tokens of its instances cannot read it yet, an "
+                + "administrator must run: nesoi token set TOKEN --allow /secrets/" + name + "=read");
+    }
+}
+
 /// Logs what a user should know before the writes. Returns whether the plan has all applications, and no warning that
 /// an option forbids.
 bool reviewPlan(Nodes &nodes, const Plan &plan, const ApplyOptions &options)
@@ -145,6 +156,8 @@ bool reviewPlan(Nodes &nodes, const Plan &plan, const ApplyOptions &options)
     for (const PlannedChange &change : plan.changes) {
         if (change.format)
             pointOutEarlierChanges(loop, nodes, change.path, change.document);
+        if (canHaveRollout(change))
+            pointOutNewSecrets(change);
     }
     if (!plan.unreadable.empty())
         log("Not compared, because the token has no read permission: " + listOf(plan.unreadable) + '.');
@@ -243,45 +256,6 @@ public:
         , m_options(options)
         , m_printsJson(printsJson)
     {
-    }
-
-    /// Logs each change that the token may not write. Returns true if there is none, or if the node does not tell.
-    bool checkRights()
-    {
-        const ConfigValue index = parseResponse(sendAndWait(m_loop, m_nodes, commandRequest("GET", "/")).body);
-        const ConfigValue *rules = index.at("token").find("allow");
-        bool hasAll = true;
-        for (const PlannedChange &change : m_changes) {
-            if (rules && permissionOn(*rules, change.path) != "write") {
-                log("The token " + index.at("token").at("name").text + " has no write permission on " + change.path
-                    + '.');
-                hasAll = false;
-            }
-        }
-        return hasAll;
-    }
-
-    /// Logs each change that a policy would refuse. Returns true if there is none, or if the node does not tell.
-    bool checkPolicies()
-    {
-        bool allowsAll = true;
-        for (const PlannedChange &change : m_changes) {
-            const bool isDirect = change.action == PlannedAction::Delete
-                || (change.action == PlannedAction::Replace && !m_options.rollout);
-            if (!isDirect || isSchemaPath(change.path) || m_nodes.isEmergency)
-                continue;
-            const HttpResponse response = sendAndWait(m_loop, m_nodes, commandRequest("GET", change.path + "/policy"));
-            if (response.status == 0 || isUnknownRoute(response)) // Compat(0.2.0): These nodes have no policies.
-                break;
-            if (response.status != 200)
-                continue;
-            log("The policy " + stringMember(parseResponse(response.body), "name") + " protects " + change.path
-                + (change.action == PlannedAction::Delete
-                       ? ". To delete it: nesoi delete " + change.path + " --emergency --reason TEXT"
-                       : ". To roll out this change, repeat the command with --rollout."));
-            allowsAll = false;
-        }
-        return allowsAll;
     }
 
     /// Returns the exit code.
@@ -478,7 +452,7 @@ int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
         printChangesAsJson(plan, plan.changes.size());
     else if (!plan.changes.empty() || !plan.conflicts.empty() || !plan.unreadable.empty())
         printPlan(plan);
-    if (!reviewPlan(nodes, plan, options))
+    if (!reviewPlan(nodes, plan, options) || (options.rollout && !checkPoliciesForPlan(nodes, plan, options)))
         return WrongUsage;
     return reportConflicts(plan) == Success && plan.changes.empty() ? 0 : 1;
 }
@@ -487,12 +461,12 @@ int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
 {
     Plan plan = planFolder(nodes, options);
     const std::size_t comparedNode = nodes.current;
-    PlanWriter writer(nodes, plan, options, printsJson);
-    if (plan.exitCode == Success && plan.unreadable.empty() && !plan.changes.empty() && !writer.checkRights())
+    if (plan.exitCode == Success && plan.unreadable.empty() && !plan.changes.empty()
+        && !checkRightsForPlan(nodes, plan))
         plan.exitCode = Failure;
     if (plan.exitCode == Success && !printsJson)
         printPlan(plan);
-    if (plan.exitCode == Success && (!reviewPlan(nodes, plan, options) || !writer.checkPolicies()))
+    if (plan.exitCode == Success && (!reviewPlan(nodes, plan, options) || !checkPoliciesForPlan(nodes, plan, options)))
         plan.exitCode = Failure;
     if (plan.exitCode == Success && options.rollout && options.rollout->returnsAtOnce)
         plan.exitCode = checkWithoutWaiting(plan);
@@ -502,11 +476,17 @@ int applyFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)
         plan.exitCode = checkReplacements(nodes, plan, *options.rollout);
     if (plan.exitCode != Success || std::fflush(stdout) != 0 || std::ferror(stdout) != 0)
         return logError("Nothing was written.", plan.exitCode != Success ? plan.exitCode : Failure);
+    std::optional<OutputAsLog> progress;
+    if (printsJson && options.rollout && !options.rollout->printsJson)
+        progress.emplace();
     if (options.replaces) {
-        if (const int code = stopChanges(nodes, std::exchange(plan.conflicts, {}), printsJson); code != Success)
+        if (const int code = stopChanges(nodes, std::exchange(plan.conflicts, {}), printsJson && !progress);
+            code != Success)
             return code;
     }
+    PlanWriter writer(nodes, plan, options, printsJson);
     int exitCode = writer.run();
+    progress.reset();
     exitCode = std::max<int>(exitCode, reportConflicts(plan));
     if (printsJson)
         printChangesAsJson(plan, writer.written());

@@ -171,4 +171,18 @@ void printTable(const std::vector<std::vector<std::string>> &rows)
     }
 }
 
+OutputAsLog::OutputAsLog()
+    : m_output(dup(STDOUT_FILENO))
+{
+    std::fflush(stdout);
+    dup2(STDERR_FILENO, STDOUT_FILENO);
+}
+
+OutputAsLog::~OutputAsLog()
+{
+    std::fflush(stdout);
+    dup2(m_output, STDOUT_FILENO);
+    close(m_output);
+}
+
 } // namespace nesoi

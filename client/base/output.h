@@ -54,4 +54,17 @@ std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed =
 /// Prints rows with aligned columns. The first row is the heading.
 void printTable(const std::vector<std::vector<std::string>> &rows);
 
+/// Sends the standard output to the standard error output for as long as it exists.
+class OutputAsLog
+{
+public:
+    OutputAsLog();
+    ~OutputAsLog();
+    OutputAsLog(const OutputAsLog &) = delete;
+    OutputAsLog &operator=(const OutputAsLog &) = delete;
+
+private:
+    int m_output;
+};
+
 } // namespace nesoi

@@ -42,7 +42,8 @@ int runApply(CommonOptions &common, ApplyArguments &options)
 {
     if (!loadEnvironment(common, options.apply, options.rollout))
         return WrongUsage;
-    options.rollout.printsJson = common.printsJson;
+    // Compat(0.3.0): Without an environment, --json also prints the document of each rollout.
+    options.rollout.printsJson = common.printsJson && options.apply.environment.empty();
     options.rollout.showsSecrets = options.apply.plan.showsSecrets;
     if (options.rollsOut)
         options.apply.rollout = options.rollout;

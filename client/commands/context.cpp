@@ -94,6 +94,8 @@ int importContext(const std::string &name, const std::string &path)
         if (!context.nodes.empty() && std::ranges::find_first_of(context.nodes, file->nodes) == context.nodes.end())
             return Error{"The context " + name + " has none of the file's nodes, so it may be of another cluster. "
                          + "Choose another name, or run `nesoi context delete " + name + "` first."};
+        if (!context.nodes.empty())
+            log("This replaces the nodes and the credentials that the context had.");
         context = Context::of(*file);
         if (settings.current != name)
             log("To make it the current context, run `nesoi context use " + name + "`.");

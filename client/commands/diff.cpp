@@ -33,7 +33,7 @@ Command makeDiffCommand(CommonOptions &common)
     };
     command.outputFailure = WrongUsage; // 1 means that something differs.
     command.run = [options, printed, &common]() -> int {
-        if (RolloutOptions unused; !loadEnvironment(common, *options, unused))
+        if (!options->environment.empty() && !loadEnvironment(common, *options, options->rollout.emplace()))
             return WrongUsage;
         return *printed ? printFolderFile(*options, **printed) : diffFolder(common.nodes, *options, common.printsJson);
     };

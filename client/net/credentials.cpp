@@ -105,6 +105,8 @@ std::string CredentialFile::tokenHint() const
         return m_path + " has no token: add a line with one.";
     const std::string place
         = m_isAssigned ? m_path : "line " + std::to_string(line - m_lines.begin() + 1) + " of " + m_path;
+    if (line->starts_with('{'))
+        return m_path + " holds JSON, and not a token. For a context file, use --context-file.";
     if (isJwt(*line) || (line->starts_with("nesoi_") && isName(token())))
         return "The token is from " + place + '.';
     return "Correct " + place

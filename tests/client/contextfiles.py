@@ -58,6 +58,7 @@ class ContextFiles(SetupTest):
         self.client(2, "whoami", NESOI_NODE=other)
         self.client(1, "get", "/app/shop", "--node", other, "--ca", self.first.certificate)
         self.client(2, "whoami", NESOI_CONTEXT="prod")
+        self.assertIn("use --context-file", self.client(1, "whoami", "--token-file", self.file).stderr)
 
     def test_commands_paths_and_damage_are_refused_without_showing_the_token(self):
         token = self.context["token"]

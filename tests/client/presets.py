@@ -4,6 +4,7 @@
 """The presets of tokens and policies, and nesoi token set."""
 
 import json
+import re
 import shlex
 import subprocess
 
@@ -80,6 +81,9 @@ class Presets(RoleTest):
             self.await_record("/srv/shop/web1", using={"/app/shop": self.node.get("/app/shop")["updated_at"]})
 
         await_delivery("first")
+        self.run_as("alice", "secret put mail", text="value")
+        (git / "shop.yaml").write_text("password: nesoi-secret(db)\nmail: nesoi-secret(mail)\n")
+        self.assertEqual(re.findall(r"--allow (.*)", self.run_as("job", f"diff {git}", 1).stderr), ["/secrets/mail=read"])
         (git / "shop.yaml").write_text("password: nesoi-secret(db)\npool: 2\n")
         job = self.start_as("job", f"apply {git} --rollout --bake 0")
         self.await_record(PROPOSAL, state="waiting")

@@ -3,6 +3,7 @@
 
 """nesoi.toml and --environment."""
 
+import json
 import os
 import subprocess
 
@@ -52,6 +53,29 @@ class ProjectFile(PolicyTest):
         rollout = self.rollout()
         self.assertEqual((list(map(len, rollout["steps"])), rollout["bake"], rollout["timeout"]), ([2, 1], 3600, 600))
 
+    def test_the_preview_finds_what_a_node_would_refuse_after_the_merge(self):
+        self.report("web1")
+        self.protect("--min-bake", 60)
+        (self.tree / "base/a.yaml").write_bytes(NEW)
+        for line, words, code in (("bake = 59", "at least 60 s", 1), ('bake = "8d"', "toml:3", 2),
+                                  ("timeout = 0", "toml:3", 2)):
+            self.project.write_text(PROD + line)
+            self.assertIn(words, self.prod(2, "diff"))
+            self.assertIn(words, self.prod(code, "apply"))
+        self.assertEqual(list(self.node.get("/app")), ["shop"])
+        self.project.write_text(PROD)
+        (self.tree / "base/shop.yaml").unlink()
+        self.assertIn("--emergency", self.prod(2, "diff", "--prune", "/app/"))
+
+    def test_json_has_only_the_changes(self):
+        self.report("web1")
+        (self.tree / "base/shop.yaml").write_text("password: hunter2")
+        result = subprocess.run([self.nesoi, "apply", "--environment", "prod", "--no-wait", "--json"], cwd=self.tree,
+                                env=clean_environment({"NESOI_NODE": self.node.url, "NESOI_TOKEN": self.node.token}),
+                                text=True, timeout=LIMIT, capture_output=True)
+        self.assertEqual(json.loads(result.stdout), {SHOP: "pending"})
+        self.assertNotIn("hunter2", result.stderr)
+
     def test_the_prefix_limits_pruning(self):
         self.project.write_text(PROD + 'prefix = "/app/prod-"')
         self.assertIn("create /app/eu-shop", self.prod(1, "diff", "--prefix", "eu-"))
@@ -72,13 +96,13 @@ class ProjectFile(PolicyTest):
         self.prod(1, "diff")
         self.assertIn("needs the file nesoi.toml", self.prod(2, "diff", folder="sub"))
         (self.tree / "sub/nesoi.toml").write_text(PROD.replace("base", "../base"))
-        self.assertIn("must be a folder among", self.prod(2, "diff", folder="sub"))
+        self.assertIn("must be an existing folder among", self.prod(2, "diff", folder="sub"))
 
     def test_nothing_outside_the_working_tree_is_read(self):
         (self.tree / "link").symlink_to("../repo-other")
         for name in "..", "../repo-other", "link", "link/..", ".git", "missing", "nesoi.toml", self.tree / "base":
             self.project.write_text(PROD.replace("base", str(name)))
-            self.assertIn(f'nesoi.toml:2: "{name}" must be a folder', self.prod(2, "diff", "--print", "shop"))
+            self.assertIn(f'nesoi.toml:2: "{name}" must be an existing folder', self.prod(2, "diff", "--print", "shop"))
         self.project.write_text(PROD)
         (self.tree / "base/mail.yaml").symlink_to("../link/shop.yaml")
         self.assertIn("mail.yaml is a link that points outside", self.prod(2, "diff"))

@@ -33,9 +33,11 @@ class Applications(SituationTest):
         node = self.start_secure_node("cert.pem")
         node.put("/app/prod-old", {"config": {}})
         node.put("/app/other", {"config": {}})
-        job = recipe("guides/apply.md", "In a CI job", replace={
-            "10.0.0.1:6553": f"{LOOPBACK}:{free_port()}",  # This node is down.
-            "10.0.0.2:6553": f"{LOOPBACK}:{node.port}", "/run/secrets/nesoi": "admin.token"})
+        del self.environment["NESOI_NODE"]
+        down = f"https://{LOOPBACK}:{free_port()}"
+        self.shell("nesoi token create ci --preset ci --app 'prod-*' --srv 'prod-*' --as-context "
+                   f"--node {down},{node.url} --ca cert.pem --token-file admin.token >ci.context")
+        job = recipe("guides/apply.md", "In a CI job", replace={"/run/secrets/": ""})
         (self.folder / "nesoi.toml").write_text(
             recipe("guides/apply.md", "Environments", "[environments.prod]", {'"5m"': "1"}))
         node.put("/app/prod-shop", {"config": {}})

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdlib>
 #include <filesystem>
 #include <optional>
 #include <system_error>
@@ -63,7 +64,12 @@ Result<std::string, Error> parseEnvironmentKey(const ConfigValue &key)
         return Error{key.key + ": " + problem + '.'};
     if (const std::optional<Error> problem = option.check ? option.check() : std::nullopt)
         return *problem;
-    // A node would check the steps only after the pull request is merged.
+    // A node would check these only after the pull request is merged.
+    constexpr double week = 7 * 24 * 3600;
+    const int minimum = rollout.timeout.empty() ? 0 : 1;
+    if (const double seconds = std::strtod(value.c_str(), nullptr);
+        option.takesSeconds() && (seconds < minimum || seconds > week))
+        return Error{key.key + " must be between " + std::to_string(minimum) + " s and a week."};
     if (!rollout.steps.empty() && parseStepSizes(rollout.steps).empty())
         return Error{R"(steps needs up to 50 growing counts or percentages, such as [1, "25%", "100%"].)"};
     return value;
@@ -181,7 +187,7 @@ std::optional<Error> ProjectFile::addFolder(const ConfigValue &folder, std::vect
     // There is one message for all cases, so that it does not tell what exists outside.
     if (folder.text.starts_with('/') || !std::filesystem::is_directory(target, error)
         || !isInWorkingTree(target, m_workingTree))
-        return Error{subject + " must be a folder among the files of " + m_workingTree.string()
+        return Error{subject + " must be an existing folder among the files of " + m_workingTree.string()
                      + ". Write its path relative to nesoi.toml."};
     std::string path = std::filesystem::relative(target, error).string();
     if (std::ranges::count(folders, path) > 0)
