@@ -27,18 +27,10 @@ QString stagedName(const QString &path)
 
 } // namespace
 
-FileChanges::FileChanges()
-{
-    sigset_t all;
-    sigfillset(&all);
-    pthread_sigmask(SIG_BLOCK, &all, &m_earlierSignals);
-}
-
 FileChanges::~FileChanges()
 {
     for (const QString &path : std::as_const(m_created))
         QFile::remove(path);
-    pthread_sigmask(SIG_SETMASK, &m_earlierSignals, nullptr);
 }
 
 void FileChanges::create(const QString &path, const QByteArray &content, const FileAccess &access)

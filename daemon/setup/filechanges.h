@@ -7,17 +7,16 @@
 
 #include <QStringList>
 
-#include <csignal>
 #include <optional>
 
 namespace nesoi
 {
 
-/// Writes several files, and takes them back unless commit() succeeds. Signals wait until it is destroyed.
+/// Writes several files, and takes them back unless commit() succeeds.
 class FileChanges
 {
 public:
-    FileChanges();
+    FileChanges() = default;
     ~FileChanges();
     Q_DISABLE_COPY_MOVE(FileChanges)
 
@@ -33,7 +32,6 @@ private:
     QStringList m_created;
     QStringList m_replaced;
     std::optional<QString> m_error;
-    sigset_t m_earlierSignals{};
 };
 
 } // namespace nesoi

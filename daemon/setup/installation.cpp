@@ -77,7 +77,7 @@ bool Installation::controlService(const QString &verb) const
         return true;
     QProcess systemctl;
     systemctl.setProcessChannelMode(QProcess::ForwardedChannels);
-    systemctl.start(u"systemctl"_s, {verb, u"nesoid.service"_s});
+    systemctl.start(u"systemctl"_s, {u"--quiet"_s, verb, u"nesoid.service"_s});
     if (systemctl.waitForFinished(40'000))
         return systemctl.exitStatus() == QProcess::NormalExit && systemctl.exitCode() == 0;
     systemctl.kill(); // Its job goes on.

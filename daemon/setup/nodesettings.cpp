@@ -5,6 +5,7 @@
 
 #include "gossip/hostaddress.h"
 
+#include <QHostInfo>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -18,6 +19,23 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
+bool isListedByName(const ListedNode &node)
+{
+    return parseAddress(node.host).isNull();
+}
+
+bool needIpv6(const NodeList &nodes)
+{
+    if (!std::ranges::all_of(nodes, isListedByName))
+        return std::ranges::any_of(nodes, &ListedNode::isIpv6);
+    // One name is not enough, because Debian gives a machine's own name the address 127.0.1.1.
+    return std::ranges::any_of(nodes.mid(0, 2), [](const ListedNode &node) {
+        const QList<QHostAddress> found = QHostInfo::fromName(node.host).addresses();
+        return !found.isEmpty()
+            && std::ranges::count(found, QAbstractSocket::IPv4Protocol, &QHostAddress::protocol) == 0;
+    });
+}
+
 /// Returns where the node listens.
 Result<Endpoint, QString> chooseListener(const SetupRequest &request, const NodeList &nodes,
                                          const QStringList &ownHosts, const Installation &place)
@@ -27,9 +45,8 @@ Result<Endpoint, QString> chooseListener(const SetupRequest &request, const Node
     own.removeIf([&](const ListedNode &node) {
         return hasOneAddress ? parseAddress(node.host) != request.address : !ownHosts.contains(node.host);
     });
-    const auto isName = [](const ListedNode &node) { return parseAddress(node.host).isNull(); };
     if (request.isInit() && place.isPackage && own.isEmpty() && !request.advertise
-        && std::ranges::none_of(nodes, isName))
+        && std::ranges::none_of(nodes, isListedByName))
         return u"This machine has none of these addresses. List all nodes, including this one. Behind NAT, also give "
                "its address with --advertise."_s;
 
@@ -44,8 +61,9 @@ Result<Endpoint, QString> chooseListener(const SetupRequest &request, const Node
     if (listener.address.isNull() && parseAddress(first.host).isLoopback())
         listener.address = parseAddress(first.host);
     else if (listener.address.isNull())
-        listener.address
-            = std::ranges::any_of(nodes, &ListedNode::isIpv6) ? QHostAddress::AnyIPv6 : QHostAddress::AnyIPv4;
+        listener.address = needIpv6(nodes) ? QHostAddress::AnyIPv6 : QHostAddress::AnyIPv4;
+    if (place.hasService && listener.port < 1024)
+        return u"The node of the package may not use a port below 1024. Choose another one, such as 6553."_s;
     return listener;
 }
 

@@ -18,6 +18,7 @@
 #include <QRegularExpression>
 
 #include <cerrno>
+#include <csignal>
 #include <cstdio>
 #include <utility>
 
@@ -33,10 +34,15 @@ namespace
 
 constexpr FileAccess readableByAll{.mode = 0644};
 
-void tellUser(const QString &text, std::FILE *stream = stdout)
+void tellUser(const QString &text)
 {
-    std::fprintf(stream, "%s\n", qUtf8Printable(text));
-    std::fflush(stream);
+    std::puts(qUtf8Printable(text));
+    std::fflush(stdout);
+}
+
+void warnUser(const QString &text)
+{
+    std::fprintf(stderr, "nesoid: warning: %s\n", qUtf8Printable(text));
 }
 
 bool isPathTaken(const QString &path)
@@ -114,6 +120,8 @@ std::optional<QString> NodeSetup::run()
     if (error)
         return u"Nothing was changed. %1"_s.arg(*error);
 
+    for (const int number : {SIGINT, SIGTERM, SIGHUP})
+        std::signal(number, [](int) {}); // No step stays half done. Unlike with SIG_IGN, Ctrl+C still ends systemctl.
     if (needsStop && !m_place.controlService(u"stop"_s))
         return u"The node does not stop. Read systemctl status nesoid, and try again."_s;
     if (needsStop)
@@ -122,8 +130,8 @@ std::optional<QString> NodeSetup::run()
         error = writeFiles();
     if (error) {
         const bool isRunning = !needsStop || m_place.controlService(u"start"_s);
-        return u"%1 Correct this, and repeat the command.%2"_s.arg(*error,
-                                                                   isRunning ? u""_s : u" The node is stopped."_s);
+        return u"The node is not set up. Correct this, and repeat the command: %1%2"_s.arg(
+            *error, isRunning ? u""_s : u" The node is stopped."_s);
     }
     tellUser(
         (needsStop ? u"The keys and the settings are in %1."_s : u"The keys and the settings in %1 stay as they are."_s)
@@ -141,8 +149,8 @@ std::optional<QString> NodeSetup::refuseSecondInit() const
          {m_place.file(u"cluster.key"), m_place.file(u"secrets.key"), m_joinFile, m_contextFile}) {
         if (isPathTaken(path))
             return u"%1 exists, so there already is a cluster, and --init never bootstraps it again. To add or repair "
-                   "a node, use --join with the file nesoi.join. After the loss of all disks, also use --restore."_s
-                       .arg(path);
+                   "a node, use --join with the file nesoi.join. After the loss of all disks, also use --restore. "
+                   "To start over instead, see Setup in docs/reference/configuration.md."_s.arg(path);
     }
     return std::nullopt;
 }
@@ -162,31 +170,40 @@ std::optional<QString> NodeSetup::compareKeys()
         if (!present)
             return present.error();
         const auto given = ClusterKeys::parse(isClusterKey ? m_cluster.clusterKeys : m_cluster.secretsKeys);
-        if (given && given->adminTokens().contains(present->adminTokens().constFirst()))
-            m_isMember = m_isMember || isClusterKey;
-        else if (m_isMember)
-            tellUser(u"nesoid: warning: %1 lacks the first key of %2. Copy it there before you add a node."_s.arg(
-                         m_request.joinFile, path),
-                     stderr);
-        else
+        const QByteArrayList wanted = given ? given->adminTokens() : QByteArrayList();
+        const qsizetype position = wanted.indexOf(present->adminTokens().constFirst());
+        if (position < 0 && !m_isMember)
             return u"%1 has another key than %2, so this node belongs to another cluster. To give up that one, stop "
                    "the node, and move away its keys, its settings and its data file."_s.arg(path, m_request.joinFile);
+        m_isMember = m_isMember || isClusterKey;
+        if (position != 0)
+            warnUser(u"%1 and %2 begin with different keys, and neither is changed. Compare them with a working node, "
+                     "and correct the one that has missed a rotation."_s.arg(path, m_request.joinFile));
     }
     return std::nullopt;
 }
 
 std::optional<QString> NodeSetup::prepareSettings()
 {
-    if (isPathTaken(m_settingsFile) && contentOrEmpty(m_settingsFile) != contentOrEmpty(u":/nesoid.conf"_s)) {
-        if (m_isMember)
-            return std::nullopt;
+    const auto wanted = printNodeSettings(m_request, m_cluster.nodes, m_hosts, m_place);
+    const QByteArray present = contentOrEmpty(m_settingsFile);
+    if (!isPathTaken(m_settingsFile) || present == contentOrEmpty(u":/nesoid.conf"_s)) {
+        if (!wanted)
+            return wanted.error();
+        m_settings = *wanted;
+    } else if (!m_isMember) {
         return u"%1 has settings that would be lost. Move it away, repeat the command, and add your settings to the "
                "new file."_s.arg(m_settingsFile);
+    } else if (wanted) {
+        for (const QByteArray &line : wanted->split('\n')) {
+            const bool isAskedFor = line.startsWith("advertise") || (line.startsWith("port") && m_request.port != 0)
+                || (line.startsWith("address") && !m_request.address.isNull())
+                || (line.startsWith("seed") && m_cluster.nodes.size() > 1);
+            if (isAskedFor && !present.split('\n').contains(line))
+                warnUser(uR"(If you want "%1", edit %2 and restart the node.)"_s.arg(QString::fromUtf8(line),
+                                                                                     m_settingsFile));
+        }
     }
-    const auto settings = printNodeSettings(m_request, m_cluster.nodes, m_hosts, m_place);
-    if (!settings)
-        return settings.error();
-    m_settings = *settings;
     return std::nullopt;
 }
 
@@ -201,8 +218,7 @@ std::optional<QString> NodeSetup::prepareCertificate()
     if (isPathTaken(authorityFile) && contentOrEmpty(authorityFile) != m_cluster.authority.certificate) {
         if (!m_isMember || !isPathTaken(certificateFile))
             return foreign.arg(authorityFile);
-        tellUser(u"nesoid: warning: This replaces the CA. Clients that trust only the old one cannot connect."_s,
-                 stderr);
+        warnUser(u"This replaces the CA. Clients that trust only the old one cannot connect."_s);
     }
 
     if (!m_request.address.isNull() && !isWildcard(m_request.address) && m_request.address.scopeId().isEmpty())
@@ -296,10 +312,13 @@ std::optional<QString> NodeSetup::startNode() const
             m_place.isPackage ? u"sudo -u nesoi "_s : QString(), pathForShell(m_settingsFile)));
         return std::nullopt;
     }
+    if (!m_place.controlService(u"is-enabled"_s))
+        warnUser(u"The node will not start after a reboot. Run systemctl enable nesoid."_s);
     tellUser(m_request.isInit() ? u"Starting the node…"_s : u"Waiting until the node has the cluster's data…"_s);
     if (!m_place.controlService(u"start"_s))
         return u"The node is set up, but not ready. Read journalctl -u nesoid. If it is waiting for the cluster, check "
-               "that another node runs, and that the firewalls allow UDP and TCP; it then joins by itself."_s;
+               "that another node runs with the same cluster.key, and that the firewalls allow UDP and TCP. It then "
+               "joins by itself."_s;
     tellUser(u"The node is ready."_s);
     return std::nullopt;
 }
@@ -314,8 +333,7 @@ void NodeSetup::tellNextSteps() const
                 m_place.isPackage ? u"sudo nesoid --join nesoi.join"_s : u"nesoid --join nesoi.join --dir FOLDER"_s,
                 pathForShell(m_contextFile)));
     } else {
-        tellUser(
-            u"\nNext, check the cluster from the first machine:\n    nesoi members --context-file admin.context"_s);
+        tellUser(u"\nNext, check with nesoi members that all nodes are alive."_s);
     }
     tellUser(
         u"\n%1 holds all keys of the cluster, and you need it to restore a backup.\nStore it in a safe place apart "

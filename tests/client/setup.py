@@ -147,7 +147,7 @@ class SettingUp(SetupTest):
         self.shell("echo 'priority = 7' >>first/nesoid.conf; rm first/cluster.key;"
                    "nesoid --new-cluster-key first/cluster.key; sed -i 's/^nodes.*/&, alias.example/' first/nesoi.join")
         before = self.first.files()
-        self.assertIn("lacks the first key", self.join(self.first))
+        self.assertRegex(self.join(self.first), '(?s)begin with different keys.*If you want "seed = .*alias.example')
         self.assertEqual([name for name, text in self.first.files().items() if text != before[name]], ["cert.pem"])
         self.shell("openssl verify -CAfile first/ca.pem -verify_hostname alias.example first/cert.pem")
 
@@ -209,7 +209,7 @@ class SettingUp(SetupTest):
         self.shell("nesoi token create shop --preset reader --as-context >shop.context; cp first/{nesoi.join,ca.pem} .")
         watcher = self.start_client(None, "watch", "/app/shop", "--context-file", self.folder / "shop.context")
         watcher.await_output("config")
-        for part in ("umask", "rotate"):
+        for part in ("umask", "jq"):
             for command, _ in parse_session(recipe("operating/security.md", "Replace the CA", part)):
                 self.shell(command)
         self.shell("mv shop.context.new shop.context")

@@ -131,14 +131,17 @@ class Checklist(unittest.TestCase):
         nodes[0].run(f"scp nesoi.join {new.address}:")
         self.assertIn("Use sudo", new.try_command("nesoid --join nesoi.join").stderr)
         self.assertIn("none of these addresses", new.try_command("cd /tmp && sudo nesoid --init 10.0.0.5").stderr)
+        self.assertIn("below 1024", new.try_command(f"cd /tmp && sudo nesoid --init {new.address}:443").stderr)
+        new.run("sudo tee --append /etc/hosts", "fd00::4 six\n")
+        new.run("nesoid --init localhost,six --dir six && grep --line-regexp 'address = ::' six/nesoid.conf")
         self.assertIn("cannot be created", new.try_command(f"cd /proc && sudo nesoid --init {new.address}").stderr)
         new.run("nesoi put /app/test/config --format text", "The node runs as before.")
         self.assertIn("other data", new.try_command("sudo nesoid --join nesoi.join").stderr)
-        new.run("nesoi get /app/test && sudo systemctl stop nesoid && sudo sh -c 'rm /var/lib/nesoi/*'")
+        new.run("nesoi get /app/test && sudo systemctl disable --now nesoid && sudo sh -c 'rm /var/lib/nesoi/*'")
 
         waited = new.try_command("sudo nesoid --join nesoi.join")
         self.assertEqual(waited.returncode, 1)
-        self.assertIn("firewalls", waited.stderr)
+        self.assertRegex(waited.stderr, "(?s)systemctl enable nesoid.*firewalls")
         curl = ('curl --cacert /etc/nesoi/ca.pem --oauth2-bearer "$(jq -r .token admin.context)" '
                 f"https://{new.address}:6553/tokens/oncall")
         self.assertIn("urn:nesoi:problem:no-data", nodes[0].run(curl))
@@ -146,6 +149,7 @@ class Checklist(unittest.TestCase):
             node.run(f"sudo nft insert rule inet nesoi input ip saddr {new.address} accept")
         new.run("sudo systemctl start nesoid")
         self.assertIn('"name": "oncall"', nodes[0].run(curl))
+        self.assertIn("The keys in /etc/nesoi stay", new.run("sudo dpkg --purge nesoid"))
 
     def check_manual(self, machine: Machine):
         """Each package has the manual with all that it links to, and the pages at their paths in release 0.2.0."""
