@@ -17,7 +17,8 @@ class ContextFiles(SetupTest):
         self.first.start()
         self.first.put("/app/shop", {"config": "first"})
         self.file = self.folder / "web.context"
-        self.shell("umask 022; nesoi token create web --preset instance --app shop --srv shop --as-context >web.context")
+        self.shell("umask 022;"
+                   "nesoi token create web --preset instance --app shop --srv shop --as-context >web.context")
         self.context = json.loads(self.file.read_text())
 
     def caller(self, *arguments: object, **keywords: str) -> str:

@@ -83,7 +83,8 @@ class Presets(RoleTest):
         await_delivery("first")
         self.run_as("alice", "secret put mail", text="value")
         (git / "shop.yaml").write_text("password: nesoi-secret(db)\nmail: nesoi-secret(mail)\n")
-        self.assertEqual(re.findall(r"--allow (.*)", self.run_as("job", f"diff {git}", 1).stderr), ["/secrets/mail=read"])
+        advice = self.run_as("job", f"diff {git}", 1).stderr
+        self.assertEqual(re.findall(r"--allow (.*)", advice), ["/secrets/mail=read"])
         (git / "shop.yaml").write_text("password: nesoi-secret(db)\npool: 2\n")
         job = self.start_as("job", f"apply {git} --rollout --bake 0")
         self.await_record(PROPOSAL, state="waiting")

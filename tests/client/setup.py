@@ -116,7 +116,8 @@ class SettingUp(SetupTest):
 
     def test_a_strict_client_accepts_the_certificate_for_ten_years(self):
         self.daemon(0, "--init", "Node1.example.,[fd00::2]:6553", "--advertise", "fd00::9", "--dir", "first")
-        for name in ("hostname node1.example", "hostname localhost", "hostname $(hostname)", "ip fd00::2", "ip fd00::9"):
+        for name in ("hostname node1.example", "hostname localhost", "hostname $(hostname)",
+                     "ip fd00::2", "ip fd00::9"):
             self.shell(f"openssl verify -x509_strict -purpose sslserver -attime $(date -d '3650 days' +%s) "
                        f"-CAfile first/ca.pem -verify_{name} first/cert.pem")
         self.assertIn("\naddress = ::\nport = 6553\n", (self.first.folder / "nesoid.conf").read_text())

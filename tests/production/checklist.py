@@ -113,7 +113,8 @@ class Checklist(unittest.TestCase):
         await_text("Bearer hunter2")
 
     def check_discovery(self, first: Machine, prometheus: Machine):
-        first.run("nesoi put /srv/exporter/one", '{"name": "one", "endpoints": {"metrics": "http://10.0.0.9:9090/metrics"}}')
+        first.run("nesoi put /srv/exporter/one",
+                  '{"name": "one", "endpoints": {"metrics": "http://10.0.0.9:9090/metrics"}}')
         query = """promtool query instant http://127.0.0.1:9090 'up{service="exporter"}'"""
         eventually("Prometheus scrapes the host", lambda: "=> 1" in prometheus.run(query))
 
