@@ -47,11 +47,23 @@ Channel::~Channel()
     close();
 }
 
-Channel::Handshake Channel::continueHandshake()
+/// Returns nothing if the first byte of the connection has not arrived yet, or if the handshake has read it.
+std::optional<char> Channel::peekFirstByte() const
 {
     char first = 0;
-    if (SSL_in_before(m_tls.get()) != 0 && recv(m_descriptor, &first, 1, MSG_PEEK) == 1
-        && first != tlsHandshakeRecord) {
+    if (SSL_in_before(m_tls.get()) == 0 || recv(m_descriptor, &first, 1, MSG_PEEK) != 1)
+        return std::nullopt;
+    return first;
+}
+
+bool Channel::hasUnreadHello() const
+{
+    return peekFirstByte() == tlsHandshakeRecord;
+}
+
+Channel::Handshake Channel::continueHandshake()
+{
+    if (const auto first = peekFirstByte(); first && *first != tlsHandshakeRecord) {
         m_tls.reset();
         return Handshake::Refused;
     }

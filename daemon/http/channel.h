@@ -7,6 +7,7 @@
 
 #include <QByteArray>
 
+#include <optional>
 #include <span>
 
 struct iovec;
@@ -39,6 +40,8 @@ public:
         NeedsOutput, ///< The kernel's buffer is full.
         Failed,
     };
+    /// Returns whether the client has begun a handshake of TLS, of which nothing has been read yet.
+    [[nodiscard]] bool hasUnreadHello() const;
     /// Continues the handshake of TLS.
     [[nodiscard]] Handshake continueHandshake();
 
@@ -57,6 +60,7 @@ public:
     [[nodiscard]] bool isEncrypted() const { return m_tls != nullptr; }
 
 private:
+    [[nodiscard]] std::optional<char> peekFirstByte() const;
     [[nodiscard]] ssize_t failed(int result);
     void sendCloseNotify();
 

@@ -45,7 +45,7 @@ HttpConnection::~HttpConnection()
 void HttpConnection::onEvents(quint32 events)
 {
     if (m_state == State::Handshaking) {
-        continueHandshake();
+        onHandshakeEvent();
         return;
     }
     // The client has disconnected: the connection was reset or closed in both directions. During a stream a half-close
@@ -73,10 +73,31 @@ void HttpConnection::onEvents(quint32 events)
     }
 }
 
-void HttpConnection::continueHandshake()
+void HttpConnection::onHandshakeEvent()
 {
     if (!std::exchange(m_unfinished, true))
         setDeadline(m_worker.m_budget.limits.requestTimeoutMs);
+    if (m_watched == EPOLLRDHUP) { // The client has given up waiting in the queue.
+        failHandshake();
+    } else if (m_channel.hasUnreadHello()) {
+        m_startedAt = Clock::now();
+        m_worker.m_handshakeQueue.add(m_id, m_startedAt);
+        watch(EPOLLRDHUP);
+    } else {
+        continueHandshake();
+    }
+}
+
+void HttpConnection::beginHandshake()
+{
+    if (m_channel.hasHungUp())
+        failHandshake();
+    else
+        continueHandshake();
+}
+
+void HttpConnection::continueHandshake()
+{
     switch (m_channel.continueHandshake()) {
     case Channel::Handshake::Done:
     case Channel::Handshake::Refused:
@@ -92,10 +113,15 @@ void HttpConnection::continueHandshake()
         watch(EPOLLOUT);
         break;
     case Channel::Handshake::Failed:
-        m_worker.m_metrics.count(Refusal::Tls);
-        close();
+        failHandshake();
         break;
     }
+}
+
+void HttpConnection::failHandshake()
+{
+    m_worker.m_metrics.count(Refusal::Tls);
+    close();
 }
 
 /// Closes the sending side and waits. Closing at once while the client is still sending would reset the connection and
@@ -173,6 +199,8 @@ void HttpConnection::close()
     m_share.release();
     m_source.reset();
     m_responder.reset();
+    if (m_state == State::Handshaking)
+        m_worker.m_handshakeQueue.remove(m_id, m_startedAt);
     if (m_state == State::Streaming)
         m_worker.m_metrics.streamsEnded.add();
     if (m_state == State::Handling || m_state == State::Streaming)

@@ -73,6 +73,7 @@ public:
     // Its turn has come in a queue of the worker:
     void handleQueued();
     void sendQueued();
+    void beginHandshake();
 
     /// Closes the connection as soon as no request is in flight, because the node is stopping.
     void drain();
@@ -142,7 +143,9 @@ private:
     void sendPart(QByteArray head, QByteArray bytes);
 
     // httpconnection.cpp has the events, the deadlines and the end of the connection.
+    void onHandshakeEvent();
     void continueHandshake();
+    void failHandshake();
     void linger();
     void checkDeadline(Clock::time_point now);
     void watch(quint32 events);
@@ -174,7 +177,7 @@ private:
     std::unique_ptr<ChunkedRequest> m_chunked;
     QByteArray m_request; ///< The head of a request without a body that may be handled again.
     qsizetype m_needed = 0; ///< Number of bytes that are needed before parsing again makes sense.
-    Clock::time_point m_startedAt{}; ///< When the request being handled was complete.
+    Clock::time_point m_startedAt{}; ///< When the request being handled was complete, or the ClientHello arrived.
     Handling m_handling;
     std::unique_ptr<HttpServer::Responder> m_responder; ///< Null: ResponseHead prints the response.
     quint8 m_method = 0; ///< Index into HttpMetrics::methods.

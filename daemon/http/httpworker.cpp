@@ -172,14 +172,15 @@ void HttpWorker::run()
     while (!m_stopping) {
         const int count = epoll_wait(m_epoll, events.data(), eventsPerTurn, timeoutMs());
         bool isBusy = count == eventsPerTurn;
-        bool isBatchDue = !m_readingWaits.empty() || (m_nextBatch && HttpConnection::Clock::now() >= *m_nextBatch);
+        const bool endsWaits = mayEndReadingWaits();
+        bool isBatchDue = endsWaits || (m_nextBatch && HttpConnection::Clock::now() >= *m_nextBatch);
         bool woken = false;
-        bool hasHandshakesLeft = false;
+        bool hasHandshakes = !m_handshakeQueue.isEmpty();
         beginSlice(); // If there is little to do, lists need not be queued.
         for (int i = 0; i < count; ++i) {
             const epoll_event &event = events[static_cast<size_t>(i)];
             if (event.data.ptr == &m_handshakes)
-                hasHandshakesLeft = continueHandshakes();
+                hasHandshakes = true;
             else if (event.data.ptr == &m_batched)
                 isBatchDue = true;
             else if (!event.data.ptr)
@@ -190,7 +191,8 @@ void HttpWorker::run()
         if (isBatchDue && readBatch())
             isBusy = true;
         m_sliceEnd = {};
-        if (count >= 0 && !hasHandshakesLeft)
+        const bool hasHandshakesLeft = hasHandshakes && continueHandshakes();
+        if (count >= 0 && !hasHandshakesLeft && endsWaits && mayEndReadingWaits())
             endReadingWaits(!isBusy);
         if (woken)
             takeMessages();
@@ -209,17 +211,19 @@ void HttpWorker::run()
 }
 
 /// Continues handshakes for a limited time, because each takes as long as a hundred requests. The event loop calls this
-/// again for the others. Returns whether there may be others.
+/// again for the others. Those that have begun come before new ones. Returns whether there may be others.
 bool HttpWorker::continueHandshakes()
 {
     const auto end = HttpConnection::Clock::now() + maxHandshakes;
     epoll_event event{};
-    while (epoll_wait(m_handshakes, &event, 1, 0) == 1) {
-        static_cast<HttpConnection *>(event.data.ptr)->onEvents(event.events);
+    while (HttpConnection::Clock::now() < end && epoll_wait(m_handshakes, &event, 1, 0) == 1)
+        passToConnection(event);
+    while (!m_handshakeQueue.isEmpty()) { // At least one, so that no client can keep all new ones out.
+        m_connections.at(m_handshakeQueue.takeNext(HttpConnection::Clock::now()))->beginHandshake();
         if (HttpConnection::Clock::now() >= end)
-            return true;
+            break;
     }
-    return false;
+    return HttpConnection::Clock::now() >= end;
 }
 
 /// Serves the connections that send keep-alives. While these are frequent, the next ones wait for the next batch.
@@ -243,7 +247,7 @@ bool HttpWorker::readBatch()
 int HttpWorker::timeoutMs() const
 {
     const auto hasWork = [](const std::deque<quint64> &queue) { return !queue.empty(); };
-    if (!m_readingWaits.empty() || std::any_of(m_queues.begin(), m_queues.begin() + Room, hasWork))
+    if (!m_handshakeQueue.isEmpty() || std::any_of(m_queues.begin(), m_queues.begin() + Room, hasWork))
         return 0;
     auto next = m_handler->nextDeadline();
     const auto wakeBy = [&](HttpConnection::Clock::time_point time) { next = std::min(next.value_or(time), time); };
@@ -251,12 +255,19 @@ int HttpWorker::timeoutMs() const
         wakeBy(m_nextCheck);
     if (hasWork(m_queues[Room]))
         wakeBy(m_nextRoomCheck);
+    if (!m_readingWaits.empty())
+        wakeBy(m_handshakeQueue.retriesEnd());
     if (m_nextBatch)
         wakeBy(*m_nextBatch);
     if (!next)
         return -1;
     const auto wait = std::chrono::ceil<std::chrono::milliseconds>(*next - HttpConnection::Clock::now()).count();
     return static_cast<int>(std::clamp<qint64>(wait, 0, maxSleep.count()));
+}
+
+bool HttpWorker::mayEndReadingWaits() const
+{
+    return !m_readingWaits.empty() && HttpConnection::Clock::now() >= m_handshakeQueue.retriesEnd();
 }
 
 void HttpWorker::endReadingWaits(bool hasReadAll)

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "http/handshakequeue.h"
 #include "http/httpbudget.h"
 #include "http/httpconnection.h"
 #include "http/httpmetrics.h"
@@ -61,7 +62,8 @@ public:
     [[nodiscard]] bool hangs() const;
     /// Makes the worker call the handler's woken() soon.
     void wake();
-    /// Calls a function as soon as the worker has read the requests that have arrived by now.
+    /// Calls a function as soon as the worker has read the requests that have arrived by now. After an overload
+    /// with handshakes, it also waits for the clients that have to try again.
     void afterReading(std::function<void()> done);
     /// Returns whether the event loop has run since the last call, and wakes it for the next one. A thread that waits
     /// for the disk (hangs()) counts as running: a restart does not make a disk faster.
@@ -111,6 +113,7 @@ private:
     [[nodiscard]] int timeoutMs() const; ///< Time until the next deadline; −1: none.
     [[nodiscard]] bool continueHandshakes();
     [[nodiscard]] bool readBatch();
+    [[nodiscard]] bool mayEndReadingWaits() const;
     void endReadingWaits(bool hasReadAll);
     void doBulkWork();
     void beginSlice();
@@ -160,6 +163,7 @@ private:
     std::vector<quint64> m_disconnected; ///< Tokens that were not yet passed to RequestHandler::clientDisconnected().
     std::array<std::deque<quint64>, QueueCount> m_queues; ///< Ids; their connections may have been closed.
     size_t m_lastQueue = 0;
+    HandshakeQueue m_handshakeQueue; ///< Has only open connections.
     HttpConnection::Clock::time_point m_sliceEnd{};
     HttpConnection::Clock::time_point m_nextSlice{}; ///< Bulk work waits for small requests no longer than this.
     HttpConnection::Clock::time_point m_nextRoomCheck{};

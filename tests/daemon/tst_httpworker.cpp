@@ -8,6 +8,7 @@
 #include <QDir>
 #include <QFile>
 #include <QScopeGuard>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <algorithm>
@@ -26,6 +27,7 @@
 #include <vector>
 
 #include <netinet/in.h>
+#include <openssl/ssl.h>
 #include <poll.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
@@ -328,6 +330,46 @@ bool waitsForNextBatch(Stage &stage, std::deque<RawClient> &clients)
         && Clock::now() - sentAt >= 20ms;
 }
 
+bool enableTls(Stage &stage)
+{
+    const QTemporaryDir folder;
+    return createCertificate(folder.path())
+        && !stage.budget.tls.load(folder.filePath(QStringLiteral("cert.pem")),
+                                  folder.filePath(QStringLiteral("key.pem")));
+}
+
+QByteArray clientHello()
+{
+    const std::unique_ptr<SSL_CTX, TlsDeleter> context(SSL_CTX_new(TLS_client_method()));
+    const TlsSession client(SSL_new(context.get()));
+    SSL_set_bio(client.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
+    SSL_connect(client.get());
+    std::array<char, 4096> bytes{};
+    return {bytes.data(), BIO_read(SSL_get_wbio(client.get()), bytes.data(), int(bytes.size()))};
+}
+
+/// Returns clients that have begun a handshake. They are more than a worker serves in twenty turns. Call it on the
+/// worker's thread, so that they all arrive at once.
+std::deque<RawClient> crowdWithHellos(Stage &stage)
+{
+    const QByteArray hello = clientHello();
+    std::deque<RawClient> clients;
+    for (int i = 0; i < 400; ++i)
+        clients.push_back(stage.connect(hello));
+    return clients;
+}
+
+/// Calls a function after each turn of the worker, until it returns false. Call it on the worker's thread.
+void afterEachTurn(Stage &stage, std::function<bool()> function)
+{
+    TestHandler *handler = stage.handler;
+    handler->due = Clock::now();
+    handler->onDeadline = [handler, function = std::move(function)] {
+        if (function())
+            handler->due = Clock::now();
+    };
+}
+
 /// Returns whether an epoll instance of this process reports events for this descriptor.
 bool isWatched(int descriptor)
 {
@@ -366,6 +408,10 @@ private Q_SLOTS:
 
     void batchedConnectionsServeAllRequests();
     void afterReadingWaitsForAllBatches();
+    void aClientThatHasGivenUpGetsNoHandshake();
+    void begunHandshakesComeBeforeNewOnes();
+    void handshakesThatHaveWaitedForLongComeLast();
+    void afterReadingWaitsForRetriesAfterAnOverload();
 
     void aRestIsKeptUntilItIsRead();
     void whatIsSentBehindALargeBeginningComesBehindIt();
@@ -547,6 +593,82 @@ void TestHttpWorker::afterReadingWaitsForAllBatches()
     QCOMPARE(handled.load(), 2 * std::ssize(clients) + 1);
     // The keep-alives did wait in batches: the request that was sent after them has overtaken some.
     QVERIFY(stage.handler.load()->wasKeepAlive);
+}
+
+void TestHttpWorker::aClientThatHasGivenUpGetsNoHandshake()
+{
+    Stage stage;
+    QVERIFY(enableTls(stage));
+    RawClient client = stage.connect();
+    stage.run([&] {
+        client.send(clientHello());
+        client.finishSending();
+    });
+    QVERIFY(!client.readBytes(1));
+    QTRY_VERIFY(stage.worker->isIdle());
+    QVERIFY(stage.connect(clientHello()).readBytes(1));
+}
+
+void TestHttpWorker::begunHandshakesComeBeforeNewOnes()
+{
+    Stage stage;
+    QVERIFY(enableTls(stage));
+    RawClient begun = stage.connect(clientHello());
+    QVERIFY(begun.readBytes(1));
+    std::deque<RawClient> crowd;
+    stage.run([&] {
+        crowd = crowdWithHellos(stage);
+        afterEachTurn(stage, [&] {
+            const auto served = std::ranges::count_if(crowd, &RawClient::hasInput);
+            const bool isRefused = stage.refusals(Refusal::Tls) > 0;
+            if (isRefused)
+                stage.log.note("served before", quint64(served));
+            else if (served > 0)
+                begun.send("a wrong second message");
+            return !isRefused;
+        });
+    });
+    QVERIFY(stage.log.next("served before").value_or(crowd.size()) < crowd.size());
+    crowd.clear(); // Most of them are still in the queue.
+    QTRY_VERIFY(stage.worker->isIdle());
+}
+
+void TestHttpWorker::handshakesThatHaveWaitedForLongComeLast()
+{
+    const Clock::time_point now = Clock::now();
+    HandshakeQueue queue;
+    queue.add(1, now - 400ms);
+    QCOMPARE(queue.takeNext(now), 1U);
+    QVERIFY(queue.retriesEnd() < now);
+    for (const quint64 age : {2900U, 600U, 400U, 300U, 10U})
+        queue.add(age, now - std::chrono::milliseconds(age));
+    queue.remove(300, now - 300ms);
+    for (const quint64 age : {400U, 10U, 600U, 2900U})
+        QCOMPARE(queue.takeNext(now), age);
+    QVERIFY(queue.isEmpty());
+    QVERIFY(queue.retriesEnd() > now);
+}
+
+void TestHttpWorker::afterReadingWaitsForRetriesAfterAnOverload()
+{
+    Stage stage;
+    QVERIFY(enableTls(stage));
+    const Clock::time_point start = Clock::now();
+    std::deque<RawClient> crowd;
+    stage.run([&] {
+        crowd = crowdWithHellos(stage);
+        afterEachTurn(stage, [&stage, turn = 0]() mutable {
+            if (++turn < 10)
+                return true;
+            std::this_thread::sleep_for(HandshakeQueue::longWait);
+            stage.worker->afterReading([&stage] { stage.log.note("has read"); });
+            return false;
+        });
+    });
+    QVERIFY(stage.log.next("has read"));
+    QVERIFY(Clock::now() - start >= HandshakeQueue::retryTime);
+    for (RawClient &client : crowd)
+        QVERIFY(client.readBytes(1));
 }
 
 void TestHttpWorker::aRestIsKeptUntilItIsRead()
