@@ -298,9 +298,10 @@ std::optional<QString> NodeSetup::bootstrap() const
     const auto log = SqliteLog::open({.file = m_place.dataFile,
                                       .hasClusterKey = true,
                                       .now = HybridTime::fromMicroseconds(wallMicroseconds()),
-                                      .foundsCluster = true},
+                                      .joinsCluster = true},
                                      [](const RecordPointer &) { return Change(); });
-    return log ? std::nullopt : std::optional(log.error().sentence);
+    const std::optional<StorageError> error = log ? (*log)->markData() : log.error();
+    return error ? std::optional(error->sentence) : std::nullopt;
 }
 
 std::optional<QString> NodeSetup::startNode() const

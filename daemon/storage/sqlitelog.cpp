@@ -63,12 +63,8 @@ std::optional<StorageError> fillNew(const QString &file, const SqliteLog::Settin
     if (!opened)
         return opened.error();
     Database database = *std::move(opened);
-    schema::Meta meta{.node = randomNodeId(), .lacksData = settings.joinsCluster};
-    if (settings.foundsCluster) { // As if a row had come and gone, which earlier releases understand, too.
-        meta.lastSequence = meta.deletedRows = 1;
-        meta.hasClusterKey = settings.hasClusterKey;
-    }
-    if (!database.run("BEGIN IMMEDIATE") || !schema::create(database) || !schema::writeMeta(database, meta)
+    if (!database.run("BEGIN IMMEDIATE") || !schema::create(database)
+        || !schema::writeMeta(database, {.node = randomNodeId(), .lacksData = settings.joinsCluster})
         || !database.run("COMMIT") || !database.run("PRAGMA journal_mode = WAL"))
         return database.writeError();
     return std::nullopt;

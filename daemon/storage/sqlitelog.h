@@ -55,7 +55,6 @@ public:
         /// A new file lacks the cluster's data until markData(). So does a file that was only used without this
         /// setting, and has never had a row or a member: open() resets it.
         bool joinsCluster = false;
-        bool foundsCluster = false; ///< A new file has the data of a new cluster, so joinsCluster never resets it.
     };
 
     /// Applies a record to the state and returns what that changed. Called with all records, in the order in which they
