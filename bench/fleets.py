@@ -27,6 +27,7 @@ from fleet.cluster import Build
 from fleet.heartbeatrows import Peer
 from fleet.meter import Figures, describe
 from fleet.soak import Soak
+from fleet.tlswire import GROUPS
 from fleet.trial import Trial, attempt
 from progress import Progress
 from servers import Consul, EtcdV3
@@ -43,7 +44,7 @@ class Run:
     def __init__(self, arguments: argparse.Namespace, work: Path):
         self.arguments = arguments
         self.begin = time.monotonic()
-        self.build = Build(arguments.build, is_baseline=arguments.mode != "table" and arguments.is_baseline,
+        self.build = Build(arguments.build, is_baseline=arguments.mode == "soak" and arguments.is_baseline,
                            has_floors=arguments.floors)
         self.progress = Progress()
         self._work = work
@@ -109,18 +110,19 @@ def run_soak(run: Run) -> int:
 
 
 def run_sizing(run: Run) -> int:
-    run.progress.total = 1 + len(run.arguments.sizes)
-    memory = run.attempt("connections", partial(sizing.connections, run.build), 60)
+    arguments = run.arguments
+    run.progress.total = len(arguments.sizes)
+    conditions = sizing.Conditions(arguments.seconds, arguments.group, not arguments.no_spread, arguments.busy,
+                                   arguments.silent)
     results: dict[str, Figures | str] = {}
     try:
-        for size in run.arguments.sizes:
-            measure = partial(sizing.heartbeats, run.build, size, run.arguments.seconds)
-            results[f"{size:,}"] = run.attempt(f"{size:,} instances", measure, run.arguments.seconds + 60 + size / 2000)
-            run.save(connections=memory, sizes=results)
+        for size in arguments.sizes:
+            measure = partial(sizing.measure, run.build, size, conditions)
+            results[f"{size:,}"] = run.attempt(f"{size:,} instances", measure, arguments.seconds + 120 + size / 100)
+            run.save(sizes=results)
     finally:
         sizing.print_sizes(results)
-        print(f"\nMemory of a node: {memory if isinstance(memory, str) else describe(memory)}")
-    return 2 if any(isinstance(result, str) for result in (memory, *results.values())) else 0
+    return max(2 if isinstance(result, str) else int(result[sizing.LOST] > 0) for result in results.values())
 
 
 def build_folder(text: str) -> Path:
@@ -159,14 +161,17 @@ def parse_arguments() -> argparse.Namespace:
     soak = modes.add_parser("soak", parents=[common], help="a fleet, followers and a rollout, while a node is killed")
     soak.add_argument("--instances", type=int, default=30_000, help="at least 1000 (default: 30000)")
     soak.add_argument("--seconds", type=float, default=600, help="default: 600")
-    sizes = modes.add_parser("sizing", parents=[common], help="what a node needs for heartbeats and connections")
+    sizes = modes.add_parser("sizing", parents=[common], help="what a node needs with HTTPS, also if another one fails")
     sizes.add_argument("--sizes", type=lambda text: [int(size) for size in text.split(",")], default=sizing.SIZES,
                        help=f"numbers of instances (default: {','.join(map(str, sizing.SIZES))})")
-    sizes.add_argument("--seconds", type=float, default=20, help="for each size (default: 20)")
+    sizes.add_argument("--seconds", type=float, default=15, help="of steady operation (default: 15)")
+    sizes.add_argument("--group", choices=GROUPS, default="X25519", help="for the key exchange (default: X25519)")
+    sizes.add_argument("--no-spread", action="store_true", help="all instances use the node that fails")
+    sizes.add_argument("--silent", action="store_true", help="freeze that node instead of killing it")
+    sizes.add_argument("--busy", action="store_true", help="other programs use the cores of the nodes meanwhile")
     for mode in (rows, sizes):
         mode.add_argument("--scale", type=float, default=1, help="multiply the sizes by this, for a quick trial")
-    for mode in (soak, sizes):
-        mode.add_argument("--is-baseline", action="store_true", help="the build is 0.2.0, so emulate its clients")
+    soak.add_argument("--is-baseline", action="store_true", help="the build is 0.2.0, so emulate its clients")
     rows.set_defaults(run=run_table)
     soak.set_defaults(run=run_soak, scale=1)
     sizes.set_defaults(run=run_sizing)

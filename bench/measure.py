@@ -57,6 +57,12 @@ def repeat_many(server: Server, requests: Path, connections: int, seconds: int) 
     return _wrk(server, "many.lua", "/", [str(requests), str(threads)], connections, seconds)
 
 
+def repeat_warm(server: Server, requests: Path, connections: int, warm_up: int, seconds: int) -> Sample:
+    """Like repeat_many(), but the rate leaves out the seconds of the warm-up."""
+    arguments = [str(requests), str(min(WRK_THREADS, connections)), str(warm_up), str(seconds)]
+    return _wrk(server, "warm.lua", "/", arguments, connections, warm_up + seconds)
+
+
 def repeat_checked(server: Server, requests: Path, operation: str, connections: int, seconds: int) -> Sample:
     """Sends writes that need other nodes, and checks each response: see agreement.lua."""
     arguments = [str(requests), str(min(WRK_THREADS, connections)), server.key, operation]

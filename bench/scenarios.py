@@ -113,11 +113,11 @@ def put(plan: Plan) -> dict[str, Samples]:
 
     def run_with(connections: int) -> Callable[[Server], Sample]:
         def run(server: Server) -> Sample:
-            _check_write(server)
-            return repeat_many(server, _requests_file(server), connections, plan.seconds)
+            check_write(server)
+            return repeat_many(server, requests_file(server), connections, plan.seconds)
         return run
 
-    with _ready(servers, _nothing, _prepare_writes):
+    with _ready(servers, _nothing, prepare_writes):
         return {f"put-{connections}": _take_turns(plan, f"PUT, connections: {connections}", servers,
                                                   run_with(connections))
                 for connections in PUT_CONNECTIONS}
@@ -235,15 +235,15 @@ def _idle_and_busy(plan: Plan, servers: list[Server]) -> dict[str, Samples]:
     """Returns the samples by keys such as "put-64-idle"."""
     def fill(server: Server) -> None:
         if not isinstance(server, Redis):
-            _prepare_writes(server)
-            _check_write(server)
+            prepare_writes(server)
+            check_write(server)
 
     def run_with(operation: str, connections: int) -> Callable[[Server], Sample]:
         def run(server: Server) -> Sample:
             if isinstance(server, Redis):
                 return benchmark_redis(server, {"GET": "GET", "PUT": "SET"}[operation], PUT_SIZE, connections, plan.seconds)
             if operation == "PUT":
-                return repeat_many(server, _requests_file(server), connections, plan.seconds)
+                return repeat_many(server, requests_file(server), connections, plan.seconds)
             return repeat_one(server, server.api.get("app/check"), connections, plan.seconds)
         return run
 
@@ -272,7 +272,7 @@ def secure(plan: Plan) -> dict[str, Numbers]:
     def run_with(operation: str, connections: int) -> Callable[[Server], Sample]:
         def run(server: Server) -> Sample:
             if operation == "PUT":
-                return repeat_many(server, _requests_file(server), connections, plan.seconds)
+                return repeat_many(server, requests_file(server), connections, plan.seconds)
             with ThreadPoolExecutor() as pool:
                 cost = pool.submit(_cost_of_get, server, plan.seconds)
                 sample = repeat_one(server, server.api.get("app/check"), connections, plan.seconds)
@@ -281,8 +281,8 @@ def secure(plan: Plan) -> dict[str, Numbers]:
         return run
 
     def fill(server: Server) -> None:
-        _check_write(server)
-        _prepare_writes(server)
+        check_write(server)
+        prepare_writes(server)
 
     with _ready(servers, _nothing, fill):
         for key, (operation, connections) in SECURE_LOADS.items():
@@ -337,7 +337,7 @@ def _measure_large(plan: Plan, server: Server, count: int) -> Large:
         return Large(idle, loaded, server.resident_bytes(), data, median(restarts), restarts)
 
 
-def _check_write(server: Server) -> None:
+def check_write(server: Server) -> None:
     """A write is answered with success and can be read back."""
     document = application("check", PUT_SIZE, compact)
     server.ask(server.api.put("app/check", compact(document)))
@@ -350,7 +350,7 @@ def _expect(server: Server, request: Request, holds: bool) -> None:
         raise BenchError(f"{server.title} does not answer {request.method} {request.path} with what was written.")
 
 
-def _prepare_writes(server: Server) -> None:
+def prepare_writes(server: Server) -> None:
     # Twice round the keys, so that every write of a key changes its value.
     requests = []
     for filler in "xy":
@@ -358,10 +358,10 @@ def _prepare_writes(server: Server) -> None:
             name = f"app{number:04}"
             text = compact(application(name, PUT_SIZE, compact, filler))
             requests.append(server.api.put(f"app/{name}", text))
-    write_requests(_requests_file(server), server, requests)
+    write_requests(requests_file(server), server, requests)
 
 
-def _requests_file(server: Server) -> Path:
+def requests_file(server: Server) -> Path:
     return server.folder.with_suffix(".requests")
 
 

@@ -17,12 +17,14 @@ import socket
 import ssl
 import subprocess
 import time
+import uuid
 from contextlib import suppress
 from email.message import Message
 from pathlib import Path
 from typing import Self
 
 from api import ConsulApi, EtcdV2Api, EtcdV3Api, NesoiApi, Request
+from certificates import Certificates
 
 READY_LIMIT = 180.0  # seconds
 STOP_LIMIT = 20.0  # seconds
@@ -52,7 +54,7 @@ class Server:
     key = ""  # in results and options
     title = ""  # in tables
     ready_path = ""
-    scheme = "http"
+    tls: ssl.SSLContext | None = None  # of its clients
     fields: dict[str, str] = {}  # Header fields of each request
     api: NesoiApi | EtcdV2Api | EtcdV3Api | ConsulApi
 
@@ -67,6 +69,10 @@ class Server:
     @property
     def host(self) -> str:
         return f"127.0.0.1:{self.port}"
+
+    @property
+    def scheme(self) -> str:
+        return "https" if self.tls else "http"
 
     @property
     def is_started(self) -> bool:
@@ -140,6 +146,8 @@ class Server:
             raise BenchError(f"{self.title} ended by itself (status {status}):\n{self._log_tail()}")
 
     def connect(self, timeout: float) -> http.client.HTTPConnection:
+        if self.tls:
+            return http.client.HTTPSConnection("127.0.0.1", self.port, timeout=timeout, context=self.tls)
         return http.client.HTTPConnection("127.0.0.1", self.port, timeout=timeout)
 
     def ask(self, request: Request) -> bytes:
@@ -264,21 +272,14 @@ class NesoidWithTokens(Nesoid):
 class NesoidWithTls(NesoidWithTokens):
     key = "nesoid-tls"
     title = "nesoid with tokens and TLS"
-    scheme = "https"
 
     def __init__(self, program: str, folder: Path):
         super().__init__(program, folder)
-        self._certificate, self._private_key = folder / "cert.pem", folder / "key.pem"
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
-                        "-days", "2", "-subj", "/CN=bench", "-addext", "subjectAltName=IP:127.0.0.1",
-                        "-keyout", self._private_key, "-out", self._certificate], check=True, stderr=subprocess.DEVNULL)
-        self.tls = ssl.create_default_context(cafile=self._certificate)
+        self._certificates = Certificates(folder)
+        self.tls = self._certificates.client_context
 
     def command(self) -> list[str]:
-        return [*super().command(), "--tls-cert", str(self._certificate), "--tls-key", str(self._private_key)]
-
-    def connect(self, timeout: float) -> http.client.HTTPConnection:
-        return http.client.HTTPSConnection("127.0.0.1", self.port, timeout=timeout, context=self.tls)
+        return [*super().command(), *self._certificates.nesoid_options]
 
 
 class Etcd(Server):
@@ -333,7 +334,11 @@ class Consul(Server):
 
     def command(self) -> list[str]:
         settings = self.folder.with_suffix(".json")
-        settings.write_text(json.dumps({
+        settings.write_text(json.dumps(self.settings()))
+        return [self.program, "agent", "-config-file", str(settings)]
+
+    def settings(self) -> dict[str, object]:
+        return {
             "server": True, "bootstrap_expect": len(self.members), "data_dir": str(self.folder),
             "node_name": "bench" + str(self.members.index(self) or ""),
             "retry_join": [f"127.0.0.1:{member._ports['serf_lan']}" for member in self.members if member is not self],
@@ -341,8 +346,24 @@ class Consul(Server):
             "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "disable_update_check": True, "ports": self._ports,
             "connect": {"enabled": False},
             "limits": {"http_max_conns_per_client": 100_000},  # All clients have the same address.
-            "performance": {"raft_multiplier": 1}}))  # By default, it waits 5 to 10 s before it elects itself.
-        return [self.program, "agent", "-config-file", str(settings)]
+            "performance": {"raft_multiplier": 1}}  # By default, it waits 5 to 10 s before it elects itself.
+
+
+class ConsulWithTls(Consul):
+    """It serves only HTTPS, and its ACLs deny all that a token does not allow."""
+
+    def __init__(self, program: str, folder: Path):
+        super().__init__(program, folder)
+        self._certificates = Certificates(folder)
+        self._ports |= {"http": -1, "https": self.port}
+        self._token = str(uuid.uuid4())
+        self.tls = self._certificates.client_context
+        self.fields = {"Authorization": f"Bearer {self._token}"}
+
+    def settings(self) -> dict[str, object]:
+        tokens = {"master": self._token, "agent": self._token}
+        return super().settings() | {"cert_file": self._certificates.certificate, "key_file": self._certificates.key,
+                                     "acl": {"enabled": True, "default_policy": "deny", "tokens": tokens}}
 
 
 class Redis(Server):

@@ -45,7 +45,7 @@ def notify_watchers(server: Nesoid | EtcdV2 | EtcdV3 | Consul) -> Sample:
     request = server.api.long_poll(path, server.ask_for_fields(server.api.get(path))).to_bytes(server.host)
     with ExitStack() as stack:
         clients = [stack.enter_context(_connect(server, request)) for _ in range(WATCHERS)]
-        eventually(f"{server.title} has processed all long polls", lambda: _is_quiet(server), 0)
+        eventually(f"{server.title} has processed all long polls", lambda: is_quiet(server), 0)
         beginnings = [_take_pending(client) for client in clients]  # etcd sends the head of the response at once.
         poll = stack.enter_context(select.epoll())
         for client in clients:
@@ -71,7 +71,7 @@ def _connect(server: Server, request: bytes) -> socket.socket:
     return client
 
 
-def _is_quiet(server: Server) -> bool:
+def is_quiet(server: Server) -> bool:
     before = server.cpu_seconds()
     time.sleep(QUIET_TIME)
     return server.cpu_seconds() - before < QUIET_TIME / 15

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any, Self
 
 from api import Request
+from certificates import Certificates
 from clusters import agree, view
 from documents import compact
 from servers import BenchError, Nesoid, free_port
@@ -104,6 +105,7 @@ class Cluster:
         self.ports = [node.port for node in self.nodes]
         self.dns_port = free_port() if has_dns else 0
         self.nodes[0].options += ["--dns-port", str(self.dns_port)]
+        self._client_settings = {"NESOI_TOKEN_FILE": str(folder / "token")}
         self._clients: list[subprocess.Popen[bytes]] = []
         self._instances: list[subprocess.Popen[bytes]] = []
 
@@ -113,6 +115,14 @@ class Cluster:
         subprocess.run([self.build.nesoid, "--new-secrets-key", key_file], check=True, capture_output=True)
         for node in self.nodes:
             node.options += ["--secrets-key-file", str(key_file)]
+
+    def add_tls(self) -> None:
+        """Call it before the nodes start."""
+        certificates = Certificates(self.folder)
+        self._client_settings["NESOI_CA"] = certificates.ca
+        for node in self.nodes:
+            node.options += certificates.nesoid_options
+            node.tls = certificates.client_context
 
     def leader(self) -> Node:
         for node in self.nodes:
@@ -128,8 +138,8 @@ class Cluster:
         first = len(self._clients) % len(self.nodes)
         nodes = self.nodes[first:] + self.nodes[:first]
         environment = {"PATH": os.environ["PATH"], "XDG_CACHE_HOME": str(self.folder), "HOME": str(self.folder),
-                       "NESOI_TOKEN_FILE": str(self.folder / "token"),
-                       "NESOI_NODE": ",".join(f"http://{node.host}" for node in nodes)}
+                       "NESOI_NODE": ",".join(f"{node.scheme}://{node.host}" for node in nodes),
+                       **self._client_settings}
         with (self.folder / log).open("ab") as output:
             self._clients.append(subprocess.Popen([self.build.nesoi, *arguments], cwd=self.folder, env=environment,
                                                   stdin=subprocess.DEVNULL, stdout=output, stderr=output))

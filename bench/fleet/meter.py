@@ -92,6 +92,8 @@ def doubts(figures: Figures) -> list[str]:
         found.append("heartbeats have waited in the generator, because all its connections were waiting")
     if figures.get("was steady", 1) == 0:
         found.append("the load had not reached its steady state")
+    if figures.get("recovered", 1) == 0:
+        found.append("heartbeats were still late at the end")
     if figures.get("gaps in events", 0):
         found.append("an event stream had gaps, so there may be more expiries")
     if figures.get("failed probes", 0):

@@ -57,6 +57,7 @@ class Expiries(Load):
     def __init__(self, cluster: Cluster, paths: tuple[str, ...] = ("/srv/",)):
         super().__init__()
         self._ports = cluster.ports
+        self.tls_group = "X25519" if cluster.nodes[0].tls else ""
         query = "&".join(f"path={path}" for path in paths)
         self._request = http_request(f"GET /events?{query}".encode(), common_headers(cluster.token))
         self._streams: list[_EventStream] = []

@@ -12,6 +12,8 @@ import time
 from collections.abc import Callable
 from typing import Any, NoReturn, Self
 
+from fleet.tlswire import TlsSocket
+
 RESET_ON_CLOSE = struct.pack("ii", 1, 0)  # Frees the port at once.
 SINK = bytearray(1 << 22)
 LAST_CHUNK = b"\r\n0\r\n\r\n"
@@ -20,7 +22,8 @@ LAST_CHUNK = b"\r\n0\r\n\r\n"
 class Loop:
     """min_round: seconds. Under load, a round then handles several events, which saves wake-ups."""
 
-    def __init__(self, min_round: float):
+    def __init__(self, min_round: float, tls_group: str):
+        self.tls_group = tls_group
         self.poll = select.epoll()
         self.handlers: dict[int, Callable[[], None]] = {}
         self.received = 0  # bytes
@@ -54,6 +57,8 @@ class Loop:
 class Connection:
     """Has one request at a time, and connects when it needs to. A failure of the connection has the status 0."""
 
+    source = ""  # Its own address. Then ports are plentiful, and it closes in order instead of with a reset.
+
     def __init__(self, loop: Loop, port: int):
         self.port = port
         self.status = 0
@@ -62,6 +67,10 @@ class Connection:
         self._socket: socket.socket | None = None
         self._unsent = b""
         self._done: Callable[[Any], None] | None = None
+
+    @property
+    def is_established(self) -> bool:
+        return self._socket is not None and not self._unsent
 
     def ask(self, request: bytes, done: Callable[[Self], None]) -> None:
         """request: must fit into the buffer of a socket."""
@@ -84,7 +93,10 @@ class Connection:
     def _connect(self, request: bytes) -> None:
         self._unsent = request
         self._socket = socket.socket(type=socket.SOCK_STREAM | socket.SOCK_NONBLOCK)
-        self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, RESET_ON_CLOSE)
+        if self.source:
+            self._socket.bind((self.source, 0))
+        else:
+            self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, RESET_ON_CLOSE)
         self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self._socket.connect_ex(("127.0.0.1", self.port))
         self._loop.watch(self._socket.fileno(), self._handle_event, select.EPOLLOUT)
@@ -93,15 +105,22 @@ class Connection:
         assert self._socket is not None
         try:
             if self._unsent:
-                self._socket.send(self._unsent)
+                if not isinstance(self._socket, TlsSocket):
+                    self._socket = self._finish_connecting(self._socket)
+                self._socket.send(self._unsent)  # With TLS, this continues the handshake first.
                 self._unsent = b""
-                self._loop.poll.modify(self._socket, select.EPOLLIN)
             else:
                 self._read(self._socket)
         except BlockingIOError:
             pass
         except ConnectionError:
             self._fail()
+
+    def _finish_connecting(self, plain: socket.socket) -> socket.socket:
+        if plain.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):
+            raise ConnectionRefusedError
+        self._loop.poll.modify(plain, select.EPOLLIN)
+        return TlsSocket(plain, self._loop.tls_group) if self._loop.tls_group else plain
 
     def _read(self, source: socket.socket) -> None:
         raise NotImplementedError
@@ -174,6 +193,7 @@ class HttpConnection(Connection):
         return True
 
     def _read_body(self, source: socket.socket) -> None:
+        assert not self._loop.tls_group, "With TLS, a response must fit into one record."
         if self._missing < 0:  # JSON has no bare carriage return, so the end needs no parsing of chunks.
             size = self._count(source.recv_into(SINK))
             self._tail = (self._tail + SINK[max(size - len(LAST_CHUNK), 0):size])[-len(LAST_CHUNK):]

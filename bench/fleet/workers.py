@@ -40,6 +40,7 @@ class Load:
     """Is created in the main process, and started in a worker."""
 
     min_round = 0.001  # seconds
+    tls_group = ""  # With one of tlswire.GROUPS, its connections use TLS.
     loop: Loop
 
     def __init__(self) -> None:
@@ -98,7 +99,7 @@ class Worker:
         self._pipe.close()
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # The main process stops it.
         gc.disable()  # Its pauses would count as latency.
-        load.loop = Loop(load.min_round)
+        load.loop = Loop(load.min_round, load.tls_group)
         load.start()
         load.loop.watch(self._other_end.fileno(), _Reporter(load, self._other_end).reply)
         load.loop.run()
