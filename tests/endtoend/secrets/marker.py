@@ -156,6 +156,10 @@ class Marker(SecretsTest):
                 ("context set", "prod", "--node", self.node.url), ("context use", "prod"), ("context list",),
                 ("context delete", "prod"), ("help", "secret"), ("completion", "bash")):
             self.command(name, *arguments)
+        printed = self.command("token create", "web", "--preset", "instance", "--app", "shop", "--with-secrets",
+                               "--as-context")
+        self.command("context import", "web", "-", text=printed[printed.index("{"):])
+        self.command("token set", "web", "--remove", "/secrets/db")
         self.command("login", codes=(2,))  # There is no provider.
 
     def write_resources(self) -> None:
