@@ -23,8 +23,7 @@ std::string objectionOf(const ConfigValue &policy, const PlannedChange &change, 
         return "protects " + change.path + ". To roll out this change, repeat the command with --rollout.";
     const std::string &bake = options.rollout->bake;
     const std::string minimum = numberMember(policy, "min_bake");
-    if (bake.empty() || options.rollout->isUrgent
-        || std::strtod(bake.c_str(), nullptr) >= std::strtod(minimum.c_str(), nullptr))
+    if (std::strtod(bake.c_str(), nullptr) >= std::strtod(minimum.c_str(), nullptr))
         return {};
     return "needs a bake time of at least " + minimum + " s for " + change.path + ". Change `bake` in "
         + options.projectFile + ", or --bake.";
@@ -49,7 +48,8 @@ bool checkRightsForPlan(Nodes &nodes, const Plan &plan)
 bool checkPoliciesForPlan(Nodes &nodes, const Plan &plan, const ApplyOptions &options)
 {
     using enum PlannedChange::Action;
-    const bool checksReplacements = !options.rollout || !options.environment.empty();
+    const bool checksReplacements = !options.rollout
+        || (!options.environment.empty() && !options.rollout->bake.empty() && !options.rollout->isUrgent);
     EventLoop loop;
     bool allowsAll = true;
     for (const PlannedChange &change : plan.changes) {

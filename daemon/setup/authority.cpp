@@ -70,19 +70,17 @@ QByteArray printPemKey(const OwnedKey &key)
 }
 
 /// Returns a certificate without an issuer and without times, or null.
-OwnedCertificate draftCertificate(const OwnedKey &key, const ValuesByNid &subject)
+OwnedCertificate draftCertificate(const OwnedKey &key, const QByteArray &commonName)
 {
     OwnedCertificate draft(X509_new(), X509_free);
-    const auto addName = [&draft](const auto &name) {
-        const std::vector<unsigned char> bytes(name.second.begin(), name.second.end());
-        return X509_NAME_add_entry_by_NID(X509_get_subject_name(draft.get()), name.first, MBSTRING_ASC, bytes.data(),
-                                          static_cast<int>(bytes.size()), -1, 0)
-            == 1;
-    };
+    const std::vector<unsigned char> name(commonName.begin(), commonName.end());
     const quint64 serial = QRandomGenerator::system()->generate64() | 1U;
     if (!key || !draft || X509_set_version(draft.get(), X509_VERSION_3) != 1
         || ASN1_INTEGER_set_uint64(X509_get_serialNumber(draft.get()), serial) != 1
-        || X509_set_pubkey(draft.get(), key.get()) != 1 || !std::ranges::all_of(subject, addName))
+        || X509_set_pubkey(draft.get(), key.get()) != 1
+        || X509_NAME_add_entry_by_NID(X509_get_subject_name(draft.get()), NID_commonName, MBSTRING_ASC, name.data(),
+                                      static_cast<int>(name.size()), -1, 0)
+            != 1)
         draft.reset();
     return draft;
 }
@@ -113,7 +111,7 @@ Result<Authority, QString> Authority::create()
     const OwnedKey ownKey = readPemKey(keyText);
     // While a CA is being replaced, clients trust two, and tell them apart by their names.
     const QByteArray name = "Nesoi CA " + QByteArray::number(QRandomGenerator::system()->generate(), 16);
-    const OwnedCertificate draft = draftCertificate(ownKey, {{NID_commonName, name}});
+    const OwnedCertificate draft = draftCertificate(ownKey, name);
     if (!draft)
         return u"OpenSSL cannot create a P-256 key"_s;
     X509_time_adj_ex(X509_getm_notBefore(draft.get()), -1, 0, nullptr); // The clock of a client may be behind.
@@ -141,7 +139,7 @@ Result<Authority, QString> Authority::parse(const QByteArray &text)
 std::optional<QByteArray> Authority::issue(const QByteArray &nodeKey, const QStringList &hosts) const
 {
     const OwnedCertificate issuer = readPemCertificate(certificate);
-    const OwnedCertificate draft = draftCertificate(readPemKey(nodeKey), {{NID_commonName, TlsServer::nameFromSetup}});
+    const OwnedCertificate draft = draftCertificate(readPemKey(nodeKey), TlsServer::nameFromSetup);
     if (!draft || X509_set1_notBefore(draft.get(), X509_get0_notBefore(issuer.get())) != 1
         || X509_set1_notAfter(draft.get(), X509_get0_notAfter(issuer.get())) != 1)
         return std::nullopt;
