@@ -491,6 +491,7 @@ std::string Registration::document() const
         addUnlessSetByUser(host_attribute::fileSupport, jsonNumber(1));
         addUnlessSetByUser(host_attribute::rolloutSupport, m_options.rolloutSupport);
         addUnlessSetByUser(host_attribute::turnSupport, jsonNumber(1));
+        addUnlessSetByUser(host_attribute::siteSupport, jsonNumber(1));
         if (m_options.isUnproven)
             addUnlessSetByUser(host_attribute::unproven, jsonBoolean(true));
     }

@@ -64,6 +64,7 @@ inline constexpr const char *rolloutSupport = "nesoi_rollout";
 inline constexpr const char *turnSupport = "nesoi_turns"; ///< Compat(0.2.0): Its `nesoi run` lacks this attribute.
 inline constexpr const char *secretSupport = "nesoi_secrets"; ///< Compat(0.2.0): Its `nesoi run` lacks this attribute.
 inline constexpr const char *encodingSupport = "nesoi_encodings"; ///< Compat(0.3.0): Its `nesoi run` lacks this.
+inline constexpr const char *siteSupport = "nesoi_sites"; ///< Compat(0.3.0): Its `nesoi run` lacks this attribute.
 inline constexpr const char *unproven = "nesoi_unproven";
 inline constexpr const char *held = "nesoi_held"; ///< Nodes add it to an expired host that a floor keeps listed.
 inline constexpr const char *stopped = "stopped"; ///< Only in /srv/SERVICE/HOST/report.
