@@ -171,6 +171,8 @@ std::vector<Option> policyOptions(PolicyArguments &arguments)
         share("--max-first-step N|N%", arguments.maxFirstStep, "The largest first step that a rollout may have", 1),
         share("--max-unavailable N|N%", arguments.maxUnavailable, "The largest --max-unavailable of a rollout", 1),
         share("--max-tolerate N|N%", arguments.maxTolerate, "The largest --tolerate of a rollout", 0),
+        {"--waves LIST", &arguments.waves, "The --waves of every rollout, such as eu,us,asia"},
+        {"--wave-steps LIST", &arguments.waveSteps, "The --wave-steps of every rollout"},
         {"--metric QUERY", &arguments.metric, "A PromQL query that decides on each step"},
         {.synopsis = "--metric-limit NUMBER",
          .target = &arguments.metricLimit,

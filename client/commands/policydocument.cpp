@@ -59,6 +59,8 @@ Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArgument
     changeField(policy, "max_first_step", arguments.maxFirstStep, jsonString);
     changeField(policy, "max_unavailable", arguments.maxUnavailable, jsonString);
     changeField(policy, "max_tolerate", arguments.maxTolerate, jsonString);
+    changeField(policy, "waves", arguments.waves, jsonString);
+    changeField(policy, "wave_steps", arguments.waves == "" ? arguments.waves : arguments.waveSteps, jsonString);
     if (arguments.forbidsUntested || arguments.allowsUntested)
         changeField(policy, "forbid_untested", arguments.forbidsUntested ? "true" : "", parseResponse);
     changeClients(policy, "approvers", arguments.approvers);

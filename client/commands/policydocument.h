@@ -23,6 +23,8 @@ struct PolicyArguments {
     std::optional<std::string> maxFirstStep;
     std::optional<std::string> maxUnavailable;
     std::optional<std::string> maxTolerate;
+    std::optional<std::string> waves;
+    std::optional<std::string> waveSteps;
     std::optional<std::string> metric;
     std::optional<std::string> metricLimit;
     std::optional<std::string> metricName;

@@ -90,6 +90,8 @@ std::vector<std::string> describeRisks(const ProposalRecord &proposal)
             risks.push_back("In each service, " + instances + " may be unavailable at the same time.");
         else if (option.key == "tolerate" && number > 0)
             risks.push_back("After the first step, " + instances + " may fail without a rollback.");
+        else if (option.key == "tolerate_sites" && number > 0)
+            risks.push_back("The rollout may leave out " + value + " of the sites if they fall silent.");
     }
     return risks;
 }

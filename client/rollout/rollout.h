@@ -18,6 +18,9 @@ struct RolloutOptions {
     std::string timeout;
     std::string maxUnavailable;
     std::string tolerate;
+    std::string waves;
+    std::string waveSteps;
+    std::string tolerateSites;
     std::string metric;
     std::string metricLimit;
     std::string metricName;

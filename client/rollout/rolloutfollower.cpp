@@ -104,13 +104,20 @@ const RolloutTurns &RolloutFollower::readTurns()
 void RolloutFollower::receiveTurns(const HttpResponse &response)
 {
     const RolloutTurns turns = RolloutTurns::parse(parseResponse(response.body));
-    if (response.status != 200 || turns.progress() <= m_turns.progress())
+    if (response.status != 200 || turns.progress() < m_turns.progress())
         return;
     m_turns = turns;
     if (turns.phase == RolloutTurns::Phase::Trying)
         m_lastTrial = turns;
-    if (turns.isTrying(m_state.version, m_state.step) && !m_state.hasEnded())
+    if (turns.version != m_state.version)
+        return;
+    const std::string lost = "Out of reach: " + listOf(turns.lost) + ". ";
+    if (turns.lost.empty() && turns.isTrying(m_state.version, m_state.step) && !m_state.hasEnded())
         notify(RolloutReport(m_state).substituteLine(turns.count));
+    else if (!turns.lost.empty() && turns.phase != RolloutTurns::Phase::Trying)
+        notify(lost + "These instances roll back in turns when the link is back.");
+    else if (!turns.lost.empty() && !m_state.hasEnded())
+        notify(lost + "The rollout waits for up to " + std::to_string(m_state.healthTimeout().count()) + " s.");
 }
 
 void RolloutFollower::receiveReadings(const HttpResponse &response)
@@ -270,7 +277,12 @@ void RolloutFollower::awaitRecovery()
         printPassedSteps();
         // Another node may have promoted it at the same time, and that wins.
         advanceTo(RolloutRecord::parse(poll("/rollout", m_etag, 0s).body));
-        const bool isSettled = m_recovery.missing.empty() && (m_recovery.unknown.empty() || m_lacksRights);
+        const SiteIndex sites(m_state.waves);
+        const auto isLost = [&](const std::string &host) {
+            return m_turns.version == m_state.version && m_turns.isLost(sites.of(host).label);
+        };
+        const bool isSettled
+            = std::ranges::all_of(m_recovery.missing, isLost) && (m_recovery.unknown.empty() || m_lacksRights);
         if (isSettled || Clock::now() > lastProgress + m_state.healthTimeout() + (awaitsBatches() ? batchMargin : 0s))
             break;
         if (awaitsBatches() && m_turns.isReturning(m_state.version) && m_recovery.missing.size() > 1)
@@ -382,7 +394,9 @@ std::string RolloutFollower::describeWaiting() const
         return all == 0 ? "not promoted"
                         : "rolling back: " + share(m_recovery.healthy.size(), all) + " instances are healthy again";
     }
-    const std::string step = "step " + share(m_state.step, m_state.steps.size());
+    const std::string step = "step " + RolloutReport(m_state).stepName(m_state.step);
+    if (m_turns.isTrying(m_state.version, m_state.step) && !m_turns.lost.empty())
+        return step + ": no contact with " + listOf(m_turns.lost, 3);
     if (m_turns.phase == RolloutTurns::Phase::Returning && m_turns.version < m_state.version)
         return step + " begins after the previous rollback";
     const std::size_t begin = m_state.hostsInSteps(m_state.step - 1);
@@ -448,6 +462,8 @@ int RolloutFollower::finish(const Recovery &recovery)
     printLine(report.stepLine(m_state.step, recovery) + describeReadings(m_state.step));
     if (m_state.hasEnded())
         printLine(report.endLine(recovery));
+    if (m_state.failure.cause == HostCause::SiteLost)
+        log("Check the link and the instances of the site. To continue without lost sites, use --tolerate-sites.");
     if (m_printsJson)
         printBody(m_state.text);
     return m_state.hasEnded() && m_state.phase != RolloutState::Promoted ? Failure : Success;

@@ -119,6 +119,14 @@ std::vector<std::string> RolloutReport::warnings() const
         lines.push_back("Instances with nesoi 0.2.0 change with their whole step, and roll back at once. Upgrade nesoi "
                         "on "
                         + namesOf(m_state.oldClients) + '.');
+    if (!m_state.waves.unusedLabels.empty())
+        lines.push_back(
+            "No live instance is in the site " + listOf(m_state.waves.unusedLabels)
+            + ". Check --waves, and --label of nesoi run. A site that is cut off gets the change when it is back.");
+    if (!m_state.waves.oldClients.empty()) // Compat(0.3.0): Its instances take no turns as latecomers.
+        lines.push_back(
+            "Instances with nesoi 0.3.0 or older change together if they miss the promotion. Upgrade nesoi on "
+            + namesOf(m_state.waves.oldClients) + '.');
     if (!m_state.unproven.empty())
         lines.push_back(namesOf(m_state.unproven)
                         + " cannot show that the program has loaded the file, and may pass without trying it. Give "
@@ -163,10 +171,23 @@ std::string RolloutReport::substituteLine(std::size_t turns) const
     return {};
 }
 
+std::string RolloutReport::stepName(std::size_t step) const
+{
+    std::string name = std::to_string(step) + " of " + std::to_string(m_state.steps.size());
+    if (m_state.waves.sites.empty())
+        return name;
+    const SiteIndex sites(m_state.waves);
+    std::set<std::string> labels;
+    for (const std::string &host : m_state.steps[step - 1])
+        labels.insert(sites.of(host).label);
+    labels.erase("");
+    return name + (labels.empty() ? " outside the sites" : " in " + listOf({labels.begin(), labels.end()}, 3));
+}
+
 std::string RolloutReport::stepLine(std::size_t step, const Recovery &recovery) const
 {
-    return "Step " + std::to_string(step) + " of " + std::to_string(m_state.steps.size()) + ": "
-        + namesOf(m_state.steps[step - 1]) + " … " + (step < m_state.step ? "done." : outcomeOfLastStep(recovery));
+    return "Step " + stepName(step) + ": " + namesOf(m_state.steps[step - 1]) + " … "
+        + (step < m_state.step ? "done." : outcomeOfLastStep(recovery));
 }
 
 std::string RolloutReport::outcomeOfLastStep(const Recovery &recovery) const

@@ -40,6 +40,8 @@ public:
     [[nodiscard]] std::vector<std::string> toleratedLines(const std::vector<RolloutHost> &hosts) const;
     /// Returns which host stands in for a step whose hosts are gone, or an empty text. turns: RolloutTurns::count.
     [[nodiscard]] std::string substituteLine(std::size_t turns) const;
+    /// Returns a text such as "4 of 9", or "4 of 9 in us" with waves.
+    [[nodiscard]] std::string stepName(std::size_t step) const;
     /// Returns the line of a step that has begun. It counts from 1.
     [[nodiscard]] std::string stepLine(std::size_t step, const Recovery &recovery = {}) const;
     /// Returns the last line of a rollout that has ended.

@@ -162,8 +162,9 @@ HttpResponse RolloutStarter::sendStart(bool isDryRun)
          {std::pair("steps=", m_options.steps), std::pair("label=", m_options.label),
           std::pair("bake=", m_options.bake), std::pair("timeout=", m_options.timeout),
           std::pair("max_unavailable=", m_options.maxUnavailable), std::pair("tolerate=", m_options.tolerate),
-          std::pair("metric=", metric), std::pair("metric_limit=", m_options.metricLimit),
-          std::pair("metric_name=", m_options.metricName),
+          std::pair("waves=", m_options.waves), std::pair("wave_steps=", m_options.waveSteps),
+          std::pair("tolerate_sites=", m_options.tolerateSites), std::pair("metric=", metric),
+          std::pair("metric_limit=", m_options.metricLimit), std::pair("metric_name=", m_options.metricName),
           std::pair("urgent=", std::string(m_options.isUrgent ? "true" : "")),
           std::pair("allow_untested=", std::string(m_proposesUntested ? "true" : "")),
           std::pair("retry=", std::string(m_options.retries ? "true" : "")),
@@ -298,6 +299,8 @@ RolloutResult RolloutStarter::report(const HttpResponse &response, const std::st
     }
     if (m_options.isUrgent || m_options.retries) // They need a later release than the others.
         newOptions = m_options.isUrgent ? "--urgent" : "--retry";
+    if (!m_options.waves.empty())
+        newOptions = "--waves";
     const int code = reportRolloutRefusal(response, m_nodes, m_options.printsJson, newOptions, advice);
     return {m_follower.exitCodeOr(code)};
 }

@@ -17,15 +17,37 @@ void VersionRule::setApplication(SharedOffer application)
 {
     if (application != m_application)
         m_restoredVersion.reset();
+    m_isDeferred = false;
+    m_deferredTrial.reset();
     m_application = m_unverified = std::move(application);
     if (!m_application->secretFailure.empty())
         refuseApplication({HostCause::Secret, m_application->secretFailure, m_application->version()});
+}
+
+void VersionRule::deferApplication(SharedOffer application)
+{
+    const bool isKnown
+        = m_application && m_application->version() == application->version() && m_application->secretFailure.empty();
+    if (isKnown && m_isDeferred)
+        return;
+    setApplication(std::move(application));
+    m_isDeferred = !isKnown && m_unverified && m_current && differ(*m_application, *m_chosen);
+    if (m_isDeferred)
+        m_unverified.reset();
+}
+
+void VersionRule::tryDeferred(SharedOffer trial)
+{
+    m_candidateRefusal.reset(); // That of a later candidate would hide the result.
+    m_deferredTrial = std::move(trial);
 }
 
 void VersionRule::setRollout(std::string base, SharedOffer candidate)
 {
     m_base = std::move(base);
     m_candidate = std::move(candidate);
+    if (m_deferredTrial && m_candidate && m_base == m_deferredTrial->version() && !isRefused(*m_candidate))
+        m_deferredTrial.reset();
 }
 
 void VersionRule::setLocalCopy(SharedOffer copy)
@@ -52,7 +74,8 @@ VersionRule::Choice VersionRule::choose()
     const bool isAccepted = candidate && candidate == m_acceptedCandidate;
 
     // The next version of the application may be the promoted candidate. The good one must not come in between.
-    const bool awaitsApplication = m_unverified || (m_application && m_base > m_application->version());
+    const bool awaitsApplication = m_unverified || (m_application && m_base > m_application->version())
+        || (m_isDeferred && m_chosen->version() < m_application->version());
     if (isAccepted)
         m_chosen = candidate;
     else if (!awaitsApplication || !m_chosen || !m_chosen->isCandidate())
@@ -72,11 +95,13 @@ SharedOffer VersionRule::unaccepted() const
         return offer;
     const bool isRefused
         = m_applicationRefusal && m_good != m_application && !hasFallenBack() && m_application->secretFailure.empty();
-    return isRefused && !usableCandidate() ? m_application : nullptr;
+    return isRefused && !m_isDeferred && !usableCandidate() ? m_application : nullptr;
 }
 
 SharedOffer VersionRule::usableCandidate() const
 {
+    if (m_deferredTrial)
+        return isRefused(*m_deferredTrial) ? nullptr : m_deferredTrial;
     if (!m_candidate || !m_good || !m_application || m_unverified || isRefused(*m_candidate))
         return nullptr;
     // A rollout from before a recovery may have had the restored version as its base, too.

@@ -43,6 +43,10 @@ public:
 
     /// A node has sent this version of the application. It is refused at once if it has a secretFailure.
     void setApplication(SharedOffer application);
+    /// The same for a version whose rollout had waves. If it would change a running program, it isDeferred().
+    void deferApplication(SharedOffer application);
+    /// The turn for the deferred application has come. trial: that as a candidate. If it passes, call setApplication().
+    void tryDeferred(SharedOffer trial);
     /// base: the version of the application that the rollout changes. candidate: null unless this host is to try it.
     void setRollout(std::string base, SharedOffer candidate);
     /// Makes the configuration of the last run the good version. Call it only if there is no good version.
@@ -77,6 +81,10 @@ public:
 
     /// Returns the last version of the application that a node has sent, or null.
     [[nodiscard]] const SharedOffer &application() const { return m_application; }
+    /// Returns whether the application waits for tryDeferred(), or is on trial.
+    [[nodiscard]] bool isDeferred() const { return m_isDeferred && !isRefused(*m_application); }
+    /// Returns null before tryDeferred(), and if a rollout has overtaken the trial.
+    [[nodiscard]] const SharedOffer &deferredTrial() const { return m_deferredTrial; }
     /// Returns the version to which the program returns from a candidate, or null.
     [[nodiscard]] const SharedOffer &good() const { return m_good; }
     /// Returns the version that the program must get, or null if it cannot start yet.
@@ -111,6 +119,8 @@ private:
     SharedOffer m_application;
     SharedOffer m_unverified; ///< m_application, until it is accepted or refused
     std::optional<RefusedVersion> m_applicationRefusal;
+    bool m_isDeferred = false;
+    SharedOffer m_deferredTrial;
     SharedOffer m_good;
     std::optional<std::string> m_restoredVersion; ///< See keepAfterRecovery(); until a node sends another version
 

@@ -328,6 +328,11 @@ Refusals ApplicationSet::refusals() const
     return refusals;
 }
 
+Versions ApplicationSet::lateStates() const
+{
+    return versionsOf(m_watches, &ApplicationWatch::lateState);
+}
+
 Versions ApplicationSet::rolloutsToReport() const
 {
     return versionsOf(m_watches, &ApplicationWatch::rolloutToReport);

@@ -79,6 +79,8 @@ public:
     [[nodiscard]] Versions settledVersions() const;
     /// Returns the attribute `refused` of the host.
     [[nodiscard]] Refusals refusals() const;
+    /// Returns the attribute `nesoi_late` of the host.
+    [[nodiscard]] Versions lateStates() const;
     /// Returns the versions of the rollouts whose leader needs to know if the program stops or fails.
     [[nodiscard]] Versions rolloutsToReport() const;
 

@@ -48,8 +48,10 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
     })
 {
     m_watch.setVeto([this](const HttpResponse &older) { return keepNewerVersion(older); });
-    if (options.host && options.triesCandidates(application))
-        m_watch.setCompanion(m_rollout.emplace(loop, nodes, m_path, options, [this] { followRollout(); }).companion());
+    if (!options.host || !options.triesCandidates(application))
+        return;
+    m_latecomer.emplace(loop, nodes, m_path, options.host->path(), m_rule, [this] { choose(); });
+    m_watch.setCompanion(m_rollout.emplace(loop, nodes, m_path, options, [this] { followRollout(); }).companion());
 }
 
 void ApplicationWatch::start()
@@ -67,7 +69,7 @@ void ApplicationWatch::start()
 void ApplicationWatch::receive(const HttpResponse &response)
 {
     if (response.status == 200)
-        receiveDocument(response.body);
+        receiveDocument(response.body, response.asksForTurns);
     else if (response.status == 404 && isAvailable())
         log("The application " + m_path + " was deleted. The program keeps its configuration.");
     else if (response.status == 404 && m_application.isOnlyInTemplates)
@@ -84,7 +86,7 @@ void ApplicationWatch::receive(const HttpResponse &response)
         m_changed();
 }
 
-void ApplicationWatch::receiveDocument(const std::string &text)
+void ApplicationWatch::receiveDocument(const std::string &text, bool asksForTurns)
 {
     Result<Configuration, Error> configuration = configurationFor(m_options.instance, text);
     if (!configuration) {
@@ -96,6 +98,7 @@ void ApplicationWatch::receiveDocument(const std::string &text)
         m_replaced();
     if (!configuration->warning.empty() && (!last || configuration->version != last->version()))
         log(m_path + ": " + configuration->warning);
+    m_defersApplication = asksForTurns && m_latecomer;
     // A program that has not started must not wait if it has a local copy.
     m_applicationSecrets.resolve(
         std::make_shared<const Offer>(
@@ -132,7 +135,7 @@ void ApplicationWatch::offerApplication()
 {
     const SharedOffer offer = m_applicationSecrets.result();
     m_hasAsked = true;
-    m_rule.setApplication(offer);
+    m_defersApplication ? m_rule.deferApplication(offer) : m_rule.setApplication(offer);
     const FallbackRule::State state = m_fallback ? m_fallback->state() : FallbackRule::State();
     if (state.refusal && state.refusal->version == offer->version()) {
         if (!m_rule.current())
@@ -202,6 +205,8 @@ void ApplicationWatch::choose()
     const VersionRule::Choice choice = m_rule.choose();
     for (const SharedOffer &offer : choice.accepted)
         processAccepted(*offer);
+    if (m_latecomer)
+        m_latecomer->update();
     m_changed();
 }
 
@@ -264,6 +269,12 @@ std::string ApplicationWatch::rolloutToReport() const
     return m_rollout ? m_rollout->rule().versionToReport() : std::string();
 }
 
+std::string ApplicationWatch::lateState() const
+{
+    const std::optional<LateState> state = m_latecomer ? m_latecomer->state() : std::nullopt;
+    return std::string(state ? lateStateNames.at(static_cast<std::size_t>(*state)) : "");
+}
+
 void ApplicationWatch::setHealthy(bool isHealthy)
 {
     m_isHealthy = isHealthy;
@@ -271,6 +282,8 @@ void ApplicationWatch::setHealthy(bool isHealthy)
         m_fallback->processCheck(isHealthy, Clock::now());
         followFallback();
     }
+    if (m_latecomer)
+        m_latecomer->setHealthy(isHealthy);
     if (m_rollout && m_rollout->rule().isWithdrawn() && !isHealthy)
         followRollout();
 }

@@ -11,6 +11,7 @@
 #include "run/candidatewatch.h"
 #include "run/deliveredfile.h"
 #include "run/fallbackfile.h"
+#include "run/latecomerwatch.h"
 #include "run/localcopy.h"
 #include "run/run.h"
 #include "run/secretresolver.h"
@@ -89,10 +90,12 @@ public:
     [[nodiscard]] std::string settledVersion() const;
     /// Returns CandidateRule::versionToReport().
     [[nodiscard]] std::string rolloutToReport() const;
+    /// Returns the name of the LateState, or an empty string.
+    [[nodiscard]] std::string lateState() const;
 
 private:
     void receive(const HttpResponse &response);
-    void receiveDocument(const std::string &text);
+    void receiveDocument(const std::string &text, bool asksForTurns);
     [[nodiscard]] bool keepNewerVersion(const HttpResponse &older);
     void offerApplication();
     void keepGoodVersion(const RefusedVersion &refusal);
@@ -120,6 +123,8 @@ private:
     DeliveredFile m_file;
     LocalCopy m_copy;
     std::optional<CandidateWatch> m_rollout;
+    std::optional<LatecomerWatch> m_latecomer;
+    bool m_defersApplication = false; ///< The last version comes from a rollout with waves.
     SecretResolver m_applicationSecrets;
     SecretResolver m_candidateSecrets;
     FallbackFile m_fallbackFile;

@@ -180,6 +180,12 @@ void Registration::setRefusals(Refusals refusals)
     checkSoon();
 }
 
+void Registration::setLateStates(const Versions &states)
+{
+    if (std::exchange(m_lateStates, states) != states)
+        checkSoon();
+}
+
 void Registration::checkSoon()
 {
     if (m_checkTimer.isActive())
@@ -478,6 +484,8 @@ std::string Registration::document() const
         own["labels"] = jsonArray(m_options.labels);
     if (!m_versions.empty())
         own[host_attribute::used] = versionsAttribute(m_versions);
+    if (!m_lateStates.empty())
+        own[host_attribute::late] = versionsAttribute(m_lateStates);
     if (m_isTrial) // If a candidate gets this process killed, the next one may register before the host expires.
         own[host_attribute::trial] = jsonString(m_trialId);
     own[host_attribute::secretSupport] = jsonNumber(1);

@@ -78,6 +78,8 @@ public:
     void setTrial(bool isTrial) { m_isTrial = isTrial; }
     /// Sets the attribute `refused`: the versions that the program does not use, and why.
     void setRefusals(Refusals refusals);
+    /// Sets the attribute `nesoi_late`.
+    void setLateStates(const Versions &states);
 
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
     void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }
@@ -122,6 +124,7 @@ private:
     bool m_isTrial = false;
     std::string m_trialId;
     Refusals m_refusals;
+    Versions m_lateStates;
     std::optional<HeartbeatObserver> m_observer;
     CheckObserver m_checkObserver;
     HealthCheck m_check;

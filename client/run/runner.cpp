@@ -152,6 +152,7 @@ void Runner::publishRefusals()
     if (!m_registration)
         return;
     m_registration->setRefusals(m_applications.refusals());
+    m_registration->setLateStates(m_applications.lateStates());
     m_reporter->update();
 }
 

@@ -20,10 +20,11 @@ namespace nesoi
 ///  1. Speaks wire format 3. Stores unknown kinds of records and unknown fields, and passes them on.
 ///  2. Gives the instances of a rollout their turns, and reads their reports. Checks schemas of draft 2020-12.
 ///     Knows keep-alives, and tokens with `trust`, `quota` or previous secrets.
-///  3. Keeps the floors of services. Knows health reports and acknowledgements.
+///  3. Keeps the floors of services. Knows health reports, acknowledgements and sites.
 constexpr int currentLevel = 3;
 constexpr int keepAliveLevel = 2;
 constexpr int identityLevel = 2;
+constexpr int waveLevel = 3;
 constexpr int safeguardLevel = 3; ///< Floors, reverts, retries, urgent rollouts, and the ban on untested changes.
 
 /// How much of the cluster's data a node has.

@@ -4,6 +4,8 @@
 #include "resource/policy.h"
 
 #include "config/formats/format.h"
+#include "config/rollout/rolloutwaves.h"
+#include "config/rollout/stepsizes.h"
 #include "resource/token.h"
 
 #include <algorithm>
@@ -78,6 +80,17 @@ std::optional<Problem> parseFloor(const JsonMember &member, int &percent)
     return std::nullopt;
 }
 
+std::optional<Problem> parsePolicyWaves(const JsonMember &member, Policy &policy)
+{
+    const bool isOfLabels = member.key == "waves";
+    if (isOfLabels && WaveLabels::parse(asStd(member.string)).entries.empty())
+        return badPolicyMember(member, QByteArray("a string with ") + WaveLabels::expected);
+    if (!isOfLabels && parseStepSizes(asStd(member.string)).empty())
+        return badPolicyMember(member, R"(a string with growing counts or percentages of sites, such as "1,10%,100%")");
+    (isOfLabels ? policy.waves : policy.waveSteps) = member.string;
+    return std::nullopt;
+}
+
 /// Refuses rules that would have no effect on what a policy covers.
 std::optional<Problem> checkRulesFitCovers(const CanonicalObject &object, const Policy &policy)
 {
@@ -117,6 +130,8 @@ std::optional<Problem> parsePolicyMember(const JsonMember &member, Policy &polic
         return parsePolicyShare(member, value, 1, policy.maxUnavailable);
     } else if (member.key == "max_tolerate") {
         return parsePolicyShare(member, value, 0, policy.maxTolerate);
+    } else if (member.key == "waves" || member.key == "wave_steps") {
+        return parsePolicyWaves(member, policy);
     } else if (member.key == "auto_revert") {
         return parsePolicyFlag(member, policy.autoRevert);
     } else if (member.key == "floor") {
@@ -136,8 +151,7 @@ std::optional<Problem> parsePolicyMember(const JsonMember &member, Policy &polic
         return Problem{400, "unknown-member",
                        "A policy has only the fields `name`, `covers`, `approvals`, `min_bake`, `max_first_step`, "
                        "`max_unavailable`, `max_tolerate`, `metric`, `forbid_untested`, `auto_revert`, `approvers`, "
-                       "`emergency` and "
-                       "`floor`: leave out all others.",
+                       "`emergency`, `waves`, `wave_steps` and `floor`: leave out all others.",
                        pointerStep(member.key)};
     }
     return std::nullopt;
@@ -186,6 +200,8 @@ Result<Document, Problem> parsePolicyDocument(const ResourcePath &path, QByteArr
     }
     if (policy.covers.isEmpty())
         return missingMember("covers", R"(the applications to protect, such as "/app/prod-*")");
+    if (policy.waves.isEmpty() && !policy.waveSteps.isEmpty())
+        return missingMember("waves", R"(the sites that `wave_steps` groups, such as "shop-*")");
     if (auto problem = checkRulesFitCovers(*object, policy))
         return *std::move(problem);
     return printDocument(path, *std::move(object));

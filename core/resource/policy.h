@@ -27,6 +27,8 @@ struct Policy {
     std::optional<InstanceShare> maxFirstStep{};
     std::optional<InstanceShare> maxUnavailable{};
     std::optional<InstanceShare> maxTolerate{};
+    QByteArray waves{}; ///< The text of the WaveLabels of each rollout; may be empty.
+    QByteArray waveSteps{};
     std::optional<MetricGate> metric{};
     bool forbidsUntested = false;
     QByteArrayList approvers{}; ///< Empty: each writer of the application.

@@ -71,6 +71,11 @@ ReportedVersions::Map ReportedVersions::parse(const Record &host)
         add(used.key, used.text, &ReportedVersions::used);
     for (const ConfigValue &refused : document.at(host_attribute::refused).children)
         add(refused.key, refused.at("version").text, &ReportedVersions::refused);
+    for (const ConfigValue &late : document.at(host_attribute::late).children) {
+        const auto path = ResourcePath::fromKnownRecordText(toByteArray(late.key));
+        if (path && path->kind() == ResourceKind::Application)
+            reported[*path].isHeldBack = parseEnumName<LateState>(lateStateNames, late.text) == LateState::HeldBack;
+    }
     return reported;
 }
 
@@ -91,7 +96,8 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
     const ConfigValue &stopped = document.at(host_attribute::stopped);
     const ConfigValue *refused = document.at(host_attribute::refused).find(key);
     const bool isReport = host.pathKind() == ResourceKind::Report;
-    if (!used.find(key) && !refused && !(isReport && stopped.find(key)))
+    const auto lateState = parseEnumName<LateState>(lateStateNames, document.at(host_attribute::late).at(key).text);
+    if (!used.find(key) && !refused && !lateState && !(isReport && stopped.find(key)))
         return std::nullopt;
 
     HostReport report{.support = parseRolloutSupport(document.at(host_attribute::rolloutSupport), application),
@@ -100,7 +106,8 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
                       .isUnproven = flagMember(document, host_attribute::unproven),
                       .usedVersion = toByteArray(stringMember(used, key)),
                       .trialId = toByteArray(stringMember(document, host_attribute::trial)),
-                      .stoppedVersion = toByteArray(stringMember(stopped, key))};
+                      .stoppedVersion = toByteArray(stringMember(stopped, key)),
+                      .lateState = lateState};
     for (const ConfigValue &label : document.at("labels").children)
         report.labels.push_back(label.type == ConfigValue::Type::String ? toByteArray(label.text) : QByteArray());
     if (refused) {

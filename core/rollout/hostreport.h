@@ -41,6 +41,7 @@ struct ReportedVersions {
 
     qint64 used = 0;
     qint64 refused = 0;
+    bool isHeldBack = false; ///< LateState::HeldBack
 
     /// Leaves out all that is no version of an application, because any client may write these attributes.
     [[nodiscard]] static Map parse(const Record &host);
@@ -63,6 +64,7 @@ struct HostReport {
     QByteArray refusedVersion{}; ///< Empty if the host has refused nothing.
     RolloutHost refusal{};
     QByteArray stoppedVersion{}; ///< The rollout during which it was told to stop while it was healthy.
+    std::optional<LateState> lateState{}; ///< From `nesoi_late`.
 
     /// host: the record of a host, or of its report. Returns nothing if it does not name the application.
     [[nodiscard]] static std::optional<HostReport> parse(const Record &host, const ResourcePath &application);

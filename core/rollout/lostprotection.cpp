@@ -103,6 +103,8 @@ QByteArrayList listWeakerRules(const Store &store, const Policy &before, const P
     limit("the first step", before.maxFirstStep, after.maxFirstStep);
     limit("unavailable instances", before.maxUnavailable, after.maxUnavailable);
     limit("tolerated failures", before.maxTolerate, after.maxTolerate);
+    note(!before.waves.isEmpty() && (before.waves != after.waves || before.waveSteps != after.waveSteps),
+         after.waves.isEmpty() ? "rollouts no longer need waves" : "rollouts have other waves, which may be larger");
     note(before.metric && !after.metric, "the metric is no longer checked");
     if (before.metric && after.metric) {
         note(before.metric->query != after.metric->query, "the metric has another query, which may be weaker");

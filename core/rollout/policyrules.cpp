@@ -4,6 +4,7 @@
 #include "rollout/policyrules.h"
 
 #include "config/values/secretreferences.h"
+#include "rollout/watchedhost.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
 #include "store/schemacheck.h"
@@ -68,15 +69,36 @@ bool exceedsUnavailable(const Policy &policy, const Rollout &rollout)
 {
     if (!policy.maxUnavailable)
         return false;
-    std::map<ResourcePath, size_t> services;
-    for (const std::vector<ResourcePath> &step : rollout.steps) {
-        for (const ResourcePath &host : step)
-            ++services[host.collection()];
-    }
+    std::map<std::pair<QByteArray, std::string>, size_t> services;
+    for (const WatchedHost &host : WatchedHost::allOf(rollout))
+        ++services[{host.service, host.site}];
     const InstanceShare limit = rollout.maxUnavailable.value_or(InstanceShare{100, true});
     return std::ranges::any_of(services, [&](const auto &service) {
         return std::min(limit.batchOf(service.second), service.second) > policy.maxUnavailable->batchOf(service.second);
     });
+}
+
+/// Returns how many hosts the first step of a wave has at most.
+size_t largestFirstStep(const Rollout &rollout)
+{
+    const SiteIndex sites(rollout.waves);
+    size_t largest = 0;
+    size_t wave = 0;
+    for (const std::vector<ResourcePath> &step : rollout.steps) {
+        if (const size_t next = sites.of(asStd(step.front().text())).wave; std::exchange(wave, next) != next)
+            largest = std::max(largest, step.size());
+    }
+    return largest;
+}
+
+std::optional<Problem> checkWavesOfPolicy(const Policy &policy, const RolloutWaves &waves)
+{
+    if (policy.waves.isEmpty() || (waves.labels == asStd(policy.waves) && waves.steps == asStd(policy.waveSteps)))
+        return std::nullopt;
+    return Problem{409, "policy-violation",
+                   "The policy \"" + policy.name + "\" requires the waves " + policy.waves
+                       + (policy.waveSteps.isEmpty() ? QByteArray() : " in the groups " + policy.waveSteps)
+                       + ": leave out --waves, --wave-steps and --label."};
 }
 
 std::optional<Problem> checkPolicyLimits(const Policy &policy, const Rollout &rollout)
@@ -94,15 +116,15 @@ std::optional<Problem> checkPolicyLimits(const Policy &policy, const Rollout &ro
         return violation("needs a bake time of at least " + seconds + " s: use --bake " + seconds
                          + ", or leave it out");
     }
-    if (policy.maxFirstStep && rollout.steps.front().size() > policy.maxFirstStep->batchOf(hosts))
+    if (policy.maxFirstStep && largestFirstStep(rollout) > policy.maxFirstStep->batchOf(hosts))
         return violation("limits the first step to " + QByteArray::number(policy.maxFirstStep->batchOf(hosts))
-                         + " of these instances, but it has " + QByteArray::number(rollout.steps.front().size())
+                         + " of these instances, but it has " + QByteArray::number(largestFirstStep(rollout))
                          + ": change --steps or --label");
     if (exceedsUnavailable(policy, rollout))
         return above("the instances that change together", *policy.maxUnavailable, "--max-unavailable");
     if (policy.maxTolerate && rollout.tolerate.of(hosts) > policy.maxTolerate->of(hosts))
         return above("the instances that may fail", *policy.maxTolerate, "--tolerate");
-    return std::nullopt;
+    return checkWavesOfPolicy(policy, rollout.waves);
 }
 
 /// A client may abort a rollout, and start one that needs no proposal.
@@ -206,6 +228,20 @@ Problem refuseUntestedCreation(const Policy &policy, const ResourcePath &applica
         policy, application, "needs-emergency",
         QByteArray("the live instances that use its name must not get it untested. Stop them, or create it with ")
             + howToWriteInEmergency);
+}
+
+Result<RolloutOptions, Problem> withWavesOfPolicy(const Policy *policy, RolloutOptions options)
+{
+    const RolloutOptions::Parameters &given = options.given;
+    if (policy && !given.label) {
+        options.waves.labels = given.waves.value_or(policy->waves).toStdString();
+        options.waves.steps = given.waveSteps.value_or(policy->waveSteps).toStdString();
+    }
+    if (auto problem = policy ? checkWavesOfPolicy(*policy, options.waves) : std::nullopt)
+        return *std::move(problem);
+    if (options.waves.isEmpty() && (given.waveSteps || given.tolerateSites))
+        return badParameter(given.waveSteps ? "wave_steps" : "tolerate_sites", "left out of a rollout without waves");
+    return options;
 }
 
 std::optional<Problem> adaptToPolicy(const Policy &policy, const RolloutOptions::Parameters &chosen, Rollout &rollout)

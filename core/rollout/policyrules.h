@@ -34,6 +34,9 @@ inline constexpr char urgentAdvice[] = "If your change cannot wait, roll it out 
                                                      const ResourcePath &path);
 [[nodiscard]] Problem refuseUntestedCreation(const Policy &policy, const ResourcePath &application);
 
+/// Returns the options with the waves that a policy requires. The Problems are `policy-violation`, and `bad-query` for
+/// options that need waves. policy: may be null.
+[[nodiscard]] Result<RolloutOptions, Problem> withWavesOfPolicy(const Policy *policy, RolloutOptions options);
 /// Gives a planned rollout the metric of a policy, and its limits where the client has chosen nothing. Returns the 409
 /// Problem `policy-violation` if it still exceeds one.
 [[nodiscard]] std::optional<Problem> adaptToPolicy(const Policy &policy, const RolloutOptions::Parameters &chosen,

@@ -6,6 +6,9 @@
 #include "store/recovery.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
+#include <string_view>
 #include <utility>
 
 namespace nesoi
@@ -37,7 +40,8 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
                                                 const RolloutTurns &turns, qint64 now)
 {
     RolloutTurns next{.version = m_version.toStdString(), .phase = RolloutTurns::Phase::Returning};
-    next.count = turns.isReturning(next.version) ? turns.count : 0;
+    if (turns.isReturning(next.version))
+        next = turns;
     if (std::exchange(m_count, next.count) != next.count)
         m_quietUntil = now + TurnBudget::settleTime;
 
@@ -52,6 +56,11 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
     bool isBatchOpen = now < m_quietUntil || m_readHosts < m_hosts.size();
     for (size_t i = 0; i < m_readHosts; ++i) {
         Host &host = m_hosts[i];
+        if (next.isLost(host.site)) {
+            host.isWaiting = false;
+            host.downSince.reset();
+            continue;
+        }
         host.read(store, isAlive, m_application);
         host.wasReached = host.wasReached || (isLastBatch && i < turns.count && !host.isSkipped);
         examine(host, i < m_count, now);
@@ -59,11 +68,16 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
         if (host.isAlive || host.isWaiting || isDown(host, now))
             budget.count(host, isDown(host, now));
     }
+    if (const size_t known = next.lost.size(); m_readHosts == m_hosts.size()) {
+        next.lost = withLostSites(next.lost);
+        if (next.lost.size() > known)
+            return next;
+    }
     if (isBatchOpen)
         return std::nullopt;
     // The next rollout begins with this record, so hosts that have returned out of turn must be back, too.
     if (std::ranges::none_of(m_hosts, [&](const Host &host) { return host.isWaiting || isDown(host, now); }))
-        return RolloutTurns{.version = next.version, .phase = RolloutTurns::Phase::Returned};
+        return RolloutTurns{.version = next.version, .phase = RolloutTurns::Phase::Returned, .lost = next.lost};
 
     bool releasesAny = false;
     for (; next.count < m_hosts.size(); ++next.count) {
@@ -73,6 +87,29 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
         releasesAny = releasesAny || host.isWaiting;
     }
     return releasesAny ? std::optional(next) : std::nullopt;
+}
+
+/// A lost site must neither hold up the others, nor find that all its hosts have had their turn when it is back.
+std::vector<std::string> ReturnWatch::withLostSites(const std::vector<std::string> &known) const
+{
+    struct Site {
+        bool wasReached = false;
+        bool hasExpired = false;
+        bool isAlive = false;
+    };
+    std::map<std::string_view, Site> sites;
+    for (const Host &host : m_hosts) {
+        Site &site = sites[host.site];
+        site.wasReached = site.wasReached || host.wasReached;
+        site.hasExpired = site.hasExpired || (host.record && !host.isAlive);
+        site.isAlive = site.isAlive || host.isAlive;
+    }
+    std::set<std::string> lost(known.begin(), known.end());
+    for (const auto &[label, site] : sites) {
+        if (!label.empty() && site.wasReached && site.hasExpired && !site.isAlive)
+            lost.emplace(label);
+    }
+    return {lost.begin(), lost.end()};
 }
 
 void ReturnWatch::examine(Host &host, bool hasTurn, qint64 now) const

@@ -6,6 +6,7 @@
 #include "rollout/watchedhost.h"
 
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace nesoi
@@ -34,6 +35,7 @@ private:
         qint64 settlesAt = 0;
     };
 
+    [[nodiscard]] std::vector<std::string> withLostSites(const std::vector<std::string> &known) const;
     void examine(Host &host, bool hasTurn, qint64 now) const;
     [[nodiscard]] bool isDown(const Host &host, qint64 now) const;
 

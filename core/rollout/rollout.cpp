@@ -24,11 +24,11 @@ namespace
 
 using JsonType = JsonMember::Type;
 
-constexpr std::array<QByteArrayView, 27> rolloutMembers{
+constexpr std::array<QByteArrayView, 28> rolloutMembers{
     "application", "approved_by", "metrics",         "proposal", "bake",        "base",      "base_tag",   "client",
     "ended_at",    "failure",     "max_unavailable", "now",      "old_clients", "reached",   "reason",     "skipped",
     "state",       "step",        "steps",           "timeout",  "tolerate",    "tolerated", "turns_step", "unproven",
-    "updated_at",  "urgent",      "version"};
+    "updated_at",  "urgent",      "version",         "waves"};
 
 std::optional<qint64> parseRolloutDuration(std::string_view seconds)
 {
@@ -85,6 +85,7 @@ std::optional<Rollout> makeRollout(Document candidate, RolloutState state, const
                     .maxUnavailable = fields.maxUnavailable,
                     .tolerate = fields.tolerate,
                     .tolerated = fields.tolerated,
+                    .waves = fields.waves,
                     .oldClients = toByteArrays<std::vector<QByteArray>>(fields.oldClients),
                     .unproven = toByteArrays<std::vector<QByteArray>>(fields.unproven),
                     .reached = fields.turnsAtEnd,
@@ -181,6 +182,8 @@ Document Rollout::print() const
     }
     if (!tolerated.empty())
         setCompact(object, "tolerated", JsonType::Array, printCompactArray(tolerated, printRolloutHost));
+    if (!waves.isEmpty())
+        setCompact(object, "waves", JsonType::Object, toByteArray(waves.print()));
     if (!oldClients.empty())
         setCompact(object, "old_clients", JsonType::Array, printCompactArray(oldClients, jsonString));
     if (!unproven.empty())
@@ -240,6 +243,21 @@ bool hasContentOf(const Record &application, const Document &candidate)
 {
     return application.body().size() == candidate.text.size()
         && textHashOf(candidate.path, application.body()) == textHashOf(candidate.path, candidate.text);
+}
+
+bool isRolloutSettled(const Record &rollout, const RecordPointer &application, const RolloutTurns &turns)
+{
+    if (!application || application->isTombstone())
+        return false;
+    const std::optional<RolloutState> state = rolloutStateOf(rollout.body());
+    if (!state || state <= RolloutState::Superseded)
+        return !state || state == RolloutState::Superseded;
+    const std::optional<RecordVersion> base = rolloutBaseOf(rollout.body());
+    if (!base || application->version() > *base)
+        return true;
+    const bool returnsInTurns = rolloutTurnLimitOf(rollout.body()) && topLevelMember(rollout.body(), "now").isNull();
+    const QByteArrayView version = plainStringIn(rollout.body(), "version");
+    return state != RolloutState::Promoted && (!returnsInTurns || turns.hasReturned(asStd(version)));
 }
 
 qint64 momentAfterRanks(const RecordPointer &record)

@@ -6,6 +6,7 @@
 #include "config/rollout/hostcause.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/rollout/rolloutturns.h"
+#include "config/rollout/rolloutwaves.h"
 #include "resource/document.h"
 #include "resource/metricgate.h"
 #include "store/record.h"
@@ -48,10 +49,11 @@ struct Rollout {
     std::vector<RolloutHost> skipped{};
     qint64 bake = 0;
     std::optional<qint64> timeout{};
-    /// Of each service. Compat(0.2.0): Nothing if the rollout has no turns; see turnLimitOf().
+    /// Of each service in each site. Compat(0.2.0): Nothing if the rollout has no turns; see turnLimitOf().
     std::optional<InstanceShare> maxUnavailable{};
     InstanceShare tolerate{}; ///< How many hosts may fail after the first step.
     std::vector<RolloutHost> tolerated{};
+    RolloutWaves waves{};
     std::vector<QByteArray> oldClients{}; ///< Compat(0.2.0): They take no turns, but change with their whole step.
     std::vector<QByteArray> unproven{}; ///< The hosts that cannot show that they have loaded the candidate.
     std::optional<size_t> reached{}; ///< How many hosts had had their turn when it was cut short.
@@ -87,6 +89,8 @@ struct Rollout {
     [[nodiscard]] bool isCandidate(const Record &application) const { return hasContentOf(application, candidate); }
 };
 
+/// Returns whether a rollout needs nothing from the leader. It parses nothing, because most rollouts have ended.
+[[nodiscard]] bool isRolloutSettled(const Record &rollout, const RecordPointer &application, const RolloutTurns &turns);
 /// Returns a moment that is later than all ranks of a rollout or a proposal. record: may be null.
 [[nodiscard]] qint64 momentAfterRanks(const RecordPointer &record);
 

@@ -3,7 +3,7 @@
 
 #include "rollout/rolloutdriver.h"
 
-#include "rollout/recordmembers.h"
+#include "rollout/latecomers.h"
 #include "store/recordfields.h"
 
 #include <algorithm>
@@ -19,22 +19,6 @@ namespace
 
 constexpr qint64 moveRepeatPause = 1'000'000; // A move is lost if the disk fails.
 
-/// Returns whether a rollout needs nothing from the leader. It parses nothing, because most rollouts have ended.
-bool isRolloutSettled(const Record &rollout, const RecordPointer &application, const RolloutTurns &turns)
-{
-    if (!application || application->isTombstone())
-        return false;
-    const std::optional<RolloutState> state = rolloutStateOf(rollout.body());
-    if (!state || state <= RolloutState::Superseded)
-        return !state || state == RolloutState::Superseded;
-    const std::optional<RecordVersion> base = rolloutBaseOf(rollout.body());
-    if (!base || application->version() > *base)
-        return true;
-    const bool returnsInTurns = rolloutTurnLimitOf(rollout.body()) && topLevelMember(rollout.body(), "now").isNull();
-    const QByteArrayView version = plainStringIn(rollout.body(), "version");
-    return state != RolloutState::Promoted && (!returnsInTurns || turns.hasReturned(asStd(version)));
-}
-
 /// Returns the write of the application. Each leader that repeats it gives it the same time, so later writes win.
 WriteRequest promotionOf(const Rollout &rollout)
 {
@@ -44,6 +28,7 @@ WriteRequest promotionOf(const Rollout &rollout)
                          .isExemptFromLimits = true};
     if (rollout.isUrgent)
         request.fields = withUrgent(request.fields);
+    request.fields = withLatecomerRules(request.fields, rollout);
     request.document.ticks = HybridTime::fromMicroseconds(rollout.endedAt).ticks;
     return request;
 }
@@ -383,14 +368,17 @@ void RolloutDriver::promote(RolloutMove &move, const RolloutTurns &turns) const
 /// Skips the hosts that have ended before their turn: the candidate is not the cause.
 void RolloutDriver::beginNextStep(Rollout &rollout) const
 {
+    const std::set<QByteArray> oldClients(rollout.oldClients.begin(), rollout.oldClients.end());
     while (rollout.step < std::ssize(rollout.steps)) {
         const auto next = rollout.steps.begin() + rollout.step;
         std::vector<ResourcePath> alive;
         for (const ResourcePath &host : *next) {
             const RecordPointer record = m_store.find(host);
-            if (!record || !m_isAlive(host))
+            // With waves, the StepWatch decides: the site may be lost, or the wave may need another canary.
+            const bool stays = !rollout.waves.isEmpty() && !oldClients.contains(host.text());
+            if (!stays && (!record || !m_isAlive(host)))
                 rollout.skipped.push_back({host.text().toStdString(), HostCause::Dead});
-            else if (!WriterCheck().passes(m_store, *record, host, rollout.candidate.path))
+            else if (!stays && !WriterCheck().passes(m_store, *record, host, rollout.candidate.path))
                 rollout.skipped.push_back({host.text().toStdString(), HostCause::NoPermission});
             else
                 alive.push_back(host);

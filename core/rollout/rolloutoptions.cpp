@@ -38,6 +38,26 @@ std::optional<qint64> parseRolloutSeconds(const QByteArray &text)
     return std::llround(seconds * 1000) * 1000;
 }
 
+Result<RolloutWaves, Problem> parseWaveOptions(const RolloutOptions::Parameters &parameters)
+{
+    const std::optional<InstanceShare> tolerance = InstanceShare::parse(asStd(parameters.tolerateSites.value_or("0")));
+    if (!tolerance)
+        return badParameter("tolerate_sites", "a number of sites or a percentage, such as 1 or 10%", percentHint);
+    if (parameters.waves && WaveLabels::parse(asStd(*parameters.waves)).entries.empty())
+        return badParameter("waves", WaveLabels::expected);
+    if (parameters.waves && parameters.label)
+        return badParameter("label", "left out of a rollout with waves, because each wave has its own canary");
+    if (parameters.waveSteps && parseStepSizes(asStd(*parameters.waveSteps)).empty())
+        return badParameter("wave_steps",
+                            "up to 50 growing counts or percentages, such as 1,10%,100%. Each says how many sites "
+                            "have the change after that wave",
+                            percentHint);
+    return RolloutWaves{.labels = parameters.waves.value_or("").toStdString(),
+                        .steps = parameters.waveSteps.value_or("").toStdString(),
+                        .tolerate = *tolerance,
+                        .isUrgent = parameters.urgent == "true"};
+}
+
 } // namespace
 
 decltype(RolloutOptions::names) RolloutOptions::names{{{"steps", &Parameters::steps},
@@ -51,7 +71,10 @@ decltype(RolloutOptions::names) RolloutOptions::names{{{"steps", &Parameters::st
                                                        {"metric_name", &Parameters::metricName},
                                                        {"allow_untested", &Parameters::allowUntested},
                                                        {"urgent", &Parameters::urgent},
-                                                       {"retry", &Parameters::retry}}};
+                                                       {"retry", &Parameters::retry},
+                                                       {"waves", &Parameters::waves},
+                                                       {"wave_steps", &Parameters::waveSteps},
+                                                       {"tolerate_sites", &Parameters::tolerateSites}}};
 
 Result<RolloutOptions, Problem> RolloutOptions::parse(const Parameters &parameters)
 {
@@ -104,6 +127,10 @@ Result<RolloutOptions, Problem> RolloutOptions::parse(const Parameters &paramete
         return badParameter("urgent", "true or false");
     if (options.isUrgent && options.metric)
         return badParameter("metric", "left out of an urgent rollout");
+    auto chosenWaves = parseWaveOptions(parameters);
+    if (!chosenWaves)
+        return chosenWaves.error();
+    options.waves = *std::move(chosenWaves);
     return options;
 }
 

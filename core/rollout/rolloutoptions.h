@@ -4,6 +4,7 @@
 #pragma once
 
 #include "config/rollout/rolloutturns.h"
+#include "config/rollout/rolloutwaves.h"
 #include "resource/metricgate.h"
 #include "resource/problem.h"
 #include "result.h"
@@ -34,11 +35,14 @@ struct RolloutOptions {
         std::optional<QByteArray> allowUntested{};
         std::optional<QByteArray> urgent{};
         std::optional<QByteArray> retry{};
+        std::optional<QByteArray> waves{};
+        std::optional<QByteArray> waveSteps{};
+        std::optional<QByteArray> tolerateSites{};
 
         bool operator==(const Parameters &) const = default;
     };
     /// The name of each parameter in a request and in a proposal.
-    static const std::array<std::pair<const char *, std::optional<QByteArray> Parameters::*>, 12> names;
+    static const std::array<std::pair<const char *, std::optional<QByteArray> Parameters::*>, 15> names;
 
     /// How many instances have the candidate after each step. A last step with all instances is implied.
     std::vector<InstanceShare> sizes{};
@@ -47,6 +51,7 @@ struct RolloutOptions {
     std::optional<qint64> timeout{};
     std::optional<InstanceShare> maxUnavailable = InstanceShare{25, true}; ///< Rollout::maxUnavailable
     InstanceShare tolerate{};
+    RolloutWaves waves{}; ///< Without what the plan adds.
     std::optional<MetricGate> metric{};
     bool allowsUntested = false; ///< If no instance can try the change, the leader stores it without a rollout.
     bool isUrgent = false; ///< Skips the approvals, the metric and the minimum bake time of a policy.

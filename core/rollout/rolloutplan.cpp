@@ -8,11 +8,11 @@
 #include "config/values/secretreferences.h"
 #include "resource/policy.h"
 #include "resource/somenames.h"
+#include "rollout/stepplanner.h"
 
 #include <algorithm>
 #include <map>
 #include <span>
-#include <tuple>
 
 namespace nesoi
 {
@@ -77,54 +77,6 @@ private:
     std::map<std::vector<std::string>, bool> m_results;
 };
 
-struct PlannedHost {
-    ResourcePath path;
-    bool hasLabel = false;
-    bool isChanged = false;
-    bool isMaster = false;
-    double share = 0; ///< Of its service, from 0 to 1, that comes before the middle of this host.
-
-    [[nodiscard]] auto group() const { return std::tuple(!hasLabel, !isChanged, isMaster); }
-};
-
-/// Sorts hosts that come in the order of their paths.
-void sortPlannedHosts(std::vector<PlannedHost> &hosts)
-{
-    std::ranges::stable_sort(hosts, {}, &PlannedHost::group);
-    std::map<ResourcePath, std::vector<PlannedHost *>> services;
-    for (PlannedHost &host : hosts)
-        services[host.path.collection()].push_back(&host);
-    for (const auto &[service, members] : services) {
-        for (size_t i = 0; i < members.size(); ++i)
-            members[i]->share = (double(i) + 0.5) / double(members.size());
-    }
-    std::ranges::stable_sort(hosts, {}, [](const PlannedHost &host) { return std::pair(host.group(), host.share); });
-}
-
-RolloutSteps divideIntoSteps(const std::vector<PlannedHost> &hosts, const RolloutOptions &options)
-{
-    // Percentages count the hosts that are at risk.
-    const qint64 changed = std::ranges::count_if(hosts, &PlannedHost::isChanged);
-    const qint64 whole = changed > 0 ? changed : std::ssize(hosts);
-    std::vector<qint64> ends{std::ranges::count_if(hosts, &PlannedHost::hasLabel)};
-    for (const InstanceShare &size : options.sizes) {
-        if (!size.isPercentage || size.number < 100)
-            ends.push_back(size.isPercentage ? (whole * size.number + 99) / 100 : size.number);
-    }
-    ends.push_back(std::ssize(hosts));
-
-    RolloutSteps steps;
-    auto next = hosts.begin();
-    for (const qint64 count : ends) {
-        const auto end = hosts.begin() + std::min<qint64>(count, std::ssize(hosts));
-        if (next < end)
-            steps.emplace_back();
-        for (; next < end; ++next)
-            steps.back().push_back(next->path);
-    }
-    return steps;
-}
-
 /// Returns nothing if the host can try a candidate.
 std::optional<HostCause::Kind> causeToSkip(const HostReport &report, bool isAlive)
 {
@@ -164,6 +116,7 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
     PatchedChange change(base.body(), candidate.text);
     const bool isRetry = options.retries && hasContentOf(base, candidate); // It changes the hosts that lack the base.
     std::vector<PlannedHost> hosts;
+    StepPlanner planner(options);
     RolloutPlan plan;
     for (const RecordPointer &host : store.recordsMentioning(candidate.path, ResourceKind::Host)) {
         const std::optional<HostReport> report = HostReport::parse(*host, candidate.path);
@@ -175,6 +128,7 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
                 plan.skipped.push_back({path.text().toStdString(), HostCause::NoPermission});
             continue;
         }
+        const WaveLabels::Site site = planner.addInstance(path, *report, isAlive(path));
         const auto cause = store.maintenanceOf(path) ? HostCause::Maintenance : causeToSkip(*report, isAlive(path));
         if (cause) {
             plan.skipped.push_back({path.text().toStdString(), *cause});
@@ -185,6 +139,7 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
         if (report->isUnproven)
             plan.unproven.push_back(path.text());
         hosts.push_back({.path = path,
+                         .site = site,
                          .hasLabel = !options.label.isEmpty() && std::ranges::count(report->labels, options.label) > 0,
                          .isChanged = isRetry ? report->usedVersion != base.time.toUpdatedAt()
                                               : change.reaches(report->labels, path.name().toByteArray()),
@@ -198,8 +153,11 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
         problem.subtype = "no-label";
         return problem;
     }
-    sortPlannedHosts(hosts);
-    plan.steps = divideIntoSteps(hosts, options);
+    auto steps = planner.divide(hosts);
+    if (!steps)
+        return steps.error();
+    plan.steps = *std::move(steps);
+    plan.waves = planner.waves();
     return plan;
 }
 

@@ -14,12 +14,13 @@ namespace nesoi
 /// Which hosts try a candidate, and in which order.
 struct RolloutPlan {
     RolloutSteps steps;
+    RolloutWaves waves;
     std::vector<RolloutHost> skipped;
     std::vector<QByteArray> oldClients; ///< Rollout::oldClients
     std::vector<QByteArray> unproven; ///< Rollout::unproven
 };
 
-/// Returns the plan for the hosts that use an application, or the 409 Problem `no-instances`. It reads all hosts.
+/// Returns the plan for the hosts that use an application, or the Problem `no-instances` or `bad-query`.
 ///
 /// The first hosts should prove much and hurt little. So those whose configuration changes come first, and among them
 /// masters come last. Each service loses about the same share of its hosts in a step.

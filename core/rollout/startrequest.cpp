@@ -137,10 +137,12 @@ Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isA
     if (auto problem
         = policy && rollout.isUrgent ? checkEmergency(store, *policy, caller.client, caller.person) : std::nullopt)
         return *std::move(problem);
-    auto plan = planRollout(store, isAlive, *start.base, start.candidate, start.options);
+    const auto options = withWavesOfPolicy(policy.get(), start.options);
+    auto plan = options ? planRollout(store, isAlive, *start.base, start.candidate, *options) : options.error();
     if (!plan)
         return plan.error();
     rollout.steps = std::move(plan->steps);
+    rollout.waves = std::move(plan->waves);
     notePinsInRollout(store, *start.base, rollout);
     rollout.skipped = std::move(plan->skipped);
     rollout.oldClients = std::move(plan->oldClients);

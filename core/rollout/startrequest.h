@@ -21,7 +21,7 @@ struct RolloutStart {
 };
 
 /// Plans a rollout that meets the policy of its application. It lacks only its time. The Problems are `no-change`,
-/// `no-instances`, `policy-violation`, and `forbidden` for an urgent one.
+/// `no-instances`, `bad-query`, `policy-violation`, and `forbidden` for an urgent one.
 [[nodiscard]] Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isAlive,
                                                     const RolloutStart &start, const RolloutCaller &caller);
 /// Returns whether a Problem of draftRollout() lets the leader store the change without a rollout.

@@ -3,8 +3,6 @@
 
 #include "rollout/stepwatch.h"
 
-#include "store/expiryindex.h"
-
 #include <algorithm>
 #include <set>
 #include <span>
@@ -22,6 +20,7 @@ StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince)
     , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
     , m_maxUnavailable(rollout.maxUnavailable.value_or(InstanceShare()))
     , m_watchedSince(watchedSince)
+    , m_sites(std::make_unique<SiteWatch>(rollout))
     , m_stepBegin(rollout.turnsGiven({}))
     , m_stepEnd(m_stepBegin + rollout.steps.at(size_t(m_step) - 1).size())
     , m_turns{.version = m_version.toStdString(), .step = size_t(m_step), .count = m_stepBegin}
@@ -29,11 +28,17 @@ StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince)
     std::set<std::string_view> tolerated;
     for (const RolloutHost &host : rollout.tolerated)
         tolerated.insert(host.path);
+    std::set<size_t> testedWaves;
     for (WatchedHost &watched : WatchedHost::allOf(rollout)) {
         Host &host = m_hosts.emplace_back(Host{std::move(watched)});
         host.hasTurn = host.step < m_step || (host.step == m_step && !host.takesTurns);
         host.isTolerated = tolerated.contains(asStd(host.path.text()));
+        host.ownSite = m_sites->find(host.site);
+        if (host.step < m_step && !host.isSkipped)
+            testedWaves.insert(host.wave);
+        host.isCanary = !rollout.waves.isEmpty() && host.step >= m_step && !testedWaves.contains(host.wave);
     }
+    m_wave = m_hosts[m_stepBegin].wave;
     m_tolerance = m_step > 1 ? std::max(rollout.tolerate.of(m_hosts.size()), tolerated.size()) : 0;
 }
 
@@ -41,17 +46,15 @@ StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAl
                                      qint64 now)
 {
     follow(turns);
-    m_readHosts = std::min(m_readHosts + WatchedHost::maxFirstReadings, m_hosts.size());
-    for (Host &host : std::span(m_hosts).first(m_readHosts)) {
-        const RecordPointer before = host.record;
-        if (!host.hasTurn && !host.takesTurns)
-            continue;
-        host.read(store, isAlive, m_application);
-        examine(host, before, now);
+    SiteWatch::Verdict sites = readHosts(store, isAlive, now);
+    if (std::optional<RolloutHost> failure = failureOfStep(); failure || sites.failure)
+        return {.failure = failure ? failure : sites.failure};
+    if (sites.awaited != m_turns.lost) {
+        RolloutTurns next = m_turns;
+        next.lost = std::move(sites.awaited);
+        return {.turns = std::move(next)};
     }
-    if (std::optional<RolloutHost> failure = failureOfStep())
-        return {.failure = std::move(failure)};
-    if (m_readHosts < m_hosts.size()
+    if (m_readHosts < m_hosts.size() || !sites.awaited.empty()
         || std::ranges::any_of(m_hosts, [&](const Host &host) { return isAwaited(host, now); })) {
         m_healthySince.reset();
         m_emptySince.reset();
@@ -84,7 +87,8 @@ void StepWatch::follow(const RolloutTurns &turns)
     if (!turns.isTrying(m_turns.version, m_turns.step)) { // A record of another leader may have replaced it.
         m_turns.count = m_stepBegin;
         m_turns.absent.clear();
-    } else if (turns.count != m_turns.count || turns.absent != m_turns.absent) {
+        m_turns.lost.clear();
+    } else if (turns.count != m_turns.count || turns.absent != m_turns.absent || turns.lost != m_turns.lost) {
         m_turns = turns;
         m_healthySince.reset();
     } else {
@@ -102,16 +106,63 @@ void StepWatch::follow(const RolloutTurns &turns)
     }
 }
 
-void StepWatch::examine(Host &host, const RecordPointer &before, qint64 now)
+SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &isAlive, qint64 now)
 {
-    noteRecord(host, before, now);
+    m_readHosts = std::min(m_readHosts + WatchedHost::maxFirstReadings, m_hosts.size());
+    const bool readsAll = m_readHosts == m_hosts.size();
+    for (Host &host : std::span(m_hosts).first(m_readHosts)) {
+        if (!host.hasTurn && !host.takesTurns && !host.ownSite)
+            continue;
+        const RecordPointer before = host.record;
+        host.read(store, isAlive, m_application);
+        noteRecord(host, before, now);
+        if (host.ownSite && readsAll)
+            m_sites->count(*host.ownSite, host, host.isOnTrial() && !host.record && host.restarts == 0, now);
+    }
+    SiteWatch::Verdict sites = readsAll ? m_sites->update(store, isAlive, m_wave, now) : SiteWatch::Verdict();
+    for (Host &host : std::span(m_hosts).first(m_readHosts)) {
+        if (host.ownSite)
+            examineLink(host, now);
+        if (host.hasTurn || host.takesTurns)
+            examine(host, now);
+    }
+    const auto next = std::find_if(m_hosts.begin() + qsizetype(m_stepBegin), m_hosts.end(), [&](const Host &host) {
+        return host.hasTurn ? !host.isGone : isAvailable(host, now);
+    });
+    m_wave = next == m_hosts.end() ? m_wave : next->wave;
+    return sites;
+}
+
+/// The hosts of a site neither expire nor come back at the same moment. So a host that has fallen silent with its
+/// neighbours has failed only if it stays silent after they are back.
+void StepWatch::examineLink(Host &host, qint64 now)
+{
+    const qint64 ttl = host.ttl.value_or(expiryGrace);
+    const bool isLost = host.isIn(SiteWatch::State::Lost);
+    if (host.isAlive || isLost)
+        host.aliveAt = now;
+    if (host.failure || host.isIn(SiteWatch::State::Down)) {
+        host.isOutOfReach = false;
+        host.excusedUntil = SiteWatch::never;
+        return;
+    }
+    host.isOutOfReach = isLost || host.ownSite->heardAt < now - ttl / 2;
+    if (host.isOutOfReach && host.ownSite->heardAt <= host.aliveAt)
+        host.excusedUntil = now + std::max(expiryGrace, ttl);
+    if (isLost)
+        host.missingSince.reset();
+}
+
+void StepWatch::examine(Host &host, qint64 now)
+{
     const bool usesCandidate = host.usedVersion() == m_version;
     std::optional<RolloutHost> failure = host.refusalOf(m_version); // It says more than any other failure.
     if (!failure && host.hasRefused)
         failure = host.failure;
     host.hasRefused = failure.has_value();
     host.hasTurn = host.hasTurn || usesCandidate || failure;
-    host.isGone = host.hasTurn && !failure && (host.isSkipped || host.hasStopped(m_version));
+    host.isGone = host.hasTurn && !failure
+        && (host.isSkipped || host.hasStopped(m_version) || host.isIn(SiteWatch::State::LeftOut));
     if (!host.hasTurn || host.isGone || (host.isAlive && usesCandidate))
         host.missingSince.reset();
     else
@@ -140,7 +191,6 @@ void StepWatch::noteRecord(Host &host, const RecordPointer &before, qint64 now)
     host.heardAt = now;
     if (before && before->changedAt == record->changedAt)
         return;
-    host.ttl = lifetimeOf(record->body()).ttl;
     if (before && record->replaces != before->changedAt) // The host may have been deleted between two calls.
         host.isBaking = false;
     if (!host.attributes || host.attributes->trialId.isEmpty() || !host.hasTurn)
@@ -163,7 +213,8 @@ std::optional<RolloutHost> StepWatch::failureOf(const Host &host, qint64 now) co
         return RolloutHost{host.path.text().toStdString(), HostCause::Restarts,
                            "It has restarted again and again since the change."};
     const qint64 timeout = m_timeout + (host.takesTurns ? reportGrace : 0);
-    return host.missingSince && now >= *host.missingSince + timeout ? std::optional(silence(host)) : std::nullopt;
+    const bool isOverdue = host.missingSince && now >= *host.missingSince + timeout;
+    return isOverdue && !host.isOutOfReach ? std::optional(silence(host)) : std::nullopt;
 }
 
 RolloutHost StepWatch::silence(const Host &host) const
@@ -174,19 +225,23 @@ RolloutHost StepWatch::silence(const Host &host) const
     return {host.path.text().toStdString(), HostCause::Silent, "It has not become healthy with the change" + time};
 }
 
-/// Returns nothing unless more hosts have failed than the rollout tolerates.
+/// Returns nothing unless a canary has failed, or more hosts than the rollout tolerates.
 std::optional<RolloutHost> StepWatch::failureOfStep() const
 {
     const auto hasFailed = [](const Host &host) { return host.failure || host.isTolerated; };
-    if (size_t(std::ranges::count_if(m_hosts, hasFailed)) <= m_tolerance)
-        return std::nullopt;
+    if (size_t(std::ranges::count_if(m_hosts, hasFailed)) <= m_tolerance) {
+        const auto canary
+            = std::ranges::find_if(m_hosts, [](const Host &host) { return host.isCanary && host.failure; });
+        return canary == m_hosts.end() ? std::nullopt : canary->failure;
+    }
     const auto weight = [](const Host &host) { return std::pair(host.failure.has_value(), host.hasRefused); };
     return std::ranges::max_element(m_hosts, {}, weight)->failure;
 }
 
 bool StepWatch::hasExpired(const Host &host, qint64 now) const
 {
-    return host.record && !host.isAlive && now >= m_watchedSince + std::max(expiryGrace, host.ttl.value_or(0));
+    return host.record && !host.isAlive && now >= m_watchedSince + std::max(expiryGrace, host.ttl.value_or(0))
+        && now >= host.excusedUntil;
 }
 
 /// Returns whether a host is on its way to the candidate, or on its way back after a failure that is tolerated.
@@ -201,7 +256,8 @@ bool StepWatch::isAwaited(const Host &host, qint64 now) const
 /// Returns whether a host that has not had its turn can be expected to take it.
 bool StepWatch::isAvailable(const Host &host, qint64 now) const
 {
-    return host.record && !hasExpired(host, now) && !host.hasStopped(m_version);
+    return host.record && !hasExpired(host, now) && !host.hasStopped(m_version)
+        && !host.isIn(SiteWatch::State::LeftOut);
 }
 
 std::optional<RolloutTurns> StepWatch::nextBatch(qint64 now) const
@@ -245,6 +301,8 @@ StepWatch::Verdict StepWatch::awaitAnyHost(qint64 now)
     const auto failed = std::ranges::find_if(m_hosts, [](const Host &host) { return host.failure.has_value(); });
     if (failed != m_hosts.end())
         return {.failure = failed->failure};
+    if (std::optional<RolloutHost> loss = m_sites->failureWithoutHosts())
+        return {.failure = std::move(loss)};
     m_emptySince = m_emptySince.value_or(now);
     return {.failure = now < *m_emptySince + m_timeout ? std::nullopt : std::optional(silence(m_hosts[m_stepBegin]))};
 }
@@ -292,7 +350,11 @@ void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const
     for (const Host &host : m_hosts) {
         if (host.failure && host.failure != verdict.failure && rollout.tolerated.size() < m_tolerance)
             rollout.tolerated.push_back(*host.failure);
-        if (host.isGone && (!host.isSkipped || host.step >= m_step))
+        if (host.isSkipped && host.step < m_step)
+            continue;
+        if (host.isIn(SiteWatch::State::LeftOut) && !host.failure)
+            rollout.skipped.push_back({host.path.text().toStdString(), HostCause::CutOff});
+        else if (host.isGone)
             rollout.skipped.push_back(
                 {host.path.text().toStdString(), host.hasStopped(m_version) ? HostCause::Stopped : HostCause::Dead});
     }
@@ -300,7 +362,8 @@ void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const
         return;
     RolloutSteps steps(rollout.steps.size());
     for (const Host &host : std::span(m_hosts).subspan(m_stepBegin)) {
-        if (!host.isGone)
+        // A host that is cut off may have the candidate. Without a seat, it would give that up when it is back.
+        if (host.isIn(SiteWatch::State::LeftOut) ? host.hasTurn && !host.isSkipped : !host.isGone)
             steps[size_t(host.hasTurn ? m_step : host.step) - 1].push_back(host.path);
     }
     // The number of the step is the rank of the record, so the steps that have begun stay even without any host.

@@ -4,8 +4,10 @@
 #pragma once
 
 #include "rollout/metricwatch.h"
+#include "rollout/sitewatch.h"
 #include "rollout/watchedhost.h"
 
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -45,25 +47,32 @@ public:
 private:
     struct Host : WatchedHost {
         bool hasTurn = false;
-        bool isGone = false; ///< It has had its turn, but was absent then or has been stopped.
+        bool isGone = false; ///< It has had its turn, but was absent then, has been stopped, or isIn(LeftOut).
         bool isTolerated = false; ///< It has failed in an earlier step.
         std::optional<RolloutHost> failure{};
         bool hasRefused = false; ///< It stays failed, even if a restart makes it forget its refusal.
         qint64 failedAt = 0;
         std::optional<qint64> missingSince{}; ///< Nothing while it is alive with the candidate.
-        std::optional<qint64> ttl{};
         int restarts = 0;
         QByteArray trialId{}; ///< The last one since the last restart that was counted.
         bool isBaking = false; ///< It has run without a break since the bake began.
         qint64 bakedAt = 0; ///< The end of the bake, by the times of its records.
         qint64 heardAt = 0; ///< When its record has arrived.
+        SiteWatch::Site *ownSite = nullptr; ///< Null if it has none.
+        bool isCanary = false; ///< No host of its wave has passed a step.
+        bool isOutOfReach = false; ///< Nothing has come from its site lately.
+        qint64 aliveAt = SiteWatch::never;
+        qint64 excusedUntil = SiteWatch::never; ///< Until then, the link may be the cause of its expiry.
 
+        [[nodiscard]] bool isIn(SiteWatch::State state) const { return ownSite && ownSite->state == state; }
         /// Returns whether the step waits for it.
         [[nodiscard]] bool isOnTrial() const { return hasTurn && !isGone && !isTolerated && !failure; }
     };
 
     void follow(const RolloutTurns &turns);
-    void examine(Host &host, const RecordPointer &before, qint64 now);
+    [[nodiscard]] SiteWatch::Verdict readHosts(const Store &store, const IsHostAlive &isAlive, qint64 now);
+    static void examineLink(Host &host, qint64 now);
+    void examine(Host &host, qint64 now);
     void noteRecord(Host &host, const RecordPointer &before, qint64 now);
     [[nodiscard]] std::optional<RolloutHost> failureOf(const Host &host, qint64 now) const;
     [[nodiscard]] std::optional<RolloutHost> failureOfStep() const;
@@ -84,6 +93,8 @@ private:
     qint64 m_timeout;
     InstanceShare m_maxUnavailable;
     qint64 m_watchedSince;
+    std::unique_ptr<SiteWatch> m_sites; ///< The hosts point into it.
+    size_t m_wave = 0; ///< That of the step, or of its substitute.
     std::vector<Host> m_hosts; ///< Of all steps.
     size_t m_readHosts = 0; ///< How many of them an update reads.
     size_t m_tolerance = 0; ///< How many hosts may have failed, in all steps.

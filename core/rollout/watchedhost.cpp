@@ -3,6 +3,8 @@
 
 #include "rollout/watchedhost.h"
 
+#include "store/expiryindex.h"
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -16,14 +18,19 @@ std::vector<WatchedHost> WatchedHost::allOf(const Rollout &rollout)
     std::set<std::string_view> skipped;
     for (const RolloutHost &host : rollout.skipped)
         skipped.insert(host.path);
+    const SiteIndex sites(rollout.waves);
     std::vector<WatchedHost> hosts;
     for (size_t step = 0; step < rollout.steps.size(); ++step) {
-        for (const ResourcePath &path : rollout.steps[step])
+        for (const ResourcePath &path : rollout.steps[step]) {
+            const RolloutSite &site = sites.of(asStd(path.text()));
             hosts.push_back({.path = path,
                              .service = path.collection().name().toByteArray(),
+                             .site = site.label,
+                             .wave = site.wave,
                              .step = int(step) + 1,
                              .takesTurns = rollout.maxUnavailable && !oldClients.contains(path.text()),
                              .isSkipped = skipped.contains(asStd(path.text()))});
+        }
     }
     return hosts;
 }
@@ -36,10 +43,13 @@ void WatchedHost::read(const Store &store, const IsHostAlive &hasNotExpired, con
     };
     const RecordPointer latest = store.findIncludingTombstone(path);
     const RecordPointer before = std::exchange(record, ifItCounts(latest, writerOfHost));
-    if (!record)
+    if (!record) {
         attributes.reset();
-    else if (!before || before->changedAt != record->changedAt)
+    } else if (!before || before->changedAt != record->changedAt) {
         attributes = HostReport::parse(*record, application);
+        ttl = lifetimeOf(record->body()).ttl;
+    }
+    hasNewSign = record && lastSign != HybridTime() && record->updatedAt() > lastSign;
     if (latest)
         lastSign = std::max(lastSign, latest->isTombstone() ? latest->replaces : latest->updatedAt());
     isAlive = record && hasNotExpired(path);
@@ -69,14 +79,14 @@ TurnBudget::TurnBudget(InstanceShare limit)
 
 void TurnBudget::count(const WatchedHost &host, bool isDown)
 {
-    Service &service = m_services[host.service];
+    Service &service = m_services[{host.service, host.site}];
     ++service.size;
     service.unavailable += isDown ? 1 : 0;
 }
 
 bool TurnBudget::take(const WatchedHost &host)
 {
-    Service &service = m_services[host.service];
+    Service &service = m_services[{host.service, host.site}];
     return service.unavailable++ < m_limit.batchOf(service.size);
 }
 

@@ -9,6 +9,8 @@
 
 #include <map>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -22,6 +24,8 @@ struct WatchedHost {
 
     ResourcePath path;
     QByteArray service{}; ///< Its name.
+    std::string site{}; ///< Its label; may be empty.
+    size_t wave = RolloutSite::lastWave;
     int step = 1;
     bool takesTurns = false;
     bool isSkipped = false;
@@ -30,6 +34,8 @@ struct WatchedHost {
     bool isAlive = false; ///< It is registered, and has not expired.
     std::optional<HostReport> attributes{}; ///< Of the record.
     HybridTime lastSign{}; ///< The time of the last known heartbeat, also if the host is deleted.
+    bool hasNewSign = false; ///< A heartbeat has arrived between the last two readings.
+    std::optional<qint64> ttl{}; ///< Of its last record.
     RecordPointer reportRecord{}; ///< /srv/SERVICE/HOST/report
     std::optional<HostReport> report{};
     WriterCheck writerOfHost{};
@@ -57,7 +63,7 @@ public:
 
     explicit TurnBudget(InstanceShare limit);
 
-    /// Call it first for each host that belongs to its service. isDown: it is unavailable already.
+    /// Call it first for each host that belongs to its service and site. isDown: it is unavailable already.
     void count(const WatchedHost &host, bool isDown);
     /// Returns false if the host must wait for a later batch.
     [[nodiscard]] bool take(const WatchedHost &host);
@@ -69,7 +75,7 @@ private:
     };
 
     InstanceShare m_limit;
-    std::map<QByteArray, Service> m_services;
+    std::map<std::pair<QByteArray, std::string>, Service> m_services; ///< In each site.
 };
 
 } // namespace nesoi

@@ -96,10 +96,9 @@ bool registersAgain(const Document &document, const RecordPointer &current)
 /// Appends a field of the replaced record, unless the new fields have their own.
 void passOnField(RecordTag tag, const Record &replaced, QByteArray &fields)
 {
-    const QByteArrayView value = recordFieldIn(replaced.fields(), tag);
-    const QByteArray field = value.isEmpty() ? QByteArray() : printRecordField(tag, value);
-    if (recordFieldIn(fields, tag).isEmpty() && fields.size() + field.size() <= Record::maxFieldsSize)
-        fields += field;
+    const QByteArray longer = withRecordField(fields, tag, recordFieldIn(replaced.fields(), tag));
+    if (recordFieldIn(fields, tag).isEmpty() && longer.size() <= Record::maxFieldsSize)
+        fields = longer;
 }
 
 /// Returns the earliest time for the record that replaces another one.

@@ -44,6 +44,18 @@ QByteArrayView recordFieldIn(QByteArrayView fields, RecordTag tag)
     return {};
 }
 
+QByteArray withRecordField(QByteArray fields, RecordTag tag, QByteArrayView value)
+{
+    if (value.isEmpty())
+        return fields;
+    qsizetype place = 0;
+    for (char earlier = 1; RecordTag{earlier} < tag; ++earlier) {
+        if (const QByteArrayView field = recordFieldIn(fields, RecordTag{earlier}); !field.isEmpty())
+            place = field.end() - fields.constData();
+    }
+    return fields.insert(place, printRecordField(tag, value));
+}
+
 bool isValidReason(QByteArrayView text)
 {
     return text.size() <= maxReasonSize && isOneLineOfUtf8(text);
@@ -70,10 +82,7 @@ QByteArray withoutReason(const QByteArray &fields)
 
 QByteArray withOwner(const QByteArray &fields, QByteArrayView owner)
 {
-    if (owner.isEmpty())
-        return fields;
-    const QByteArray later = withoutReason(fields);
-    return fields.chopped(later.size()) + printRecordField(RecordTag::Owner, owner) + later;
+    return withRecordField(fields, RecordTag::Owner, owner);
 }
 
 QByteArrayView ownerIn(QByteArrayView fields)

@@ -31,6 +31,7 @@ enum class RecordTag : char {
     Untested = 10,
     Recreated = 11,
     RevertedPins = 12,
+    Waves = 13,
     PersonId = 15,
     UnprovenName = 16,
 };
@@ -39,6 +40,8 @@ constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
 
 /// Returns one field. Tags must rise from field to field. value: less than 16 KiB.
 [[nodiscard]] QByteArray printRecordField(RecordTag tag, QByteArrayView value);
+/// Returns fields with a further one, in the place of its tag. An empty value adds nothing.
+[[nodiscard]] QByteArray withRecordField(QByteArray fields, RecordTag tag, QByteArrayView value);
 /// Returns the value of a field; empty if it is missing. fields: may be any bytes.
 [[nodiscard]] QByteArrayView recordFieldIn(QByteArrayView fields, RecordTag tag);
 

@@ -41,7 +41,7 @@ struct Read {
     /// ?seen=: a version that the client knows. The response must not be older.
     std::optional<RecordVersion> seen{};
     bool isOfFile = false; ///< Of an Application: only its bare file.
-    QByteArray rolloutHost{}; ///< Of a Rollout or an Application: the path of the host whose part the client follows.
+    QByteArray rolloutHost{}; ///< Of a Rollout, its Turns or an Application: the path of the client's host.
     std::optional<QByteArray> rolloutTag{}; ///< Of an Application: the tag of that part, as the client knows it.
 
     Precondition conditions{};

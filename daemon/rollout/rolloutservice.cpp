@@ -109,6 +109,7 @@ RolloutService::RolloutService(const Store &store, Writer &writer, GossipService
           std::bind_front(&RolloutService::askMetric, this), std::move(check),
           [&history](const Record &record) { return findReplaced(history, record); })
     , m_parts(store)
+    , m_latecomers(store, std::bind_front(&Liveness::isAlive, &liveness))
     , m_statistics{.running = std::ranges::count_if(store.liveRecords(ResourceKind::Rollout), isUnendedRollout)}
     , m_prometheus(prometheus.url.isEmpty() ? nullptr : std::make_unique<PrometheusClient>(prometheus))
 {
@@ -151,6 +152,12 @@ void RolloutService::committed(const Commit &commit)
         if (path.kind() != ResourceKind::Report || m_store.holds(path)) // Most hosts that are deleted have no report.
             post([this, path] { m_driver.notice(path); });
     }
+}
+
+std::optional<LatePlace> RolloutService::latePlaceOf(const ResourcePath &application, const ResourcePath &host) const
+{
+    const std::lock_guard lock(m_latecomersMutex);
+    return m_latecomers.placeOf(application, host, m_liveness.now());
 }
 
 RolloutService::Statistics RolloutService::statistics() const

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "live/liveness.h"
+#include "rollout/latecomers.h"
 #include "rollout/rolloutdriver.h"
 #include "rollout/rolloutparts.h"
 #include "storage/writer.h"
@@ -51,6 +52,8 @@ public:
     };
     [[nodiscard]] Statistics statistics() const;
     [[nodiscard]] const RolloutParts &parts() const { return m_parts; }
+    /// See Latecomers::placeOf().
+    [[nodiscard]] std::optional<LatePlace> latePlaceOf(const ResourcePath &application, const ResourcePath &host) const;
     [[nodiscard]] std::vector<BlockedRevert> blockedReverts() const; ///< Only the leader knows them.
 
 private:
@@ -66,6 +69,8 @@ private:
     Liveness &m_liveness;
     RolloutDriver m_driver;
     RolloutParts m_parts;
+    mutable std::mutex m_latecomersMutex;
+    mutable Latecomers m_latecomers;
 
     mutable std::mutex m_mutex; ///< Guards what follows.
     std::condition_variable_any m_call;

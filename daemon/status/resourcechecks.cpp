@@ -229,6 +229,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     const qint64 storedAt = revertTimeIn(application.fields()).value_or(counts.version);
     QByteArray refusingHost;
     QByteArray overdueHost;
+    qint64 heldBack = 0;
     qint64 overdue = 0;
     qint64 overdueSince = m_now;
     for (const auto &[versions, hosts] : m_instances.groupsOf(path)) {
@@ -242,9 +243,10 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             counts.current += std::ssize(hosts);
         } else {
             counts.outdated += std::ssize(hosts);
+            heldBack += versions.isHeldBack ? std::ssize(hosts) : 0;
             // The host may also have a version that is still on its way to this node.
             const qint64 since = std::max({storedAt, versions.used, hasCandidate ? rollout.endedAt : 0});
-            if (!isKept(path, versions.used) && hasCome(since + outdatedAfterUs, path)) {
+            if (!versions.isHeldBack && !isKept(path, versions.used) && hasCome(since + outdatedAfterUs, path)) {
                 overdue += std::ssize(hosts);
                 overdueHost = *hosts.begin();
                 overdueSince = std::min(overdueSince, since);
@@ -266,8 +268,10 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     if (counts.refused > 0) {
         const RecordPointer host = m_store.find(ResourcePath::restore(ResourceKind::Host, refusingHost));
         const auto report = host ? HostReport::parse(*host, path) : std::nullopt;
-        add(StatusType::VersionRefused, counts.refused, report ? detailsOfFailure(report->refusal) : QJsonObject(),
-            counts.version);
+        QJsonObject details = report ? detailsOfFailure(report->refusal) : QJsonObject();
+        if (heldBack > 0)
+            details[u"held_back"] = heldBack;
+        add(StatusType::VersionRefused, counts.refused, details, counts.version);
     }
     if (overdue > 0)
         add(StatusType::VersionOutdated, overdue, {{u"host"_s, QString::fromLatin1(overdueHost)}}, overdueSince);

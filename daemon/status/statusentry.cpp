@@ -147,6 +147,9 @@ StatusTraits wordingOf(const StatusEntry &entry)
         traits.nextStep = "See nesoi get {path}. Put its hosts back into service with nesoi enable {path}.";
     if (entry.type == StatusType::RolloutWaiting && count(u"approved") >= count(u"approvals"))
         traits.nextStep = "It waits for its metric, its instances or a rollback. Follow it with nesoi rollout {path}.";
+    if (entry.type == StatusType::VersionRefused && count(u"held_back") > 0)
+        traits.summary = "The current version was refused by {count} of {instances} instances, so it is held back from "
+                         "{held_back} more in the same site.";
     if (entry.type == StatusType::TokenRefused && count(u"expired") == count(u"count"))
         traits.summary = "{count} of {hosts} hosts have expired because their tokens have expired, such as {client}.";
     for (size_t i = 0; entry.type == StatusType::RevertBlocked && i < obstacleSentences.size(); ++i) {

@@ -6,6 +6,7 @@
 #include "base/output.h"
 #include "config/formats/format.h"
 #include "config/rollout/rolloutturns.h"
+#include "config/rollout/rolloutwaves.h"
 #include "config/text/encoding.h"
 #include "config/text/names.h"
 #include "config/text/webencoding.h"
@@ -259,6 +260,21 @@ std::vector<Option> rolloutOptions(CommonOptions &common, RolloutOptions &option
         {.synopsis = "--tolerate N|N%",
          .target = &options.tolerate,
          .help = "How many instances may fail after the first step\nwithout a rollback. Default: 0",
+         .checkValue = [](const std::string &value) { return checkInstanceShare(value, 0); }},
+        {.synopsis = "--waves LIST",
+         .target = &options.waves,
+         .help
+         = "Changes one site after another. A site is a label:\neu,us,asia, or 'shop-*' for each one that matches",
+         .excludes = {"--label"},
+         .checkValue =
+             [](const std::string &value) {
+                 return WaveLabels::parse(value).entries.empty() ? std::string("Write ") + WaveLabels::expected : "";
+             }},
+        {"--wave-steps LIST", &options.waveSteps,
+         "How many sites have the change after each wave,\nsuch as 1,10%,100%. Default: one more each time"},
+        {.synopsis = "--tolerate-sites N|N%",
+         .target = &options.tolerateSites,
+         .help = "How many sites the rollout may leave out if they\nare out of reach for --timeout. Default: 0",
          .checkValue = [](const std::string &value) { return checkInstanceShare(value, 0); }},
         {.synopsis = "--metric QUERY",
          .target = &options.metric,

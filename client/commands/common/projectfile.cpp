@@ -30,7 +30,7 @@ namespace
 /// or the token, runs a command, shows secrets, deletes, or bypasses a policy.
 std::vector<std::string> environmentKeys()
 {
-    return {"folders", "prefix", "steps", "bake", "timeout"};
+    return {"folders", "prefix", "steps", "bake", "timeout", "waves", "wave-steps", "tolerate-sites"};
 }
 
 const Option &optionOfKey(const std::vector<Option> &options, const std::string &key)
@@ -70,8 +70,8 @@ Result<std::string, Error> parseEnvironmentKey(const ConfigValue &key)
     if (const double seconds = std::strtod(value.c_str(), nullptr);
         option.takesSeconds() && (seconds < minimum || seconds > week))
         return Error{key.key + " must be between " + std::to_string(minimum) + " s and a week."};
-    if (!rollout.steps.empty() && parseStepSizes(rollout.steps).empty())
-        return Error{R"(steps needs up to 50 growing counts or percentages, such as [1, "25%", "100%"].)"};
+    if (key.key.ends_with("steps") && parseStepSizes(value).empty())
+        return Error{key.key + R"( needs up to 50 growing counts or percentages, such as [1, "25%", "100%"].)"};
     return value;
 }
 

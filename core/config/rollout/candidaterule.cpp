@@ -48,6 +48,8 @@ bool CandidateRule::observe(const ConfigValue &rollout, Time now)
         observeAbsence(now);
         return false;
     }
+    if (awaitsNextCandidate())
+        startReturnTimer(now);
     m_progress = std::move(progress);
     m_lossTime.reset();
     m_isLost = false;
@@ -109,7 +111,7 @@ void CandidateRule::advanceTo(Time now)
         withdraw(now);
     }
     if (m_returnTime && now >= *m_returnTime)
-        dropCandidate();
+        awaitsNextCandidate() ? startReturnTimer(now) : dropCandidate();
 }
 
 void CandidateRule::skipQueue()
@@ -156,9 +158,18 @@ bool CandidateRule::isRunning() const
 
 bool CandidateRule::mayReturn() const
 {
+    // The leader has passed over a lost site, and later turns do not say so. Its hosts must not return together.
+    if (!m_candidateSeat.site.empty() && (m_turns.version != m_candidate || m_turns.isLost(m_candidateSeat.site)))
+        return m_part.mayReturn;
     // A new leader that has missed the rollback of m_candidate includes this host in the next one.
     return m_part.mayReturn || m_turns.hasReturned(m_candidate)
         || (m_turns.isReturning(m_candidate) && m_candidateSeat.index < m_turns.count);
+}
+
+/// The next rollout may begin before a site that was lost has returned. Its turns must not meet those of the timers.
+bool CandidateRule::awaitsNextCandidate() const
+{
+    return isWithdrawn() && !m_candidateSeat.site.empty() && isRunning() && m_part.seat;
 }
 
 void CandidateRule::withdraw(Time now)

@@ -76,6 +76,7 @@ private:
     [[nodiscard]] const std::string &version() const { return std::get<0>(m_progress); }
     [[nodiscard]] bool isRunning() const;
     [[nodiscard]] bool mayReturn() const;
+    [[nodiscard]] bool awaitsNextCandidate() const;
     void withdraw(Time now);
     void startReturnTimer(Time now);
     void dropCandidate();

@@ -34,7 +34,9 @@ public:
         Metric,
         NoData,
         Invalid, ///< The candidate no longer passes the checks of a write.
+        SiteLost,
         Dead,
+        CutOff, ///< The rollout has left out its lost site.
         Stopped,
         Maintenance,
         NoPermission,

@@ -42,7 +42,7 @@ RolloutPart RolloutPart::parse(const ConfigValue &object)
     RolloutPart part = parseCommonPart(object);
     if (const ConfigValue *place = object.find("seat"))
         part.seat = Seat{countMember(*place, "index"), flagMember(*place, "takes_turns"),
-                         countMember(*place, "batches_ahead")};
+                         countMember(*place, "batches_ahead"), stringMember(*place, "site")};
     part.mayTry = flagMember(object, "may_try");
     part.mayReturn = flagMember(object, "may_return");
     part.released = countMember(object, "released");
@@ -64,6 +64,8 @@ std::string RolloutPart::print(std::string_view candidate) const
         place.set("index", jsonNumber(seat->index));
         place.set("takes_turns", jsonBoolean(seat->takesTurns));
         place.set("batches_ahead", jsonNumber(seat->batchesAhead));
+        if (!seat->site.empty())
+            place.set("site", ConfigValue::string(seat->site));
         object.set("seat", std::move(place));
     }
     object.set("may_try", jsonBoolean(mayTry));
@@ -95,12 +97,13 @@ RolloutSeats::RolloutSeats(const ConfigValue &rollout)
     : m_common(parseCommonPart(rollout))
 {
     const RolloutRecord record = RolloutRecord::read(rollout);
+    const SiteIndex sites(record.waves);
     for (std::size_t step = 1; step <= record.steps.size(); ++step) {
         for (const std::string &host : record.steps[step - 1]) {
             const std::size_t index = m_places.size();
-            const Place &place = m_places.emplace_back(Place{host, step});
+            const Place &place = m_places.emplace_back(Place{host, step, sites.of(host).label});
             m_indexOfHost.emplace(place.host, index);
-            m_indexesOfService[serviceOfHost(place.host)].push_back(index);
+            m_indexesOfServiceAndSite[{serviceOfHost(place.host), place.site}].push_back(index);
         }
     }
     const auto mark = [this](const std::string &host, bool Place::*flag) {
@@ -129,16 +132,18 @@ RolloutPart RolloutSeats::partOf(std::string_view host) const
         return part;
     const std::size_t index = found->second;
     const Place &place = m_places[index];
-    part.released = m_turns.isReturning(part.version) ? m_turns.count : 0;
+    const bool isLost = m_turns.isLost(place.site);
+    part.released = m_turns.isReturning(part.version) && !isLost ? m_turns.count : 0;
 
-    const std::vector<std::size_t> &service = m_indexesOfService.at(serviceOfHost(host));
+    const std::vector<std::size_t> &service = m_indexesOfServiceAndSite.at({serviceOfHost(host), place.site});
     const auto ahead
         = std::ranges::lower_bound(service, index) - std::ranges::lower_bound(service, std::min(part.released, index));
     const std::size_t batchSize = m_limit.value_or(InstanceShare()).batchOf(service.size());
-    const RolloutPart::Seat seat{index, m_limit && !place.isOldClient, static_cast<std::size_t>(ahead) / batchSize};
+    const RolloutPart::Seat seat{index, m_limit && !place.isOldClient, static_cast<std::size_t>(ahead) / batchSize,
+                                 place.site};
     part.seat = seat;
     part.mayTry = !part.hasFailed() && !place.isSkipped && hasTurn(place, seat);
-    part.mayReturn = index < part.released || m_turns.hasReturned(part.version);
+    part.mayReturn = index < part.released || (m_turns.hasReturned(part.version) && !isLost);
     return part;
 }
 

@@ -8,10 +8,12 @@
 
 #include <cstddef>
 #include <deque>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -23,7 +25,8 @@ struct RolloutPart {
     struct Seat {
         std::size_t index = 0; ///< Counts through all steps.
         bool takesTurns = false;
-        std::size_t batchesAhead = 0; ///< The batches of its service that still return before its own one
+        std::size_t batchesAhead = 0; ///< The batches of its service and site that still return before its own one
+        std::string site{}; ///< May be empty.
     };
 
     std::string version{};
@@ -67,6 +70,7 @@ private:
     struct Place {
         std::string host;
         std::size_t step = 0;
+        std::string site{};
         bool isSkipped = false;
         bool isOldClient = false;
     };
@@ -78,7 +82,7 @@ private:
     RolloutTurns m_turns; ///< Its absent hosts are sorted.
     std::deque<Place> m_places; ///< In the order of the steps. The keys of both maps point into them.
     std::unordered_map<std::string_view, std::size_t> m_indexOfHost;
-    std::unordered_map<std::string_view, std::vector<std::size_t>> m_indexesOfService;
+    std::map<std::pair<std::string_view, std::string_view>, std::vector<std::size_t>> m_indexesOfServiceAndSite;
 };
 
 } // namespace nesoi

@@ -77,6 +77,7 @@ RolloutRecord RolloutRecord::read(const ConfigValue &json)
         = turnLimitOf(json.at("max_unavailable").text, json.at("step").text, json.at("turns_step").text);
     if (state.maxUnavailable)
         state.tolerate = InstanceShare::parse(stringMember(json, "tolerate")).value_or(InstanceShare());
+    state.waves = RolloutWaves::parse(json.at("waves"));
     if (json.find("reached"))
         state.turnsAtEnd = countMember(json, "reached");
     state.returnsNow = flagMember(json, "now");

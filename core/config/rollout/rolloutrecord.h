@@ -6,6 +6,7 @@
 #include "config/rollout/hostcause.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/rollout/rolloutturns.h"
+#include "config/rollout/rolloutwaves.h"
 
 #include <algorithm>
 #include <chrono>
@@ -43,6 +44,7 @@ struct RolloutRecord : ChangeRecord {
     std::vector<std::string> oldClients; ///< Compat(0.2.0): These hosts change with their whole step.
     std::optional<InstanceShare> maxUnavailable; ///< Compat(0.2.0): Nothing if it has no turns; see turnLimitOf().
     InstanceShare tolerate;
+    RolloutWaves waves;
     std::optional<std::size_t> turnsAtEnd; ///< The field `reached`
     bool returnsNow = false; ///< It was aborted without batches.
     bool isUrgent = false;

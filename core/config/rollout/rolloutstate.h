@@ -52,6 +52,14 @@ inline constexpr std::array<std::string_view, 6> proposalStateNames{"waiting",  
     return parseEnumName<ProposalState>(proposalStateNames, name);
 }
 
+/// What an instance does that has missed the promotion of a rollout with waves.
+enum class LateState : std::uint8_t {
+    Waiting,
+    HeldBack, ///< Another instance has refused the version.
+    Trying,
+};
+inline constexpr std::array<std::string_view, 3> lateStateNames{"waiting", "held-back", "trying"};
+
 inline constexpr int defaultRolloutTimeout = 60; ///< In seconds.
 
 /// The attributes of a host by which an instance and the leader talk about rollouts (docs/internals/rollouts.md).
@@ -65,6 +73,7 @@ inline constexpr const char *turnSupport = "nesoi_turns"; ///< Compat(0.2.0): It
 inline constexpr const char *secretSupport = "nesoi_secrets"; ///< Compat(0.2.0): Its `nesoi run` lacks this attribute.
 inline constexpr const char *encodingSupport = "nesoi_encodings"; ///< Compat(0.3.0): Its `nesoi run` lacks this.
 inline constexpr const char *siteSupport = "nesoi_sites"; ///< Compat(0.3.0): Its `nesoi run` lacks this attribute.
+inline constexpr const char *late = "nesoi_late"; ///< A LateState for each application
 inline constexpr const char *unproven = "nesoi_unproven";
 inline constexpr const char *held = "nesoi_held"; ///< Nodes add it to an expired host that a floor keeps listed.
 inline constexpr const char *stopped = "stopped"; ///< Only in /srv/SERVICE/HOST/report.

@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <utility>
 
 namespace nesoi
 {
@@ -63,7 +62,8 @@ RolloutTurns RolloutTurns::parse(const ConfigValue &record)
             .phase = *phase,
             .step = countMember(record, "step"),
             .count = countMember(record, "count"),
-            .absent = elementTexts(record.at("absent"))};
+            .absent = elementTexts(record.at("absent")),
+            .lost = elementTexts(record.at("lost"))};
 }
 
 std::string RolloutTurns::print() const
@@ -74,12 +74,11 @@ std::string RolloutTurns::print() const
     if (phase != Phase::Returned)
         record.set("count", jsonNumber(count));
     if (phase == Phase::Trying) {
-        ConfigValue hosts{ConfigValue::Type::Array};
-        for (const std::string &host : absent)
-            hosts.children.push_back(ConfigValue::string(host));
-        record.set("absent", std::move(hosts));
+        record.set("absent", arrayOfTexts(absent));
         record.set("step", jsonNumber(step));
     }
+    if (!lost.empty())
+        record.set("lost", arrayOfTexts(lost));
     return printCompact(record);
 }
 

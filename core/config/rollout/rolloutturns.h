@@ -5,6 +5,7 @@
 
 #include "config/values/value.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -61,6 +62,9 @@ struct RolloutTurns {
     std::size_t step = 0; ///< Only while Trying.
     std::size_t count = 0; ///< Counts through all steps of the rollout, in their order.
     std::vector<std::string> absent{}; ///< The hosts that were gone at their turn in this step.
+    /// The sorted labels of the lost sites. A step waits for them. In a rollback, their hosts return by their own
+    /// timers.
+    std::vector<std::string> lost{};
 
     /// Returns an empty version if the record is invalid.
     [[nodiscard]] static RolloutTurns parse(const ConfigValue &record);
@@ -76,6 +80,7 @@ struct RolloutTurns {
     {
         return version == rollout && phase == Phase::Returning;
     }
+    [[nodiscard]] bool isLost(const std::string &site) const { return std::ranges::binary_search(lost, site); }
     /// Returns whether the leader has finished the rollback of this rollout, or of a later one.
     [[nodiscard]] bool hasReturned(std::string_view rollout) const
     {

@@ -148,6 +148,14 @@ bool flagMember(const ConfigValue &object, std::string_view name)
     return object.at(name).text == "true";
 }
 
+ConfigValue arrayOfTexts(const std::vector<std::string> &texts)
+{
+    ConfigValue array{ConfigValue::Type::Array};
+    for (const std::string &text : texts)
+        array.children.push_back(ConfigValue::string(text));
+    return array;
+}
+
 std::vector<std::string> elementTexts(const ConfigValue &array)
 {
     std::vector<std::string> texts(array.children.size());

@@ -52,6 +52,7 @@ template <typename Integer>
 [[nodiscard]] bool flagMember(const ConfigValue &object, std::string_view name);
 
 [[nodiscard]] std::vector<std::string> elementTexts(const ConfigValue &array);
+[[nodiscard]] ConfigValue arrayOfTexts(const std::vector<std::string> &texts); ///< They must be UTF-8.
 
 /// Builds an object of any size. It finds a member in constant time.
 class ObjectBuilder

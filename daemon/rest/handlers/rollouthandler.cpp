@@ -5,6 +5,7 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
+#include "resource/policy.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/handlers/applicationhandler.h"
 #include "rest/handlers/readhandler.h"
@@ -74,6 +75,15 @@ std::optional<Problem> checkTurnSupport(const ApiCall &call, QByteArrayView feat
     return checkLevel(call.node.gossip.view()->members, traitsOf(ResourceKind::Turns).level, feature);
 }
 
+/// Compat(0.3.0): As the leader, such a node would take a lost site for a failure.
+std::optional<Problem> checkWaveSupport(const ApiCall &call, const RolloutOptions &options)
+{
+    const PolicyPointer policy = call.node.store.policyOf(call.resource->subject());
+    if (options.waves.isEmpty() && (!policy || policy->waves.isEmpty()))
+        return std::nullopt;
+    return checkLevel(call.node.gossip.view()->members, waveLevel, "A rollout with waves");
+}
+
 /// status: of a success.
 Response rolloutResponse(const Store &store, const ResourcePath &path, WriteOutcome outcome, int status)
 {
@@ -124,6 +134,8 @@ Result<PendingWrite, Problem> parseRolloutStart(const ApiCall &call, const Rollo
         return options ? conditions.error() : options.error();
     if (options->isUrgent && caller.reason.isEmpty())
         return Problem{400, "bad-reason", "An urgent rollout needs a reason: add the header Nesoi-Reason."};
+    if (auto problem = checkWaveSupport(call, *options))
+        return *std::move(problem);
     if (auto problem = checkLevel(call.node.gossip.view()->members, safeguardLevel,
                                   options->isUrgent ? "An urgent rollout" : "A retry")) {
         if (options->isUrgent || options->retries)

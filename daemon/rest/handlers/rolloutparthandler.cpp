@@ -41,11 +41,21 @@ Response getRolloutPart(const RolloutParts &parts, const Read &read)
     return response;
 }
 
+Response getLatePlace(const RolloutService &rollouts, const Read &read)
+{
+    const ResourcePath application = read.path.subject();
+    if (const auto place
+        = rollouts.latePlaceOf(application, ResourcePath::restore(ResourceKind::Host, read.rolloutHost)))
+        return {.body = toByteArray(place->print())};
+    return Response::of(
+        {404, "not-found", "Instances take no turns for the stored version of " + application.text() + '.'});
+}
+
 } // namespace
 
 std::optional<Problem> parseRolloutQuery(const Target &target, Read &read)
 {
-    const bool isOfRollout = read.path.kind() == ResourceKind::Rollout;
+    const bool isOfRollout = read.path.kind() == ResourceKind::Rollout || read.path.kind() == ResourceKind::Turns;
     if (target.query.empty() || (!isOfRollout && read.path.kind() != ResourceKind::Application))
         return std::nullopt;
     const char *name = isOfRollout ? "for" : "rollout_for";
@@ -64,10 +74,15 @@ Response getForRolloutHost(const NodeContext &node, const Read &read)
 {
     if (read.path.kind() == ResourceKind::Rollout)
         return getRolloutPart(node.rollouts.parts(), read);
+    if (read.path.kind() == ResourceKind::Turns)
+        return getLatePlace(node.rollouts, read);
     Response response = getRecord(node.store, read);
     if (const ResourcePath rollout = read.path.part(ResourceKind::Rollout); mayRead(read.access, rollout.text())) {
         const auto found = node.rollouts.parts().find(rollout, read.rolloutHost);
         response.addField(rolloutTagHeader, found ? tagOfPart(found->part) : QByteArrayLiteral("none"));
+        const RecordPointer record = response.status == 200 ? node.store.find(read.path) : RecordPointer();
+        if (record && hasLatecomerRules(*record) && mayRead(read.access, rollout.part(ResourceKind::Turns).text()))
+            response.addField("Nesoi-Take-Turns", "true");
     }
     return response;
 }

@@ -18,8 +18,8 @@ struct NodeContext;
 /// Sets Read::rolloutHost and Read::rolloutTag. Returns a 400 Problem if the query names no valid host.
 [[nodiscard]] std::optional<Problem> parseRolloutQuery(const Target &target, Read &read);
 
-/// Responds to a read with Read::rolloutHost: with the host's part of a rollout, or with an application and the tag of
-/// that part.
+/// Responds to a read with Read::rolloutHost: with the host's part of a rollout, with its place as a latecomer, or with
+/// an application and the tag of that part.
 [[nodiscard]] Response getForRolloutHost(const NodeContext &node, const Read &read);
 
 /// Returns whether the response announces another part than the client knows.

@@ -18,7 +18,8 @@ namespace
 bool isNextBatch(const RolloutTurns &before, const RolloutTurns &after)
 {
     return std::tie(before.version, before.phase, before.step) == std::tie(after.version, after.phase, after.step)
-        && before.count < after.count && std::ranges::mismatch(before.absent, after.absent).in1 == before.absent.end();
+        && (after.phase == RolloutTurns::Phase::Trying || before.lost == after.lost) && before.count <= after.count
+        && std::ranges::mismatch(before.absent, after.absent).in1 == before.absent.end();
 }
 
 } // namespace

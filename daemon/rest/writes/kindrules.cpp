@@ -83,7 +83,7 @@ std::optional<Problem> checkFloorOfMaintenance(PendingWrite &write)
 
 std::optional<Problem> checkLevelOfPolicy(PendingWrite &write)
 {
-    for (const char *rule : {"floor", "forbid_untested", "auto_revert"}) {
+    for (const char *rule : {"floor", "forbid_untested", "auto_revert", "waves"}) {
         if (write.stores(ResourceKind::Policy) && !topLevelMember(write.request.document.text, rule).isNull())
             return checkLevel(write.node.gossip.view()->members, safeguardLevel,
                               QByteArray("A policy with `").append(rule).append('`'));
