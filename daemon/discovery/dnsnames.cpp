@@ -61,6 +61,11 @@ bool hasDotInLabel(const QByteArrayList &labels)
     return std::ranges::any_of(labels, [](const QByteArray &label) { return label.contains('.'); });
 }
 
+QByteArray keyWithLabel(const QByteArray &hostLabel, const QByteArray &key)
+{
+    return hostLabel + '/' + key;
+}
+
 } // namespace
 
 DnsNames::DnsNames(const Store &store, const ServiceIndex &index, const QByteArray &domain)
@@ -92,7 +97,10 @@ std::optional<DnsNames::Records> DnsNames::find(QByteArrayList labels, Lookup &l
         return findConsulName(labels, lookup);
     const QByteArray kind = labels.takeLast();
     if (kind == "srv" || kind == "master")
-        return labels.isEmpty() ? Records() : findService(labels, kind == "srv" ? View::Hosts : View::Master, lookup);
+        return labels.isEmpty() ? Records() : findService(labels, {kind == "srv" ? View::Hosts : View::Master}, lookup);
+    if (kind == "prefer")
+        return labels.size() < 2 ? Records()
+                                 : findService(labels.first(labels.size() - 1), {View::Hosts, labels.last()}, lookup);
     if (kind == "ns" && labels.isEmpty())
         return Records{addressRecord(lookup.local)};
     if (kind == "addr" && labels.isEmpty())
@@ -116,23 +124,40 @@ void DnsNames::dropUnused()
         service = std::exchange(service->second.isUsed, false) ? std::next(service) : m_services.erase(service);
 }
 
-/// labels: those before "srv" or "master". A service may have a name such as "_tcp.shop", so all meanings are tried.
-std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &labels, View view, Lookup &lookup)
+/// labels: up to the end of the service. A service may have a name such as "_tcp.shop", so all meanings are tried.
+std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &labels, const Choice &choice,
+                                                       Lookup &lookup)
 {
     const auto [service, hasNamesBelow] = match(labels);
-    const DnsRecordSets &machines = recordsOf(service, view, lookup);
+    const auto [machines, key] = chooseSets(service, choice, {}, lookup);
     Records records;
     for (const Type type : {Type::A, Type::Aaaa})
-        pick(machines, {}, type, lookup, records);
+        pick(machines, key, type, lookup, records);
     if (labels.size() >= 3 && isProtocolLabel(labels[1])) {
-        const DnsRecordSets &ports = recordsOf(match(labels.mid(2)).service, view, lookup);
-        pick(ports, labels[0] + labels[1], Type::Srv, lookup, records);
+        const auto [ports, portKey] = chooseSets(match(labels.mid(2)).service, choice, labels[0] + labels[1], lookup);
+        pick(ports, portKey, Type::Srv, lookup, records);
     }
-    if (records.empty() && machines.count({}, Type::Cname) == 1)
-        pick(machines, {}, Type::Cname, lookup, records);
+    if (records.empty() && machines.count(key, Type::Cname) == 1)
+        pick(machines, key, Type::Cname, lookup, records);
     const bool exists = !records.empty() || !service.isEmpty() || hasNamesBelow
         || (isProtocolLabel(labels[0]) && !match(labels.mid(1)).service.isEmpty());
     return exists ? std::optional(std::move(records)) : std::nullopt;
+}
+
+/// Returns where the records for a key of ownRecordsOf() are, and their key there. The result is the same for all
+/// types. Otherwise a client would get the IPv6 addresses of other sites if its own site has only IPv4.
+std::pair<const DnsRecordSets &, QByteArray> DnsNames::chooseSets(const QByteArray &service, const Choice &choice,
+                                                                  const QByteArray &key, Lookup &lookup)
+{
+    if (!choice.preferredLabel.isEmpty()) {
+        const DnsRecordSets &sets = recordsOf(service, View::Labels, lookup);
+        const QByteArray labelledKey = keyWithLabel(choice.preferredLabel, key);
+        for (const Type type : {Type::A, Type::Aaaa, Type::Cname, Type::Srv}) {
+            if (sets.count(labelledKey, type) > 0)
+                return {sets, labelledKey};
+        }
+    }
+    return {recordsOf(service, choice.view, lookup), key};
 }
 
 /// labels: those before the domain.
@@ -216,7 +241,9 @@ const DnsRecordSets &DnsNames::recordsOf(const QByteArray &name, View view, Look
     const auto apply = [&](const HostFollower::Update &update) {
         DnsRecordSets::Contribution records;
         if (update.record && update.state.isAlive && !update.state.hasMaintenance)
-            records = view == View::Consul ? consulRecordsOf(*update.record) : ownRecordsOf(*update.record);
+            records = view == View::Consul ? consulRecordsOf(*update.record)
+                : view == View::Labels     ? labelledRecordsOf(*update.record)
+                                           : ownRecordsOf(*update.record);
         service.records.put(update.host, records, m_random);
     };
     if (!service.follower.advance(hostsAtOnce, apply))
@@ -243,6 +270,18 @@ DnsRecordSets::Contribution DnsNames::ownRecordsOf(const Record &host) const
         records.emplace_back(label + "_tcp", port);
         if (endpoint.scheme != "http" && endpoint.scheme != "https" && endpoint.scheme != "tcp")
             records.emplace_back(label + "_udp", port);
+    }
+    return records;
+}
+
+/// Returns ownRecordsOf() once for each label of the host.
+DnsRecordSets::Contribution DnsNames::labelledRecordsOf(const Record &host) const
+{
+    const DnsRecordSets::Contribution own = ownRecordsOf(host);
+    DnsRecordSets::Contribution records;
+    for (const QByteArrayView label : preferableLabelsOf(host)) {
+        for (const auto &[key, record] : own)
+            records.emplace_back(keyWithLabel(label.toByteArray().toLower(), key), record);
     }
     return records;
 }

@@ -31,6 +31,7 @@ struct ServiceEndpoint;
 ///     SERVICE.srv.DOMAIN                    A, AAAA: the hosts that are in service; CNAME if they have only one name
 ///     _ENDPOINT._tcp.SERVICE.srv.DOMAIN     SRV: those that have this endpoint; also with _udp
 ///     ….SERVICE.master.DOMAIN               the same for the master
+///     ….SERVICE.LABEL.prefer.DOMAIN         the same for the live hosts with the label; without any, as with srv
 ///     HEXADECIMAL.addr.DOMAIN               A or AAAA: this address; the targets of SRV are called so
 ///     [TAG.]SERVICE.service[.dc1].DOMAIN    A, AAAA, SRV: the hosts in service, as Consul shows them
 ///     _SERVICE._TAG[.service][.dc1].DOMAIN  the same; _tcp stands for any tag
@@ -72,7 +73,12 @@ public:
     void dropUnused();
 
 private:
-    enum class View : quint8 { Hosts, Master, Consul };
+    enum class View : quint8 { Hosts, Master, Labels, Consul };
+    /// The hosts that the end of a name asks for.
+    struct Choice {
+        View view;
+        QByteArray preferredLabel{}; ///< A label of hosts, in lower case; may be empty.
+    };
     struct Service {
         HostFollower follower;
         DnsRecordSets records{};
@@ -80,7 +86,10 @@ private:
         bool isUsed = true;
     };
 
-    [[nodiscard]] std::optional<Records> findService(const QByteArrayList &labels, View view, Lookup &lookup);
+    [[nodiscard]] std::optional<Records> findService(const QByteArrayList &labels, const Choice &choice,
+                                                     Lookup &lookup);
+    [[nodiscard]] std::pair<const DnsRecordSets &, QByteArray>
+    chooseSets(const QByteArray &service, const Choice &choice, const QByteArray &key, Lookup &lookup);
     [[nodiscard]] std::optional<Records> findConsulName(QByteArrayList labels, Lookup &lookup);
     [[nodiscard]] std::optional<Records> findInstances(const QByteArray &service, const QByteArray &tag,
                                                        Lookup &lookup);
@@ -88,6 +97,7 @@ private:
     void pick(const DnsRecordSets &sets, const QByteArray &key, dns::Type type, const Lookup &lookup, Records &records);
     [[nodiscard]] const DnsRecordSets &recordsOf(const QByteArray &name, View view, Lookup &lookup);
     [[nodiscard]] DnsRecordSets::Contribution ownRecordsOf(const Record &host) const;
+    [[nodiscard]] DnsRecordSets::Contribution labelledRecordsOf(const Record &host) const;
     [[nodiscard]] DnsRecordSets::Contribution consulRecordsOf(const Record &host) const;
     [[nodiscard]] DnsRecord portRecord(const ServiceEndpoint &endpoint, const DnsRecord &machine) const;
 

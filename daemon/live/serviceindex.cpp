@@ -3,6 +3,9 @@
 
 #include "live/serviceindex.h"
 
+#include "config/rollout/rolloutstate.h"
+#include "config/text/names.h"
+#include "resource/canonicaljson.h"
 #include "resource/document.h"
 #include "store/sortedrecords.h"
 
@@ -14,6 +17,7 @@
 #include <iterator>
 #include <set>
 #include <span>
+#include <string_view>
 
 namespace nesoi
 {
@@ -69,6 +73,29 @@ bool mayHaveRole(const Record &host)
     return isMaster(host.body()) || host.body().contains("\"candidate\": true") || host.body().contains("\"since\": ");
 }
 
+/// Each heartbeat needs the labels, so this reads the lines of the canonical text instead of parsing it.
+std::vector<QByteArrayView> preferableLabelsOf(const Record &host)
+{
+    constexpr int maxLabels = 32; // Each label costs a copy of the host's DNS records.
+    constexpr std::string_view opening = "\n    \"";
+    const QByteArrayView text = host.body();
+    const QByteArrayView bracket = topLevelMember(text, "labels");
+    if (bracket != QByteArrayView("[") || topLevelMember(text, host_attribute::held) == QByteArrayView("true"))
+        return {};
+    std::vector<QByteArrayView> labels;
+    std::string_view rest(bracket.end(), text.end());
+    for (int count = 0; count < maxLabels && rest.starts_with("\n    "); ++count) {
+        const std::string_view line = rest.substr(0, rest.find('\n', 1));
+        rest.remove_prefix(line.size());
+        if (!line.starts_with(opening))
+            continue;
+        const QByteArrayView label(line.substr(opening.size(), line.rfind('"') - opening.size()));
+        if (isName(asStd(label)) && std::ranges::find(labels, label) == labels.end())
+            labels.push_back(label);
+    }
+    return labels;
+}
+
 struct ServiceIndex::Service {
     enum State : quint8 { InService, InMaintenance, Dead };
     using Names = std::set<QByteArray, std::less<>>;
@@ -77,6 +104,11 @@ struct ServiceIndex::Service {
         Stamp stamp = 0;
         QByteArray host;
         std::array<TagDigits, 2> tags{}; ///< After this change, by Scope.
+    };
+
+    struct Label {
+        SortedRecords<indexedNameOf> hosts;
+        CollectionHash hash;
     };
 
     /// Returns a null record if there is no such host.
@@ -106,18 +138,32 @@ struct ServiceIndex::Service {
     [[nodiscard]] Stamp stamp() const { return log.empty() ? 0 : log.back().stamp; }
     [[nodiscard]] Summary summary(Scope scope) const { return {stamp(), refreshes, hashes[size_t(scope)].entityTag()}; }
 
-    void addToHashes(const Record &host, State state)
+    void addToViews(const RecordPointer &host, State state)
     {
-        hashes[size_t(Scope::All)].add(host.name(), host);
-        if (state == InService)
-            hashes[size_t(Scope::InService)].add(host.name(), host);
+        hashes[size_t(Scope::All)].add(host->name(), *host);
+        if (state != InService)
+            return;
+        hashes[size_t(Scope::InService)].add(host->name(), *host);
+        for (const QByteArrayView name : preferableLabelsOf(*host)) {
+            Label &label = labels[name.toByteArray()];
+            label.hosts.insert(host);
+            label.hash.add(host->name(), *host);
+        }
     }
 
-    void removeFromHashes(const Record &host, State state)
+    void removeFromViews(const Record &host, State state)
     {
         hashes[size_t(Scope::All)].remove(host.name(), host);
-        if (state == InService)
-            hashes[size_t(Scope::InService)].remove(host.name(), host);
+        if (state != InService)
+            return;
+        hashes[size_t(Scope::InService)].remove(host.name(), host);
+        for (const QByteArrayView name : preferableLabelsOf(host)) {
+            const auto label = labels.find(name);
+            label->second.hosts.erase(host.name());
+            label->second.hash.remove(host.name(), host);
+            if (label->second.hosts.isEmpty())
+                labels.erase(label);
+        }
     }
 
     void noteTime(const RecordPointer &host)
@@ -129,7 +175,7 @@ struct ServiceIndex::Service {
     void insert(const RecordPointer &host, State state)
     {
         hosts[state].insert(host);
-        addToHashes(*host, state);
+        addToViews(host, state);
         if (isMaster(host->body()))
             claimants.insert(host->name().toByteArray());
         if (const ElectionRole role = state == InService ? electionRoleOf(*host) : ElectionRole::Standby;
@@ -161,7 +207,7 @@ struct ServiceIndex::Service {
     {
         eraseStandIn(host.name(), state);
         hosts[state].erase(host.name());
-        removeFromHashes(host, state);
+        removeFromViews(host, state);
         const QByteArray name = host.name().toByteArray();
         for (Names *names : {&claimants, &masters, &candidates})
             names->erase(name);
@@ -178,6 +224,7 @@ struct ServiceIndex::Service {
     std::array<SortedRecords<indexedNameOf>, 3> hosts; ///< By State.
     qsizetype held = 0; ///< The stand-ins in hosts[InService].
     std::array<CollectionHash, 2> hashes; ///< By Scope.
+    std::map<QByteArray, Label, std::less<>> labels; ///< The hosts in service by their labels. None is empty.
     Names claimants; ///< The hosts with `"master": true`.
     Names masters; ///< The hosts in service with this ElectionRole.
     Names candidates; ///< The same.
@@ -301,6 +348,19 @@ std::pair<RecordQueue, ServiceIndex::Summary> ServiceIndex::inService(QByteArray
     return {hosts, found.summary(Scope::InService)};
 }
 
+ServiceIndex::LabelledHosts ServiceIndex::withLabel(QByteArrayView service, QByteArrayView label) const
+{
+    const std::lock_guard lock(m_mutex);
+    const Service &found = find(service);
+    const auto place = found.labels.find(label);
+    if (place == found.labels.end())
+        return {};
+    LabelledHosts labelled{.summary = {found.stamp(), found.refreshes, place->second.hash.entityTag()},
+                           .latest = found.latest};
+    place->second.hosts.appendTo(labelled.hosts);
+    return labelled;
+}
+
 RecordPointer ServiceIndex::masterOf(QByteArrayView service, Scope scope) const
 {
     std::vector<RecordPointer> claimants;
@@ -385,8 +445,8 @@ void ServiceIndex::refresh(const RecordPointer &host)
     const auto [before, state] = service ? service->find(host->name()) : std::pair(RecordPointer(), Service::Dead);
     if (!before)
         return change(host->path(), host);
-    service->removeFromHashes(*before, state);
-    service->addToHashes(*host, state);
+    service->removeFromViews(*before, state);
+    service->addToViews(host, state);
     service->hosts[state].insert(host);
     if (service->eraseStandIn(host->name(), state))
         service->insertStandIn(*host);

@@ -24,6 +24,8 @@ namespace nesoi
 
 /// Returns whether a host may be a master or a candidate in an election. If not, it certainly is neither.
 [[nodiscard]] bool mayHaveRole(const Record &host);
+/// Returns the labels by which a client can prefer a host, each once. A held host has none. They point into the record.
+[[nodiscard]] std::vector<QByteArrayView> preferableLabelsOf(const Record &host);
 
 /// The hosts of each service, whether they are in service, and what has changed lately. With it, a view of a service
 /// costs as much as the changes, however many hosts there are.
@@ -78,6 +80,13 @@ public:
         RecordPointer latest{};
     };
 
+    /// The hosts in service that have a label, without held ones.
+    struct LabelledHosts {
+        RecordQueue hosts{}; ///< Ordered by name.
+        Summary summary{}; ///< Of the service, but with the tag of these hosts.
+        RecordPointer latest{}; ///< As in HostChanges.
+    };
+
     struct ServiceChanges {
         Stamp stamp = 0; ///< stamp() at this moment.
         bool isWhole = false; ///< As in HostChanges: `names` has all services.
@@ -104,6 +113,7 @@ public:
     [[nodiscard]] Stamp findState(QByteArrayView service, Scope scope, QByteArrayView firstPartOfTag) const;
     /// Returns the hosts in service, ordered by name, without a look at each of them.
     [[nodiscard]] std::pair<RecordQueue, Summary> inService(QByteArrayView service) const;
+    [[nodiscard]] LabelledHosts withLabel(QByteArrayView service, QByteArrayView label) const;
     /// Returns the masterAmong() the hosts in a scope, or null.
     [[nodiscard]] RecordPointer masterOf(QByteArrayView service, Scope scope) const;
     /// Returns whether several hosts have `"master": true`. Only then can a refresh make another one the master.

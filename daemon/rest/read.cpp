@@ -3,6 +3,7 @@
 
 #include "rest/read.h"
 
+#include "config/text/names.h"
 #include "rest/consul/consulquery.h"
 #include "rest/handlers/rolloutparthandler.h"
 
@@ -149,6 +150,21 @@ std::optional<std::chrono::seconds> readSeconds(const QByteArray &digits)
     return fits ? std::min(std::chrono::seconds(number), maxWait) : maxWait;
 }
 
+std::optional<Problem> parsePreferredLabel(const Target &target, Read &read)
+{
+    const auto label = target.value("prefer");
+    if (!label)
+        return std::nullopt;
+    if (!isName(label->toStdString()))
+        return badParameter("prefer", "one label, such as eu");
+    if (read.onlyMaster || read.electionFor || (target.value("alive") && !read.onlyAlive))
+        return Problem{400, "bad-query",
+                       "?prefer cannot be combined with ?master, ?election or ?alive=false: leave one of them out."};
+    read.preferredLabel = *label;
+    read.onlyAlive = true;
+    return std::nullopt;
+}
+
 /// Adds the parameters that choose a view of a service, or of the list of services.
 std::optional<Problem> parseServiceView(const Target &target, Read &read)
 {
@@ -169,8 +185,10 @@ std::optional<Problem> parseServiceView(const Target &target, Read &read)
     }
     const bool isFiltered = read.onlyMaster || read.selection != Selection();
     if (int(read.since.has_value()) + int(read.electionFor.has_value()) + int(isFiltered) > 1)
-        return Problem{400, "bad-query", "?since and ?election can only be combined with ?alive: leave the rest out."};
-    return std::nullopt;
+        return Problem{400, "bad-query",
+                       "?since and ?election cannot be combined with each other, with ?master or with paging: leave "
+                       "one of them out."};
+    return parsePreferredLabel(target, read);
 }
 
 } // namespace

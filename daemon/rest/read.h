@@ -33,6 +33,7 @@ struct Read {
     Selection selection{};
     bool onlyMaster = false; ///< Of a Service: only the master.
     bool onlyAlive = false; ///< Of a Service: only live hosts.
+    QByteArray preferredLabel{}; ///< Of a Service: only the live hosts with this label, if there are any.
     std::optional<QByteArray> since{}; ///< Of a Service: only the difference from this state.
     std::optional<ResourcePath> electionFor{}; ///< Of a Service: only what this host needs for an election.
     bool onlyNames = false; ///< Of Services: without their hosts.

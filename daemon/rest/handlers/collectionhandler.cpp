@@ -151,6 +151,8 @@ QByteArray nextQuery(const Read &read, QByteArrayView lastName)
         query += "&prefix=" + selection.prefix.toPercentEncoding();
     if (read.onlyAlive)
         query += "&alive=true";
+    if (!read.preferredLabel.isEmpty())
+        query += "&prefer=" + read.preferredLabel;
     if (read.onlyNames)
         query += "&hosts=false";
     return query;

@@ -59,15 +59,19 @@ Response liveHostsResponse(const ServiceIndex &services, RepresentationCache &ca
     });
 }
 
-Response liveHostsPage(const ServiceIndex &services, const Read &read)
+bool isOnSomePage(const Read &read, const Record &host)
 {
-    const auto &[prefix, after, limit] = read.selection;
+    return host.name().startsWith(read.selection.prefix) && mayRead(read.access, host.pathText());
+}
+
+Response pageOfHosts(const Read &read, RecordQueue rest)
+{
     Members page;
-    for (RecordQueue rest = services.inService(read.path.name()).first; !rest.isEmpty() && !page.more;) {
+    while (!rest.isEmpty() && !page.more) {
         RecordPointer host = rest.takeFirst();
-        if (host->name().startsWith(prefix) && host->name() > after && mayRead(read.access, host->pathText()))
+        if (host->name() > read.selection.after && isOnSomePage(read, *host))
             page.records.push_back(std::move(host));
-        page.more = cutPage(page.records, limit);
+        page.more = cutPage(page.records, read.selection.limit);
     }
     page.entityTag = selectionTag(read.path, page.records, page.more);
     return pageResponse(read, page);
@@ -110,6 +114,32 @@ Response differenceResponse(const ServiceIndex &services, RepresentationCache &c
     read.conditions.keepFirstParts(); // The client may have the tag of a plain list.
     return withWeakTag(cache.answer(read, key, firstPart(now.entityTag), versionOfSummary(now), [&] {
         return printDifference(read, quotedSince, services.hostsSince(name, stamp, scope));
+    }));
+}
+
+/// Returns nothing if no host that the client could get has the label. All such clients share the usual response.
+std::optional<Response> preferredHostsResponse(const ServiceIndex &services, RepresentationCache &cache, Read read)
+{
+    ServiceIndex::LabelledHosts found = services.withLabel(read.path.name(), read.preferredLabel);
+    while (!found.hosts.isEmpty() && !isOnSomePage(read, *found.hosts.first()))
+        found.hosts.takeFirst();
+    if (found.hosts.isEmpty())
+        return std::nullopt;
+    if (!read.isWhole())
+        return pageOfHosts(read, found.hosts);
+    read.arrivedAtUs.reset(); // The hosts in a cached text were read before the time that the cache has noted.
+    const QByteArray key = read.path.text() + "?prefer=" + read.preferredLabel;
+    const QByteArray &tag = found.summary.entityTag;
+    if (!read.since)
+        return cache.answer(read, key, tag, tag, [&] {
+            return PrintedView{tag, membersResponse(read.path, found.hosts, tag)};
+        });
+    read.conditions.keepFirstParts();
+    return withWeakTag(cache.answer(read, key + "&since", firstPart(tag), versionOfSummary(found.summary), [&] {
+        ServiceIndex::HostChanges all{.summary = found.summary, .isWhole = true, .latest = found.latest};
+        while (!found.hosts.isEmpty())
+            all.hosts.push_back({.name = {}, .record = found.hosts.takeFirst(), .isInService = true});
+        return printDifference(read, {}, all);
     }));
 }
 
@@ -173,11 +203,14 @@ std::optional<Response> getServiceView(const Store &store, const ServiceIndex &s
         return electionResponse(services, read, *read.electionFor);
     if (read.onlyMaster)
         return pageResponse(read, readableAmong(read, {services.masterOf(read.path.name(), hostScopeOf(read))}));
+    if (auto response = read.preferredLabel.isEmpty() ? std::nullopt : preferredHostsResponse(services, cache, read))
+        return response;
     // A state covers all hosts. So a client that may read only some of them gets the plain list.
     if (read.since && read.isWhole())
         return differenceResponse(services, cache, read, *read.since);
     if (read.onlyAlive)
-        return read.isWhole() ? liveHostsResponse(services, cache, read) : liveHostsPage(services, read);
+        return read.isWhole() ? liveHostsResponse(services, cache, read)
+                              : pageOfHosts(read, services.inService(read.path.name()).first);
     return std::nullopt;
 }
 

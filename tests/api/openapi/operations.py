@@ -354,6 +354,7 @@ class OpenNode(ApiTest):
         self.assertEqual(len(self.send(200, "GET", "/discovery/prometheus?service=shop&endpoint=metrics").json()), 1)
         self.assertEqual(self.send(200, "GET", "/srv?hosts=false").json(), {"bank": {}, "shop": {}})
         self.assertIn("web2", self.send(200, "GET", "/srv/shop?election=web2").json())
+        self.assertIn("web2", self.send(200, "GET", "/srv/shop?prefer=eu").json())
         state = self.send(200, "GET", "/srv/shop?since=0").json()["state"]
         self.delete("/srv/shop/web1")
         self.assertEqual(self.send(200, "GET", f"/srv/shop?since={state}").json()["hosts"], {"web1": None})
