@@ -36,7 +36,7 @@ Result<Configuration, Error> withFetchedSecrets(EventLoop &loop, Nodes &nodes, c
 
 int printRendered(Nodes nodes, const RenderOptions &options)
 {
-    const Result<Template, Error> source = loadTemplate(options.file);
+    const Result<Template, Error> source = loadTemplate(options.file, options.instance.labels);
     if (!source)
         return logError(source.error().text, WrongUsage);
     EventLoop loop;

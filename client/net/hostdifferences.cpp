@@ -40,8 +40,12 @@ std::string printListedHost(const ConfigValue &host)
 
 bool HostDifferences::existFor(const std::string &path)
 {
-    const std::string query = path.substr(std::min(path.find('?'), path.size()));
-    return matchesPath(path, {"/srv/*"}) && (query.empty() || query == "?alive=true" || query == "?alive=false");
+    for (std::size_t at = path.find('?'); at != std::string::npos; at = path.find('&', at + 1)) {
+        const std::string parameter = path.substr(at + 1, path.find('&', at + 1) - at - 1);
+        if (parameter != "alive=true" && parameter != "alive=false" && !parameter.starts_with("prefer="))
+            return false;
+    }
+    return matchesPath(path, {"/srv/*"});
 }
 
 bool HostDifferences::isDifference(const ConfigValue &body)

@@ -159,7 +159,8 @@ bool WatchPosition::isOlder(const MemberVersions &members, bool hasSeenNewest) c
 {
     if (m_version.empty() || isLater(members))
         return false;
-    const bool mayReturn = hasParameter(m_path, "alive"); // A host that is put back in service keeps its version.
+    // A host that is put back in service keeps its version.
+    const bool mayReturn = hasParameter(m_path, "alive") || hasParameter(m_path, "prefer");
     if (!mayReturn && hasReturnedMember(members))
         return true;
     if (hasLatestVersion(members) && members.begin()->second == m_version)

@@ -140,13 +140,14 @@ std::vector<RunOptions::Application *> outputsOf(RunOptions &run)
     return outputs;
 }
 
-std::optional<Error> readTemplates(const std::vector<std::string> &texts, RunOptions &run)
+std::optional<Error> readTemplates(const std::vector<std::string> &texts, const std::vector<std::string> &labels,
+                                   RunOptions &run)
 {
     for (const std::string &text : texts) {
         const auto files = splitPair(text);
         if (!files)
             return Error{"--template must be IN=OUT, such as nginx.conf.mustache=nginx.conf, not \"" + text + "\"."};
-        Result<Template, Error> source = loadTemplate(files->first);
+        Result<Template, Error> source = loadTemplate(files->first, labels);
         if (std::error_code error;
             !source && files->second.find('=') != std::string::npos && !std::filesystem::exists(files->first, error))
             return Error{source.error().text + " In --template IN=OUT, only OUT can contain \"=\"."};
@@ -364,7 +365,7 @@ std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<s
     if (!problem)
         problem = readOnChange(arguments.onChange, arguments.run);
     if (!problem)
-        problem = readTemplates(arguments.templates, arguments.run);
+        problem = readTemplates(arguments.templates, arguments.labels, arguments.run);
     if (!problem)
         problem = readApplications(arguments.applications, arguments.run);
     if (!problem)

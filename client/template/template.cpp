@@ -89,8 +89,9 @@ bool isMemberOfService(std::string_view name)
 class TemplateParser
 {
 public:
-    explicit TemplateParser(Template &result)
+    TemplateParser(Template &result, std::string ownLabel)
         : m_result(result)
+        , m_ownLabel(std::move(ownLabel))
     {
     }
 
@@ -114,6 +115,7 @@ private:
     [[nodiscard]] Error syntaxProblem(const std::string &message) const;
 
     Template &m_result;
+    std::string m_ownLabel;
     LineIndex m_lines{{}, LineIndex::Ends::OfParsers};
 };
 
@@ -192,14 +194,14 @@ Result<TemplateParser::Scope, Error> TemplateParser::checkName(const std::string
             return Error{"Lists of services are named srv or srv/PREFIX*, such as srv/web-*."};
         scope.services = &m_result.serviceLists.try_emplace(name, ServiceList{prefix}).first->second;
     } else if (scope.services && name.substr(0, ofHosts) == "hosts") {
-        const Result<HostSelection, Error> selection = HostSelection::parse(name);
+        const Result<HostSelection, Error> selection = HostSelection::parse(name, m_ownLabel);
         if (!selection)
             return selection.error();
         scope.services->selections.emplace(name, *selection).first->second.service.clear();
         scope.hasHost = true;
         scope.hasEndpoint |= !selection->endpoint.empty();
     } else if (name.starts_with("srv/")) {
-        const Result<HostSelection, Error> selection = HostSelection::parse(name.substr(4));
+        const Result<HostSelection, Error> selection = HostSelection::parse(name.substr(4), m_ownLabel);
         if (!selection)
             return selection.error();
         m_result.selections.emplace(name, *selection);
@@ -257,14 +259,14 @@ bool Template::usesService(const std::string &service) const
                                [&](const auto &entry) { return service.starts_with(entry.second.prefix); });
 }
 
-Result<Template, Error> loadTemplate(const std::string &path)
+Result<Template, Error> loadTemplate(const std::string &path, const std::vector<std::string> &labels)
 {
     const Result<std::string, Error> bytes = readFile(path, maxTemplateBytes);
     if (!bytes)
         return bytes.error();
     const DecodedText decoded = decodeText(*bytes);
     Template result{.path = path, .encoding = decoded.encoding};
-    if (std::optional<Error> problem = TemplateParser(result).parse(decoded.text))
+    if (std::optional<Error> problem = TemplateParser(result, labels.empty() ? "" : labels.front()).parse(decoded.text))
         return *std::move(problem);
     return result;
 }

@@ -50,6 +50,7 @@ struct Template {
     [[nodiscard]] Error problemAt(std::size_t line, const std::string &text) const;
 };
 
-Result<Template, Error> loadTemplate(const std::string &path);
+/// labels: those of the instance. A bare `prefer` stands for the first one.
+Result<Template, Error> loadTemplate(const std::string &path, const std::vector<std::string> &labels);
 
 } // namespace nesoi

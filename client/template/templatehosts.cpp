@@ -3,6 +3,7 @@
 
 #include "template/templatehosts.h"
 
+#include "config/instances/instanceconfig.h"
 #include "config/text/names.h"
 
 #include <arpa/inet.h>
@@ -169,11 +170,21 @@ ConfigValue checkHost(const ConfigValue &document, bool isMaster)
     return host;
 }
 
+bool hasHostLabel(const ConfigValue &host, const std::string &label)
+{
+    return std::ranges::count(host.at("labels").children, label, &ConfigValue::text) > 0;
+}
+
+bool isPreferredHost(const ConfigValue &host, const HostSelection &selection)
+{
+    return !selection.preferredLabel.empty() && hasHostLabel(host, selection.preferredLabel)
+        && !isHeldHost(host.at("attributes"));
+}
+
 bool hasSelectedRole(const ConfigValue &host, const HostSelection &selection)
 {
     return (!selection.needsMaster || host.at("master").text == "true")
-        && (selection.label.empty()
-            || std::ranges::count(host.at("labels").children, selection.label, &ConfigValue::text) > 0);
+        && (selection.label.empty() || hasHostLabel(host, selection.label));
 }
 
 std::string describeLeftOutHosts(const std::vector<std::string> &names, const HostSelection &selection)
@@ -187,7 +198,7 @@ std::string describeLeftOutHosts(const std::vector<std::string> &names, const Ho
 
 } // namespace
 
-Result<HostSelection, Error> HostSelection::parse(std::string_view text)
+Result<HostSelection, Error> HostSelection::parse(std::string_view text, std::string_view ownLabel)
 {
     const std::string_view list = text.substr(0, text.find('?'));
     HostSelection selection{.service = std::string(list.substr(0, list.find(':')))};
@@ -203,10 +214,23 @@ Result<HostSelection, Error> HostSelection::parse(std::string_view text)
             selection.needsMaster = true;
         else if (filter.starts_with("label=") && isName(filter.substr(6)) && selection.label.empty())
             selection.label = filter.substr(6);
+        else if (filter == "prefer" && ownLabel.empty())
+            return Error{"The filter prefer needs a label. Add --label to the command, or write prefer=LABEL."};
+        else if (filter == "prefer" && selection.preferredLabel.empty())
+            selection.preferredLabel = ownLabel;
+        else if (filter.starts_with("prefer=") && isName(filter.substr(7)) && selection.preferredLabel.empty())
+            selection.preferredLabel = filter.substr(7);
         else
-            return Error{"The filters are master, one label=LABEL and, with an endpoint, ip."};
+            return Error{
+                "The filters are master, one label=LABEL, one prefer or prefer=LABEL and, with an endpoint, ip."};
     }
     return selection;
+}
+
+bool HostSelection::accepts(const ConfigValue &host) const
+{
+    return hasSelectedRole(host, *this)
+        && (endpoint.empty() || !host.at("endpoints").at(endpoint).at(needsIp ? "ip" : "address").text.empty());
 }
 
 std::optional<ConfigValue> HostReader::read(std::string_view body)
@@ -244,13 +268,16 @@ SelectedHosts selectHosts(const ConfigValue &hosts, const HostSelection &selecti
 {
     SelectedHosts selected;
     std::vector<std::string> leftOut;
+    const bool hasPreferred = std::ranges::any_of(hosts.children, [&](const ConfigValue &host) {
+        return isPreferredHost(host, selection) && selection.accepts(host);
+    });
     for (const ConfigValue &host : hosts.children) {
-        if (!hasSelectedRole(host, selection))
+        if (!hasSelectedRole(host, selection) || (hasPreferred && !isPreferredHost(host, selection)))
             continue;
         const ConfigValue &endpoint = host.at("endpoints").at(selection.endpoint);
         if (selection.endpoint.empty()) {
             selected.hosts.children.push_back(host);
-        } else if (endpoint.at(selection.needsIp ? "ip" : "address").text.empty()) {
+        } else if (!selection.accepts(host)) {
             leftOut.push_back(host.at("name").text);
         } else {
             std::vector<ConfigValue> &members = selected.hosts.children.emplace_back(host).children;

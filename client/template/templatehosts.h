@@ -18,11 +18,15 @@ struct HostSelection {
     std::string service;
     std::string endpoint{}; ///< The hosts must have it; may be empty
     std::string label{}; ///< The hosts must have it; may be empty
+    std::string preferredLabel{}; ///< If live hosts pass the other filters and have it, only they count; may be empty
     bool needsIp = false;
     bool needsMaster = false;
 
-    /// text: what follows "srv/".
-    static Result<HostSelection, Error> parse(std::string_view text);
+    /// text: what follows "srv/". ownLabel: what a bare `prefer` stands for; may be empty.
+    static Result<HostSelection, Error> parse(std::string_view text, std::string_view ownLabel);
+
+    /// Returns whether a host of a HostReader passes all filters except `prefer`.
+    [[nodiscard]] bool accepts(const ConfigValue &host) const;
 };
 
 /// Turns the responses for one service into the hosts that templates see.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "template/templatesource.h"
+#include "base/apipath.h"
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "config/text/names.h"
@@ -22,6 +23,20 @@ namespace
 
 constexpr const char *servicesPath = "/srv";
 constexpr std::size_t maxListedServices = 500; ///< Each needs a connection, and a process usually has 1024 files.
+
+/// Returns the path to follow for a selection. If the template needs only the preferred hosts of the service, the node
+/// chooses them, so changes in other sites cost nothing here.
+/// Compat(0.3.0): These nodes send all hosts, and selectHosts() chooses.
+std::string narrowestPath(const Template &source, const HostSelection &selection)
+{
+    const auto needsOthers = [&](const auto &entry) {
+        const HostSelection &other = entry.second;
+        return other.service == selection.service
+            && (other.needsMaster || other.preferredLabel != selection.preferredLabel);
+    };
+    const bool needsAll = selection.preferredLabel.empty() || std::ranges::any_of(source.selections, needsOthers);
+    return "/srv/" + selection.service + (needsAll ? "" : "?prefer=" + selection.preferredLabel);
+}
 
 } // namespace
 
@@ -49,7 +64,7 @@ void TemplateSource::start(std::optional<CacheEntry> cache, bool continues)
 void TemplateSource::startWatch(const std::string &position)
 {
     m_watch.emplace(
-        m_loop, m_nodes, m_path + (m_path == servicesPath ? "?hosts=false" : "?alive=true"),
+        m_loop, m_nodes, withParameter(m_path, m_path == servicesPath ? "hosts=false" : "alive=true"),
         [this](const HttpResponse &response) { receive(response); },
         [this] { fail(Failure, "The nodes that respond have an older version."); });
     m_watch->setMaxResponse(maxBodyBytes);
@@ -111,7 +126,7 @@ void TemplateSource::checkRights()
         return;
     }
     HttpRequest request;
-    request.url = m_path + permissionProbe;
+    request.url = "/srv/" + nameInPath(m_path) + permissionProbe;
     m_rightsRequest.send(std::move(request), [this, hosts = m_receivedHosts](const HttpResponse &response) {
         processRights(response, hosts);
     });
@@ -182,7 +197,7 @@ ExitCode TemplateSources::await(const Template &source)
 /// Follows exactly the paths that the templates need.
 void TemplateSources::updateSources()
 {
-    const auto servicesChanged = [this] {
+    const auto pathsChanged = [this] {
         updateSources();
         m_changed();
     };
@@ -201,8 +216,9 @@ void TemplateSources::updateSources()
         for (const std::string &path : pathsOf(*source)) {
             needed.insert(path);
             const bool isList = path == servicesPath;
+            const bool affectsPaths = isList || hasParameter(path, "prefer");
             const auto [entry, isNew]
-                = m_sources.try_emplace(path, m_loop, m_nodes, path, isList ? servicesChanged : m_changed);
+                = m_sources.try_emplace(path, m_loop, m_nodes, path, affectsPaths ? pathsChanged : m_changed);
             if (!isNew)
                 continue;
             // Without the last file, an older state is better than none.
@@ -231,7 +247,7 @@ std::set<std::string> TemplateSources::pathsOf(const Template &source) const
 {
     std::set<std::string> paths;
     for (const auto &[name, selection] : source.selections)
-        paths.insert("/srv/" + selection.service);
+        paths.insert({narrowestPath(source, selection), pathWithHosts(source, selection)});
     for (const auto &[name, list] : source.serviceLists) {
         paths.insert(servicesPath);
         if (list.selections.empty() || hasTooMany(list))
@@ -240,6 +256,19 @@ std::set<std::string> TemplateSources::pathsOf(const Template &source) const
             paths.insert("/srv/" + service);
     }
     return paths;
+}
+
+/// Returns narrowestPath(), or the whole service while the other filters reject all hosts that the node has chosen.
+std::string TemplateSources::pathWithHosts(const Template &source, const HostSelection &selection) const
+{
+    std::string path = narrowestPath(source, selection);
+    const auto found = m_sources.find(path);
+    if (found == m_sources.end())
+        return path;
+    const std::optional<ConfigValue> &hosts = found->second.value();
+    const auto isAccepted = [&](const ConfigValue &host) { return selection.accepts(host); };
+    const bool rejectsAll = hosts && !hosts->children.empty() && std::ranges::none_of(hosts->children, isAccepted);
+    return rejectsAll ? "/srv/" + selection.service : path;
 }
 
 bool TemplateSources::hasTooMany(const ServiceList &list) const
@@ -261,7 +290,7 @@ ExitCode TemplateSources::failureOf(const Template &source) const
         return Failure;
     for (const std::string &path : pathsOf(source)) {
         const TemplateSource &one = m_sources.at(path);
-        const auto namesIt = [&path](const auto &entry) { return path == "/srv/" + entry.second.service; };
+        const auto namesIt = [&path](const auto &entry) { return nameInPath(path) == entry.second.service; };
         // A list leaves out a forbidden service. Otherwise any new service could stop the updates of all others.
         const bool isLeftOut = one.isForbidden() && std::ranges::none_of(source.selections, namesIt);
         if (!one.value() && one.failure() != Success && !isLeftOut)
@@ -274,7 +303,7 @@ TemplateValues TemplateSources::hostsFor(const Template &source)
 {
     TemplateValues values;
     for (const auto &[name, selection] : source.selections)
-        values[name] = select(name, selection, true);
+        values[name] = select(name, pathWithHosts(source, selection), selection, true);
     for (const auto &[listName, list] : source.serviceLists) {
         ConfigValue &services = values[listName] = {ConfigValue::Type::Array};
         for (const std::string &name : servicesIn(list)) {
@@ -285,7 +314,8 @@ TemplateValues TemplateSources::hostsFor(const Template &source)
             service.set("service", ConfigValue::string(name));
             for (auto [key, selection] : list.selections) {
                 selection.service = name;
-                service.set(key, select(std::string(key).append(" of ").append(name), selection, false));
+                service.set(key,
+                            select(std::string(key).append(" of ").append(name), "/srv/" + name, selection, false));
             }
         }
     }
@@ -293,9 +323,10 @@ TemplateValues TemplateSources::hostsFor(const Template &source)
 }
 
 /// Returns the selected hosts, and logs those that are left out. name: of the selection, for the log.
-ConfigValue TemplateSources::select(const std::string &name, const HostSelection &selection, bool warnsIfEmpty)
+ConfigValue TemplateSources::select(const std::string &name, const std::string &path, const HostSelection &selection,
+                                    bool warnsIfEmpty)
 {
-    const ConfigValue &hosts = *m_sources.at("/srv/" + selection.service).value();
+    const ConfigValue &hosts = *m_sources.at(path).value();
     SelectedHosts selected = selectHosts(hosts, selection);
     if (warnsIfEmpty && hosts.children.empty())
         selected.warning = "The list is empty: no host is in service.";

@@ -31,7 +31,8 @@ ExitCode failureOfSource(const HttpResponse &response);
 class TemplateSource
 {
 public:
-    /// path: "/srv/NAME" or "/srv". changed: called for a new value, and for a problem without a value.
+    /// path: "/srv/NAME", "/srv/NAME?prefer=LABEL" or "/srv". changed: called for a new value, and for a problem
+    /// without a value.
     TemplateSource(EventLoop &loop, Nodes &nodes, std::string path, std::function<void()> changed);
 
     /// cache: keeps the position for the next start; optional. continues: accepts nothing older than that position.
@@ -93,7 +94,9 @@ private:
     [[nodiscard]] std::vector<std::string> servicesIn(const ServiceList &list) const;
     [[nodiscard]] bool hasTooMany(const ServiceList &list) const;
     [[nodiscard]] std::set<std::string> pathsOf(const Template &source) const;
-    ConfigValue select(const std::string &name, const HostSelection &selection, bool warnsIfEmpty);
+    [[nodiscard]] std::string pathWithHosts(const Template &source, const HostSelection &selection) const;
+    ConfigValue select(const std::string &name, const std::string &path, const HostSelection &selection,
+                       bool warnsIfEmpty);
 
     EventLoop &m_loop;
     Nodes &m_nodes;
