@@ -10,6 +10,7 @@ function(nesoi_api_tests folder)
     endforeach()
 endfunction()
 
+nesoi_api_tests(discovery preference)
 nesoi_api_tests(policies documents enforcement floors people proposals)
 nesoi_api_tests(rollouts parts permissions routes)
 nesoi_api_tests(schemas checks files hidden_parts)
