@@ -7,6 +7,7 @@
 #include "gossip/gossipnode_p.h"
 #include "gossip/wirecodec.h"
 #include "store/expiryindex.h"
+#include "store/recordfields.h"
 #include "store/revocation.h"
 #include "store/rotation.h"
 #include "store/store.h"
@@ -101,8 +102,11 @@ void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordP
         DatagramPacker packer({.header = header(MessageKind::Push, format), .isSentToAll = isSentToAll}, cluster,
                               settings.mtu, maxDatagrams);
         for (const RecordPointer &record : what) {
-            // The level of the member may merely be unknown yet, and without the fields it would end an overlap.
-            if (format == WireFormat::V2 && !previousSecretsOf(*record).empty())
+            // The level of the member may merely be unknown yet, and without the fields it would end an overlap, or
+            // let latecomers restart together.
+            if (format == WireFormat::V2
+                && (!previousSecretsOf(*record).empty()
+                    || !recordFieldIn(record->fields(), RecordTag::Waves).isEmpty()))
                 continue;
             if (!packer.add(record))
                 break;
@@ -292,6 +296,9 @@ void GossipNode::Private::begin(NodeId peer, const std::set<quint16> &parts)
     const KnownMember *member = members.find(peer);
     if (!member || !member->isLive() || !member->canBeReached()
         || !joining.mayCompareWith(*member, members, runningMs()))
+        return;
+    // Its level arrives within a round trip. Format 2 would bring records without the fields that clients act on.
+    if (self.level > 0 && joining.hasData() && member->details.revision == 0)
         return;
     if (parts.empty()) {
         nextComparison = now + betweenComparisons * settings.intervalMs;
