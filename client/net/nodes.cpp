@@ -462,6 +462,8 @@ void NodeRequest::searchBetterNode()
                 return;
             }
             cancel();
+            if (awaitsRejoining())
+                return giveUpIfLast();
             const NodeChoice::Outdated &outdated = m_choice.outdated();
             if (m_nodes.freshness == Freshness::Current && m_nodes.current != node)
                 log(outdatedText(m_nodes.urls[outdated.node], freshnessOf(outdated.response)) + ", so "
@@ -472,6 +474,16 @@ void NodeRequest::searchBetterNode()
         });
     }
     giveUpIfLast();
+}
+
+/// If this client was cut off with its node, that one rejoins in a moment, too. Until then, the others take the hosts
+/// of this site for expired.
+bool NodeRequest::awaitsRejoining()
+{
+    if (m_nodes.freshness != Freshness::CutOff)
+        return false;
+    m_nodes.linkBackAt = m_nodes.linkBackAt.value_or(Clock::now());
+    return Clock::now() < *m_nodes.linkBackAt + searchPause;
 }
 
 void NodeRequest::useOutdatedNode()
@@ -495,6 +507,8 @@ void NodeRequest::accept(HttpResponse response)
     m_nodes.localAddress = response.localAddress;
     const Freshness freshness = freshnessOf(response);
     const Freshness earlier = std::exchange(m_nodes.freshness, freshness);
+    if (freshness != earlier)
+        m_nodes.linkBackAt.reset();
     if (freshness != earlier && freshness == Freshness::Current)
         log(withoutPassword(url) + " is now in use, and it is not " + describe(earlier) + '.');
     else if (freshness != earlier)

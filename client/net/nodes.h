@@ -41,6 +41,7 @@ struct Nodes {
     std::size_t current = 0; ///< Index of the node that gets the next request
     std::string localAddress; ///< The address of this machine when a node responded last
     Clock::time_point nextSearch; ///< Until then, a node that is cut off or stale is used without a search.
+    std::optional<Clock::time_point> linkBackAt; ///< When a search has succeeded after the use of a cut-off node
     Freshness freshness = Freshness::Current; ///< Of the last response
     /// The usual one of requests with HttpRequest::patience. It keeps clients from probing nodes that are only slow.
     Clock::duration responseTime{};
@@ -134,6 +135,7 @@ private:
     void fail();
     void avoidNode(HttpResponse response, bool isProbe);
     void searchBetterNode();
+    [[nodiscard]] bool awaitsRejoining();
     void useOutdatedNode();
     void accept(HttpResponse response);
     void finish(HttpResponse response);

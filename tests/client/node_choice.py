@@ -11,6 +11,7 @@ import json
 import sqlite3
 import subprocess
 import threading
+import time
 from pathlib import Path
 
 from support.clocks import clock_ahead
@@ -145,6 +146,17 @@ class NodeChoice(ChoiceTest):
         good.put("/srv/db/after", {"endpoints": {}})
         watch.await_output("after")
         self.assertNotIn("lonely", watch.output())
+
+    def test_a_client_that_was_cut_off_with_its_node_does_not_take_the_first_view_of_the_others(self):
+        lonely, other = self.cut_off(*self.start_pair()), self.start_node()
+        other.kill()
+        started_at = time.monotonic()
+        client = self.start_client(None, *naming(lonely, other), "run", "--srv", "shop/web1", "--ttl", "1",
+                                   *self.program())
+        client.await_output(CUT_OFF)
+        other.start()
+        eventually("the other node gets the heartbeats", other.alive_hosts, 2 * LIMIT)
+        self.assertGreater(time.monotonic() - started_at, 10)  # Only the third search switches. There is one in 5 s.
 
 
 class Versions(ChoiceTest):
