@@ -356,6 +356,8 @@ ServiceIndex::LabelledHosts ServiceIndex::withLabel(QByteArrayView service, QByt
     if (place == found.labels.end())
         return {};
     LabelledHosts labelled{.summary = {found.stamp(), found.refreshes, place->second.hash.entityTag()},
+                           .serviceTag = found.summary(Scope::InService).entityTag,
+                           .count = place->second.hosts.size(),
                            .latest = found.latest};
     place->second.hosts.appendTo(labelled.hosts);
     return labelled;

@@ -84,6 +84,8 @@ public:
     struct LabelledHosts {
         RecordQueue hosts{}; ///< Ordered by name.
         Summary summary{}; ///< Of the service, but with the tag of these hosts.
+        QByteArray serviceTag{}; ///< Of all hosts in service.
+        qsizetype count = 0;
         RecordPointer latest{}; ///< As in HostChanges.
     };
 

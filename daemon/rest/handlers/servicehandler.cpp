@@ -16,6 +16,9 @@ namespace
 using HostScope = ServiceIndex::Scope;
 using PrintedView = RepresentationCache::Printed;
 
+constexpr char preferredState = 'p'; ///< Precedes the state of a service if the client has only its preferred hosts.
+constexpr qsizetype smallSite = 16;
+
 HostScope hostScopeOf(const Read &read)
 {
     return read.onlyAlive ? HostScope::InService : HostScope::All;
@@ -77,7 +80,9 @@ Response pageOfHosts(const Read &read, RecordQueue rest)
     return pageResponse(read, page);
 }
 
-PrintedView printDifference(const Read &read, const QByteArray &quotedSince, const ServiceIndex::HostChanges &changes)
+/// quotedState: by default, it is the tag.
+PrintedView printDifference(const Read &read, const QByteArray &quotedSince, const ServiceIndex::HostChanges &changes,
+                            const QByteArray &quotedState = {})
 {
     std::vector<RecordPointer> hosts;
     for (const ServiceIndex::Host &host : changes.hosts) {
@@ -88,7 +93,8 @@ PrintedView printDifference(const Read &read, const QByteArray &quotedSince, con
         else if (!changes.isWhole)
             hosts.emplace_back(Record::create(*read.path.member(host.name), {}, {}, Record::Kind::Tombstone, {}));
     }
-    const QByteArray state = firstPart(changes.summary.entityTag);
+    const QByteArray tag = firstPart(changes.summary.entityTag);
+    const QByteArray &state = quotedState.isEmpty() ? tag : quotedState;
     QByteArray latest = "null";
     if (changes.latest) {
         latest = R"({"host": ")" + changes.latest->name().toByteArray() + R"(", "time": ")"
@@ -96,8 +102,7 @@ PrintedView printDifference(const Read &read, const QByteArray &quotedSince, con
     }
     const QByteArray head = "{\"state\": " + state + ", \"since\": " + (changes.isWhole ? "null" : quotedSince)
         + ", \"latest\": " + latest + ", \"hosts\": ";
-    return {versionOfSummary(changes.summary),
-            membersResponse(read.path, RecordQueue(hosts), state, {}, {head, "}\n"})};
+    return {versionOfSummary(changes.summary), membersResponse(read.path, RecordQueue(hosts), tag, {}, {head, "}\n"})};
 }
 
 /// A state is a hash of the hosts, not a position in a log. So it means the same on each node and after a restart, and
@@ -115,6 +120,28 @@ Response differenceResponse(const ServiceIndex &services, RepresentationCache &c
     return withWeakTag(cache.answer(read, key, firstPart(now.entityTag), versionOfSummary(now), [&] {
         return printDifference(read, quotedSince, services.hostsSince(name, stamp, scope));
     }));
+}
+
+/// Changed hosts without the label count as removed, because they may have had it. since: 0 for the whole list.
+ServiceIndex::HostChanges preferredHostsSince(const ServiceIndex &services, const Read &read, ServiceIndex::Stamp since,
+                                              const ServiceIndex::LabelledHosts &found)
+{
+    ServiceIndex::HostChanges changes;
+    if (since != 0)
+        changes = services.hostsSince(read.path.name(), since, HostScope::InService);
+    if (since == 0 || changes.isWhole || changes.summary.stamp != found.summary.stamp) {
+        changes = {.isWhole = true, .latest = found.latest};
+        for (RecordQueue rest = found.hosts; !rest.isEmpty();)
+            changes.hosts.push_back({.name = {}, .record = rest.takeFirst(), .isInService = true});
+    } else {
+        for (ServiceIndex::Host &host : changes.hosts) {
+            if (!host.record || !host.isInService
+                || std::ranges::count(preferableLabelsOf(*host.record), QByteArrayView(read.preferredLabel)) == 0)
+                host = {.name = host.name};
+        }
+    }
+    changes.summary = found.summary;
+    return changes;
 }
 
 /// Returns nothing if no host that the client could get has the label. All such clients share the usual response.
@@ -135,12 +162,16 @@ std::optional<Response> preferredHostsResponse(const ServiceIndex &services, Rep
             return PrintedView{tag, membersResponse(read.path, found.hosts, tag)};
         });
     read.conditions.keepFirstParts();
-    return withWeakTag(cache.answer(read, key + "&since", firstPart(tag), versionOfSummary(found.summary), [&] {
-        ServiceIndex::HostChanges all{.summary = found.summary, .isWhole = true, .latest = found.latest};
-        while (!found.hosts.isEmpty())
-            all.hosts.push_back({.name = {}, .record = found.hosts.takeFirst(), .isInService = true});
-        return printDifference(read, {}, all);
-    }));
+    // Most changes are in other sites. So for a small site, the whole list is cheaper.
+    const bool isDifference = found.count > smallSite && read.since->startsWith(preferredState);
+    const ServiceIndex::Stamp stamp = isDifference
+        ? services.findState(read.path.name(), HostScope::InService, QByteArray('"' + read.since->mid(1) + '"'))
+        : 0;
+    return withWeakTag(
+        cache.answer(read, key + '&' + QByteArray::number(stamp), firstPart(tag), versionOfSummary(found.summary), [&] {
+            return printDifference(read, '"' + *read.since + '"', preferredHostsSince(services, read, stamp, found),
+                                   firstPart(found.serviceTag).insert(1, preferredState));
+        }));
 }
 
 bool mayReadSomeHost(const Store &store, const Read &read, const QByteArray &name)

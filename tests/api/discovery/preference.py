@@ -113,6 +113,22 @@ class Preference(PolicyTest):
         difference = poll(f"{EU}&since={state}", lambda: self.add("a", "eu"))
         self.assertEqual((difference["since"], list(difference["hosts"])), (None, ["a"]))
 
+    def test_a_large_site_comes_as_differences(self):
+        self.add("efghijklmnopqrstuv", "eu")
+        state = self.node.get(f"{EU}&since=0")["state"]
+        self.add("a", "us")
+        self.add("c", "eu")
+        difference = self.node.get(f"{EU}&since={state}")
+        self.assertEqual((difference["since"], {name: bool(host) for name, host in difference["hosts"].items()}),
+                         (state, {"a": False, "c": True}))
+        await_file = self.follow("srv/api:http?prefer")
+        await_file("bcefghijklmnopqrstuv")
+        self.add("bc", "us")
+        await_file("efghijklmnopqrstuv")
+        self.add("efghijklmnopqrstuv", "us")
+        await_file("abcdefghijklmnopqrstuv")
+        self.assertIsNone(self.node.get(f"{EU}&since={difference['state']}")["since"])
+
     def test_followers_accept_hosts_that_return_with_their_old_versions(self):
         self.node.request("DELETE", "/srv/api/b")
         await_file = self.follow("srv/api:http?prefer")
