@@ -109,15 +109,16 @@ void RolloutFollower::receiveTurns(const HttpResponse &response)
     m_turns = turns;
     if (turns.phase == RolloutTurns::Phase::Trying)
         m_lastTrial = turns;
-    if (turns.version != m_state.version)
+    const bool isOfStep = turns.isTrying(m_state.version, m_state.step) && !m_state.hasEnded();
+    if (!isOfStep && (turns.version != m_state.version || turns.phase == RolloutTurns::Phase::Trying))
         return;
-    const std::string lost = "Out of reach: " + listOf(turns.lost) + ". ";
-    if (turns.lost.empty() && turns.isTrying(m_state.version, m_state.step) && !m_state.hasEnded())
-        notify(RolloutReport(m_state).substituteLine(turns.count));
-    else if (!turns.lost.empty() && turns.phase != RolloutTurns::Phase::Trying)
-        notify(lost + "These instances roll back in turns when the link is back.");
-    else if (!turns.lost.empty() && !m_state.hasEnded())
-        notify(lost + "The rollout waits for up to " + std::to_string(m_state.healthTimeout().count()) + " s.");
+    const RolloutReport report(m_state);
+    if (const std::string line = report.lossLine(turns); std::exchange(m_lossNotice, line) != line && !line.empty()) {
+        m_progress.clear();
+        log(line);
+    }
+    if (isOfStep)
+        notify(report.substituteLine(turns.count));
 }
 
 void RolloutFollower::receiveReadings(const HttpResponse &response)
@@ -394,14 +395,15 @@ std::string RolloutFollower::describeWaiting() const
         return all == 0 ? "not promoted"
                         : "rolling back: " + share(m_recovery.healthy.size(), all) + " instances are healthy again";
     }
-    const std::string step = "step " + RolloutReport(m_state).stepName(m_state.step);
-    if (m_turns.isTrying(m_state.version, m_state.step) && !m_turns.lost.empty())
-        return step + ": no contact with " + listOf(m_turns.lost, 3);
+    const bool hasTurns = m_turns.isTrying(m_state.version, m_state.step);
+    const std::string step = "step " + RolloutReport(m_state).stepName(m_state.step, hasTurns ? m_turns.count : 0);
+    if (hasTurns && !m_turns.lost.empty())
+        return step + ": " + (m_turns.lost.size() == 1 ? "a site is" : "sites are") + " out of reach";
     if (m_turns.phase == RolloutTurns::Phase::Returning && m_turns.version < m_state.version)
         return step + " begins after the previous rollback";
     const std::size_t begin = m_state.hostsInSteps(m_state.step - 1);
     const std::size_t end = m_state.hostsInSteps(m_state.step);
-    if (m_turns.isTrying(m_state.version, m_state.step) && m_turns.count >= begin && m_turns.count < end)
+    if (hasTurns && m_turns.count >= begin && m_turns.count < end)
         return step + ": " + share(m_turns.count - begin, end - begin) + " instances have had their turn";
     if (const std::string readings = m_readings.describe(m_state.step); !readings.empty())
         return step + ": " + readings;

@@ -109,6 +109,7 @@ private:
     std::size_t m_step = 1; ///< All steps before this one are printed.
     std::set<std::string> m_named; ///< The skipped and tolerated hosts that are printed, each with its cause
     std::string m_notice; ///< The last message of notify()
+    std::string m_lossNotice; ///< The last one about lost sites
     bool m_hasWarned = false;
     ResourceWatch m_turnsWatch;
     RolloutTurns m_turns; ///< The furthest ones that a node has sent

@@ -158,27 +158,58 @@ std::vector<std::string> RolloutReport::toleratedLines(const std::vector<Rollout
     return linesByCause("Tolerated: ", hosts, describeToleratedFailure);
 }
 
-std::string RolloutReport::substituteLine(std::size_t turns) const
+std::string RolloutReport::substituteAt(std::size_t turns) const
 {
     std::size_t end = m_state.hostsInSteps(m_state.step);
     for (std::size_t step = m_state.step; step < m_state.steps.size() && turns > end; ++step) {
         const std::vector<std::string> &hosts = m_state.steps[step];
         if (turns <= end + hosts.size())
-            return "No instance of step " + std::to_string(m_state.step) + " is left, so "
-                + nameOf(hosts[turns - end - 1]) + (m_state.step == 1 ? " is the canary." : " takes their place.");
+            return hosts[turns - end - 1];
         end += hosts.size();
     }
     return {};
 }
 
-std::string RolloutReport::stepName(std::size_t step) const
+std::string RolloutReport::substituteLine(std::size_t turns) const
+{
+    const std::string host = substituteAt(turns);
+    if (host.empty())
+        return {};
+    return "No instance of step " + std::to_string(m_state.step) + " is left, so " + nameOf(host)
+        + (m_state.step == 1 ? " is the canary." : " takes their place.");
+}
+
+std::string RolloutReport::lossLine(const RolloutTurns &turns) const
+{
+    if (turns.lost.empty())
+        return {};
+    const std::string sites = turns.lost.size() == 1 ? "The site " + turns.lost.front() + " is"
+                                                     : "The sites " + listOf(turns.lost) + " are";
+    if (turns.phase != RolloutTurns::Phase::Trying)
+        return sites + " out of reach. The instances there roll back in turns when the link is back.";
+    return sites + " out of reach. The rollout waits for up to " + std::to_string(m_state.healthTimeout().count())
+        + " s.";
+}
+
+/// With waves, a step also lists the hosts that have gone.
+std::vector<std::string> RolloutReport::hostsOfStep(std::size_t step) const
+{
+    std::set<std::string> gone;
+    std::ranges::transform(m_state.skipped, std::inserter(gone, gone.end()), &RolloutHost::path);
+    std::vector<std::string> hosts = m_state.steps[step - 1];
+    std::erase_if(hosts, [&gone](const std::string &host) { return gone.contains(host); });
+    return hosts.empty() || m_state.waves.isEmpty() ? m_state.steps[step - 1] : hosts;
+}
+
+std::string RolloutReport::stepName(std::size_t step, std::size_t turns) const
 {
     std::string name = std::to_string(step) + " of " + std::to_string(m_state.steps.size());
     if (m_state.waves.sites.empty())
         return name;
     const SiteIndex sites(m_state.waves);
     std::set<std::string> labels;
-    for (const std::string &host : m_state.steps[step - 1])
+    const std::string substitute = substituteAt(turns);
+    for (const std::string &host : substitute.empty() ? hostsOfStep(step) : std::vector{substitute})
         labels.insert(sites.of(host).label);
     labels.erase("");
     return name + (labels.empty() ? " outside the sites" : " in " + listOf({labels.begin(), labels.end()}, 3));
@@ -186,7 +217,7 @@ std::string RolloutReport::stepName(std::size_t step) const
 
 std::string RolloutReport::stepLine(std::size_t step, const Recovery &recovery) const
 {
-    return "Step " + stepName(step) + ": " + namesOf(m_state.steps[step - 1]) + " … "
+    return "Step " + stepName(step) + ": " + namesOf(hostsOfStep(step)) + " … "
         + (step < m_state.step ? "done." : outcomeOfLastStep(recovery));
 }
 

@@ -40,8 +40,10 @@ public:
     [[nodiscard]] std::vector<std::string> toleratedLines(const std::vector<RolloutHost> &hosts) const;
     /// Returns which host stands in for a step whose hosts are gone, or an empty text. turns: RolloutTurns::count.
     [[nodiscard]] std::string substituteLine(std::size_t turns) const;
-    /// Returns a text such as "4 of 9", or "4 of 9 in us" with waves.
-    [[nodiscard]] std::string stepName(std::size_t step) const;
+    /// Returns a text such as "4 of 9", or "4 of 9 in us" with waves. turns: as above.
+    [[nodiscard]] std::string stepName(std::size_t step, std::size_t turns = 0) const;
+    /// Returns which sites are lost and what follows from that, or an empty text.
+    [[nodiscard]] std::string lossLine(const RolloutTurns &turns) const;
     /// Returns the line of a step that has begun. It counts from 1.
     [[nodiscard]] std::string stepLine(std::size_t step, const Recovery &recovery = {}) const;
     /// Returns the last line of a rollout that has ended.
@@ -52,6 +54,8 @@ private:
     [[nodiscard]] std::string namesOf(const std::vector<std::string> &hosts) const;
     [[nodiscard]] std::vector<std::string> linesByCause(const std::string &title, const std::vector<RolloutHost> &hosts,
                                                         std::string (*describe)(const RolloutHost &)) const;
+    [[nodiscard]] std::vector<std::string> hostsOfStep(std::size_t step) const;
+    [[nodiscard]] std::string substituteAt(std::size_t turns) const;
     [[nodiscard]] std::vector<std::string> skippedServices() const;
     [[nodiscard]] std::string outcomeOfLastStep(const Recovery &recovery) const;
     [[nodiscard]] std::string healthOf(const Recovery &recovery) const;

@@ -56,7 +56,7 @@ ApplicationSet::ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &
 {
     for (const RunOptions::Application &application : options.applications)
         m_watches.emplace_back(
-            loop, nodes, application, options, [this] { m_admission.update(); },
+            loop, nodes, application, options, [this] { processChoice(); },
             [this, &application] { pollOthers(application.name); });
     for (ApplicationWatch &watch : m_watches)
         m_files.push_back(&watch.file());
@@ -98,6 +98,15 @@ void ApplicationSet::pollOthers(const std::string &name)
         if (watch.application().name != name)
             watch.skipPause();
     }
+}
+
+/// A latecomer tries all its applications in one turn, because they may depend on each other.
+void ApplicationSet::processChoice()
+{
+    const auto hasTurn = [](const VersionRule &rule) { return rule.isDeferred() && rule.deferredTrial(); };
+    if (std::ranges::any_of(m_watches, hasTurn, &ApplicationWatch::rule))
+        std::ranges::for_each(m_watches, &ApplicationWatch::shareLateTurn);
+    m_admission.update();
 }
 
 void ApplicationSet::processChange()

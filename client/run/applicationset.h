@@ -86,6 +86,7 @@ public:
 
 private:
     void pollOthers(const std::string &name);
+    void processChoice();
     void processChange();
     void chooseRenderings();
     [[nodiscard]] bool applyTemplates(bool isStart, Applied &applied);

@@ -269,6 +269,12 @@ std::string ApplicationWatch::rolloutToReport() const
     return m_rollout ? m_rollout->rule().versionToReport() : std::string();
 }
 
+void ApplicationWatch::shareLateTurn()
+{
+    if (m_latecomer)
+        m_latecomer->shareTurn();
+}
+
 std::string ApplicationWatch::lateState() const
 {
     const std::optional<LateState> state = m_latecomer ? m_latecomer->state() : std::nullopt;
@@ -283,7 +289,7 @@ void ApplicationWatch::setHealthy(bool isHealthy)
         followFallback();
     }
     if (m_latecomer)
-        m_latecomer->setHealthy(isHealthy);
+        m_latecomer->setHealthy(isHealthy, m_options.reloads() ? m_loaded : m_rule.current());
     if (m_rollout && m_rollout->rule().isWithdrawn() && !isHealthy)
         followRollout();
 }

@@ -35,6 +35,7 @@ public:
 
     void start();
     void skipPause() { m_watch.skipPause(); }
+    void shareLateTurn(); ///< See LatecomerRule::shareTurn().
 
     /// The result of a verification of VersionRule::unaccepted(). refusal: needs no version.
     void accept(const SharedOffer &offer);

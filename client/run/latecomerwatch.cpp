@@ -40,11 +40,19 @@ void LatecomerWatch::update()
     m_pause.start(std::chrono::seconds(1)); // Its heartbeat comes first.
 }
 
-void LatecomerWatch::setHealthy(bool isHealthy)
+void LatecomerWatch::shareTurn()
+{
+    if (!m_rule.shareTurn())
+        return;
+    beginTrial();
+    m_changed();
+}
+
+void LatecomerWatch::setHealthy(bool isHealthy, const SharedOffer &loaded)
 {
     m_isHealthy = isHealthy;
     if (state() == LateState::Trying
-        && m_rule.processCheck(isHealthy && m_versions.current() == m_versions.deferredTrial(), Clock::now())) {
+        && m_rule.processCheck(isHealthy && loaded == m_versions.deferredTrial(), Clock::now())) {
         m_versions.setApplication(m_deferred);
         m_changed();
     }
@@ -85,6 +93,8 @@ void LatecomerWatch::receive(const HttpResponse &response)
 /// As a candidate, the version is taken back if the program fails, even without --fallback.
 void LatecomerWatch::beginTrial()
 {
+    m_request.cancel();
+    m_pause.stop();
     const std::chrono::milliseconds timeout = m_rule.place().timeout;
     m_versions.tryDeferred(
         std::make_shared<const Offer>(Offer{.configuration = m_deferred->configuration,

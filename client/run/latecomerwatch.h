@@ -24,8 +24,10 @@ public:
 
     /// Call it after each choice of the VersionRule.
     void update();
-    /// See ApplicationWatch::setHealthy().
-    void setHealthy(bool isHealthy);
+    /// See LatecomerRule::shareTurn().
+    void shareTurn();
+    /// See ApplicationWatch::setHealthy(). loaded: the version that the program has.
+    void setHealthy(bool isHealthy, const SharedOffer &loaded);
     /// Returns nothing unless the host is a latecomer.
     [[nodiscard]] std::optional<LateState> state() const;
 

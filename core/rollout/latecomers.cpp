@@ -67,10 +67,10 @@ std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, co
         readHosts(queue, record, now);
 
     LatePlace place = queue.common;
-    const auto member = queue.members.find(host);
+    const auto member = queue.members.find(host.text());
     if (member == queue.members.end() || !member->second.report)
         return place;
-    const Group &group = queue.groups.at({host.collection(), member->second.site});
+    const Group &group = *member->second.group;
     place.refusedBy = group.refusedBy;
     if (const std::optional<size_t> waiters = member->second.waitersAhead)
         place.batchesAhead
@@ -91,7 +91,8 @@ Latecomers::Queue Latecomers::beginQueue(const Record &application, qint64 now) 
     for (const RecordPointer &deleted : m_store.tombstones()) {
         if (deleted->pathKind() == ResourceKind::Host && deleted->time > application.time
             && isWithinPatience(queue.common, now - deleted->time.toMicroseconds()))
-            queue.members[deleted->path()].seenAt = deleted->time.toMicroseconds();
+            queue.members.emplace(deleted->path().text(),
+                                  Member{.path = deleted->path(), .seenAt = deleted->time.toMicroseconds()});
     }
     return queue;
 }
@@ -105,31 +106,34 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
     queue.readAt = now;
     for (const RecordPointer &record : m_store.recordsMentioning(path, ResourceKind::Host)) {
         const ResourcePath host = record->path();
-        Member &member = queue.members[host];
+        Member &member = queue.members.try_emplace(host.text(), Member{host}).first->second;
         if (std::exchange(member.changedAt, record->changedAt) != record->changedAt) {
             member.report = HostReport::parse(*record, path);
-            member.site = member.report ? queue.labels.siteOf(member.report->labels).label : "";
+            if (member.report)
+                member.group = &queue.groups[{host.collection(), queue.labels.siteOf(member.report->labels).label}];
         }
         member.seenAt = member.report && member.writer.passes(m_store, *record, host, path) ? now : 0;
     }
     std::erase_if(queue.members,
                   [&](const auto &entry) { return !isWithinPatience(queue.common, now - entry.second.seenAt); });
-    queue.groups.clear();
+    for (auto &[name, group] : queue.groups)
+        group = {};
     queue.strangers.clear();
     for (auto &[host, member] : queue.members)
-        count(queue, host, member);
+        count(queue, member);
 }
 
 /// Call it in the order of the hosts' names.
-void Latecomers::count(Queue &queue, const ResourcePath &host, Member &member) const
+void Latecomers::count(Queue &queue, Member &member) const
 {
+    const ResourcePath &host = member.path;
     member.waitersAhead.reset();
     if (!member.report) {
         ++queue.strangers[host.collection()];
         return;
     }
     const HostReport &report = *member.report;
-    Group &group = queue.groups[{host.collection(), member.site}];
+    Group &group = *member.group;
     const bool isDeleted = member.seenAt != queue.readAt;
     const bool isChanging
         = report.lateState == LateState::Trying || (isDeleted && asStd(report.usedVersion) != queue.common.version);

@@ -34,21 +34,22 @@ public:
 private:
     using GroupName = std::pair<ResourcePath, std::string>; ///< A service and a site.
 
-    /// A host is deleted while it restarts, so a queue remembers it.
-    struct Member {
-        HybridTime changedAt{};
-        std::optional<HostReport> report{};
-        std::string site{};
-        WriterCheck writer{};
-        qint64 seenAt = 0;
-        std::optional<size_t> waitersAhead{};
-    };
-
     struct Group {
         size_t size = 0;
         size_t waiting = 0;
         size_t changing = 0;
         std::string refusedBy{};
+    };
+
+    /// A host is deleted while it restarts, so a queue remembers it.
+    struct Member {
+        ResourcePath path;
+        HybridTime changedAt{};
+        std::optional<HostReport> report{};
+        Group *group = nullptr; ///< Set if it has a report.
+        WriterCheck writer{};
+        qint64 seenAt = 0;
+        std::optional<size_t> waitersAhead{};
     };
 
     struct Queue {
@@ -57,14 +58,14 @@ private:
         WaveLabels labels{};
         InstanceShare limit{};
         qint64 readAt = 0;
-        std::map<ResourcePath, Member> members{};
+        std::map<QByteArray, Member> members{}; ///< By their paths.
         std::map<GroupName, Group> groups{};
         std::map<ResourcePath, size_t> strangers{}; ///< For each service, the deleted hosts whose site is unknown.
     };
 
     [[nodiscard]] Queue beginQueue(const Record &application, qint64 now) const;
     void readHosts(Queue &queue, const RecordPointer &application, qint64 now) const;
-    void count(Queue &queue, const ResourcePath &host, Member &member) const;
+    void count(Queue &queue, Member &member) const;
 
     const Store &m_store;
     const IsHostAlive m_isAlive;

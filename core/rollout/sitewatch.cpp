@@ -52,8 +52,12 @@ SiteWatch::Site *SiteWatch::find(const std::string &label)
 
 void SiteWatch::count(Site &site, const WatchedHost &host, bool isRestarting, qint64 now) const
 {
-    if (host.hasNewSign || (host.isAlive && !host.ttl))
+    if (host.hasNewSign)
         site.heardAt = now;
+    if (host.isAlive && !host.ttl) { // It never expires, so the site is never lost.
+        site.heardAt = now;
+        site.tally.lastSign = std::numeric_limits<qint64>::max();
+    }
     if (host.hasStopped(m_version))
         return;
     Tally &tally = site.tally;
@@ -80,6 +84,7 @@ SiteWatch::Verdict SiteWatch::update(const Store &store, const IsHostAlive &isAl
     Verdict verdict;
     for (auto &[label, site] : m_sites) {
         site.state = judge(site, wave, now);
+        site.lastSign = site.tally.lastSign;
         const bool takesPart = std::exchange(site.tally, {}).takesPart;
         if (site.state == State::Lost)
             site.lostAt = now;

@@ -44,6 +44,7 @@ public:
         size_t wave = 0;
         State state = State::Alive;
         qint64 heardAt = never; ///< When the last heartbeat of any host has arrived.
+        qint64 lastSign = 0; ///< The time of the newest heartbeat, by the cluster's clock.
         qint64 lostAt = never; ///< When it was last found to be lost.
         qint64 awaitedFor = 0; ///< The sum in this step, so that a flapping link cannot hold it forever.
         std::string firstHost{};

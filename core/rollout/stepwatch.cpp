@@ -108,16 +108,22 @@ void StepWatch::follow(const RolloutTurns &turns)
 
 SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &isAlive, qint64 now)
 {
+    const bool readsLaterWaves = m_readHosts < m_hosts.size() || now >= m_laterWavesAt;
+    if (readsLaterWaves)
+        m_laterWavesAt = now + laterWavePause;
     m_readHosts = std::min(m_readHosts + WatchedHost::maxFirstReadings, m_hosts.size());
     const bool readsAll = m_readHosts == m_hosts.size();
     for (Host &host : std::span(m_hosts).first(m_readHosts)) {
         if (!host.hasTurn && !host.takesTurns && !host.ownSite)
             continue;
-        const RecordPointer before = host.record;
-        host.read(store, isAlive, m_application);
-        noteRecord(host, before, now);
+        host.hasNewSign = false;
+        if (readsLaterWaves || host.hasTurn || host.wave <= m_wave) {
+            const RecordPointer before = host.record;
+            host.read(store, isAlive, m_application);
+            noteRecord(host, before, now);
+        }
         if (host.ownSite && readsAll)
-            m_sites->count(*host.ownSite, host, host.isOnTrial() && !host.record && host.restarts == 0, now);
+            m_sites->count(*host.ownSite, host, host.isOnTrial() && !host.record && !host.hasReported, now);
     }
     SiteWatch::Verdict sites = readsAll ? m_sites->update(store, isAlive, m_wave, now) : SiteWatch::Verdict();
     for (Host &host : std::span(m_hosts).first(m_readHosts)) {
@@ -147,7 +153,10 @@ void StepWatch::examineLink(Host &host, qint64 now)
         return;
     }
     host.isOutOfReach = isLost || host.ownSite->heardAt < now - ttl / 2;
-    if (host.isOutOfReach && host.ownSite->heardAt <= host.aliveAt)
+    // A heartbeat that other nodes have passed on late shows nothing about the link.
+    const bool isAmongLast
+        = host.record && !host.isAlive && host.ownSite->lastSign < host.lastSign.toMicroseconds() + ttl / 2;
+    if (isAmongLast || (host.isOutOfReach && host.ownSite->heardAt <= host.aliveAt))
         host.excusedUntil = now + std::max(expiryGrace, ttl);
     if (isLost)
         host.missingSince.reset();
@@ -159,6 +168,7 @@ void StepWatch::examine(Host &host, qint64 now)
     std::optional<RolloutHost> failure = host.refusalOf(m_version); // It says more than any other failure.
     if (!failure && host.hasRefused)
         failure = host.failure;
+    host.hasReported = host.hasReported || usesCandidate;
     host.hasRefused = failure.has_value();
     host.hasTurn = host.hasTurn || usesCandidate || failure;
     host.isGone = host.hasTurn && !failure
@@ -362,8 +372,9 @@ void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const
         return;
     RolloutSteps steps(rollout.steps.size());
     for (const Host &host : std::span(m_hosts).subspan(m_stepBegin)) {
-        // A host that is cut off may have the candidate. Without a seat, it would give that up when it is back.
-        if (host.isIn(SiteWatch::State::LeftOut) ? host.hasTurn && !host.isSkipped : !host.isGone)
+        // In a site, a host keeps its seat after its turn. It may come back with the candidate, and its neighbours
+        // must agree on their places for a rollback even if they are cut off.
+        if (host.isIn(SiteWatch::State::LeftOut) ? host.hasTurn && !host.isSkipped : !host.isGone || host.ownSite)
             steps[size_t(host.hasTurn ? m_step : host.step) - 1].push_back(host.path);
     }
     // The number of the step is the rank of the record, so the steps that have begun stay even without any host.

@@ -25,6 +25,7 @@ public:
     static constexpr qint64 expiryGrace = 5'000'000;
     /// Added to the timeout of a host that takes turns. It gives up by itself, and its report has the true cause.
     static constexpr qint64 reportGrace = 3'000'000;
+    static constexpr qint64 laterWavePause = 1'000'000; ///< Between two readings of the hosts of later waves.
     static constexpr int maxRestarts = 3; ///< Of one host in one step, after it had the candidate.
 
     struct Verdict {
@@ -60,6 +61,7 @@ private:
         qint64 heardAt = 0; ///< When its record has arrived.
         SiteWatch::Site *ownSite = nullptr; ///< Null if it has none.
         bool isCanary = false; ///< No host of its wave has passed a step.
+        bool hasReported = false; ///< It has been seen with the candidate.
         bool isOutOfReach = false; ///< Nothing has come from its site lately.
         qint64 aliveAt = SiteWatch::never;
         qint64 excusedUntil = SiteWatch::never; ///< Until then, the link may be the cause of its expiry.
@@ -95,6 +97,7 @@ private:
     qint64 m_watchedSince;
     std::unique_ptr<SiteWatch> m_sites; ///< The hosts point into it.
     size_t m_wave = 0; ///< That of the step, or of its substitute.
+    qint64 m_laterWavesAt = SiteWatch::never; ///< When their hosts are read next.
     std::vector<Host> m_hosts; ///< Of all steps.
     size_t m_readHosts = 0; ///< How many of them an update reads.
     size_t m_tolerance = 0; ///< How many hosts may have failed, in all steps.

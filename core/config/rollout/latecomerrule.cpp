@@ -63,12 +63,18 @@ void LatecomerRule::observe(const LatePlace &place, bool isHealthy, Time now)
         m_state = LateState::Trying;
 }
 
+bool LatecomerRule::shareTurn()
+{
+    const bool shares = m_state == LateState::Waiting && m_queuedAt;
+    if (shares)
+        m_state = LateState::Trying;
+    return shares;
+}
+
 bool LatecomerRule::processCheck(bool isHealthyWithVersion, Time now)
 {
-    // A single failure refuses no version, so it must not make the trial endless either.
-    if (isHealthyWithVersion && !m_healthySince)
-        m_healthySince = now;
-    return isHealthyWithVersion && now >= *m_healthySince + m_place.bake;
+    m_healthySince = isHealthyWithVersion ? std::optional(m_healthySince.value_or(now)) : std::nullopt;
+    return m_healthySince && now >= *m_healthySince + m_place.bake;
 }
 
 std::chrono::seconds LatecomerRule::pause() const

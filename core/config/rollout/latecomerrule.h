@@ -42,6 +42,8 @@ public:
 
     /// A node has sent the place for the version.
     void observe(const LatePlace &place, bool isHealthy, Time now);
+    /// The instance has its turn for another application. Returns true if this trial begins, too.
+    [[nodiscard]] bool shareTurn();
     /// Call it at each health check during the trial. Returns true if the version has passed.
     [[nodiscard]] bool processCheck(bool isHealthyWithVersion, Time now);
 
