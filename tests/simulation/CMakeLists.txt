@@ -34,8 +34,10 @@ add_library(nesoi-simulation STATIC
     simulatedprometheus.cpp
     simulatedreverts.cpp
     simulatedrollouts.cpp
+    simulatedsites.cpp
     simulatedwrites.cpp
     simulation.cpp
+    sitechecker.cpp
     timeline.cpp
     tokenclients.cpp
     tracelog.cpp

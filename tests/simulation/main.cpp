@@ -158,6 +158,7 @@ int main(int argc, char *argv[])
         {u"mixed"_s, u"Mixes old, current and future versions."_s},
         {u"rollouts"_s, u"Rolls out good and bad changes, instead of other work. Not with --mixed."_s},
         {u"protected"_s, u"Like --rollouts, with a policy that asks for approvals and has a metric."_s},
+        {u"sites"_s, u"Like --rollouts, in waves, with sites that are cut off and return."_s},
         {u"reverts"_s, u"Instances fall back from bad changes, and the leader reverts these."_s},
         {u"trace"_s, u"Prints what happens."_s},
         {u"curve"_s, u"Measures convergence and traffic for clusters of these sizes."_s, u"SIZES"_s},
@@ -183,10 +184,15 @@ int main(int argc, char *argv[])
     scenario.mutant = *mutant;
     scenario.isMixed = parser.isSet(u"mixed"_s);
     scenario.isProtected = parser.isSet(u"protected"_s);
-    scenario.hasRollouts = parser.isSet(u"rollouts"_s) || scenario.isProtected;
+    scenario.hasSites = parser.isSet(u"sites"_s);
+    scenario.hasRollouts = parser.isSet(u"rollouts"_s) || scenario.hasSites || scenario.isProtected;
     scenario.hasReverts = parser.isSet(u"reverts"_s);
     if (scenario.isMixed && (scenario.hasRollouts || scenario.hasReverts)) {
         print("Leave out --mixed: a cluster with old members starts no rollout.\n");
+        return BadUsage;
+    }
+    if (scenario.hasSites && scenario.isProtected) {
+        print("Use either --sites or --protected.\n");
         return BadUsage;
     }
     if (parser.isSet(u"curve"_s))

@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 60> mutantNames{{
+const std::array<MutantName, 69> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -69,6 +69,15 @@ const std::array<MutantName, 60> mutantNames{{
     {"revert-by-clock", Mutant::RevertByClock},
     {"forget-revert", Mutant::ForgetRevert},
     {"never-revert", Mutant::NeverRevert},
+    {"swap-waves", Mutant::SwapWaves},
+    {"blame-lost-site", Mutant::BlameLostSite},
+    {"lose-canary", Mutant::LoseCanary},
+    {"leave-out-more", Mutant::LeaveOutMore},
+    {"return-together", Mutant::ReturnTogether},
+    {"late-together", Mutant::LateTogether},
+    {"late-forever", Mutant::LateForever},
+    {"ignore-refusal", Mutant::IgnoreRefusal},
+    {"keep-waves", Mutant::KeepWaves},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

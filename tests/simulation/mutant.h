@@ -74,13 +74,22 @@ enum class Mutant : quint8 {
     RevertByClock, ///< A revert has the time at which it is written.
     ForgetRevert, ///< A revert has no mark, so it can be reverted.
     NeverRevert, ///< The leader does not write its reverts.
+    SwapWaves, ///< The second site comes first.
+    BlameLostSite, ///< After the first step, the leader forgets the sites.
+    LoseCanary, ///< Each expired host counts as a lost site.
+    LeaveOutMore, ///< A rollout leaves out more sites than its client has allowed.
+    ReturnTogether, ///< The end of a rollback also releases the lost sites.
+    LateTogether, ///< All latecomers are the first.
+    LateForever, ///< No latecomer gets its turn.
+    IgnoreRefusal, ///< Latecomers try a version that a neighbour has refused.
+    KeepWaves, ///< A direct write keeps the fields of the last promotion.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 60> mutantNames;
+extern const std::array<MutantName, 69> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

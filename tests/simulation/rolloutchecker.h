@@ -32,6 +32,8 @@ struct SimulatedConfig {
     /// What the client has asked for. Nothing: the rollout has no turns, as if a node of release 0.2.0 were a member.
     std::optional<InstanceShare> maxUnavailable = InstanceShare{25, true};
     InstanceShare tolerate{};
+    int toleratedSites = 0;
+    bool groupsSites = false; ///< All sites after the first one form one wave.
     bool isForced = false; ///< A client has asked to promote it, or has written it without a rollout.
     bool hasBadMetric = false; ///< Instances are healthy with it, but Prometheus shows that requests fail.
     bool hasMetWrongClock = false; ///< The times of heartbeats with it say nothing about how long it has run.

@@ -40,15 +40,16 @@ bool exchangeRecord(RecordPointer &known, const RecordPointer &record)
 } // namespace
 
 SimulatedInstance::SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts, InstanceChecker &checker,
-                                     ResourcePath host, bool isOld)
+                                     SimulatedSites *sites, ResourcePath host, bool isOld)
     : m_cluster(cluster)
     , m_rollouts(rollouts)
     , m_checker(checker)
+    , m_sites(sites)
     , m_random(cluster.random().split())
     , m_host(std::move(host))
     , m_isOld(isOld)
     , m_process{.rule = CandidateRule(m_host.text().toStdString(), {}), .trialId = "0"}
-    , m_nextStop(m_random.between(10 * second, 120 * second))
+    , m_nextStop(m_random.between(10 * second, sites ? 15 * minute : 2 * minute))
 {
     m_checker.add(m_host);
     m_cluster.timeline().after(m_random.between(0, second), [this] { tick(); });
@@ -61,6 +62,8 @@ void SimulatedInstance::tick()
         return;
     if (!m_node || !m_node->isServing() || m_node->isLeaving() || m_random.chance(0.01))
         m_node = m_cluster.anyLive();
+    if (m_sites)
+        m_node = m_sites->nodeOf(m_host, m_node);
     if (m_node)
         read();
     if (!m_application)
@@ -91,7 +94,7 @@ void SimulatedInstance::read()
     const RecordPointer stored = store.find(application);
     if (stored && (!m_application || m_isHealed || supersedes(*stored, *m_application))
         && exchangeRecord(m_application, stored))
-        m_stored = {stored->time.toUpdatedAt(), RolloutChecker::numberIn(stored->body())};
+        receiveApplication();
     const bool hasRolloutChanged = exchangeRecord(m_process.rollout, store.find(rollout));
     const bool haveTurnsChanged = exchangeRecord(m_process.nodeTurns, store.find(turns));
     // One node in three sends the whole record, like a node of 0.2.0.
@@ -107,6 +110,20 @@ void SimulatedInstance::read()
     m_process.rule.observeTurns(givenTurns(m_process.turns), ruleTime());
     if (m_process.rollbackSeenAt)
         m_process.rollbackSeenAt = now();
+}
+
+void SimulatedInstance::receiveApplication()
+{
+    const Program last
+        = std::exchange(m_stored, {m_application->time.toUpdatedAt(), RolloutChecker::numberIn(m_application->body())});
+    if (!std::exchange(m_process.late, std::nullopt))
+        m_process.kept = last;
+    const Program &running = m_process.running;
+    if (m_isOld || !hasLatecomerRules(*m_application) || running.version.isEmpty() || running.config == m_stored.config)
+        return;
+    trace("is late for", m_stored.config);
+    m_process.late.emplace();
+    m_sites->checker().waits(m_host, *m_application);
 }
 
 RolloutTurns SimulatedInstance::givenTurns(const RecordPointer &record) const
@@ -172,10 +189,42 @@ void SimulatedInstance::follow()
     else if (flaw == Flaw::Deaf)
         m_checker.failed(m_host, candidate.config, "silent", false);
     tries = tries && flaw != Flaw::Verify && flaw != Flaw::Deaf;
-    if (const Program &wanted = tries ? candidate : m_stored; wanted.version != running.version)
+    if (tries && m_process.late)
+        m_process.late.emplace();
+    const Program wanted = tries ? candidate : m_sites ? followAsLatecomer() : m_stored;
+    if (wanted.version != running.version || wanted.isCandidate != running.isCandidate)
         use(wanted);
-    else if (m_process.rollbackSeenAt)
+    else if (m_process.rollbackSeenAt && !m_sites) // With waves, it may wait for its turn in the next rollout.
         m_checker.lingers(m_host, running.config, *m_process.rollbackSeenAt);
+}
+
+/// Returns what the program must run unless a rollout has a candidate for it.
+SimulatedInstance::Program SimulatedInstance::followAsLatecomer()
+{
+    const Program &running = m_process.running;
+    std::optional<LatecomerRule> &late = m_process.late;
+    // Like the VersionRule, it does not leave a candidate for a version that is outdated already.
+    const bool mayStay = running.isCandidate && running.version != m_process.refusedVersion;
+    if (!late)
+        return mayStay && !m_isHealed && m_process.rule.base() > asStd(m_stored.version) ? running : m_stored;
+    if (m_process.refusedVersion == m_stored.version) {
+        late.emplace();
+        if (m_isHealed) // The cause has gone.
+            m_process.refusedVersion.clear();
+        return m_process.kept;
+    }
+    if (const LateState before = late->state(); m_node && before != LateState::Trying && now() >= m_process.asksAt) {
+        if (const auto place = m_sites->placeOf(*m_node, m_host); place && place->version == asStd(m_stored.version))
+            late->observe(*place, isHealthy(), ruleTime());
+        m_process.asksAt = now() + late->pause().count() * second;
+        if (late->state() == LateState::Trying)
+            m_sites->checker().triesLate(m_host, m_stored.config);
+    }
+    if (late->state() != LateState::Trying)
+        return mayStay && running.version < m_stored.version ? running : m_process.kept;
+    if (late->processCheck(isHealthy() && running.version == m_stored.version, ruleTime()))
+        late.reset();
+    return {m_stored.version, m_stored.config, late.has_value()};
 }
 
 // ---- The program
@@ -193,6 +242,11 @@ void SimulatedInstance::use(const Program &program)
         return;
     trace("starts with", program.config);
     restartProgram();
+    if (m_sites)
+        m_sites->checker().restarts(m_host, m_process.readyAt, wasHealthy,
+                                    !program.isCandidate                      ? "returns"
+                                        : program.version == m_stored.version ? "catches up"
+                                                                              : "tries");
     const bool returns = last.isCandidate && m_process.rule.base() == asStd(m_stored.version);
     if (!m_process.rule.timeout() || (!program.isCandidate && !returns))
         return;
@@ -261,10 +315,12 @@ void SimulatedInstance::stop()
     unregister();
     sendReport(!has(Mutant::MuteStop));
     m_checker.stopped(m_host);
+    if (m_sites)
+        m_sites->checker().stopped(m_host);
     m_process = {.rule = CandidateRule(m_host.text().toStdString(), m_process.rule.lastFailure()),
                  .trialId = QByteArray::number(now())};
     m_nextStart = now() + m_random.between(0, m_isOld || m_random.chance(0.4) ? second : 20 * second);
-    m_nextStop = m_nextStart + m_random.between(10 * second, 120 * second);
+    m_nextStop = m_nextStart + m_random.between(10 * second, m_sites ? 15 * minute : 2 * minute);
 }
 
 // ---- The host
@@ -289,6 +345,16 @@ void SimulatedInstance::sendHeartbeat()
         body += R"(, "nesoi_trial": )" + jsonString(m_process.trialId);
     if (!m_process.refusedVersion.isEmpty() && !has(Mutant::MuteFailure))
         body += ", " + refusedAttribute();
+    const bool hasRefusedStored = m_process.refusedVersion == m_stored.version;
+    if (m_sites) {
+        body += R"(, "labels": [)" + jsonString(QByteArray(1, siteOf(m_host))) + ']';
+        m_sites->checker().beats(m_host, m_process.running.config,
+                                 hasRefusedStored ? std::optional(m_stored.config) : std::nullopt);
+    }
+    if (m_process.late && !hasRefusedStored)
+        body += ", "
+            + attributeOfShop(host_attribute::late,
+                              jsonString(QByteArrayView(lateStateNames.at(size_t(m_process.late->state())))));
     noteClock();
     if (m_isOld)
         m_node->write(m_host, body + '}');
@@ -335,7 +401,11 @@ void SimulatedInstance::noteClock()
 Flaw SimulatedInstance::flawOf(const Program &program)
 {
     const SimulatedConfig &known = m_rollouts.config(program.config);
-    return program.isCandidate && std::ranges::count(known.hits, m_host) > 0 ? known.flaw : Flaw::None;
+    if (!program.isCandidate || std::ranges::count(known.hits, m_host) == 0)
+        return Flaw::None;
+    if (program.version > m_stored.version || !m_process.late)
+        return known.flaw;
+    return m_isHealed ? Flaw::None : Flaw::Exit;
 }
 
 CandidateRule::Time SimulatedInstance::ruleTime() const

@@ -5,6 +5,7 @@
 
 #include "config/rollout/candidaterule.h"
 #include "instancechecker.h"
+#include "simulatedsites.h"
 
 #include <optional>
 #include <string>
@@ -12,16 +13,16 @@
 namespace nesoi::simulation
 {
 
-/// A small replacement for `nesoi run --on-change restart` and its program, with the real CandidateRule. It follows the
-/// application and its rollout through any node.
+/// A small replacement for `nesoi run --on-change restart` and its program, with the real CandidateRule and
+/// LatecomerRule. It follows the application and its rollout through any node.
 class SimulatedInstance
 {
 public:
     static constexpr VirtualTime maxFlawDelay = second; ///< A flaw shows within this time after the start-up.
 
-    /// isOld: it behaves like release 0.2.0, which takes no turns and writes no reports.
-    SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts, InstanceChecker &checker, ResourcePath host,
-                      bool isOld);
+    /// isOld: it behaves like release 0.2.0, which takes no turns and writes no reports. sites: may be null.
+    SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts, InstanceChecker &checker, SimulatedSites *sites,
+                      ResourcePath host, bool isOld);
     Q_DISABLE_COPY_MOVE(SimulatedInstance)
 
     /// From now on it is not stopped, and takes the application of its node, even if that is older than what it had.
@@ -54,6 +55,9 @@ private:
         Program offered{}; ///< In the last rollout that the rule has accepted.
         Program candidate{}; ///< Of the rule.
         Program running{};
+        std::optional<LatecomerRule> late{}; ///< Set until it has passed its trial of the stored version.
+        Program kept{}; ///< The last stored version that it was not late for.
+        VirtualTime asksAt = 0; ///< For its place as a latecomer.
         std::optional<VirtualTime> rollbackSeenAt{}; ///< Or its last turns.
         QByteArray refusedVersion{};
         QByteArray cause{};
@@ -68,7 +72,9 @@ private:
     [[nodiscard]] RolloutTurns givenTurns(const RecordPointer &record) const;
     void readPart(bool hasChanged);
     void readRollout(const RecordPointer &record, const ConfigValue &response);
+    void receiveApplication();
     void follow();
+    [[nodiscard]] Program followAsLatecomer();
     void use(const Program &program);
     void restartProgram();
     void fail();
@@ -89,6 +95,7 @@ private:
     Cluster &m_cluster;
     RolloutChecker &m_rollouts;
     InstanceChecker &m_checker;
+    SimulatedSites *m_sites;
     Random m_random;
     const ResourcePath m_host;
     const bool m_isOld;

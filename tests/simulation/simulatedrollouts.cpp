@@ -42,15 +42,18 @@ QByteArray describeProposal(const Record &record)
 
 } // namespace
 
-SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy, double oldShare)
+SimulatedRollouts::SimulatedRollouts(Cluster &cluster, bool isHealthy, double oldShare, bool hasSites)
     : m_cluster(cluster)
     , m_random(cluster.random().split())
-    , m_checker(cluster, isHealthy)
-    , m_instanceChecker(cluster, m_checker, isHealthy)
+    , m_checker(cluster, isHealthy && !hasSites)
+    , m_instanceChecker(cluster, m_checker, isHealthy && !hasSites)
+    , m_sites(hasSites ? std::make_unique<SimulatedSites>(cluster, m_checker, isHealthy) : nullptr)
 {
-    for (const char *host :
-         {"/srv/web/w1", "/srv/web/w2", "/srv/web/w3", "/srv/web/w4", "/srv/jobs/j1", "/srv/jobs/j2"})
-        m_instances.emplace_back(cluster, m_checker, m_instanceChecker, *ResourcePath::parse(host),
+    std::vector hosts{"/srv/web/w1", "/srv/web/w2", "/srv/web/w3", "/srv/web/w4", "/srv/jobs/j1", "/srv/jobs/j2"};
+    if (hasSites)
+        hosts.assign(SimulatedSites::hosts.begin(), SimulatedSites::hosts.end());
+    for (const char *host : hosts)
+        m_instances.emplace_back(cluster, m_checker, m_instanceChecker, m_sites.get(), *ResourcePath::parse(host),
                                  m_random.chance(oldShare));
     cluster.world().racerStored = [](const SimulatedNode &, const Record &, bool) {};
     cluster.world().committed = [this](const SimulatedNode &node, const Commit &commit) {
@@ -109,6 +112,8 @@ void SimulatedRollouts::apply(SimulatedNode &node, RolloutMove &&move)
 {
     if (m_cluster.world().mutant == Mutant::NoSubstitute)
         passWithoutSubstitute(move);
+    if (m_sites)
+        m_sites->mutate(move);
     writeAsLeader(node, [this, &node, pending = std::move(move)](Batch &batch) {
         std::vector<RecordPointer> records = RolloutMove(pending).apply(batch); // That uses up the writes.
         if (records.empty())
@@ -116,6 +121,8 @@ void SimulatedRollouts::apply(SimulatedNode &node, RolloutMove &&move)
         m_cluster.trace().add(node.number(), [&] { return describeMove(pending); });
         m_instanceChecker.moved(pending);
         m_checker.moved(node, pending);
+        if (m_sites)
+            m_sites->checker().moved(pending);
         if (m_hooks.moved)
             m_hooks.moved(node, pending);
         return records;
@@ -155,12 +162,15 @@ void SimulatedRollouts::act()
     SimulatedNode *node = m_cluster.anyLive();
     if (!node || node->isLeaving())
         return;
+    // Waves take longer, and latecomers need the time between them.
+    if (m_sites && (m_sites->isBehind(*node) || m_random.chance(0.85)))
+        return;
     const ResourcePath application = RolloutChecker::application();
     const RecordPointer record = node->store().find(application.part(ResourceKind::Rollout));
     const Rollout *rollout = record ? &m_checker.rolloutIn(*record) : nullptr;
     if (!node->store().find(application))
         write(*node, m_checker.add({}));
-    else if (m_random.chance(0.005))
+    else if (!m_sites && m_random.chance(0.005))
         node->write(application, std::nullopt);
     else if (rollout && m_random.chance(rollout->state == RolloutState::Promoting ? 0.8 : 0.08))
         interfere(*node, *rollout);
@@ -188,6 +198,8 @@ void SimulatedRollouts::abort(SimulatedNode &node, const Rollout &rollout, bool 
 {
     if (isNow)
         m_instanceChecker.liftLimit();
+    if (isNow && m_sites)
+        m_sites->checker().liftLimit();
     WriteRequest write
         = (isNow ? abortRolloutNow : abortRollout)(node.store(), rollout.path(), rollout.version(), callerAt(node));
     if (m_cluster.world().mutant == Mutant::AbortByClock)
@@ -205,7 +217,12 @@ void SimulatedRollouts::force(int config)
 void SimulatedRollouts::write(SimulatedNode &node, int config)
 {
     force(config);
-    node.submit({.document = RolloutChecker::documentOf(config)});
+    if (m_sites)
+        m_sites->checker().liftLimit();
+    const RecordPointer last = node.store().find(RolloutChecker::application());
+    const bool keepsFields = last && m_cluster.world().mutant == Mutant::KeepWaves;
+    node.submit({.document = RolloutChecker::documentOf(config),
+                 .fields = keepsFields ? last->fields().toByteArray() : QByteArray()});
 }
 
 RolloutOptions::Parameters SimulatedRollouts::parametersOf(const SimulatedConfig &config)
@@ -225,6 +242,8 @@ void SimulatedRollouts::start(SimulatedNode &node, int config)
     const SimulatedConfig &known = m_checker.config(config);
     RolloutOptions::Parameters parameters = parametersOf(known);
     parameters.steps = m_random.chance(0.5) ? "1,50%" : "2";
+    if (m_sites)
+        m_sites->addWaves(known, parameters);
     RolloutStart start{.base = node.store().find(RolloutChecker::application()),
                        .candidate = RolloutChecker::documentOf(config),
                        .options = *RolloutOptions::parse(parameters)};
@@ -244,6 +263,8 @@ void SimulatedRollouts::request(SimulatedNode &node, WriteRequest &&request, con
             return "responds to " + what + ": " + (outcome.problem ? outcome.problem->type : QByteArray("done"))
                 + (outcome.decidedBy == DecidedBy::Node ? ", decided alone" : "");
         });
+        if (m_sites && outcome.record && rolloutStateOf(outcome.record->body()) == RolloutState::Running)
+            m_sites->checker().rolloutBegins();
         if (outcome.record && rolloutStateOf(outcome.record->body()) == RolloutState::Aborted)
             m_checker.aborted(*outcome.record, outcome.decidedBy);
     });
@@ -265,6 +286,8 @@ SimulatedConfig SimulatedRollouts::randomConfig()
     }
     if (!config.hits.empty())
         config.flaw = SimulatedConfig::Flaw(m_random.between(1, qint64(SimulatedConfig::Flaw::Deaf)));
+    if (m_sites)
+        m_sites->addWaves(config);
     return config;
 }
 
@@ -273,6 +296,8 @@ SimulatedConfig SimulatedRollouts::randomConfig()
 void SimulatedRollouts::heal()
 {
     m_isHealed = true;
+    if (m_sites)
+        m_sites->heal();
     for (SimulatedInstance &instance : m_instances)
         instance.heal();
 }

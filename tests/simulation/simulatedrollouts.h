@@ -29,7 +29,7 @@ public:
     };
 
     /// isHealthy: the run has no faults. oldShare: the chance of each instance to behave like release 0.2.0.
-    SimulatedRollouts(Cluster &cluster, bool isHealthy, double oldShare = 0);
+    SimulatedRollouts(Cluster &cluster, bool isHealthy, double oldShare = 0, bool hasSites = false);
 
     /// Lets clients start, promote and abort rollouts, and write the application, through any node.
     void startClients();
@@ -69,6 +69,7 @@ private:
     Random m_random;
     RolloutChecker m_checker;
     InstanceChecker m_instanceChecker;
+    std::unique_ptr<SimulatedSites> m_sites; ///< May be null.
     std::deque<SimulatedInstance> m_instances;
     std::map<int, Driver> m_drivers; ///< By the number of the node.
     Hooks m_hooks;

@@ -324,7 +324,8 @@ Verdict runRollouts(const Scenario &scenario, const TraceLog::Listener &trace)
 {
     Cluster cluster(settingsOf(scenario, trace));
     FaultInjector faults(cluster, scenario.faults);
-    SimulatedRollouts rollouts(cluster, !scenario.faults, scenario.seed % 3 == 0 ? 0.3 : 0);
+    const bool hasOldInstances = scenario.seed % 3 == 0 && (scenario.faults || !scenario.hasSites);
+    SimulatedRollouts rollouts(cluster, !scenario.faults, hasOldInstances ? 0.3 : 0, scenario.hasSites);
     WriteChecker &checker = cluster.writeChecker();
     cluster.deaths().setClocks(clocksOf(scenario));
     std::optional<ProtectedRollouts> protection;
@@ -369,7 +370,8 @@ QByteArray replayCommand(const Scenario &scenario)
     if (scenario.mutant != Mutant::None)
         command += " --mutant " + toText(scenario.mutant).toByteArray();
     return command + (scenario.isMixed ? " --mixed" : "") + (scenario.hasRollouts ? " --rollouts" : "")
-        + (scenario.isProtected ? " --protected" : "") + (scenario.hasReverts ? " --reverts" : "") + " --trace";
+        + (scenario.isProtected ? " --protected" : "") + (scenario.hasSites ? " --sites" : "")
+        + (scenario.hasReverts ? " --reverts" : "") + " --trace";
 }
 
 } // namespace nesoi::simulation

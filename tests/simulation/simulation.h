@@ -24,6 +24,7 @@ struct Scenario {
     bool isMixed = false; ///< There are future, old and current nodes. Old ones may be upgraded when they restart.
     bool hasRollouts = false; ///< Clients roll out changes instead of their other work. No node is old.
     bool isProtected = false; ///< With hasRollouts: a policy asks for approvals and has a metric.
+    bool hasSites = false; ///< With hasRollouts: these have waves, and sites are cut off now and then.
     bool hasReverts = false; ///< Instead of all that, instances fall back, and the leader reverts.
 };
 

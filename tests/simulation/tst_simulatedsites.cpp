@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "simulation.h"
+
+#include <QTest>
+
+namespace tst_simulatedsites
+{
+
+using namespace nesoi;
+using namespace nesoi::simulation;
+
+namespace
+{
+
+Scenario scenarioOf(quint64 seed, Faults faults, Mutant mutant = Mutant::None)
+{
+    return {.seed = seed, .minutes = 6, .faults = faults, .mutant = mutant, .hasRollouts = true, .hasSites = true};
+}
+
+} // namespace
+
+class TestSimulatedSites : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void promisesAreKept()
+    {
+        qsizetype promoted = 0;
+        qsizetype takenBack = 0;
+        for (quint64 seed = 1; seed <= 8; ++seed) {
+            const Scenario scenario = scenarioOf(seed, *faultsFromText(seed % 4 == 0 ? "all" : "none"));
+            const Verdict verdict = run(scenario);
+            QVERIFY2(!verdict.violation,
+                     verdict.violation.value_or(QByteArray()) + "; replay: " + replayCommand(scenario));
+            promoted += verdict.promoted;
+            takenBack += verdict.takenBack;
+        }
+        QVERIFY(promoted > 0 && takenBack > 0);
+    }
+
+    void aBrokenRuleIsCaught_data()
+    {
+        QTest::addColumn<Mutant>("mutant");
+        QTest::addColumn<QByteArray>("violation");
+        const auto add = [](Mutant mutant, const char *violation) {
+            QTest::newRow(toText(mutant).constData()) << mutant << QByteArray(violation);
+        };
+        add(Mutant::SwapWaves, "out of order");
+        add(Mutant::TryOutOfTurn, "tries while");
+        add(Mutant::BlameLostSite, "is blamed for a lost link");
+        add(Mutant::LoseCanary, "counts as lost");
+        add(Mutant::LeaveOutMore, "leaves out more sites");
+        add(Mutant::ReturnTogether, "returns while");
+        add(Mutant::LateTogether, "catches up while");
+        add(Mutant::LateForever, "does not use the application");
+        add(Mutant::IgnoreRefusal, "has refused");
+        add(Mutant::KeepWaves, "waits for a direct write");
+    }
+
+    void aBrokenRuleIsCaught()
+    {
+        QFETCH(const Mutant, mutant);
+        QFETCH(const QByteArray, violation);
+        for (quint64 seed = 1; seed <= 200; ++seed) {
+            if (run(scenarioOf(seed, {}, mutant)).violation.value_or(QByteArray()).contains(violation))
+                return;
+        }
+        QFAIL("survived");
+    }
+};
+
+QTEST_APPLESS_MAIN(TestSimulatedSites)
+
+} // namespace tst_simulatedsites
+
+#include "tst_simulatedsites.moc"
