@@ -68,6 +68,7 @@ foreach(case
     Versions
     Violations
     Watching
+    Waves
     Writes
     WrongClocks
     ZshCompletion
@@ -90,6 +91,7 @@ foreach(case
     HealthReports
     KeptVersions
     KilledWriters
+    Latecomers
     LateHeartbeats
     OptionsFile
     Passwords

@@ -48,10 +48,13 @@ class ProjectFile(PolicyTest):
 
     def test_the_rollout_follows_the_file_unless_the_command_line_differs(self):
         self.report("web1", "web2", "web3")
-        self.project.write_text(PROD + 'steps = [2, "100%"]\nbake = "1h"\ntimeout = 900')
+        self.project.write_text(PROD + 'steps = [2, "100%"]\nbake = "1h"\ntimeout = 900\nwaves = ["eu", "shop-*"]\n'
+                                'wave-steps = [1, "10%"]\ntolerate-sites = 2')
         self.prod(0, "apply", "--no-wait", "--timeout", "10m")
         rollout = self.rollout()
         self.assertEqual((list(map(len, rollout["steps"])), rollout["bake"], rollout["timeout"]), ([2, 1], 3600, 600))
+        self.assertEqual([rollout["waves"][key] for key in ("labels", "steps", "tolerate")],
+                         ["eu,shop-*", "1,10%", "2"])
 
     def test_the_preview_finds_what_a_node_would_refuse_after_the_merge(self):
         self.report("web1")
@@ -116,6 +119,7 @@ class ProjectFile(PolicyTest):
         lines = [f'{key} = "x"' for key in ("node", "token-command", "prune", "show-secrets", "metric", "bake")]
         lines += ["bake = 5m", "bake = [1]", "timeout = true", "timeout = -1", 'prefix = ""', 'prefix = "a b"',
                   r'prefix = "a\u0000"', "steps = []", "steps = [2, 1]", 'steps = "1,"', "steps = [[1]]", "[prod]",
+                  'waves = ["eu", "eu"]', "wave-steps = 0",
                   "[environments.other]", "[environments.prod.eu]", "[[environments.eu]]", '[environments."a b"]']
         cases = [(PROD + line, 3) for line in lines] + [('node = "x"\n' + PROD, 1), ("environments = 1", 1)]
         cases += [(PROD.replace('["base"]', folders), 2)

@@ -275,6 +275,18 @@ class OpenNode(ApiTest):
         tag = self.send(200, "PUT", report, {"refused": {"/app/shop": refusal}}).fields["ETag"].strip('"')
         self.read_conditionally(f"{report}?seen={tag}")
 
+    def test_waves_and_latecomers(self) -> None:
+        path = "/app/shop/rollout"
+        self.send(201, "PUT", "/app/shop", APPLICATION)
+        self.node.put("/srv/shop/web1", INSTANCE | {"labels": ["eu"], "nesoi_late": {"/app/shop": "waiting"}})
+        self.send(201, "POST", f"{path}?format=yaml&waves=eu,us&wave_steps=1&tolerate_sites=1", b"currency: SEK\n")
+        self.send(200, "GET", f"{path}?for=/srv/shop/web1")
+        self.send(404, "GET", f"{path}/turns?for=/srv/shop/web1")
+        self.send(202, "POST", f"{path}/promote")
+        eventually("it is promoted", lambda: self.node.get(path)["state"] == "promoted")
+        self.assertIn("Nesoi-Take-Turns", self.send(200, "GET", "/app/shop?rollout_for=/srv/shop/web1").fields)
+        self.assertEqual(self.send(200, "GET", f"{path}/turns?for=/srv/shop/web1").json()["batches_ahead"], 0)
+
     def test_rollouts(self) -> None:
         path, file = "/app/shop/rollout", b"currency: SEK\n"
         self.send(404, "GET", path)

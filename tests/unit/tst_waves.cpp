@@ -1,0 +1,295 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "config/formats/format.h"
+#include "config/rollout/rolloutpart.h"
+#include "rollout/latecomers.h"
+#include "rolloutnode.h"
+#include "store/recordfields.h"
+
+#include <QTest>
+
+#include <map>
+
+namespace tst_waves
+{
+
+using namespace nesoi;
+using namespace nesoi::rollout_test;
+
+namespace
+{
+
+/// A leader with instances that follow their parts at once. The first letter of a name is its site. The ttl is 6 s, the
+/// bake time 2 s, and the timeout 20 s.
+struct Sites : Node {
+    explicit Sites(const QByteArray &names)
+    {
+        write({.document = application("1")});
+        for (const QByteArray &name : names.split(' '))
+            used[name] = store.find(shop)->time.toUpdatedAt();
+        live(1);
+    }
+
+    QByteArray begin(RolloutOptions::Parameters parameters = {.waves = "a,b"})
+    {
+        parameters.bake = "2";
+        parameters.timeout = "20";
+        return typeOf(start(application("2"), parameters));
+    }
+    void beat(const QByteArray &name, const QByteArray &more = {})
+    {
+        heartbeat(name, used[name],
+                  ", 'nesoi_rollout': 1, 'nesoi_turns': 1, 'labels': ['" + name.left(1) + "']" + more);
+        heardAt[name] = steady;
+        dead.erase(name);
+    }
+    void live(int seconds)
+    {
+        for (int i = 0; i < seconds; ++i) {
+            for (auto &[name, version] : used) {
+                if (silent.contains(name) && steady >= heardAt[name] + 6 * second)
+                    dead.insert(name);
+                if (silent.contains(name))
+                    continue;
+                if (const RolloutPart own = record() ? part(name) : RolloutPart(); own.mayTry || own.mayReturn)
+                    version = toByteArray(own.mayTry ? own.version : own.base);
+                beat(name);
+            }
+            run(1);
+        }
+    }
+    /// Lets time pass until a host has reported the candidate.
+    void reach(const QByteArray &name)
+    {
+        for (int i = 0; i < 100 && used[name] != rollout().version(); ++i)
+            live(1);
+    }
+
+    [[nodiscard]] RolloutTurns turns() const { return turnsIn(store.find(shop.part(ResourceKind::Turns))); }
+    [[nodiscard]] RolloutPart part(const QByteArray &name) const
+    {
+        RolloutSeats seats(parseJsonOrNull(asStd(record()->body())));
+        seats.setTurns(turns());
+        return seats.partOf("/srv/web/" + name.toStdString());
+    }
+
+    std::map<QByteArray, QByteArray> used;
+    std::map<QByteArray, qint64> heardAt;
+    QByteArray silent; ///< The names of the hosts that send nothing.
+};
+
+} // namespace
+
+class TestWaves : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theSiteIsTheFirstLabelOfTheWaves()
+    {
+        const WaveLabels labels = WaveLabels::parse("pilot,shop-*");
+        using Labels = std::vector<std::string>;
+        QCOMPARE(labels.siteOf(Labels{"shop-2", "pilot"}).label, "pilot");
+        QCOMPARE(labels.siteOf(Labels{"shop-2", "big", "shop-1"}).label, "shop-1");
+        QCOMPARE(labels.siteOf(Labels{"shop", "shop-\n"}).label, "");
+        for (const char *text : {"", ",", "a,", "a,a", "a b", "*a", "a**"})
+            QVERIFY2(WaveLabels::parse(text).entries.empty(), text);
+    }
+
+    void eachWaveHasItsOwnSteps()
+    {
+        Sites sites("a1 a2 b1 b2 c1 c2 x1 x2");
+        QCOMPARE(sites.plan({.waves = "b,a,c"}), "b1 | b2 | a1 | a2 | c1 | c2 | x1 | x2");
+        QCOMPARE(sites.plan({.waves = "c,*", .waveSteps = "1,75%"}), "c1 | c2 | a1 | b1 a2 b2 | x1 | x2");
+        QCOMPARE(sites.begin({.waveSteps = "1"}), "bad-query");
+        QCOMPARE(sites.begin({.steps = "100%", .waves = "a,d,b", .waveSteps = "2"}), "done");
+        QCOMPARE(sites.rollout().waves.unusedLabels, std::vector<std::string>{"d"});
+        sites.run(1);
+        QCOMPARE(sites.turns().count, 2);
+    }
+
+    void tooManyWavesMustBeGrouped()
+    {
+        Sites sites("a1");
+        for (int i = 0; i < 101; ++i)
+            sites.heartbeat(QByteArray::number(i), "old",
+                            ", 'nesoi_rollout': 1, 'labels': ['s" + QByteArray::number(i) + "']");
+        QVERIFY(sites.plan({.waves = "s*"}).contains("--wave-steps"));
+    }
+
+    void aPolicyGivesItsWavesAndRefusesOthers()
+    {
+        Sites sites("a1 b1 b2 b3");
+        sites.putPolicy("prod", "shop", ", 'waves': 'a,b', 'max_first_step': 1");
+        for (const RolloutOptions::Parameters &other :
+             {RolloutOptions::Parameters{.waves = "b,a"}, {.waveSteps = "2"}, {.label = "a"}, {.steps = "2"}})
+            QCOMPARE(sites.begin(other), "policy-violation");
+        QCOMPARE(sites.begin({.tolerateSites = "1"}), "done");
+        QCOMPARE(namesIn(sites.rollout().steps), "a1 | b1 | b2 b3");
+    }
+
+    void silenceIsJudged_data()
+    {
+        QTest::addColumn<QString>("reached");
+        QTest::addColumn<QString>("silent");
+        QTest::addColumn<int>("seconds");
+        QTest::addColumn<QString>("result");
+        QTest::newRow("a short cut in the wave") << "a1"
+                                                 << "a1 a2 a3" << 20 << "promoted";
+        QTest::newRow("a short cut after the wave") << "b1"
+                                                    << "a1 a2 a3" << 20 << "promoted";
+        QTest::newRow("a longer cut before the wave") << "a1"
+                                                      << "b1 b2" << 27 << "promoted";
+        QTest::newRow("a long cut in the wave") << "a1"
+                                                << "a1 a2 a3" << 30 << "taken-back /srv/web/a1 site-lost";
+        QTest::newRow("a long cut before the wave") << "a1"
+                                                    << "b1 b2" << 50 << "taken-back /srv/web/b1 site-lost";
+        QTest::newRow("all have the change") << "a3"
+                                             << "a1 a2 a3" << 8 << "taken-back /srv/web/a1 expired";
+        QTest::newRow("the first canary") << "a1"
+                                          << "a1" << 8 << "taken-back /srv/web/a1 expired";
+        QTest::newRow("the second canary") << "b1"
+                                           << "b1" << 8 << "taken-back /srv/web/b1 expired";
+        QTest::newRow("a tolerated host") << "a2"
+                                          << "a2" << 50 << "promoted";
+    }
+
+    void silenceIsJudged()
+    {
+        QFETCH(const QString, reached);
+        QFETCH(const QString, silent);
+        QFETCH(const int, seconds);
+        Sites sites("a1 a2 a3 b1 b2");
+        sites.begin({.tolerate = "1", .waves = "a,b"});
+        sites.reach(reached.toLatin1());
+        sites.silent = silent.toLatin1();
+        sites.live(seconds);
+        sites.silent = sites.silent.left(2); // The hosts do not come back at the same moment.
+        sites.live(4);
+        sites.silent.clear();
+        sites.live(30);
+        QTEST(QString::fromLatin1(sites.state()), "result");
+    }
+
+    void aNeighbourThatHasDiedEarlierDoesNotClearTheChange()
+    {
+        Sites sites("a1 a2");
+        sites.start(application("2"), {.bake = "60", .waves = "a"});
+        sites.silent = "a2";
+        sites.live(15);
+        sites.silent = "a1 a2";
+        sites.live(8);
+        QCOMPARE(sites.state(), "taken-back /srv/web/a1 expired");
+    }
+
+    void aCanaryThatStaysSilentAfterTheCutHasFailed()
+    {
+        Sites sites("a1 a2");
+        sites.begin();
+        sites.reach("a1");
+        sites.silent = "a1 a2";
+        sites.live(10);
+        QCOMPARE(sites.turns().lost, std::vector<std::string>{"a"});
+        sites.silent = "a1";
+        sites.live(8);
+        QCOMPARE(sites.state(), "taken-back /srv/web/a1 expired");
+    }
+
+    void aSiteThatIsLeftOutKeepsItsSeatsAndTheNextOneHasACanary()
+    {
+        Sites sites("a1 a2 b1 b2");
+        sites.begin({.waves = "a,b", .tolerateSites = "1"});
+        sites.reach("a1");
+        sites.silent = "a1 a2";
+        sites.live(50);
+        QCOMPARE(sites.state(), "promoted");
+        QCOMPARE(namesIn(sites.rollout().steps), "a1 b1 | b2");
+        QCOMPARE(sites.rollout().skipped,
+                 (std::vector<RolloutHost>{{"/srv/web/a1", HostCause::CutOff}, {"/srv/web/a2", HostCause::CutOff}}));
+    }
+
+    void noChangeIsPromotedWithoutAnySite()
+    {
+        Sites sites("a1 a2 b1 b2");
+        sites.begin({.waves = "a,b", .tolerateSites = "100%"});
+        sites.silent = "a1 a2 b1 b2";
+        sites.live(60);
+        QCOMPARE(sites.state(), "taken-back /srv/web/a1 site-lost");
+    }
+
+    void aRollbackPassesOverALostSiteWithoutReleasingIt()
+    {
+        Sites sites("a1 a2 b1 b2");
+        sites.begin();
+        sites.reach("b1");
+        sites.silent = "a1 a2";
+        sites.live(35);
+        QCOMPARE(sites.turns().phase, RolloutTurns::Phase::Returned);
+        QVERIFY(sites.part("b1").mayReturn && !sites.part("a1").mayReturn);
+        QCOMPARE(sites.part("a2").seat->batchesAhead, 1);
+        sites.write(abortRolloutNow(sites.store, shop, {}, sites.caller()));
+        QVERIFY(sites.part("a2").mayReturn);
+    }
+
+    void latecomersQueueInTheirSite()
+    {
+        Sites sites("a1 a2 a3 b1 b2");
+        sites.begin();
+        sites.promote();
+        sites.run(3);
+        for (const char *name : {"a2", "a3", "b2"})
+            sites.beat(name, ", 'nesoi_late': {'/app/shop': 'waiting'}");
+        Latecomers latecomers(sites.store, sites.isAlive());
+        const auto placeOf = [&](const char *name) {
+            sites.run(1);
+            return latecomers.placeOf(shop, pathOf(QByteArray("/srv/web/") + name), sites.now()).value();
+        };
+        QCOMPARE(placeOf("a2").batchesAhead, 0U);
+        sites.remove(pathOf("/srv/web/a2"));
+        QCOMPARE(placeOf("a3").batchesAhead, 1U);
+        QCOMPARE(placeOf("b2").batchesAhead, 0U);
+        sites.run(10); // Now it is like a node that has never seen a2.
+        QCOMPARE(placeOf("a3").batchesAhead, 1U);
+        sites.beat("a2",
+                   ", 'refused': {'/app/shop': {'version': '" + sites.store.find(shop)->time.toUpdatedAt() + "'}}");
+        QCOMPARE(placeOf("a3").refusedBy, "/srv/web/a2");
+        QCOMPARE(placeOf("b2").refusedBy, "");
+        sites.start(application("3"));
+        QVERIFY(placeOf("b2").isPaused);
+    }
+
+    void onlyAPromotionThatCanWaitHasRulesForLatecomers()
+    {
+        for (const RolloutOptions::Parameters &parameters :
+             {RolloutOptions::Parameters{}, {.waves = "a"}, {.urgent = "true", .waves = "a"}}) {
+            Sites sites("a1");
+            sites.write({.document = application("0"), .fields = printRecordField(RecordTag::RevertedPins, "db:1 ")});
+            sites.begin(parameters);
+            sites.live(10);
+            QCOMPARE(sites.config(), "2");
+            QCOMPARE(hasLatecomerRules(*sites.store.find(shop)), parameters.waves && !parameters.urgent);
+            QCOMPARE(recordFieldIn(sites.store.find(shop)->fields(), RecordTag::RevertedPins).toByteArray(), "db:1 ");
+            sites.write({.document = application("2")});
+            QVERIFY(!hasLatecomerRules(*sites.store.find(shop)));
+        }
+    }
+
+    void aTimerGetsALatecomerPastABatchThatNeverEnds()
+    {
+        using namespace std::chrono_literals;
+        const LatePlace place{.timeout = 10s, .bake = 5s, .batchesAhead = 2};
+        LatecomerRule rule;
+        rule.observe(place, true, {});
+        std::chrono::seconds time = 1h; // The link was down until then.
+        for (; rule.state() == LateState::Waiting && time < 2h; ++time)
+            rule.observe(place, true, LatecomerRule::Time(time));
+        QCOMPARE((time - 1h).count(), 61);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestWaves)
+
+} // namespace tst_waves
+
+#include "tst_waves.moc"
