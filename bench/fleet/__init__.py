@@ -1,4 +1,4 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The parts of bench/fleets.py."""
+"""Emulated fleets, for bench/fleets.py and other benchmarks."""

@@ -46,6 +46,9 @@ class Instances(Heartbeats[HttpConnection]):
             self._bodies[number] = b""
             self.beat(number)
 
+    def attributes(self, number: int) -> dict[str, object]:
+        return {"ttl": self.fleet.ttl, "reap": 3600}
+
     def change(self, number: int) -> None:
         self._http_ports[number] += 1
         self._bodies[number] = b""
@@ -88,7 +91,7 @@ class Instances(Heartbeats[HttpConnection]):
     def _document(self, number: int) -> bytes:
         version, is_trial = self._versions[number]
         document = host_document(self._paths[number].decode(), number, self._http_ports[number], version)
-        document |= {"ttl": self.fleet.ttl, "reap": 3600}
+        document |= self.attributes(number)
         if is_trial:
             document["nesoi_trial"] = str(1_000_000_000 + number)
         if not self.is_baseline:

@@ -14,8 +14,8 @@ from servers import Server
 Figures = dict[str, float]  # by a name that the output shows
 
 SENT = "nesoi_http_sent_bytes_total"
-TRAFFIC = (SENT, "nesoi_http_received_bytes_total", "nesoi_gossip_sent_bytes_total",
-           "nesoi_gossip_received_bytes_total")
+GOSSIPED = "nesoi_gossip_sent_bytes_total"
+TRAFFIC = (SENT, "nesoi_http_received_bytes_total", GOSSIPED, "nesoi_gossip_received_bytes_total")
 MAX_LAG = 0.5  # seconds
 MAX_CORES = 0.8
 
@@ -28,6 +28,7 @@ class Usage:
     memory: int  # bytes, the peak
     written: float  # bytes to the disk
     sent: float  # bytes to clients, only for a node of Nesoi
+    gossiped: float  # bytes to other nodes
     traffic: float  # bytes in both directions, with clients and other nodes
 
 
@@ -55,7 +56,7 @@ class Meter:
             growth[SENT] -= before.get("size", 0)
             usages.append(Usage((new[0] - old[0]) / self.seconds, server.resident_bytes("VmHWM"),
                                 (new[1] - old[1]) / self.seconds, growth[SENT] / self.seconds,
-                                sum(growth.values()) / self.seconds))
+                                growth[GOSSIPED] / self.seconds, sum(growth.values()) / self.seconds))
         return usages
 
     def _read_counters(self) -> list[tuple[float, int]]:
