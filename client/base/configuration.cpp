@@ -5,6 +5,7 @@
 
 #include "config/formats/outline.h"
 #include "config/instances/instanceconfig.h"
+#include "config/instances/patches.h"
 #include "config/text/names.h"
 
 #include <algorithm>
@@ -27,8 +28,9 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
     // Compat(0.1.0): Such a node or client may have sorted `config`, and changed the spelling of its numbers.
     if (auto parsed = parseSource(own.file.format, own.file.text); parsed && haveSameValues(parsed->values, *values))
         own.values = std::move(parsed->values);
-    const InstancePatches patches = findPatches(*document, patchNames(instance.labels, instance.host));
-    own.applyPatches(patches);
+    const std::vector<std::string> names = patchNames(instance.labels, instance.host);
+    if (const std::optional<std::string> cause = own.applyPatches(findPatches(*document, names)))
+        return Error{*cause};
     Configuration configuration{.bytes = own.file.bytes(),
                                 .format = own.file.format,
                                 .values = std::move(own.values),
@@ -40,11 +42,25 @@ Result<Configuration, Error> configurationFor(const Instance &instance, std::str
     // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (effective->source == EffectiveFile::Source::Mismatch)
         configuration.warning = "`config` and `config_file` disagree, so `config` is used. Store the file again.";
-    if (!patches.empty() && configuration.format != ConfigFormat::Json) {
+    const auto isPatch = [&document](const std::string &name) { return document->at("for").find(name) != nullptr; };
+    if (ignoresPatches(*document) && std::ranges::any_of(names, isPatch)) {
         configuration.warning += configuration.warning.empty() ? "" : " ";
-        configuration.warning += "The field `for` is ignored, because its patches apply only to JSON. Remove it.";
+        configuration.warning
+            += "The field `for` is ignored, because an older release has stored it. Write it again, or remove it.";
     }
     return configuration;
+}
+
+Result<ConfigValue, Error> patchesToChange(const ConfigValue &document)
+{
+    const ConfigValue &patches = document.at("for");
+    const ConfigValue *file = document.find("config_file");
+    const bool hasOwnFile = file != nullptr && !hasFileMarker(*file);
+    if (hasOwnFile || (patches.type != ConfigValue::Type::Object && patches.type != ConfigValue::Type::Null))
+        return Error{"/app/" + document.at("name").text + " has its own field named "
+                     + (hasOwnFile ? "`config_file`" : "`for`")
+                     + ", and Nesoi needs this name. Rename that field first."};
+    return ConfigValue{ConfigValue::Type::Object, {}, patches.children};
 }
 
 Result<Configuration, Error> withSecrets(Configuration configuration, const SecretValues &secrets, bool needsFile)

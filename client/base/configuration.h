@@ -40,6 +40,9 @@ struct Configuration {
 /// (RFC 7396) in the member `for` change it for the labels or the host. documentText: the response of a node.
 Result<Configuration, Error> configurationFor(const Instance &instance, std::string_view documentText);
 
+/// Returns `for` of an application as the object that a command changes, including patches that are still ignored.
+Result<ConfigValue, Error> patchesToChange(const ConfigValue &document);
+
 /// Returns a configuration with the values of its secrets. needsFile: if not, it has no bytes, so that no value is
 /// refused because of the format. A problem quotes no value.
 Result<Configuration, Error> withSecrets(Configuration configuration, const SecretValues &secrets, bool needsFile);

@@ -27,8 +27,9 @@ struct Offer {
     std::optional<double> timeout{}; ///< That of the rollout in seconds, if its user has set one
     /// When the leader of the rollout stops waiting for this instance to become healthy, if that is known
     std::optional<std::chrono::steady_clock::time_point> dueAt{};
-    /// RefusedVersion::detail if a secret is missing or cannot be written. No program may get such an offer.
-    std::string secretFailure{};
+    /// RefusedVersion::detail if a secret or a patch cannot be delivered. No program may get such an offer.
+    std::string failure{};
+    HostCause::Kind failureCause = HostCause::Secret;
 
     [[nodiscard]] bool isCandidate() const { return source == Source::Rollout; }
     [[nodiscard]] bool isOriginal() const { return source == Source::Original; }
@@ -37,6 +38,15 @@ struct Offer {
 
 using SharedOffer = std::shared_ptr<const Offer>;
 using Offers = std::map<std::string, SharedOffer>; ///< By the names of their applications; none is null
+
+/// Returns the offer for a version that has a `config`, but for which configurationFor() has failed.
+inline SharedOffer unpatchableOffer(const std::string &version, Offer::Source source)
+{
+    return std::make_shared<const Offer>(Offer{.configuration = {.version = version},
+                                               .source = source,
+                                               .failure = "Its patches cannot be applied together.",
+                                               .failureCause = HostCause::Patch});
+}
 
 using Versions = std::map<std::string, std::string>; ///< By the paths of their applications
 using Refusals = std::map<std::string, RefusedVersion>; ///< By the paths of their applications

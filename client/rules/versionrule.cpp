@@ -20,14 +20,14 @@ void VersionRule::setApplication(SharedOffer application)
     m_isDeferred = false;
     m_deferredTrial.reset();
     m_application = m_unverified = std::move(application);
-    if (!m_application->secretFailure.empty())
-        refuseApplication({HostCause::Secret, m_application->secretFailure, m_application->version()});
+    if (!m_application->failure.empty())
+        refuseApplication({m_application->failureCause, m_application->failure, m_application->version()});
 }
 
 void VersionRule::deferApplication(SharedOffer application)
 {
     const bool isKnown
-        = m_application && m_application->version() == application->version() && m_application->secretFailure.empty();
+        = m_application && m_application->version() == application->version() && m_application->failure.empty();
     if (isKnown && m_isDeferred)
         return;
     setApplication(std::move(application));
@@ -94,7 +94,7 @@ SharedOffer VersionRule::unaccepted() const
     if (SharedOffer offer = toVerify())
         return offer;
     const bool isRefused
-        = m_applicationRefusal && m_good != m_application && !hasFallenBack() && m_application->secretFailure.empty();
+        = m_applicationRefusal && m_good != m_application && !hasFallenBack() && m_application->failure.empty();
     return isRefused && !m_isDeferred && !usableCandidate() ? m_application : nullptr;
 }
 

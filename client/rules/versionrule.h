@@ -41,7 +41,7 @@ public:
 
     // Where versions come from
 
-    /// A node has sent this version of the application. It is refused at once if it has a secretFailure.
+    /// A node has sent this version of the application. It is refused at once if it has a failure.
     void setApplication(SharedOffer application);
     /// The same for a version whose rollout had waves. If it would change a running program, it isDeferred().
     void deferApplication(SharedOffer application);

@@ -91,6 +91,12 @@ void ApplicationWatch::receiveDocument(const std::string &text, bool asksForTurn
     Result<Configuration, Error> configuration = configurationFor(m_options.instance, text);
     if (!configuration) {
         log(m_path + " is ignored: " + configuration.error().text);
+        if (const ConfigValue document = parseJsonOrNull(text); document.find("config") != nullptr) {
+            m_replaced();
+            m_applicationSecrets.resolve(unpatchableOffer(document.at("updated_at").text, Offer::Source::Application),
+                                         {}, m_candidateSecrets);
+            offerApplication();
+        }
         return;
     }
     const SharedOffer &last = m_applicationSecrets.offer();
@@ -142,8 +148,8 @@ void ApplicationWatch::offerApplication()
             log(m_path + " (version " + state.refusal->version + ") is still refused: " + state.refusal->detail
                 + " The program gets the last good version.");
         m_rule.fallBack(state.current, *state.refusal);
-    } else if (!offer->secretFailure.empty()) {
-        keepGoodVersion({HostCause::Secret, offer->secretFailure, offer->version()});
+    } else if (!offer->failure.empty()) {
+        keepGoodVersion({offer->failureCause, offer->failure, offer->version()});
     }
     choose();
 }
@@ -194,9 +200,9 @@ SharedOffer ApplicationWatch::resolveCandidate()
         m_candidateSecrets.resolve(offer, half, m_applicationSecrets);
     }
     const SharedOffer &candidate = m_candidateSecrets.result();
-    if (!candidate || candidate->secretFailure.empty())
+    if (!candidate || candidate->failure.empty())
         return candidate;
-    refuseCandidate({HostCause::Secret, candidate->secretFailure, candidate->version()});
+    refuseCandidate({candidate->failureCause, candidate->failure, candidate->version()});
     return nullptr;
 }
 

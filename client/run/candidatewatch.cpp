@@ -169,7 +169,8 @@ SharedOffer CandidateWatch::parseCandidate() const
         = configurationFor(m_instance, printCompact(m_rollout.at("application")));
     if (!configuration) {
         log(m_path + " is ignored: " + configuration.error().text);
-        return nullptr;
+        const bool hasConfig = m_rollout.at("application").find("config") != nullptr;
+        return hasConfig ? unpatchableOffer(m_rollout.at("version").text, Offer::Source::Rollout) : nullptr;
     }
     Offer offer{*std::move(configuration), Offer::Source::Rollout};
     offer.configuration.version = m_rollout.at("version").text;

@@ -137,9 +137,9 @@ SharedOffer DryRun::fetch(const RunOptions::Application &application)
                     {}, secrets);
     while (secrets.isWaiting())
         m_loop.processEvents();
-    if (secrets.result()->secretFailure.empty())
+    if (secrets.result()->failure.empty())
         return secrets.result();
-    fail(path + ": " + secrets.result()->secretFailure);
+    fail(path + ": " + secrets.result()->failure);
     return nullptr;
 }
 

@@ -103,9 +103,9 @@ void SecretResolver::complete()
 
 void SecretResolver::fail(const std::string &detail)
 {
-    if (!m_result || m_result->secretFailure != detail)
-        m_result = std::make_shared<const Offer>(Offer{
-            .configuration = {.version = m_offer->version()}, .source = m_offer->source, .secretFailure = detail});
+    if (!m_result || m_result->failure != detail)
+        m_result = std::make_shared<const Offer>(
+            Offer{.configuration = {.version = m_offer->version()}, .source = m_offer->source, .failure = detail});
 }
 
 } // namespace nesoi

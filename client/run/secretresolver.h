@@ -29,7 +29,7 @@ public:
     void resolve(SharedOffer offer, Clock::duration patience, const SecretResolver &other);
 
     [[nodiscard]] const SharedOffer &offer() const { return m_offer; }
-    /// Returns the offer with its secrets, or with a secretFailure. Returns null until one of them is known.
+    /// Returns the offer with its secrets, or with a failure. Returns null until one of them is known.
     [[nodiscard]] const SharedOffer &result() const { return m_result; }
     [[nodiscard]] bool isWaiting() const { return m_offer && !m_result; }
 

@@ -4,7 +4,9 @@
 #include "resource/application.h"
 
 #include "config/advice/warnings.h"
+#include "config/instances/patches.h"
 #include "config/values/jsonsyntax.h"
+#include "config/values/secretreferences.h"
 
 #include <algorithm>
 #include <utility>
@@ -14,6 +16,8 @@ namespace nesoi
 
 namespace
 {
+
+constexpr QByteArrayView patchedLine = "\n    \"patched\": true,"; ///< The patchedFlag in a canonical text.
 
 /// Returns the member `config_file` if it is Nesoi's.
 std::optional<ConfigValue> markedFile(const CanonicalObject &object)
@@ -49,17 +53,22 @@ Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &lim
                    .facts = {.hint = hint}};
 }
 
-Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObject &&object, const FileMembers &members)
+/// appliesPatches: false if `for` must stay ignored.
+Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObject &&object, const FileMembers &members,
+                                        bool appliesPatches = true)
 {
-    const JsonMember *patches = object.find("for");
+    JsonMember file = members.file;
+    const JsonMember *patches = appliesPatches ? object.find("for") : nullptr;
     if (members.format != ConfigFormat::Json && patches && patches->type == JsonMember::Type::Object
-        && patches->text != "{}")
-        return Problem{400, "for-needs-json",
-                       "`for` has JSON merge patches, which cannot change a file of the format "
-                           + toByteArray(formatName(members.format))
-                           + ": remove `for` from the application, or use the format json."};
+        && patches->text != "{}") {
+        if (members.format == ConfigFormat::Text)
+            return Problem{400, "for-needs-json",
+                           "`for` has patches, which cannot change a file of the format text: remove `for` from the "
+                           "application, or use a format with keys."};
+        file.text.insert(file.text.indexOf("\n    \"text\": "), patchedLine);
+    }
     object.set(members.config);
-    object.set(members.file);
+    object.set(std::move(file));
     Document document = printDocument(path, std::move(object));
     if (size_t(document.text.size()) > maxFileDocumentBytes)
         return documentTooLarge();
@@ -192,7 +201,7 @@ Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayVie
 }
 
 Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArrayView currentText,
-                                            const FileMembers &members)
+                                            const FileMembers &members, bool keepsPatchesIgnored)
 {
     auto object = parseCanonicalObject(currentText.isEmpty() ? "{}" : currentText, maxStoredDepth, KeyOrder::Kept);
     if (!object)
@@ -203,7 +212,30 @@ Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArray
                            + " has its own field named `config_file`, and Nesoi needs this name to store a file: "
                              "rename that field first."};
     object->set({"name", JsonMember::Type::String, jsonString(path.name())});
-    return printWithFile(path, *std::move(object), members);
+    keepsPatchesIgnored
+        = keepsPatchesIgnored || (object->find("for") && ignoresPatches(parseJsonOrNull(asStd(currentText))));
+    return printWithFile(path, *std::move(object), members, !keepsPatchesIgnored);
+}
+
+ConfigValue filePatchesIn(QByteArrayView text)
+{
+    const ConfigValue document = text.contains(patchedLine) ? parseJsonOrNull(asStd(text)) : ConfigValue();
+    const auto effective = effectiveFile(document);
+    return effective && effective->file.format != ConfigFormat::Json ? patchesOf(document) : ConfigValue();
+}
+
+bool differBesideConfiguration(QByteArrayView one, QByteArrayView other)
+{
+    using namespace std::string_view_literals;
+    const auto otherMembers = [](QByteArrayView text) {
+        auto object = parseCanonicalObject(text, maxStoredDepth);
+        for (const std::string_view key : {"config"sv, "config_file"sv, "for"sv, "updated_at"sv, secretPinsMember}) {
+            if (object)
+                object->remove(QByteArrayView(key));
+        }
+        return object ? object->members : std::vector<JsonMember>();
+    };
+    return otherMembers(one) != otherMembers(other);
 }
 
 std::vector<std::string> takeWarnings(Document &application, QByteArrayView schemaText)

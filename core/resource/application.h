@@ -44,8 +44,14 @@ struct FileMembers {
                                                             const DocumentLimits &limits);
 
 /// Returns an application with another file. Its other members stay. currentText: empty if it does not exist.
+/// Patches stay ignored if that text ignoresPatches(), or with keepsPatchesIgnored.
 [[nodiscard]] Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArrayView currentText,
-                                                          const FileMembers &members);
+                                                          const FileMembers &members, bool keepsPatchesIgnored = false);
+
+/// Returns the patchesOf() a stored application whose file is not JSON. For most others, it parses nothing.
+[[nodiscard]] ConfigValue filePatchesIn(QByteArrayView text);
+/// Returns whether two texts of an application differ in a field that no rollout can change.
+[[nodiscard]] bool differBesideConfiguration(QByteArrayView one, QByteArrayView other);
 
 /// Returns the warnings for a client that writes an application, and frees its Document::parsedFile.
 ///

@@ -5,6 +5,7 @@
 
 #include "config/editing/editing.h"
 #include "config/formats/configfile.h"
+#include "config/instances/patches.h"
 #include "resource/application.h"
 
 #include <string>
@@ -58,13 +59,14 @@ Result<Document, Problem> patchFile(const ResourcePath &path, ConfigValue docume
     if (!members)
         return members.error();
 
+    const bool keepsPatchesIgnored = !changes.find("for") && ignoresPatches(document);
     // The other members are checked without the file, which would otherwise be parsed once more.
     changes.set("config", {ConfigValue::Type::Number, "0"});
     changes.set("config_file", {});
     applyMergePatch(document, changes);
     document.remove("updated_at");
     const auto others = parseDocument(path, QByteArrayView(printCompact(document)), limits);
-    return others ? replaceConfigFile(path, others->text, *members) : others.error();
+    return others ? replaceConfigFile(path, others->text, *members, keepsPatchesIgnored) : others.error();
 }
 
 } // namespace
@@ -85,6 +87,7 @@ Result<Document, Problem> patchDocument(const ResourcePath &path, QByteArrayView
     const bool changesFile = changes->find("config_file") != nullptr;
     if (hasMarkedFile(path, *document) && changes->find("config") && !changesFile)
         return patchFile(path, *std::move(document), *std::move(changes), limits);
+    const bool keepsPatchesIgnored = changesFile && !changes->find("for") && ignoresPatches(*document);
     applyMergePatch(*document, *changes);
     document->remove("updated_at");
     DocumentLimits ofResult = limits;
@@ -95,7 +98,11 @@ Result<Document, Problem> patchDocument(const ResourcePath &path, QByteArrayView
         ofResult.acceptsMismatch = !changesFile && !changes->find("for");
     }
     const std::string text = printCompact(*document);
-    return parseDocument(path, QByteArrayView(text), ofResult);
+    auto result = parseDocument(path, QByteArrayView(text), ofResult);
+    if (!keepsPatchesIgnored || !result || !result->parsedFile)
+        return result;
+    const auto members = makeFileMembers(ParsedFile(*result->parsedFile), limits);
+    return members ? replaceConfigFile(path, result->text, *members, true) : members.error();
 }
 
 } // namespace nesoi

@@ -5,6 +5,7 @@
 
 #include "config/formats/configfile.h"
 #include "config/formats/outline.h"
+#include "config/instances/patches.h"
 #include "config/schemas/schemalinks.h"
 #include "config/text/encoding.h"
 #include "resource/canonicaljson.h"
@@ -13,7 +14,6 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <set>
 
 namespace nesoi
@@ -109,62 +109,50 @@ bool refusesRootType(const SchemaReport &report)
     });
 }
 
-/// Lets a later document override values, as a profile of Spring does. Unlike in a merge patch, null is a value.
-void overlayDocument(ConfigValue &base, const ConfigValue &later)
-{
-    if (base.type != ConfigValue::Type::Object || later.type != ConfigValue::Type::Object) {
-        base = later;
-        return;
-    }
-    std::map<std::string, std::size_t> indexes;
-    for (const ConfigValue &member : base.children)
-        indexes.emplace(member.key, indexes.size());
-    for (const ConfigValue &member : later.children) {
-        if (const auto index = indexes.find(member.key); index != indexes.end())
-            overlayDocument(base.children[index->second], member);
-        else
-            base.children.push_back(member);
-    }
-}
-
 /// The check of one application.
 struct ApplicationCheck {
     const JsonSchema &schema;
     SchemaBudget &budget;
-    bool hasOnlyStrings = false;
+    ConfigFormat format;
     FindingList violations{"/config"};
     FindingList unfinished{"/config"};
     bool hasWrongType = false;
 
     SchemaReport check(const ConfigValue &value)
     {
-        return hasOnlyStrings ? schema.checkUntyped(value, budget) : schema.check(value, budget);
+        return hasOnlyStringValues(format) ? schema.checkUntyped(value, budget) : schema.check(value, budget);
     }
 
     void run(const ConfigValue &application)
     {
         const ConfigValue &config = application.at("config");
-        const ConfigValue *patches = application.find("for");
         const SchemaReport base = check(config);
         if (refusesRootType(base) && hasYamlDocuments(application))
-            return runOnDocuments(config.children);
+            return runOnDocuments(config.children, application.at("for"));
         note(base, {}, nullptr);
-        if (!patches || patches->type != ConfigValue::Type::Object || patches->children.empty())
+        runOnPatches(config, base, application.at("for"));
+    }
+
+    /// base: the report without patches. prefix: of the pointers.
+    void runOnPatches(const ConfigValue &config, const SchemaReport &base, const ConfigValue &patches,
+                      const std::string &prefix = {})
+    {
+        if (patches.type != ConfigValue::Type::Object || patches.children.empty())
             return;
         const size_t stepsOfCopy = stepsToCopy(config);
-        for (const ConfigValue &patch : patches->children) {
+        for (const ConfigValue &patch : patches.children) {
             if (violations.hasMore() || !unfinished.isEmpty())
                 return;
             if (!budget.spend(stepsOfCopy))
                 return note({.unfinished = {{"", "", "there are too many patches for its size"}}}, {}, &patch);
             ConfigValue patched = config;
-            applyMergePatch(patched, patch);
-            note(check(patched), base.violations, &patch);
+            patchValues(patched, patch, format);
+            note(check(patched), base.violations, &patch, prefix);
         }
     }
 
     /// Checks the first document that is not empty. Each later one must be valid alone, or laid over the first.
-    void runOnDocuments(const std::vector<ConfigValue> &documents)
+    void runOnDocuments(const std::vector<ConfigValue> &documents, const ConfigValue &patches)
     {
         const auto hasContent = [](const ConfigValue &document) { return document.type != ConfigValue::Type::Null; };
         const auto first = std::ranges::find_if(documents, hasContent);
@@ -173,6 +161,7 @@ struct ApplicationCheck {
         const auto pointerOf = [&](auto document) { return '/' + std::to_string(document - documents.begin()); };
         const SchemaReport base = check(*first);
         note(base, {}, nullptr, pointerOf(first));
+        runOnPatches(*first, base, patches, pointerOf(first));
         const size_t stepsOfCopy = stepsToCopy(*first);
         for (auto later = first + 1; later != documents.end() && !violations.hasMore(); ++later) {
             if (!hasContent(*later) || check(*later).isValid())
@@ -180,7 +169,7 @@ struct ApplicationCheck {
             if (!budget.spend(stepsOfCopy))
                 return note({.unfinished = {{"", "", "has too many documents for its size"}}}, {}, nullptr);
             ConfigValue combined = *first;
-            overlayDocument(combined, *later);
+            combinePatches(combined, *later); // As in a profile of Spring, null is a value.
             note(check(combined), base.violations, nullptr, pointerOf(later));
         }
     }
@@ -262,11 +251,11 @@ std::optional<Problem> findViolations(const JsonSchema &schema, const ResourcePa
         return Problem{422, "check-unfinished", subject + " cannot be read by this node: write it again."};
 
     const ConfigFormat format = formatOfApplication(*application);
-    ApplicationCheck check{schema, budget, hasOnlyStringValues(format)};
+    ApplicationCheck check{schema, budget, format};
     check.run(*application);
     if (!check.violations.isEmpty()) {
         Problem problem = check.violations.toProblem(422, "schema-violation", subject + " violates the schema");
-        if (check.hasWrongType && check.hasOnlyStrings)
+        if (check.hasWrongType && hasOnlyStringValues(format))
             problem.detail += " The format " + toByteArray(formatName(format))
                 + " has only strings. They count as numbers and booleans if written as in JSON, such as 80 or true.";
         return problem;

@@ -4,6 +4,7 @@
 #include "rollout/hostreport.h"
 
 #include "config/formats/format.h"
+#include "config/text/names.h"
 #include "resource/token.h"
 #include "rollout/recordmembers.h"
 
@@ -116,6 +117,13 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
         report.refusal = parseRefusal(isReport ? host.path().collection() : host.path(), refusal);
     }
     return report;
+}
+
+std::vector<std::string> patchNamesOfOldInstance(const Record &host, const ResourcePath &application)
+{
+    const bool isOld = topLevelMember(host.body(), host_attribute::siteSupport).isNull();
+    const auto report = isOld ? HostReport::parse(host, application) : std::nullopt;
+    return report ? patchNames(report->labels, asStd(host.name())) : std::vector<std::string>();
 }
 
 } // namespace nesoi

@@ -70,4 +70,7 @@ struct HostReport {
     [[nodiscard]] static std::optional<HostReport> parse(const Record &host, const ResourcePath &application);
 };
 
+/// Compat(0.3.0): Returns the patchNames() of an instance that patches only JSON, and nothing for other hosts.
+[[nodiscard]] std::vector<std::string> patchNamesOfOldInstance(const Record &host, const ResourcePath &application);
+
 } // namespace nesoi

@@ -3,7 +3,7 @@
 
 #include "rollout/policyrules.h"
 
-#include "config/values/secretreferences.h"
+#include "resource/application.h"
 #include "rollout/watchedhost.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
@@ -31,21 +31,6 @@ Problem protectedBy(const Policy &policy, const ResourcePath &application, const
             .subtype = subtype};
 }
 
-/// Returns whether two texts of an application differ in a field that a rollout keeps.
-bool differBesideFile(QByteArrayView one, QByteArrayView other)
-{
-    using namespace std::string_view_literals;
-    const auto besideFile = [](QByteArrayView text) {
-        auto object = parseCanonicalObject(text, maxStoredDepth);
-        for (const std::string_view key : {"config"sv, "config_file"sv, "updated_at"sv, secretPinsMember}) {
-            if (object)
-                object->remove(QByteArrayView(key));
-        }
-        return object ? object->members : std::vector<JsonMember>();
-    };
-    return !other.isEmpty() && besideFile(one) != besideFile(other);
-}
-
 /// text: the new one; empty for a deletion, or if it is not known.
 Problem refuseDirectWrite(const Policy &policy, const Record &application, bool isDeletion, QByteArrayView text)
 {
@@ -53,14 +38,15 @@ Problem refuseDirectWrite(const Policy &policy, const Record &application, bool 
     if (isDeletion)
         return protectedBy(policy, path, "needs-emergency",
                            "deleting it needs: nesoi delete " + path.text() + ' ' + howToWriteInEmergency);
-    if (differBesideFile(application.body(), text))
+    if (!text.isEmpty() && differBesideConfiguration(application.body(), text))
         return protectedBy(policy, path, "needs-emergency",
-                           "its file changes only by a rollout: nesoi rollout " + path.text()
-                               + " FILE. This write changes `for` or another field, which needs "
-                               + howToWriteInEmergency);
+                           "its file and its patches change only by a rollout: nesoi rollout " + path.text()
+                               + " FILE. This write changes another field, which needs " + howToWriteInEmergency);
+    const bool hasPatches = topLevelMember(application.body(), "for") == "{" || topLevelMember(text, "for") == "{";
     return protectedBy(policy, path, "needs-rollout",
-                       "it changes only by a rollout: nesoi rollout " + path.text()
-                           + " FILE. If it cannot wait, roll it out with --urgent --reason TEXT. As a last resort, "
+                       "it changes only by a rollout: nesoi rollout " + path.text() + " FILE"
+                           + (hasPatches ? ", or for a patch, nesoi set with --for and --rollout" : "")
+                           + ". If it cannot wait, roll it out with --urgent --reason TEXT. As a last resort, "
                              "write directly with "
                            + howToWriteInEmergency);
 }

@@ -4,6 +4,7 @@
 #include "rollout/rolloutdriver.h"
 
 #include "rollout/latecomers.h"
+#include "rollout/patchedchange.h"
 #include "store/recordfields.h"
 
 #include <algorithm>
@@ -20,7 +21,7 @@ namespace
 constexpr qint64 moveRepeatPause = 1'000'000; // A move is lost if the disk fails.
 
 /// Returns the write of the application. Each leader that repeats it gives it the same time, so later writes win.
-WriteRequest promotionOf(const Rollout &rollout)
+WriteRequest promotionOf(const Store &store, const Rollout &rollout)
 {
     WriteRequest request{.document = rollout.candidate,
                          .client = rollout.client,
@@ -28,6 +29,8 @@ WriteRequest promotionOf(const Rollout &rollout)
                          .isExemptFromLimits = true};
     if (rollout.isUrgent)
         request.fields = withUrgent(request.fields);
+    if (rollout.otherMembers.find(untestedPatchesMember) && store.policyOf(rollout.candidate.path))
+        request.fields = withUntested(request.fields);
     request.fields = withLatecomerRules(request.fields, rollout);
     request.document.ticks = HybridTime::fromMicroseconds(rollout.endedAt).ticks;
     return request;
@@ -316,7 +319,7 @@ RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &appli
         return move;
     }
     if (rollout.state == RolloutState::Promoted) { // Only this half of a promotion has arrived.
-        move.writes.push_back(promotionOf(rollout));
+        move.writes.push_back(promotionOf(m_store, rollout));
         return move;
     }
     rollout.endedAt = std::max(clusterNow, rollout.startedAt + Rollout::rankSpan);
@@ -362,7 +365,7 @@ void RolloutDriver::promote(RolloutMove &move, const RolloutTurns &turns) const
         return;
     }
     rollout.state = RolloutState::Promoted;
-    move.writes.push_back(promotionOf(rollout));
+    move.writes.push_back(promotionOf(m_store, rollout));
 }
 
 /// Skips the hosts that have ended before their turn: the candidate is not the cause.

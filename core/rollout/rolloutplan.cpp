@@ -3,11 +3,9 @@
 
 #include "rollout/rolloutplan.h"
 
-#include "config/formats/format.h"
-#include "config/text/names.h"
-#include "config/values/secretreferences.h"
 #include "resource/policy.h"
 #include "resource/somenames.h"
+#include "rollout/patchedchange.h"
 #include "rollout/stepplanner.h"
 
 #include <algorithm>
@@ -19,63 +17,6 @@ namespace nesoi
 
 namespace
 {
-
-/// Finds out whether the patches in `for` hide a change from an instance.
-class PatchedChange
-{
-public:
-    PatchedChange(QByteArrayView base, QByteArrayView candidate)
-        : m_cost(base.size() + candidate.size())
-    {
-        if (topLevelMember(candidate, "for") != "{")
-            return;
-        auto before = parseStrictJson(asStd(base));
-        auto after = parseStrictJson(asStd(candidate));
-        if (!before || !after || !before->find("config") || !after->find("config") || !after->find("for"))
-            return;
-        m_before = *before->find("config");
-        m_after = *after->find("config");
-        m_pinsBefore = secretPinsOf(*before);
-        m_pinsAfter = secretPinsOf(*after);
-        for (const ConfigValue &patch : after->find("for")->children)
-            m_patches.emplace(patch.key, patch);
-    }
-
-    /// Returns true if the instance gets other values, or if it would take too long to find out.
-    bool reaches(const std::vector<QByteArray> &labels, const QByteArray &host)
-    {
-        std::vector<std::string> keys = patchNames(labels, asStd(host));
-        std::erase_if(keys, [this](const std::string &key) { return !m_patches.contains(key); });
-        if (const auto known = m_results.find(keys); known != m_results.end())
-            return known->second;
-        m_budget -= m_cost * std::ssize(keys);
-        if (m_patches.empty() || m_budget < 0)
-            return true;
-        return m_results[keys] = patched(m_before, m_pinsBefore, keys) != patched(m_after, m_pinsAfter, keys);
-    }
-
-private:
-    /// Returns the values of an instance, followed by the versions of its secrets.
-    [[nodiscard]] std::string patched(ConfigValue values, const SecretPins &pins,
-                                      const std::vector<std::string> &keys) const
-    {
-        for (const std::string &key : keys)
-            applyMergePatch(values, m_patches.at(key));
-        std::string text = printCompact(values);
-        for (const std::string &name : secretsReferredIn(values))
-            text += ' ' + (pins.contains(name) ? pins.at(name) : "");
-        return text;
-    }
-
-    const qint64 m_cost; ///< Of applying one patch, at most.
-    qint64 m_budget = qint64(64) << 20;
-    ConfigValue m_before;
-    ConfigValue m_after;
-    SecretPins m_pinsBefore;
-    SecretPins m_pinsAfter;
-    std::map<std::string, ConfigValue> m_patches;
-    std::map<std::vector<std::string>, bool> m_results;
-};
 
 /// Returns nothing if the host can try a candidate.
 std::optional<HostCause::Kind> causeToSkip(const HostReport &report, bool isAlive)
@@ -106,6 +47,26 @@ Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped
     return problem;
 }
 
+/// Leaves out the hosts that a change of patches does not reach. Returns `no-instances` if none is left, or if a patch
+/// must not stay untested.
+std::optional<Problem> keepPatchedHosts(PatchedChange &change, std::vector<PlannedHost> &hosts, RolloutPlan &plan,
+                                        const RolloutOptions &options, const Policy *policy)
+{
+    const auto isSpared = [paths = change.participants()](const QByteArray &host) { return !paths.contains(host); };
+    std::erase_if(hosts, [&isSpared](const PlannedHost &host) { return isSpared(host.path.text()); });
+    std::erase_if(plan.oldClients, isSpared);
+    std::erase_if(plan.unproven, isSpared);
+    plan.untestedPatches = change.untriedPatches();
+    SomeNames<10> names;
+    for (const QByteArray &name : plan.untestedPatches)
+        names.add(toByteArray(abbreviate(name.toStdString())));
+    if (hosts.empty() || (!names.isEmpty() && (!options.allowsUntested || (policy && policy->forbidsUntested))))
+        return noInstances("with the patch for " + names.toText(), plan.skipped, policy);
+    if (!options.label.isEmpty()) // The usual canaries may all be in other sites.
+        std::ranges::min_element(hosts, {}, &PlannedHost::group)->hasLabel = true;
+    return std::nullopt;
+}
+
 } // namespace
 
 Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive, const Record &base,
@@ -131,19 +92,20 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
         const WaveLabels::Site site = planner.addInstance(path, *report, isAlive(path));
         const auto cause = store.maintenanceOf(path) ? HostCause::Maintenance : causeToSkip(*report, isAlive(path));
         if (cause) {
-            plan.skipped.push_back({path.text().toStdString(), *cause});
+            if (!change.changesPatches() || change.reaches(*report, path))
+                plan.skipped.push_back({path.text().toStdString(), *cause});
             continue;
         }
         if (options.maxUnavailable && !report->takesTurns)
             plan.oldClients.push_back(path.text());
         if (report->isUnproven)
             plan.unproven.push_back(path.text());
-        hosts.push_back({.path = path,
-                         .site = site,
-                         .hasLabel = !options.label.isEmpty() && std::ranges::count(report->labels, options.label) > 0,
-                         .isChanged = isRetry ? report->usedVersion != base.time.toUpdatedAt()
-                                              : change.reaches(report->labels, path.name().toByteArray()),
-                         .isMaster = isMaster(host->body())});
+        hosts.push_back(
+            {.path = path,
+             .site = site,
+             .hasLabel = !options.label.isEmpty() && std::ranges::count(report->labels, options.label) > 0,
+             .isChanged = isRetry ? report->usedVersion != base.time.toUpdatedAt() : change.addInstance(*report, path),
+             .isMaster = isMaster(host->body())});
     }
     const PolicyPointer policy = store.policyOf(candidate.path);
     if (hosts.empty())
@@ -153,6 +115,9 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
         problem.subtype = "no-label";
         return problem;
     }
+    if (auto problem
+        = change.changesPatches() ? keepPatchedHosts(change, hosts, plan, options, policy.get()) : std::nullopt)
+        return *std::move(problem);
     auto steps = planner.divide(hosts);
     if (!steps)
         return steps.error();

@@ -18,6 +18,7 @@ struct RolloutPlan {
     std::vector<RolloutHost> skipped;
     std::vector<QByteArray> oldClients; ///< Rollout::oldClients
     std::vector<QByteArray> unproven; ///< Rollout::unproven
+    std::vector<QByteArray> untestedPatches; ///< They change, but none of the hosts tries them.
 };
 
 /// Returns the plan for the hosts that use an application, or the Problem `no-instances` or `bad-query`.

@@ -4,7 +4,9 @@
 #include "rollout/startrequest.h"
 
 #include "rollout/failedpins.h"
+#include "rollout/patchedchange.h"
 #include "rollout/policyrules.h"
+#include "rollout/recordmembers.h"
 #include "rollout/refusals.h"
 #include "rollout/reviews.h"
 #include "rollout/rolloutplan.h"
@@ -147,6 +149,9 @@ Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isA
     rollout.skipped = std::move(plan->skipped);
     rollout.oldClients = std::move(plan->oldClients);
     rollout.unproven = std::move(plan->unproven);
+    if (!plan->untestedPatches.empty())
+        setCompact(rollout.otherMembers, untestedPatchesMember, JsonMember::Type::Array,
+                   printCompactArray(plan->untestedPatches, jsonString));
     if (start.options.metric)
         rollout.metrics.push_back(*start.options.metric);
     if (auto problem = policy ? adaptToPolicy(*policy, start.options.given, rollout) : std::nullopt)

@@ -64,7 +64,13 @@ bool LargeRequests::takes(const ApiCall &call, const Route &route) const
         for (const RecordPointer &user : call.node.store.recordsMentioning(*call.resource, ResourceKind::Application))
             storedBytes += user->body().size() + call.request.body.size();
     }
-    return std::max(call.request.body.size(), storedBytes) > maxDirectBytes
+    // A file is parsed again for each of its patches.
+    const auto mentions = [&](QByteArrayView word) {
+        return call.request.body.contains(word) || (stored && stored->body().contains(word));
+    };
+    const qsizetype bytes = std::max(call.request.body.size(), storedBytes);
+    return (bytes > maxDirectBytes
+            || (bytes > maxDirectBytes / 32 && mentions("\"for\"") && (edits || mentions("nesoi_file"))))
         && (lane.isEmpty() || !claimsEmergency(call.request));
 }
 

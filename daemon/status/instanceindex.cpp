@@ -3,6 +3,8 @@
 
 #include "status/instanceindex.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -16,6 +18,9 @@ void InstanceIndex::put(const Store &store, const ResourcePath &host, const Reco
             groups.erase(versions);
         if (groups.empty())
             m_applications.remove(application);
+        if (const auto old = m_oldInstances.find(application);
+            old != m_oldInstances.end() && old->remove(host.text()) > 0 && old->isEmpty())
+            m_oldInstances.erase(old);
         concerned.insert(application);
     }
     if (!record)
@@ -25,6 +30,8 @@ void InstanceIndex::put(const Store &store, const ResourcePath &host, const Reco
             continue;
         m_applications[application][versions].insert(host.text());
         m_hosts[host.text()].emplace_back(application, versions);
+        if (auto names = patchNamesOfOldInstance(*record, application); !names.empty())
+            m_oldInstances[application][host.text()] = std::move(names);
         concerned.insert(application);
     }
 }
@@ -34,6 +41,17 @@ const InstanceIndex::Groups &InstanceIndex::groupsOf(const ResourcePath &applica
     static const Groups none;
     const auto found = m_applications.find(application);
     return found == m_applications.end() ? none : *found;
+}
+
+QByteArrayList InstanceIndex::hostsIgnoring(const ResourcePath &application, const PatchNames &patches) const
+{
+    QByteArrayList hosts;
+    const auto old = m_oldInstances.value(application);
+    for (auto host = old.begin(); host != old.end(); ++host) {
+        if (std::ranges::any_of(*host, [&patches](const std::string &name) { return patches.contains(name); }))
+            hosts.append(host.key());
+    }
+    return hosts;
 }
 
 } // namespace nesoi

@@ -3,10 +3,12 @@
 
 #pragma once
 
+#include "config/instances/patches.h"
 #include "rollout/hostreport.h"
 #include "store/store.h"
 
 #include <QHash>
+#include <QMap>
 #include <QSet>
 
 #include <map>
@@ -30,8 +32,11 @@ public:
     void put(const Store &store, const ResourcePath &host, const RecordPointer &record, QSet<ResourcePath> &concerned);
 
     [[nodiscard]] const Groups &groupsOf(const ResourcePath &application) const;
+    /// Compat(0.3.0): Returns the paths of the instances that have one of these patches, but patch only JSON.
+    [[nodiscard]] QByteArrayList hostsIgnoring(const ResourcePath &application, const PatchNames &patches) const;
 
 private:
+    QHash<ResourcePath, QMap<QByteArray, std::vector<std::string>>> m_oldInstances; ///< With their patchNames().
     QHash<ResourcePath, Groups> m_applications;
     QHash<QByteArray, std::vector<std::pair<ResourcePath, ReportedVersions>>> m_hosts; ///< None is empty.
 };

@@ -3,6 +3,7 @@
 
 #include "status/resourcechecks.h"
 
+#include "resource/application.h"
 #include "resource/token.h"
 #include "rollout/hostreport.h"
 #include "rollout/proposal.h"
@@ -112,6 +113,7 @@ void ResourceChecks::note(const ResourcePath &path, QSet<ResourcePath> &subjects
         return;
     case ResourceKind::Application:
         m_board.touch();
+        notePatches(path);
         return notePins(path);
     default:
         return;
@@ -163,6 +165,15 @@ void ResourceChecks::noteProposal(const ResourcePath &path)
     m_board.replace(path.text(), entries, m_now);
 }
 
+void ResourceChecks::notePatches(const ResourcePath &application)
+{
+    m_filePatches.remove(application);
+    const RecordPointer record = m_store.find(application);
+    const ConfigValue patches = record ? filePatchesIn(record->body()) : ConfigValue();
+    for (const ConfigValue &patch : patches.children)
+        m_filePatches[application].insert(patch.key);
+}
+
 void ResourceChecks::notePins(const ResourcePath &application)
 {
     const RecordPointer record = m_store.find(application);
@@ -201,6 +212,12 @@ ResourceChecks::Entries ResourceChecks::checkApplication(const ResourcePath &app
     if (const auto reverted = revertTimeIn(record->fields()); reverted && isNews(*reverted, application))
         entries.push_back({StatusType::VersionReverted, application.text(),
                            withAuthor({}, record->client(), reasonOf(*record)), *reverted});
+    if (const auto patches = m_filePatches.constFind(application); patches != m_filePatches.cend()) {
+        if (const QByteArrayList hosts = m_instances.hostsIgnoring(application, *patches); !hosts.isEmpty())
+            entries.push_back({StatusType::PatchIgnored,
+                               application.text(),
+                               {{u"count"_s, hosts.size()}, {u"host"_s, QString::fromLatin1(hosts.first())}}});
+    }
     const qint64 written = record->time.toMicroseconds();
     if (isUntested(record->fields()) && isNews(written, application))
         entries.push_back({StatusType::StoredUntested, application.text(),

@@ -41,6 +41,7 @@ private:
     void note(const ResourcePath &path, QSet<ResourcePath> &subjects);
     void noteRollout(const ResourcePath &path);
     void noteProposal(const ResourcePath &path);
+    void notePatches(const ResourcePath &application);
     void notePins(const ResourcePath &application);
     void check(const ResourcePath &subject);
 
@@ -64,6 +65,7 @@ private:
     ServiceChecks m_services;
     QHash<ResourcePath, RolloutFacts> m_rollouts; ///< By application.
     QHash<ResourcePath, RolloutFacts> m_failedProposals; ///< By application.
+    QHash<ResourcePath, PatchNames> m_filePatches; ///< Of the applications whose files are not JSON.
     QHash<ResourcePath, qint64> m_nextChecks;
     std::set<std::pair<qint64, ResourcePath>> m_schedule; ///< The same, ordered by time.
 };

@@ -60,6 +60,8 @@ constexpr auto statusTable = [] {
          "If this is not intended, read the logs of its instances."},
         {"application-deleted", Warning, "The application was deleted, but live instances still use it: {instances}.",
          "Bring it back with nesoi undo {path}, or stop these instances. No new one can start."},
+        {"patch-ignored", Warning, "Instances with an older nesoi run without their patches: {count}, such as {host}.",
+         "Upgrade nesoi on these hosts, or stop the instances."},
         {"version-refused", Warning, "The current version was refused by {count} of {instances} instances.",
          "Fix it, return to a good version from nesoi history {path}, or roll it out again with --retry."},
         {"revert-blocked", Warning, "The refused version cannot be reverted.", goodVersionAdvice},

@@ -30,6 +30,7 @@ enum class StatusType : quint8 {
     InstancesUnhealthy,
     ServiceGone,
     ApplicationDeleted,
+    PatchIgnored,
     VersionRefused,
     RevertBlocked,
     VersionReverted,

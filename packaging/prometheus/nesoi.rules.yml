@@ -272,6 +272,14 @@ groups:
           summary: "Services that have lost their last instance in {{ $labels.job }}: {{ $value }}."
           description: Run nesoi status. Read the logs of their instances.
 
+      - alert: NesoiPatchIgnored
+        expr: max by (job, cluster) (nesoi_status_entries{type="patch-ignored"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Applications whose instances ignore a patch in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Upgrade nesoi on these hosts.
+
       - alert: NesoiVersionRefused
         expr: max by (job, cluster) (nesoi_status_entries{type="version-refused"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
         for: 2m

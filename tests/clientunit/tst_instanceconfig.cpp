@@ -31,9 +31,9 @@ void InstanceConfigTest::theLastPatchWinsAndUnusedPinsAreDropped()
 {
     const ConfigValue document = parseJsonOrNull(R"({"for": {"web1": {"a": 1}, "canary": {"a": 2}}})");
     InstanceConfig config{.values = parseJsonOrNull(R"-({"a": "nesoi-secret(db)"})-"), .pins = {{"db", "1"}}};
-    config.applyPatches({});
+    QVERIFY(!config.applyPatches({}));
     QVERIFY(config.pins.contains("db"));
-    config.applyPatches(findPatches(document, {"canary", "other", "web1"}));
+    QVERIFY(!config.applyPatches(findPatches(document, {"canary", "other", "web1"})));
     QCOMPARE(config.file.text, "{\n  \"a\": 1\n}\n");
     QVERIFY(config.pins.empty());
 }
@@ -43,8 +43,7 @@ void InstanceConfigTest::aFileStaysUnlessAPatchChangesItsJson()
     const auto changes = [](ConfigFormat format, const ConfigValue &patch) {
         const InstanceConfig before{{.format = format, .text = "[ 1 ]"}, parseJsonOrNull("[1]")};
         InstanceConfig after = before;
-        after.applyPatches({&patch});
-        return after != before;
+        return !after.applyPatches({&patch}) && after != before;
     };
     QVERIFY(changes(ConfigFormat::Json, parseJsonOrNull("[2]")));
     QVERIFY(!changes(ConfigFormat::Json, parseJsonOrNull("[1]")));

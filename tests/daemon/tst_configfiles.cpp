@@ -31,7 +31,7 @@ private Q_SLOTS:
     void noBrowserRunsAFile();
     void otherMembersSurviveConcurrentWrites();
     void aUsersOwnMembersStayTheirs();
-    void patchesNeedJson();
+    void patchesNeedKeys();
     void conditionsPollsAndHistoryWork();
     void aWholeDocumentMustAgreeWithItsFile();
     void aStoredMismatchCanBeUndoneAndImported();
@@ -139,12 +139,12 @@ void TestConfigFiles::aUsersOwnMembersStayTheirs()
     QCOMPARE(jsonOf(putYaml("3"))["for"_L1].toString(), "sales"_L1);
 }
 
-void TestConfigFiles::patchesNeedJson()
+void TestConfigFiles::patchesNeedKeys()
 {
     const QByteArray patches = R"("for": {"canary": {"a": 2}},)";
-    QCOMPARE(problemType(m_client->put("/app/shop", putYaml("a: 1").body.insert(1, patches))), "for-needs-json");
+    QCOMPARE(problemType(m_client->put("/app/shop", putYaml("- a: 1").body.insert(1, patches))), "bad-patch");
     QCOMPARE(m_client->put("/app/shop", applicationBody("shop").insert(1, patches)).status, 200);
-    QCOMPARE(problemType(putYaml("a: 1")), "for-needs-json");
+    QCOMPARE(problemType(m_client->put("/app/shop/config?format=text", "a: 1")), "for-needs-json");
     QVERIFY(m_client->put("/app/shop/config", R"({"a": 1,})").body.contains("canary"));
 }
 

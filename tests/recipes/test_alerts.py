@@ -33,6 +33,7 @@ STATUS_ALERTS = {
     "policy-deleted": ("NesoiPolicyDeleted", "Recently deleted policies"),
     "issuer-keys-missing": ("NesoiIssuerKeysMissing", "Nodes without the keys of an issuer"),
     "service-gone": ("NesoiServiceGone", "Services that have lost their last instance"),
+    "patch-ignored": ("NesoiPatchIgnored", "Applications whose instances ignore a patch"),
     "version-refused": ("NesoiVersionRefused", "Applications with a refused version"),
     "version-outdated": ("NesoiVersionOutdated", "Applications with outdated instances"),
     "version-kept": ("NesoiVersionKept", "Applications whose instances keep a lost version"),

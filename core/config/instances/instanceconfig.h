@@ -7,6 +7,7 @@
 #include "config/values/secretreferences.h"
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,7 +27,7 @@ namespace nesoi
 
 using InstancePatches = std::vector<const ConfigValue *>;
 
-/// Returns the patches of an application that have these patchNames(). A `for` that is no object has none.
+/// Returns the patchesOf() an application that have these patchNames().
 [[nodiscard]] InstancePatches findPatches(const ConfigValue &document, const std::vector<std::string> &names);
 
 /// The configuration of an application. A forged checksum lets file and values differ independently.
@@ -36,9 +37,12 @@ struct InstanceConfig {
     SecretPins pins{};
     SecretNames marks{};
 
-    /// Makes this what an instance with these patches gets. They apply only to JSON, and the file keeps its layout
-    /// unless they change a value. Only the pins and marks remain that the values refer to.
-    void applyPatches(const InstancePatches &patches);
+    [[nodiscard]] static InstanceConfig of(const ConfigValue &document); ///< Without the patches.
+
+    /// Makes this what an instance with these patches gets. JSON is printed again if they change a value, and other
+    /// files are edited. Only the pins and marks remain that the values refer to. If a patch cannot be written, this
+    /// returns sentences that quote no value, and no program may get the result.
+    [[nodiscard]] std::optional<std::string> applyPatches(const InstancePatches &patches);
     bool operator==(const InstanceConfig &other) const;
 };
 

@@ -29,6 +29,7 @@ constexpr auto hostCauses = [] {
         {Write, FailedHost, "write", "cannot write the file", "it cannot write the new file"},
         {Template, FailedHost, "template", "has not become healthy", "its template cannot be rendered with the change"},
         {Secret, FailedHost, "secret", "cannot use a secret", "it cannot deliver a secret"},
+        {Patch, FailedHost, "patch", "cannot apply its patches", "its patches cannot be applied together"},
         {Reload, FailedHost, "reload", "has failed to reload", "its reload or restart has failed with the change"},
         {Expired, FailedHost, "expired", "has expired", "it has expired since the change"},
         {Silent, FailedHost, "silent", "has not become healthy"},

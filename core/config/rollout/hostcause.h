@@ -26,6 +26,7 @@ public:
         Write,
         Template,
         Secret,
+        Patch,
         Reload,
         Expired,
         Silent,

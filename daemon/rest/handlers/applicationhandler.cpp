@@ -5,8 +5,12 @@
 
 #include "config/values/jsonsyntax.h"
 #include "http/requestbody.h"
+#include "rest/read.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/patchrules.h"
+#include "store/batch.h"
+#include "store/entitytag.h"
 
 namespace nesoi
 {
@@ -54,6 +58,28 @@ Result<FileMembers, Problem> parseFileBody(const ApiCall &call, const RecordPoin
     if (!fileFits(call.request.body, *format, current, maxBytes))
         return bodyTooLarge(maxBytes);
     return parseFileMembers(*format, call.request.body, documentLimits(call.node));
+}
+
+Result<Document, Problem> parseCandidateBody(const ApiCall &call, const RecordPointer &base)
+{
+    const auto isDocument = call.target.flag("document");
+    if (!isDocument)
+        return isDocument.error();
+    if (!*isDocument) {
+        const auto members = parseFileBody(call, base);
+        return members ? replaceConfigFile(base->path(), base->body(), *members) : members.error();
+    }
+    if (call.target.value("format"))
+        return badParameter("format", "left out with ?document=true");
+    if (auto problem = checkPatchLevel(call.node, "A rollout of patches"))
+        return *std::move(problem);
+    if (const auto conditions = parseConditions(call.request); conditions && !conditions->allowsWrite(entityTag(*base)))
+        return preconditionFailed(base->path()); // Another client may have changed one of the other fields.
+    auto candidate = parseBody(call.node, base->path(), call.request.body, documentLimits(call.node));
+    if (candidate && differBesideConfiguration(base->body(), candidate->text))
+        return Problem{409, "conflict",
+                       "A rollout changes only the configuration and `for`: send all other fields as they are stored."};
+    return candidate;
 }
 
 std::optional<Response> putFile(const ApiCall &call)

@@ -159,8 +159,7 @@ Result<PendingWrite, Problem> parseRolloutStart(const ApiCall &call, const Rollo
     const bool isOldDryRun = isPreview && call.request.field("User-Agent") == "nesoi/0.3.0";
     if (auto problem = isOldDryRun ? checkOldRotation(*base, write.pins) : std::nullopt)
         return *std::move(problem);
-    const auto members = parseFileBody(call, base);
-    auto file = members ? replaceConfigFile(path, base->body(), *members) : members.error();
+    auto file = parseCandidateBody(call, base);
     if (!file)
         return file.error();
     write.request.document = *std::move(file);
@@ -228,7 +227,7 @@ std::optional<Response> submitReview(const ApiCall &call, bool approves)
 
 std::optional<Response> postRollout(const ApiCall &call)
 {
-    QByteArrayList parameters{"format"};
+    QByteArrayList parameters{"format", "document"};
     for (const auto &[name, member] : RolloutOptions::names)
         parameters.append(name);
     const auto caller = parseRolloutCaller(call, parameters + QByteArrayList{"pin", "dry_run", "copies"});

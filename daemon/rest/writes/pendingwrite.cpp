@@ -8,6 +8,7 @@
 #include "rest/access/accesscontrol.h"
 #include "rest/schemas/schemachecker.h"
 #include "rest/writes/kindrules.h"
+#include "rest/writes/patchrules.h"
 #include "rest/writes/pinning.h"
 #include "rest/writes/secretwarnings.h"
 #include "rollout/lostprotection.h"
@@ -137,6 +138,7 @@ constexpr auto writeChecks = [] {
         {Kind, checkLevelOfPolicy, all},
         {Pins, choosePins, ~only(Restore, Leader)},
         {Pins, checkKeptPins, only(Restore, Leader)},
+        {Pins, checkPatches, ~only(Leader)},
         {Policy, warnOfSecrets, only(Request, Batch, Candidate)},
         {Policy, planCandidate, only(Candidate)},
         {Policy, checkPolicy, ~only(Leader)}, // A rollout is the way that a policy asks for.

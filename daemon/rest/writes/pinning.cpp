@@ -50,6 +50,8 @@ Result<Document, Problem> pinApplication(const NodeContext &node, Document appli
     return pinned;
 }
 
+} // namespace
+
 /// The policy refuses a direct write of a client that may not claim an emergency, but not its rollout.
 bool ignoresOldInstances(const PendingWrite &write)
 {
@@ -59,8 +61,6 @@ bool ignoresOldInstances(const PendingWrite &write)
     return write.way != PendingWrite::Way::Candidate || !policy
         || !checkEmergency(write.node.store, *policy, write.request.client, personOf(write.access));
 }
-
-} // namespace
 
 std::optional<Problem> checkSecretsLevel(const NodeContext &node, QByteArrayView feature)
 {

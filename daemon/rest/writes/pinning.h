@@ -34,4 +34,7 @@ namespace nesoi
 /// Checks an application whose pins were chosen earlier.
 [[nodiscard]] std::optional<Problem> checkKeptPins(PendingWrite &write);
 
+/// Returns whether a write is an emergency that `old-instances` must not stop.
+[[nodiscard]] bool ignoresOldInstances(const PendingWrite &write);
+
 } // namespace nesoi

@@ -598,6 +598,14 @@ class NodeWithKey(ApiTest):
         self.send(201, "PUT", "/srv/shop/web1", {"name": "web1", "endpoints": {}})
         self.assertEqual(self.send(200, "GET", "/leftovers?token=admin").json()["admin"]["hosts"], 1)
 
+    def test_patches(self) -> None:
+        shop = self.send(201, "PUT", "/app/shop/config?format=env", b"A=1").json()
+        self.send(400, "PUT", "/app/shop", shop | {"for": {"eu": {"A": []}}})
+        self.node.put("/srv/shop/web1", INSTANCE | {"nesoi_sites": 1})
+        self.send(409, "POST", "/app/shop/rollout?document=true", shop | {"owner": "web"})
+        self.send(201, "POST", "/app/shop/rollout?document=true&allow_untested=true",
+                  shop | {"for": {"web1": {"A": 2}, "eu": {"A": 3}}})
+
     def test_secrets(self) -> None:
         def read(status: int, version: str) -> None:
             self.send(status, "GET", f"/secrets/db/{version}")

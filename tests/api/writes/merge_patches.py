@@ -82,7 +82,7 @@ class MergePatches(TransferTest):
 
     def test_keeps_a_file(self) -> None:
         self.send(200, self.node, "PUT", f"{SHOP}/config?format=yaml", FILE)
-        self.assertEqual(self.problem(400, {"for": {"canary": {"a": 1}}}), "for-needs-json")
+        self.assertEqual(self.problem(400, {"for": {"canary": 1}}), "bad-patch")
         for patch in {"owner": "ops"}, {"for": {}}:
             self.assertEqual(self.patch(200, patch).json()["config"], {"pool": {"max": 20}})
             self.assertEqual(self.send(200, self.node, "GET", f"{SHOP}/config").body, FILE)
@@ -112,7 +112,7 @@ class MergePatches(TransferTest):
         self.send(201, self.node, "PUT", f"{SHOP}/schema", b'{"properties": {"max": {"maximum": 10}}}')
         for status, patch, problem in ((422, {"config": {"max": 11}}, "schema-violation"),
                                        (400, {"config": {"max": 2}, "name": "other"}, "name-mismatch"),
-                                       (400, {"config": {"max": 2}, "for": {"a": {}}}, "for-needs-json")):
+                                       (400, {"config": {"max": 2}, "for": {"a": []}}, "bad-patch")):
             self.assertEqual(self.problem(status, patch), problem)
         self.patch(200, {"config": {"a": "x" * 600}})
         self.patch(413, {"config": {"b": "x" * 600}})

@@ -1,0 +1,106 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "config/instances/patches.h"
+
+#include "config/formats/configfile.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+void turnScalarsIntoStrings(ConfigValue &value)
+{
+    if (value.type == ConfigValue::Type::Number || value.type == ConfigValue::Type::Boolean)
+        value.type = ConfigValue::Type::String;
+    std::ranges::for_each(value.children, turnScalarsIntoStrings);
+}
+
+} // namespace
+
+bool ignoresPatches(const ConfigValue &document)
+{
+    const ConfigValue &patches = document.at("for");
+    const ConfigValue &file = document.at("config_file");
+    return patches.type == ConfigValue::Type::Object && !patches.children.empty() && hasFileMarker(file)
+        && !flagMember(file, patchedFlag) && file.at("format").text != "json"
+        && effectiveFile(document).value_or(EffectiveFile()).file.format != ConfigFormat::Json;
+}
+
+const ConfigValue &patchesOf(const ConfigValue &document)
+{
+    static const ConfigValue none{ConfigValue::Type::Object};
+    const ConfigValue &patches = document.at("for");
+    return patches.type == ConfigValue::Type::Object && !ignoresPatches(document) ? patches : none;
+}
+
+void setPatches(ConfigValue &document, ConfigValue patches)
+{
+    if (patches.children.empty())
+        document.remove("for");
+    else
+        document.set("for", std::move(patches));
+    const auto file = std::ranges::find(document.children, "config_file", &ConfigValue::key);
+    if (file == document.children.end() || !hasFileMarker(*file))
+        return;
+    file->remove(patchedFlag);
+    if (ignoresPatches(document))
+        file->set(patchedFlag, jsonBoolean(true));
+    std::ranges::sort(file->children, {}, &ConfigValue::key); // As a node stores them.
+}
+
+PatchNames changedPatches(const ConfigValue &before, const ConfigValue &after)
+{
+    std::map<std::string, std::pair<std::string, std::string>> texts;
+    for (const ConfigValue &patch : before.children)
+        texts[patch.key].first = printCompact(patch);
+    for (const ConfigValue &patch : after.children)
+        texts[patch.key].second = printCompact(patch);
+    PatchNames names;
+    for (const auto &[name, pair] : texts) {
+        if (pair.first != pair.second)
+            names.insert(name);
+    }
+    return names;
+}
+
+void combinePatches(ConfigValue &patch, const ConfigValue &later)
+{
+    if (patch.type != ConfigValue::Type::Object || later.type != ConfigValue::Type::Object) {
+        patch = later;
+        return;
+    }
+    std::map<std::string, std::size_t> indexes;
+    for (const ConfigValue &member : patch.children)
+        indexes.emplace(member.key, indexes.size());
+    for (const ConfigValue &member : later.children) {
+        if (const auto index = indexes.find(member.key); index != indexes.end())
+            combinePatches(patch.children[index->second], member);
+        else
+            patch.children.push_back(member);
+    }
+}
+
+ConfigValue &patchTarget(ConfigValue &config, ConfigFormat format)
+{
+    if (format != ConfigFormat::Yaml || config.type != ConfigValue::Type::Array)
+        return config;
+    const auto first = std::ranges::find_if(
+        config.children, [](const ConfigValue &document) { return document.type != ConfigValue::Type::Null; });
+    return first != config.children.end() ? *first : config;
+}
+
+void patchValues(ConfigValue &config, ConfigValue patch, ConfigFormat format)
+{
+    if (hasOnlyStringValues(format))
+        turnScalarsIntoStrings(patch);
+    applyMergePatch(patchTarget(config, format), patch);
+}
+
+} // namespace nesoi

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/formats/format.h"
+#include "config/values/value.h"
+
+#include <set>
+#include <string>
+
+// The member `for` in the document of an application (docs/reference/run.md).
+
+namespace nesoi
+{
+
+/// Compat(0.3.0): This flag in `config_file` says that `for` applies to a file that is not JSON. That release could
+/// store such patches, but ignored them, and an upgrade must not change what programs get.
+inline constexpr char patchedFlag[] = "patched";
+
+using PatchNames = std::set<std::string>;
+
+/// Returns whether an application has patches that need the patchedFlag, and lacks it.
+[[nodiscard]] bool ignoresPatches(const ConfigValue &document);
+/// Returns the patches that apply, as an object. A `for` that is no object has none.
+[[nodiscard]] const ConfigValue &patchesOf(const ConfigValue &document);
+/// Replaces the patches, and lets them apply. An empty object removes `for`.
+void setPatches(ConfigValue &document, ConfigValue patches);
+/// Returns the names of the patches that were added, changed or removed. before, after: as from patchesOf().
+[[nodiscard]] PatchNames changedPatches(const ConfigValue &before, const ConfigValue &after);
+/// Adds a later patch to an earlier one. Unlike in applyMergePatch(), a null stays.
+void combinePatches(ConfigValue &patch, const ConfigValue &later);
+
+/// Returns the part of `config` that patches change: all of it, or the first of several documents in YAML.
+[[nodiscard]] ConfigValue &patchTarget(ConfigValue &config, ConfigFormat format);
+/// Gives `config` the values that its file has with a patch. This is much faster than patching the file.
+void patchValues(ConfigValue &config, ConfigValue patch, ConfigFormat format);
+
+} // namespace nesoi
