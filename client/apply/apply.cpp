@@ -10,6 +10,8 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "config/advice/warnings.h"
+#include "config/instances/instanceconfig.h"
+#include "config/instances/patches.h"
 #include "config/text/names.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
@@ -215,8 +217,14 @@ void printChangesAsJson(const Plan &plan, std::size_t count)
 /// change: that of a configuration.
 Candidate candidateOf(const PlannedChange &change)
 {
-    return {nameInPath(change.path), change.body, change.format.value_or(ConfigFormat::Json), change.etag, change.pins,
-            change.storedPins};
+    return {nameInPath(change.path),
+            change.body,
+            change.format.value_or(ConfigFormat::Json),
+            change.etag,
+            change.pins,
+            change.storedPins,
+            patchesOf(change.document),
+            change.base};
 }
 
 /// A change in progress must not be stopped for a rollout that cannot start.
@@ -347,12 +355,10 @@ private:
     /// Returns whether the change is stored, and gives it the new tag. Sets the exit code if the run must end.
     bool write(PlannedChange &change)
     {
-        std::string target = change.path;
-        if (change.format)
-            target
-                = withPinParameters(target + "/config?format=" + std::string(formatName(*change.format)), change.pins);
-        HttpRequest request = commandRequest(change.action == PlannedAction::Delete ? "DELETE" : "PUT",
-                                             withCopies(target, m_nodes), change.body);
+        HttpRequest request = change.format
+            ? candidateOf(change).request(false)
+            : commandRequest(change.action == PlannedAction::Delete ? "DELETE" : "PUT", change.path, change.body);
+        request.url = withCopies(request.url, m_nodes);
         request.fields.push_back(change.action == PlannedAction::Create ? "If-None-Match: *"
                                                                         : "If-Match: " + change.etag);
         const HttpResponse response = sendToNewNode(m_loop, m_nodes, request);
@@ -437,6 +443,17 @@ int printFolderFile(const ApplyOptions &options, const std::string &name)
         const bool isSchema = name == stem + ".schema" || name == path + "/schema";
         if (const FolderFile &file = isSchema ? files.schema : files.config; (isConfig || isSchema) && file.exists()) {
             printBody(file.bytes);
+            return Success;
+        }
+        const auto patch
+            = name.starts_with(stem + '@') ? files.patches.find(name.substr(stem.size() + 1)) : files.patches.end();
+        if (patch != files.patches.end()) {
+            InstanceConfig config = InstanceConfig::of(files.config.document);
+            ConfigValue named = patch->second;
+            named.key = patch->first;
+            if (const std::optional<std::string> cause = config.applyPatches({&named}))
+                return logError(*cause, WrongUsage);
+            printBody(config.file.bytes());
             return Success;
         }
     }

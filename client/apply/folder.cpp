@@ -7,6 +7,8 @@
 #include "base/output.h"
 #include "base/progress.h"
 #include "config/editing/editing.h"
+#include "config/formats/readers.h"
+#include "config/instances/patches.h"
 #include "config/text/encoding.h"
 #include "config/text/names.h"
 
@@ -75,16 +77,27 @@ void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &app
                    ConfigFormat format, const FilePath &workingTree)
 {
     const bool isSchema = lowerCaseName(path.stem().extension()) == ".schema";
-    const std::string name = folder.prefix + (isSchema ? path.stem().stem() : path.stem()).string();
+    const std::string stem = (isSchema ? path.stem().stem() : path.stem()).string();
+    const std::size_t at = stem.find('@', 1);
+    const std::string name = folder.prefix + stem.substr(0, at);
+    const std::string label = at == std::string::npos ? "" : stem.substr(at + 1);
     const auto refuse = [&](const std::string &why) { folder.unusable.push_back({path.string() + ": " + why}); };
     if (!isName(name))
         return refuse(
             "The name of an application must consist of 1 to 128 of the characters 0-9A-Za-z._-. Rename the file.");
     if (isSchema && format != ConfigFormat::Json && format != ConfigFormat::Yaml)
         return refuse("A schema must be JSON or YAML, such as " + name.substr(folder.prefix.size()) + ".schema.json.");
-    FolderFile &file = isSchema ? applications[name].schema : applications[name].config;
+    if (at != std::string::npos && (!isName(label) || isSchema || format == ConfigFormat::Text))
+        return refuse("A patch needs one label and the extension of a format with keys, as in shop@eu.yaml.");
+    FolderApplication &files = applications[name];
+    FolderFile &file = !label.empty() ? files.patchFiles.try_emplace(label, 1).first->second.front()
+        : isSchema                    ? files.schema
+                                      : files.config;
     if (file.exists())
-        return refuse(file.path + " also defines /app/" + name + (isSchema ? "/schema" : "")
+        return refuse(file.path + " also defines /app/" + name
+                      + (isSchema            ? "/schema"
+                             : label.empty() ? ""
+                                             : " for " + label)
                       + ". Remove or rename one of the two files.");
     file = {.path = path.string(), .format = format};
 
@@ -183,6 +196,62 @@ void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool is
     file = std::move(merged);
 }
 
+/// Returns the first value of a patch that would mean something else as JSON, or null. base: what it replaces.
+const ConfigValue *findSpecialValue(const ConfigValue &value, const ConfigValue &base, ConfigFormat format)
+{
+    using enum ConfigFormat;
+    using Type = ConfigValue::Type;
+    const std::string &written = value.spelling;
+    const bool isOctal = value.type == Type::Number && written.size() > 1 && written[0] == '0' && written[1] >= '0'
+        && written[1] <= '9';
+    const bool isFlag = value.type == Type::Null && written.empty() && base.type == Type::Null && !value.key.empty();
+    if ((format == Yaml && (written.starts_with('!') || isOctal)) || (isFlag && (format == Yaml || format == Ini))
+        || (format == Toml && value.type == Type::String && written.find_first_of("\"'") != 0)
+        || (format == Env && !variablesUsedIn(written).empty()))
+        return &value;
+    for (const ConfigValue &child : value.children) {
+        if (const ConfigValue *found = findSpecialValue(child, base.at(child.key), format))
+            return found;
+    }
+    return nullptr;
+}
+
+/// Returns the values of a file such as shop@eu.yaml, which follows the rules for the file of a later folder.
+Result<ConfigValue, Error> parsePatchFile(const FolderFile &config, const FolderFile &file)
+{
+    // The format of a file such as db.conf is not known yet.
+    if (const auto merged = config.format == ConfigFormat::Text ? std::string() : mergeConfigs(config, file); !merged)
+        return merged.error();
+    ConfigValue base = config.document.at("config");
+    const ConfigValue values = parseSource(file.format, file.decoded().text)->values;
+    if (values.type == ConfigValue::Type::Null)
+        return ConfigValue{ConfigValue::Type::Object};
+    if (values.type != ConfigValue::Type::Object)
+        return Error{"A patch must be a single document with the keys that it changes."};
+    if (const ConfigValue *special = findSpecialValue(values, patchTarget(base, config.format), file.format))
+        return Error{"line " + std::to_string(special->line)
+                     + ": A patch is stored as JSON, which has no tags, dates, octal numbers, variables or keys "
+                       "without a value. Write a plain value."};
+    return file.document.at("config");
+}
+
+void collectPatches(Folder &folder, FolderApplication &files)
+{
+    for (const auto &[label, sources] : files.patchFiles) {
+        for (const FolderFile &file : sources) {
+            if (!files.config.exists())
+                folder.unusable.push_back(
+                    {file.path + ": A patch needs the file of its application. Add that file, or correct this name."});
+            if (!files.config.isValid() || !file.isValid())
+                continue;
+            if (const Result<ConfigValue, Error> patch = parsePatchFile(files.config, file))
+                combinePatches(files.patches[label], *patch);
+            else
+                folder.invalid.push_back({file.path + ": " + patch.error().text});
+        }
+    }
+}
+
 } // namespace
 
 ConfigFile FolderFile::decoded() const
@@ -201,8 +270,12 @@ Folder readFolders(const std::vector<std::string> &paths, const std::string &pre
             FolderApplication &files = folder.applications[name];
             mergeFolderFile(folder, files.config, std::move(later.config), false);
             mergeFolderFile(folder, files.schema, std::move(later.schema), true);
+            for (auto &[label, sources] : later.patchFiles)
+                files.patchFiles[label].push_back(std::move(sources.front()));
         }
     }
+    for (auto &[name, files] : folder.applications)
+        collectPatches(folder, files);
     if (folder.applications.empty() && folder.unusable.empty())
         folder.unusable.push_back({listOf(paths) + (paths.size() > 1 ? " have" : " has")
                                    + " no file such as shop.yaml or shop.schema.json."});

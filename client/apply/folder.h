@@ -15,7 +15,7 @@
 namespace nesoi
 {
 
-/// A configuration or a schema in a folder.
+/// A configuration, a patch or a schema in a folder.
 struct FolderFile {
     std::string path; ///< For messages, such as "base/shop.yaml + prod/shop.yaml"; empty if there is no such file
     std::string bytes{};
@@ -31,6 +31,8 @@ struct FolderFile {
 struct FolderApplication {
     FolderFile config;
     FolderFile schema;
+    std::map<std::string, std::vector<FolderFile>> patchFiles; ///< By their labels, in the order of the folders
+    std::map<std::string, ConfigValue> patches; ///< Of those files. An empty object stands for no patch.
 };
 
 /// An entry of a folder that is neither a configuration nor a schema.
@@ -39,7 +41,8 @@ struct IgnoredEntry {
     std::string shown; ///< For messages: with its folder if there are several
 };
 
-/// The files of `nesoi apply`: shop.yaml is the configuration of the application "shop", shop.schema.json its schema.
+/// The files of `nesoi apply`: shop.yaml is the configuration of the application "shop", shop.schema.json its schema,
+/// and shop@eu.yaml its patch for the label "eu".
 struct Folder {
     std::map<std::string, FolderApplication> applications; ///< By their names, which begin with the prefix
     std::string prefix;

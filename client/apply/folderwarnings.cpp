@@ -143,15 +143,29 @@ void warnOfMerge(const FolderFile &file, FolderWarnings &warnings)
     }
 }
 
+void warnOfPatches(const FolderApplication &files, const std::vector<ConfigValue> &schemas, FolderWarnings &warnings)
+{
+    const ConfigValue base = files.patchFiles.empty() ? ConfigValue() : mergedDocumentOf(files.config);
+    for (const auto &[label, sources] : files.patchFiles) {
+        for (const FolderFile &patch : sources) {
+            SimilarKeySearch{patch, files.config.format, warnings}.compare(base, patch.document.at("config"), {});
+            for (const FileWarning &warning : warningsOfFolderFile(patch, schemas))
+                warnings.lines.push_back(patch.path + ": " + warning.message());
+        }
+    }
+}
+
 } // namespace
 
-FolderWarnings findFolderWarnings(const FolderFile &file, const ConfigValue &schema)
+FolderWarnings findFolderWarnings(const FolderApplication &files, const ConfigValue &schema)
 {
+    const FolderFile &file = files.config;
     if (!file.isValid())
         return {};
     const std::vector<ConfigValue> schemas(schema.type == ConfigValue::Type::Null ? 0 : 1, schema);
     FolderWarnings result;
     warnOfMerge(file, result);
+    warnOfPatches(files, schemas, result);
     std::set<std::pair<FileWarning::Kind, std::string>> named;
     // Each source is checked by itself, so that a warning names the file and the line that the user must correct.
     for (const FolderFile &source : file.sources) {

@@ -21,6 +21,6 @@ struct FolderWarnings {
 
 /// Returns the warnings about a configuration, each with the line of the file that the user has written. Only a warning
 /// that results from merging names a line of the merged file. schema: null if there is none.
-[[nodiscard]] FolderWarnings findFolderWarnings(const FolderFile &file, const ConfigValue &schema);
+[[nodiscard]] FolderWarnings findFolderWarnings(const FolderApplication &files, const ConfigValue &schema);
 
 } // namespace nesoi

@@ -5,6 +5,7 @@
 #include "apply/folderwarnings.h"
 #include "apply/schemabridge.h"
 #include "base/apipath.h"
+#include "base/configuration.h"
 #include "base/differences.h"
 #include "base/newfile.h"
 #include "base/output.h"
@@ -12,6 +13,7 @@
 #include "base/progress.h"
 #include "config/advice/warnings.h"
 #include "config/formats/configfile.h"
+#include "config/instances/patches.h"
 #include "config/text/names.h"
 #include "net/refusal.h"
 
@@ -47,6 +49,11 @@ struct ComparedApplication {
     ConfigValue document{}; ///< The application with its new file and pins; null if it has no file in the folder
     SecretPins pins{}; ///< Those that change
     ConfigValue schema{}; ///< The schema that it gets or keeps; null for none
+
+    [[nodiscard]] bool hasPatchesOf(const ConfigValue &other) const
+    {
+        return changedPatches(patchesOf(other), patchesOf(document)).empty();
+    }
 };
 
 bool hasSameFile(const ConfigValue &document, const FolderFile &file)
@@ -192,7 +199,8 @@ private:
 
     void plan(ComparedApplication &application)
     {
-        const auto &[config, schema] = application.files;
+        const FolderFile &config = application.files.config;
+        const FolderFile &schema = application.files.schema;
         const bool deletes = isPruned(application.name, application.stored, config, "");
         if (!deletes && application.stored.exists()
             && application.name.starts_with(m_options.prunedPrefix.value_or("")))
@@ -205,7 +213,7 @@ private:
         const bool changesSchema = printCompact(application.schema) != printCompact(application.storedSchema.value);
         if (schema.exists() && application.schema.type == ConfigValue::Type::Null)
             return fail(schema.path + ": A schema must be an object, true or false.");
-        const FolderWarnings warnings = findFolderWarnings(config, application.schema);
+        const FolderWarnings warnings = findFolderWarnings(application.files, application.schema);
         m_knownWarnings = warnings.ofNode;
         for (const std::string &line : warnings.lines)
             warn(line);
@@ -217,6 +225,7 @@ private:
             return;
         const bool changesConfig = config.exists()
             && (!hasSameFile(application.stored.value, config) || !application.pins.empty()
+                || !application.hasPatchesOf(application.stored.value)
                 || m_options.retried.contains(application.stored.path));
         m_plan.unchangedFiles
             += (config.exists() && !changesConfig ? 1U : 0U) + (schema.exists() && !changesSchema ? 1U : 0U);
@@ -242,6 +251,8 @@ private:
         document.set("name", ConfigValue::string(application.name));
         for (const ConfigValue &member : application.files.config.document.children)
             document.set(member.key, member);
+        if (!addPatches(application))
+            return false;
         if (secretsReferredBy(document).empty())
             return true;
         const HttpResponse response = checkBoth(application, {}, "part=both&pin=latest");
@@ -251,6 +262,48 @@ private:
         keepPinsOfFailedVersions(application);
         setPins(document, application.pins);
         return true;
+    }
+
+    /// Gives the document the patches of the folder, and the stored ones that are not pruned.
+    bool addPatches(ComparedApplication &application)
+    {
+        const ConfigValue &stored = application.stored.value;
+        if (application.files.patches.empty() && patchesOf(stored).children.empty())
+            return true;
+        Result<ConfigValue, Error> patches = patchesToChange(stored);
+        if (!patches) {
+            fail(patches.error().text);
+            return false;
+        }
+        if (m_options.prunedPrefix && application.name.starts_with(*m_options.prunedPrefix))
+            prunePatches(application, *patches);
+        for (const auto &[label, patch] : application.files.patches) {
+            if (patch.children.empty())
+                patches->remove(label);
+            else
+                patches->set(label, patch);
+        }
+        setPatches(application.document, *std::move(patches));
+        return true;
+    }
+
+    void prunePatches(const ComparedApplication &application, ConfigValue &patches)
+    {
+        const StoredResource &stored = application.stored;
+        // Compat(0.3.0): Its folders could have no files for the patches of JSON, and --prune kept them.
+        const auto hasPatchFiles = [](const auto &entry) { return !entry.second.patchFiles.empty(); };
+        if (!flagMember(stored.value.at("config_file"), patchedFlag)
+            && std::ranges::none_of(m_folder.applications, hasPatchFiles)) {
+            m_progress.clear();
+            return log("--prune keeps the patches of " + stored.path
+                       + ", because the folder has no patch at all. To remove one: nesoi set " + stored.path
+                       + " --for LABEL --reset");
+        }
+        std::erase_if(patches.children, [&](const ConfigValue &patch) {
+            const StoredResource part{"The patch of " + stored.path + " for " + patch.key, {}, jsonBoolean(true)};
+            return !application.files.patchFiles.contains(patch.key)
+                && isPruned(application.name, part, {}, '@' + patch.key);
+        });
     }
 
     /// A node keeps a pin only for the application whose rollout has failed. But a rotation stops there, so those with
@@ -281,6 +334,17 @@ private:
             + m_failedVersions[latest] + ". To try it again: nesoi secret rotate " + secret + " --to " + latest);
     }
 
+    /// Without a change of its own and without --prune, a folder has a say only in the patches for which it has files.
+    [[nodiscard]] bool agreesOnPatches(const ComparedApplication &application, const ConfigValue &candidate,
+                                       bool changesConfig) const
+    {
+        const bool decidesAll
+            = changesConfig || (m_options.prunedPrefix && application.name.starts_with(*m_options.prunedPrefix));
+        return std::ranges::none_of(
+            changedPatches(patchesOf(candidate), patchesOf(application.document)),
+            [&](const std::string &name) { return decidesAll || application.files.patches.contains(name); });
+    }
+
     /// changesConfig: the plan has a candidate of its own, which can only join a change that also has its pins.
     void findConflict(const ComparedApplication &application, bool changesConfig)
     {
@@ -290,6 +354,7 @@ private:
         std::optional<ChangeInProgress> &change = *found;
         if (!change
             || (hasSameFile(change->candidate, application.files.config)
+                && agreesOnPatches(application, change->candidate, changesConfig)
                 && (!changesConfig || changedPins(change->candidate, application.document).empty())))
             return;
         change->differences
@@ -301,7 +366,8 @@ private:
     /// deletes: the application is pruned.
     void planSchema(const ComparedApplication &application, bool deletes)
     {
-        const auto &[config, schema] = application.files;
+        const FolderFile &config = application.files.config;
+        const FolderFile &schema = application.files.schema;
         // A schema goes first, because it is harder to find without its application.
         if (!schema.exists())
             m_deletions.push_back(schemaChange(application));
@@ -322,7 +388,8 @@ private:
     /// Finds an order in which the configuration always fits the schema.
     void planBoth(const ComparedApplication &application)
     {
-        const auto &[config, schema] = application.files;
+        const FolderFile &config = application.files.config;
+        const FolderFile &schema = application.files.schema;
         const HttpResponse both = checkBoth(application, application.schema);
         if (!acceptResult(hasProblemType(both, "bad-schema") ? schema.path : config.path, both))
             return;
@@ -376,6 +443,7 @@ private:
         change.format = file.format;
         change.document = application.document;
         change.pins = application.pins;
+        change.base = application.stored.value;
         change.storedPins = pinsOfReferences(application.stored.value);
         change.knownWarnings = m_knownWarnings;
         change.differences
@@ -431,6 +499,8 @@ private:
     HttpResponse checkFile(const ComparedApplication &application)
     {
         const FolderFile &file = application.files.config;
+        if (!application.hasPatchesOf(application.stored.value))
+            return checkBoth(application, application.storedSchema.value);
         return check(application.name, "format=" + std::string(formatName(file.format)), file.bytes, application.pins);
     }
 
@@ -443,6 +513,8 @@ private:
                            const std::string &query = "part=both")
     {
         ConfigValue document = application.document;
+        if (ignoresPatches(document)) // The write of the file leaves them ignored.
+            document.remove("for");
         document.remove("config");
         std::erase_if(document.children, isPinsMember);
         return check(application.name, query,

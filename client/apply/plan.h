@@ -31,6 +31,7 @@ struct PlannedChange {
     ConfigValue document{}; ///< The application afterwards; only for a configuration
     SecretPins pins{}; ///< As in a Candidate
     SecretPins storedPins{};
+    ConfigValue base{};
     std::vector<std::string> differences{};
     std::set<std::string> knownWarnings{}; ///< Those of a node that the plan has logged already, in its own words
     bool leavesJson = false; ///< Compat(0.1.0): The configuration was JSON, which is all that its hosts deliver.

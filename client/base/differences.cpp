@@ -3,11 +3,13 @@
 
 #include "base/differences.h"
 #include "base/output.h"
+#include "base/patchdifferences.h"
 #include "base/pins.h"
 
 #include "config/differences/difference.h"
 #include "config/differences/filecomparison.h"
 #include "config/formats/configfile.h"
+#include "config/instances/patches.h"
 #include "config/masking/secrets.h"
 #include "config/text/encoding.h"
 
@@ -31,8 +33,9 @@ bool needsEscape(char32_t c)
         || (c >= 0x2060 && c <= 0x2065) || c == 0xfeff || reordersLine(c);
 }
 
-/// Returns a text for the terminal. If it is long, leaves out the beginning and the end that the other one has, too.
-std::string shownPart(std::string_view text, std::string_view other = {})
+} // namespace
+
+std::string shownPart(std::string_view text, std::string_view other)
 {
     const std::u32string characters = toUtf32(text);
     const std::u32string others = toUtf32(other);
@@ -56,9 +59,8 @@ std::string shownPart(std::string_view text, std::string_view other = {})
                                                 : shown;
 }
 
-/// prefix: stands before each key.
 void appendDifferences(std::vector<std::string> &lines, const std::vector<ConfigDifference> &differences,
-                       const std::string &prefix = {})
+                       const std::string &prefix)
 {
     for (const ConfigDifference &difference : differences) {
         const std::string key = prefix + shownPart(difference.key);
@@ -84,6 +86,9 @@ void appendDifferences(std::vector<std::string> &lines, const std::vector<Config
             append({}, difference.after ? "added " + after : "removed " + before);
     }
 }
+
+namespace
+{
 
 /// Returns the members of a document that are neither its configuration nor set by the node.
 ConfigValue otherMembersOf(const ConfigValue &document)
@@ -124,6 +129,13 @@ void appendFileDifferences(std::vector<std::string> &lines, const FileComparison
         lines.emplace_back("Only comments or layout differ.");
 }
 
+/// Returns whether appendPatchDifferences() tells all about `for`.
+bool hasOnlyActivePatches(const ConfigValue &document)
+{
+    return document.find("for") == nullptr
+        || (document.at("for").type == ConfigValue::Type::Object && !ignoresPatches(document));
+}
+
 /// Removes what toml++ quotes of a file. The other parsers quote nothing.
 std::string withoutQuotedText(std::string cause)
 {
@@ -139,10 +151,10 @@ std::string withoutQuotedText(std::string cause)
 std::vector<std::string> describeDifferences(const ConfigValue &before, const ConfigValue &after,
                                              const DifferenceOptions &options)
 {
-    const ConfigValue othersBefore = otherMembersOf(before);
-    const ConfigValue othersAfter = otherMembersOf(after);
+    ConfigValue othersBefore = otherMembersOf(before);
+    ConfigValue othersAfter = otherMembersOf(after);
     Secrets found;
-    for (const ConfigValue *document : {&before, &after, &othersBefore, &othersAfter})
+    for (const ConfigValue *document : {&before, &after})
         found.findInApplication(*document, options.schemas);
     const Secrets *secrets = options.showsSecrets ? nullptr : &found;
 
@@ -156,6 +168,13 @@ std::vector<std::string> describeDifferences(const ConfigValue &before, const Co
         lines.emplace_back("Warning: in one of the two versions, `config` has other values than the file. Its schema "
                            "was checked only against `config`.");
     appendDifferences(lines, comparison.config, "(config) ");
+    const bool hasPatches = comparison.after && (before.find("for") != nullptr || after.find("for") != nullptr);
+    const bool showsPatches = hasPatches && appendPatchDifferences(lines, before, after, options, found);
+    for (ConfigValue *others : {&othersBefore, &othersAfter}) {
+        if (showsPatches && hasOnlyActivePatches(before) && hasOnlyActivePatches(after))
+            others->remove("for");
+        found.findInApplication(*others, options.schemas);
+    }
     std::ranges::move(describePinChanges(before, after), std::back_inserter(lines));
     appendDifferences(lines, findDifferences(&othersBefore, &othersAfter, secrets),
                       comparison.before || comparison.after ? "(document) " : "");
@@ -186,9 +205,12 @@ Result<ConfigValue, Error> withConfigFile(ConfigValue document, std::string_view
         return Error{error.message() + '.'};
     }
     ConfigValue file = ConfigFile{format, decoded.encoding, std::move(decoded.text)}.toMember(*config);
+    ConfigValue patches = patchesOf(document);
     document.type = ConfigValue::Type::Object;
     document.set("config", *std::move(config));
     document.set("config_file", std::move(file));
+    if (!patches.children.empty())
+        setPatches(document, std::move(patches));
     return document;
 }
 

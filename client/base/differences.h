@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/document.h"
+#include "config/differences/difference.h"
 #include "config/formats/format.h"
 #include "config/values/value.h"
 #include "result.h"
@@ -21,6 +22,12 @@ struct DifferenceOptions {
     bool showsSecrets = false; ///< --show-secrets
     std::vector<ConfigValue> schemas{}; ///< Of the application. Values that one of them marks `writeOnly` are secrets.
 };
+
+/// Returns a text for the terminal. If it is long, leaves out the beginning and the end that the other one has, too.
+std::string shownPart(std::string_view text, std::string_view other = {});
+/// Appends the lines for differences. prefix: stands before each key.
+void appendDifferences(std::vector<std::string> &lines, const std::vector<ConfigDifference> &differences,
+                       const std::string &prefix = {});
 
 /// Returns lines such as "pool.max: 20 → 2000" for two documents of an application or a host. A document is null if
 /// the resource does not exist. Returns no line if only `updated_at` or `name` differ.

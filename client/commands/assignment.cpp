@@ -326,10 +326,11 @@ Result<std::vector<ValuePath>, Error> assignValues(ConfigValue &values, const st
     return paths;
 }
 
-Result<AssignmentPatch, Error> patchOfAssignments(const ConfigValue &values, const std::vector<Assignment> &assignments)
+Result<AssignmentPatch, Error> patchOfAssignments(const ConfigValue &values, const std::vector<Assignment> &assignments,
+                                                  ConfigFormat format)
 {
     ConfigValue after = values;
-    const Result<std::vector<ValuePath>, Error> paths = assignValues(after, assignments, ConfigFormat::Json);
+    const Result<std::vector<ValuePath>, Error> paths = assignValues(after, assignments, format);
     if (!paths)
         return paths.error();
     const auto isIndex = [](const auto &step) { return std::holds_alternative<std::size_t>(step); };

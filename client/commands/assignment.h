@@ -44,8 +44,8 @@ struct AssignmentPatch {
     bool copiesArray = false; ///< It has the other elements of an array, too, so it fits only this version.
 };
 
-/// Returns the patch that has the effect of assignValues() on JSON, or why a patch cannot express it.
-Result<AssignmentPatch, Error> patchOfAssignments(const ConfigValue &values,
-                                                  const std::vector<Assignment> &assignments);
+/// Returns the patch that has the effect of assignValues(), or why a patch cannot express it.
+Result<AssignmentPatch, Error> patchOfAssignments(const ConfigValue &values, const std::vector<Assignment> &assignments,
+                                                  ConfigFormat format = ConfigFormat::Json);
 
 } // namespace nesoi

@@ -16,11 +16,11 @@ Command makeDiffCommand(CommonOptions &common)
 {
     const auto options = std::make_shared<ApplyOptions>();
     const auto printed = std::make_shared<std::optional<std::string>>();
-    const Option print{.synopsis = "--print NAME",
-                       .target = printed.get(),
-                       .help
-                       = "Only prints the merged file of this name, such as\nshop, with its secrets. Needs no node",
-                       .excludes = {"--prune", "--strict"}};
+    const Option print{
+        .synopsis = "--print NAME",
+        .target = printed.get(),
+        .help = "Only prints the merged file of this name, such as\nshop or shop@eu, with its secrets. Needs no node",
+        .excludes = {"--prune", "--strict"}};
     Command command;
     command.name = "diff";
     command.summary = "Checks the files of a folder, and shows what apply would change";

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/apipath.h"
+#include "base/configuration.h"
 #include "base/differences.h"
 #include "base/document.h"
 #include "base/exitcode.h"
@@ -12,6 +13,9 @@
 #include "commands/common/options.h"
 #include "config/editing/editing.h"
 #include "config/formats/configfile.h"
+#include "config/instances/instanceconfig.h"
+#include "config/instances/patches.h"
+#include "config/text/names.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
@@ -31,6 +35,8 @@ struct SetOptions : ChangeOptions {
     std::string path; ///< Of an application or a host
     std::vector<std::string> texts;
     std::vector<Assignment> assignments; ///< Parsed from the texts
+    std::string patchName; ///< Of the patch that gets the values; empty for the configuration itself
+    bool resetsPatch = false;
 };
 
 std::optional<Error> checkSet(SetOptions &options)
@@ -41,6 +47,12 @@ std::optional<Error> checkSet(SetOptions &options)
         return wrongValue("set needs an application or a host, such as /app/shop or /srv/shop/web1", options.path);
     if (options.rollsOut && !namesApplication(options.path))
         return wrongValue("--rollout needs an application, such as /app/shop", options.path);
+    if (!options.patchName.empty() && !namesApplication(options.path))
+        return wrongValue("--for needs an application, such as /app/shop", options.path);
+    if (!options.patchName.empty() && !isName(options.patchName))
+        return wrongValue("--for needs one label or the name of a host, such as eu", options.patchName);
+    if (options.texts.empty() && !options.resetsPatch)
+        return Error{"set needs an ASSIGNMENT, such as pool.max=30."};
     for (const std::string &text : options.texts) {
         Result<Assignment, Error> assignment = Assignment::parse(text);
         if (!assignment)
@@ -72,14 +84,61 @@ Result<ConfigFile, Error> fileWithAssignments(const SetOptions &options, const C
     return std::move(edited->file);
 }
 
-/// Rolls out the file that results from the assignments. Returns the exit code.
+/// Makes a patch remove all keys that are not wanted. Otherwise a new key in a removed object would bring them back.
+void completeRemovals(ConfigValue &patch, const ConfigValue &ofFile, const ConfigValue &wanted)
+{
+    if (patch.type != ConfigValue::Type::Object || ofFile.type != ConfigValue::Type::Object)
+        return;
+    for (ConfigValue &member : patch.children)
+        completeRemovals(member, ofFile.at(member.key), wanted.at(member.key));
+    for (const ConfigValue &member : ofFile.children) {
+        if (wanted.find(member.key) == nullptr)
+            patch.set(member.key, {});
+    }
+}
+
+/// Returns an application with the assignments in the patch that --for names.
+Result<ConfigValue, Error> withAssignedPatch(const SetOptions &options, ConfigValue document)
+{
+    Result<ConfigValue, Error> patches = patchesToChange(document);
+    if (!patches)
+        return patches;
+    const ConfigValue *old = options.resetsPatch ? nullptr : patches->find(options.patchName);
+    ConfigValue patch = old != nullptr ? *old : ConfigValue{ConfigValue::Type::Object};
+    InstanceConfig config = InstanceConfig::of(document);
+    const ConfigFormat format = config.file.format;
+    const ConfigValue ofFile = patchTarget(config.values, format);
+    ConfigValue values = ofFile;
+    if (old != nullptr)
+        patchValues(values, patch, format);
+    const Result<AssignmentPatch, Error> change = patchOfAssignments(values, options.assignments, format);
+    if (!change)
+        return change.error();
+    combinePatches(patch, change->patch);
+    applyMergePatch(values, change->patch);
+    completeRemovals(patch, ofFile, values);
+    if (patch.type == ConfigValue::Type::Object && patch.children.empty())
+        patches->remove(options.patchName);
+    else
+        patches->set(options.patchName, patch);
+    if (const ConfigValue before = config.values; !config.applyPatches({&patch})) { // Otherwise the node says why not.
+        for (const std::string &warning : warnOfMisreadValues(format, before, config.values))
+            log("Warning: " + warning);
+    }
+    setPatches(document, *std::move(patches));
+    return document;
+}
+
+/// Rolls out the file or the patch that results from the assignments. Returns the exit code.
 int rollOutValues(CommonOptions &common, const SetOptions &options, const ConfigValue &before, const std::string &etag)
 {
-    const Result<ConfigFile, Error> file
-        = fileWithAssignments(options, effectiveFile(before).value_or(EffectiveFile()).file);
-    if (!file)
-        return logError(file.error().text);
-    const Candidate candidate{nameInPath(options.path), file->bytes(), file->format, etag};
+    const ConfigFile stored = effectiveFile(before).value_or(EffectiveFile()).file;
+    const Result<ConfigFile, Error> file = options.patchName.empty() ? fileWithAssignments(options, stored) : stored;
+    const Result<ConfigValue, Error> patched = options.patchName.empty() ? before : withAssignedPatch(options, before);
+    if (!file || !patched)
+        return logError(file ? patched.error().text : file.error().text);
+    Candidate candidate{nameInPath(options.path), file->bytes(), file->format, etag};
+    candidate.patches = patchesOf(*patched);
     return rollOutChange(common.nodes, before, candidate, "The result", options).exitCode;
 }
 
@@ -107,6 +166,12 @@ Result<SetRequest, Error> requestForFile(const SetOptions &options, const Config
 
 Result<SetRequest, Error> requestForAssignments(const SetOptions &options, const ConfigValue &before)
 {
+    if (!options.patchName.empty()) { // A merge patch of the document could not store a null.
+        const Result<ConfigValue, Error> after = withAssignedPatch(options, before);
+        if (!after)
+            return after.error();
+        return SetRequest{commandRequest("PUT", options.path, printCompact(*after)), *after};
+    }
     const bool isApplication = namesApplication(options.path);
     const std::optional<EffectiveFile> stored = isApplication ? effectiveFile(before) : std::nullopt;
     if (stored && stored->source == EffectiveFile::Source::File)
@@ -204,11 +269,16 @@ Command makeSetCommand(CommonOptions &common)
     command.summary = "Changes single values of a configuration, or attributes of a host";
     const std::vector<Option> own{
         pathArgument(options->path, "Such as /app/shop or /srv/shop/web1", {"/app/*", "/srv/*/*"}),
-        {"ASSIGNMENT", &options->texts,
+        {"[ASSIGNMENT]", &options->texts,
          "KEY=VALUE, such as pool.max=30 or hosts[1]=c, with\n"
          "KEY as nesoi diff prints it. VALUE is JSON or text;\n"
          "a string stays a string. KEY:=JSON changes the type,\n"
          "and KEY=null removes KEY"},
+        {.synopsis = "--for LABEL",
+         .target = &options->patchName,
+         .help = "Changes the patch for this label or host",
+         .refusesEmptyValue = true},
+        {.synopsis = "--reset", .target = &options->resetsPatch, .help = "Removes that patch first", .needs = "--for"},
     };
     command.options = joinOptions({own, changeOptions(common, *options)});
     command.examples = {
@@ -216,6 +286,8 @@ Command makeSetCommand(CommonOptions &common)
          "nesoi set /app/shop pool.max=30 debug=null"},
         {"Change the second element of an array", "nesoi set /app/shop 'hosts[1]=db3'"},
         {"Try a value on a few instances first", "nesoi set /app/shop pool.max=30 --rollout"},
+        {"Give one site its own value", "nesoi set /app/shop --for eu pool.max=50"},
+        {"Remove all values of that site", "nesoi set /app/shop --for eu --reset"},
         {"Replace a string with a number", "nesoi set /app/shop port:=80"},
     };
     command.check = [options] { return checkSet(*options); };

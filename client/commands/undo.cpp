@@ -9,6 +9,7 @@
 #include "base/pins.h"
 #include "commands/common/options.h"
 #include "config/formats/configfile.h"
+#include "config/instances/patches.h"
 #include "config/rollout/rolloutrecord.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
@@ -218,8 +219,9 @@ int UndoCommand::rollOut(const HttpResponse &current)
     const std::optional<EffectiveFile> earlier = effectiveFile(parseResponse(m_earlier.body));
     if (!earlier)
         return logUnexpectedResponse("is not an application");
-    const Candidate candidate{nameInPath(m_path), earlier->file.bytes(), earlier->file.format, current.etag,
-                              earlierPins(current)};
+    Candidate candidate{nameInPath(m_path), earlier->file.bytes(), earlier->file.format, current.etag,
+                        earlierPins(current)};
+    candidate.patches = patchesOf(parseResponse(m_earlier.body));
     return rollOutChange(m_common.nodes, parseResponse(current.body), candidate, "That version", m_options).exitCode;
 }
 
@@ -227,6 +229,8 @@ HttpResponse UndoCommand::write(const HttpResponse &current)
 {
     HttpRequest request = commandRequest(
         "PUT", withCopies(withPinParameters(m_path, earlierPins(current)), m_common.nodes), m_earlier.body);
+    if (namesApplication(m_path) && ignoresPatches(parseResponse(m_earlier.body))) // They must stay ignored.
+        request.url = withParameter(request.url, "restore=true");
     request.fields = {current.status == 200 ? "If-Match: " + current.etag : "If-None-Match: *"};
     return sendAndWait(m_loop, m_common.nodes, std::move(request));
 }

@@ -147,6 +147,8 @@ std::vector<std::string> ResourceChanges::changedKeys(const ConfigValue &before,
 bool canBeRolledOut(const ConfigValue &current, const ConfigValue &earlier)
 {
     const auto otherFields = [](ConfigValue document) {
+        if (document.at("for").type == ConfigValue::Type::Object)
+            document.remove("for");
         document.remove("config");
         document.remove("updated_at");
         std::erase_if(document.children, isPinsMember);

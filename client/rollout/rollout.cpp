@@ -9,6 +9,7 @@
 #include "base/pins.h"
 #include "base/proxy.h"
 #include "config/formats/configfile.h"
+#include "config/instances/patches.h"
 #include "net/refusal.h"
 #include "rollout/origin.h"
 #include "rollout/proposalfollower.h"
@@ -89,8 +90,12 @@ int promoteInEmergency(Nodes &nodes, const std::string &application, const Rollo
     const std::optional<EffectiveFile> file = effectiveFile(document);
     if (!state || !file || state->hasEnded())
         return logError(path + " has no running rollout. To write a file directly, name it instead of --promote.");
-    const Candidate candidate{application, file->file.bytes(), file->file.format, state->baseTag,
-                              pinsOfReferences(document)};
+    const HttpResponse base = sendAndWait(nodes, comparisonRequest(path));
+    if (base.status != 200)
+        return reportRefusal(base, options.printsJson);
+    Candidate candidate{application, file->file.bytes(), file->file.format, state->baseTag, pinsOfReferences(document)};
+    candidate.patches = patchesOf(document);
+    candidate.base = parseResponse(base.body);
     return startRollout(nodes, candidate, options).exitCode;
 }
 

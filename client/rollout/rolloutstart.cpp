@@ -10,6 +10,7 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "config/formats/configfile.h"
+#include "config/instances/patches.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
@@ -59,7 +60,7 @@ public:
     int check(bool replaces);
 
 private:
-    [[nodiscard]] HttpRequest fileRequest(std::string method, const std::string &path) const;
+    [[nodiscard]] HttpRequest conditionalRequest(bool startsRollout) const;
     void preview();
     HttpResponse sendStart(bool isDryRun);
     [[nodiscard]] bool triesCandidate(const std::string &record) const;
@@ -94,6 +95,8 @@ RolloutResult RolloutStarter::run()
     preview(); // If the dry run fails, the real request tells why.
     if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body))
         m_follower.warn(*plan);
+    if (const auto untested = elementTexts(parseResponse(m_preview.body).at("untested_patches")); !untested.empty())
+        log("Warning: no instance can try the patch for " + listOf(untested) + ", so it will be stored untested.");
 
     const std::optional<ProposalRecord> other = m_options.isUrgent ? m_follower.fetchProposal() : std::nullopt;
     const HttpResponse response = sendStart(false);
@@ -129,8 +132,9 @@ int RolloutStarter::check(bool replaces)
 
 void RolloutStarter::preview()
 {
-    m_proposesUntested
-        = m_options.allowsUntested && m_follower.send(commandRequest("GET", m_path + "/policy")).status == 200;
+    // Of several patches, the node must still try those that it can.
+    m_proposesUntested = m_options.allowsUntested
+        && (m_candidate.changesPatches() || m_follower.send(commandRequest("GET", m_path + "/policy")).status == 200);
     m_preview = sendStart(true);
     const Clock::time_point end = Clock::now() + maxSecretDelay;
     while (!m_candidate.pins.empty() && hasProblemType(m_preview, "no-secret") && Clock::now() < end) {
@@ -142,19 +146,16 @@ void RolloutStarter::preview()
         std::erase_if(m_candidate.pins, [](const auto &pin) { return pin.second == textPin; });
 }
 
-HttpRequest RolloutStarter::fileRequest(std::string method, const std::string &path) const
+HttpRequest RolloutStarter::conditionalRequest(bool startsRollout) const
 {
-    const std::string target = path + "?format=" + std::string(formatName(m_candidate.format));
-    HttpRequest request
-        = commandRequest(std::move(method), withPinParameters(target, m_candidate.pins), m_candidate.bytes);
-    request.contentType = "application/octet-stream"; // It names no format.
+    HttpRequest request = m_candidate.request(startsRollout);
     request.fields.push_back("If-Match: " + m_candidate.etag);
     return request;
 }
 
 HttpResponse RolloutStarter::sendStart(bool isDryRun)
 {
-    HttpRequest request = fileRequest("POST", m_path + "/rollout");
+    HttpRequest request = conditionalRequest(true);
     std::string metric = m_options.metric; // Nodes refuse control characters in a URL, even encoded ones.
     std::ranges::replace_if(
         metric, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
@@ -301,6 +302,8 @@ RolloutResult RolloutStarter::report(const HttpResponse &response, const std::st
         newOptions = m_options.isUrgent ? "--urgent" : "--retry";
     if (!m_options.waves.empty())
         newOptions = "--waves";
+    if (m_candidate.changesPatches())
+        newOptions = "the change of patches";
     const int code = reportRolloutRefusal(response, m_nodes, m_options.printsJson, newOptions, advice);
     return {m_follower.exitCodeOr(code)};
 }
@@ -309,7 +312,7 @@ RolloutResult RolloutStarter::report(const HttpResponse &response, const std::st
 RolloutResult RolloutStarter::store()
 {
     AffectedInstances affected(m_nodes, {m_path});
-    HttpRequest request = fileRequest("PUT", m_path + "/config");
+    HttpRequest request = conditionalRequest(false);
     request.url = withCopies(request.url, m_nodes);
     HttpResponse response = m_follower.send(std::move(request));
     if (response.status == 412 && response.isRepeated) { // An earlier node may have stored it.
@@ -333,6 +336,32 @@ RolloutResult RolloutStarter::store()
 
 } // namespace
 
+bool Candidate::changesPatches() const
+{
+    return patches && !changedPatches(patchesOf(base), *patches).empty();
+}
+
+HttpRequest Candidate::request(bool startsRollout) const
+{
+    const std::string path = "/app/" + application + (startsRollout ? "/rollout" : "");
+    const auto requestTo = [&](const std::string &target, std::string body) {
+        return commandRequest(startsRollout ? "POST" : "PUT", withPinParameters(target, pins), std::move(body));
+    };
+    if (!patches || !changesPatches()) {
+        HttpRequest ofFile
+            = requestTo(path + (startsRollout ? "" : "/config") + "?format=" + std::string(formatName(format)), bytes);
+        ofFile.contentType = "application/octet-stream"; // It names no format.
+        return ofFile;
+    }
+    const DecodedText decoded = decodeText(bytes);
+    ConfigValue document{ConfigValue::Type::Object, {}, base.children};
+    document.remove("config");
+    document.set("name", ConfigValue::string(application));
+    document.set("config_file", ConfigFile{format, decoded.encoding, decoded.text}.toMember({}));
+    setPatches(document, *patches);
+    return requestTo(path + (startsRollout ? "?document=true" : ""), printCompact(document));
+}
+
 bool hasCandidate(const ConfigValue &application, const Candidate &candidate)
 {
     const auto isExpected = [&candidate](const auto &pin) {
@@ -341,6 +370,7 @@ bool hasCandidate(const ConfigValue &application, const Candidate &candidate)
     };
     const std::optional<EffectiveFile> current = effectiveFile(application);
     return current && current->file.bytes() == candidate.bytes && current->file.format == candidate.format
+        && changedPatches(patchesOf(application), candidate.patches.value_or(patchesOf(candidate.base))).empty()
         && std::ranges::all_of(pinsOfReferences(application), isExpected);
 }
 
@@ -359,6 +389,7 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
                             const RolloutOptions &options)
 {
     candidate.storedPins = pinsOfReferences(current);
+    candidate.base = current;
     const std::string path = "/app/" + candidate.application;
     if (hasCandidate(current, candidate)) {
         if (options.retries)
@@ -372,6 +403,8 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
     if (!after)
         return {logError(name + " is not valid " + std::string(formatName(candidate.format)) + ": " + after.error().text
                          + " If it has another format, use --format.")};
+    if (candidate.patches && candidate.changesPatches())
+        setPatches(*after, *candidate.patches);
     setPins(*after, candidate.pins);
     if (!options.printsJson)
         printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(current, *after));

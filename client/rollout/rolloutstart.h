@@ -15,7 +15,7 @@
 namespace nesoi
 {
 
-/// A new configuration file for an application that exists.
+/// A new configuration file for an application, or new patches, or both.
 struct Candidate {
     std::string application;
     std::string bytes;
@@ -23,9 +23,15 @@ struct Candidate {
     std::string etag; ///< Of the version of the application that it replaces
     SecretPins pins{}; ///< Those that it changes, as from changedPins()
     SecretPins storedPins{}; ///< pinsOfReferences() of the version that it replaces. rollOutChange() sets them.
+    std::optional<ConfigValue> patches{}; ///< All that it has, as from patchesOf(). Nothing: those of the base.
+    ConfigValue base{}; ///< The document that it replaces. rollOutChange() sets it.
+
+    [[nodiscard]] bool changesPatches() const;
+    /// Returns the request that writes it, or that starts its rollout. It has no condition.
+    [[nodiscard]] HttpRequest request(bool startsRollout) const;
 };
 
-/// Returns whether the document of an application has the file and the pins of a candidate.
+/// Returns whether the document of an application has the file, the patches and the pins of a candidate.
 bool hasCandidate(const ConfigValue &application, const Candidate &candidate);
 
 struct RolloutResult {

@@ -9,6 +9,7 @@
 #include "base/pins.h"
 #include "base/uploadfile.h"
 #include "config/formats/configfile.h"
+#include "config/instances/patches.h"
 #include "config/text/webencoding.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
@@ -290,8 +291,9 @@ int rollOutBackup(Nodes &nodes, const UploadFile &file, Upload upload, const Res
     }
     if (!canBeRolledOut(before, after))
         return Failure;
-    const Candidate candidate{nameInPath(path), earlier->file.bytes(), earlier->file.format, current.etag,
-                              changedPins(before, after)};
+    Candidate candidate{nameInPath(path), earlier->file.bytes(), earlier->file.format, current.etag,
+                        changedPins(before, after)};
+    candidate.patches = patchesOf(after);
     return rollOutChange(nodes, before, candidate, "The backup", options).exitCode;
 }
 

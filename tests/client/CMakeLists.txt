@@ -36,6 +36,9 @@ foreach(case
     Offers
     OtherReaders
     OtherRollouts
+    PatchedFormats
+    PatchFiles
+    PatchRollouts
     Policies
     Presets
     ProjectFile

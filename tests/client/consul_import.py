@@ -138,7 +138,7 @@ Folder keys that have no value and are not stored: 2
         self.node.put("/app/shop", {"config": {"a": "1", "empty": {}}} | others)
         self.run_import(0, export_of({"config/shop/a": b"2", "config/shop/b": b"2", "config/shop/empty/c": b"2"}))
         self.assertLessEqual(others.items(), self.node.get("/app/shop").items())
-        self.assertIn("`for`", self.run_import(1, export_of({"app/shop": YAML}), "--replace").stderr)
+        self.assertIn("`for`", self.run_import(1, export_of({"app/shop": b"just text"}), "--replace").stderr)
 
         self.node.put("/app/typed", {"config": {"a": 1}})
         self.call(self.node, "put", "/app/file/config", "--format", "yaml", text="a: x # why\n")

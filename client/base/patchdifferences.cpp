@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/patchdifferences.h"
+
+#include "base/output.h"
+#include "config/instances/instanceconfig.h"
+#include "config/instances/patches.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+struct DifferingKeys {
+    std::set<std::string> keys;
+
+    explicit DifferingKeys(const std::vector<ConfigDifference> &differences)
+    {
+        for (const ConfigDifference &difference : differences)
+            keys.insert(difference.key);
+    }
+
+    /// Returns whether one of them is this key, or lies above or below it.
+    [[nodiscard]] bool overlap(const std::string &key) const
+    {
+        return keys.contains(key) || std::ranges::any_of(keys, [&key](const std::string &other) {
+                   const auto [outer, inner] = std::minmax(key, other);
+                   return outer.empty() || inner.starts_with(outer + '.') || inner.starts_with(outer + '[');
+               });
+    }
+};
+
+/// Describes what the instances with each patch get. The documents must outlive it.
+class PatchDifferences
+{
+public:
+    PatchDifferences(const ConfigValue &before, const ConfigValue &after, const DifferenceOptions &options,
+                     const Secrets &secrets)
+        : m_before{InstanceConfig::of(before.find("config") != nullptr ? before : after), patchesOf(before)}
+        , m_after{InstanceConfig::of(after), patchesOf(after)}
+        , m_application(after.at("name").text)
+        , m_options(options)
+        , m_secrets(secrets)
+    {
+    }
+
+    bool append(std::vector<std::string> &lines)
+    {
+        constexpr std::size_t maxComparedBytes = 64U << 20U;
+        const PatchNames changed = changedPatches(m_before.patches, m_after.patches);
+        const bool changesConfig = !haveSameValues(m_before.config.values, m_after.config.values);
+        PatchNames names = changesConfig ? changedPatches({}, m_after.patches) : PatchNames();
+        names.insert(changed.begin(), changed.end());
+        if (names.size() * (m_before.config.file.text.size() + m_after.config.file.text.size() + names.size())
+            > maxComparedBytes)
+            return false;
+        m_common = compare(m_before.config.values, m_after.config.values);
+        std::map<std::pair<std::string, bool>, std::vector<std::string>> namesOfLine;
+        std::vector<std::pair<std::string, bool>> order;
+        for (const std::string &name : names) {
+            for (const std::string &line : describe(name, changed.contains(name))) {
+                const auto [entry, isNew] = namesOfLine.try_emplace({line, changed.contains(name)});
+                entry->second.push_back(shownPart(name));
+                if (isNew)
+                    order.push_back(entry->first);
+            }
+        }
+        for (const auto &line : order) {
+            const std::vector<std::string> &all = namesOfLine[line]; // An approver must see each changed patch.
+            lines.push_back("for " + (line.second ? listOf(all, all.size()) : listOf(all)) + ": " + line.first);
+        }
+        return true;
+    }
+
+private:
+    struct Side {
+        InstanceConfig config;
+        const ConfigValue &patches;
+
+        [[nodiscard]] ConfigValue values(const ConfigValue *patch) const
+        {
+            ConfigValue result = config.values;
+            if (patch != nullptr)
+                patchValues(result, *patch, config.file.format);
+            return result;
+        }
+    };
+
+    /// Returns the objects of a patch without their values, so that a comparison names each value of a new patch.
+    static ConfigValue outlineOf(ConfigValue patch)
+    {
+        std::erase_if(patch.children, [](const ConfigValue &child) { return child.type != ConfigValue::Type::Object; });
+        for (ConfigValue &child : patch.children)
+            child = outlineOf(std::move(child));
+        return patch;
+    }
+
+    [[nodiscard]] std::vector<ConfigDifference> compare(ConfigValue before, ConfigValue after) const
+    {
+        Secrets secrets = m_secrets;
+        secrets.findInConfig(before, m_options.schemas, m_application);
+        secrets.findInConfig(after, m_options.schemas, m_application);
+        const bool isWhole = secrets.contains(before) || secrets.contains(after);
+        return findDifferences(isWhole ? &before : &patchTarget(before, m_before.config.file.format),
+                               isWhole ? &after : &patchTarget(after, m_after.config.file.format),
+                               m_options.showsSecrets ? nullptr : &secrets);
+    }
+
+    [[nodiscard]] std::vector<std::string> describe(const std::string &name, bool isChanged) const
+    {
+        const ConfigValue *before = m_before.patches.find(name);
+        const ConfigValue *after = m_after.patches.find(name);
+        std::vector<ConfigDifference> own = compare(m_before.values(before), m_after.values(after));
+        const DifferingKeys written(compare(before != nullptr ? *before : outlineOf(m_after.patches.at(name)),
+                                            after != nullptr ? *after : outlineOf(m_before.patches.at(name))));
+        const DifferingKeys reached(own);
+        DifferingKeys expected(m_common);
+        std::erase_if(own, [&](const ConfigDifference &difference) {
+            return !isChanged || (expected.keys.contains(difference.key) && !written.overlap(difference.key));
+        });
+        std::vector<std::string> lines;
+        appendDifferences(lines, own);
+        if (after == nullptr)
+            lines.emplace_back("the patch is removed");
+        expected.keys.insert(written.keys.begin(), written.keys.end());
+        for (const std::string &key : expected.keys) {
+            if (!reached.overlap(key))
+                lines.push_back((key.empty() ? "the configuration" : shownPart(key)) + " stays as it is");
+        }
+        if (isChanged && lines.empty())
+            lines.emplace_back("the patch differs, but gives the same values");
+        return lines;
+    }
+
+    Side m_before;
+    Side m_after;
+    std::string m_application;
+    const DifferenceOptions &m_options;
+    const Secrets &m_secrets;
+    std::vector<ConfigDifference> m_common; ///< For the instances without a patch
+};
+
+} // namespace
+
+bool appendPatchDifferences(std::vector<std::string> &lines, const ConfigValue &before, const ConfigValue &after,
+                            const DifferenceOptions &options, const Secrets &secrets)
+{
+    return PatchDifferences(before, after, options, secrets).append(lines);
+}
+
+} // namespace nesoi
