@@ -131,9 +131,9 @@
         <translation>“config” must match the values in the application&apos;s file. Edit the file on the “Configuration” tab.</translation>
     </message>
     <message>
-        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <source>The patches in “for” need a format with keys. Remove them, or choose another format.</source>
         <extracomment>Do not translate &quot;for&quot;.</extracomment>
-        <translation>The patches in “for” work only with JSON. Remove them, or choose that format.</translation>
+        <translation>The patches in “for” need a format with keys. Remove them, or choose another format.</translation>
     </message>
     <message>
         <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
@@ -2905,6 +2905,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change can no longer be stored: %1</source>
         <extracomment>%1: English text that says why.</extracomment>
         <translation>The change can no longer be stored: %1</translation>
+    </message>
+    <message>
+        <source>Its patches cannot be applied together.</source>
+        <translation>Its patches cannot be applied together.</translation>
     </message>
 </context>
 <context>

@@ -131,9 +131,9 @@
         <translation>«config» debe tener los valores del archivo de la aplicación. Edite el archivo en la pestaña «Configuración».</translation>
     </message>
     <message>
-        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <source>The patches in “for” need a format with keys. Remove them, or choose another format.</source>
         <extracomment>Do not translate &quot;for&quot;.</extracomment>
-        <translation>Los parches de «for» solo funcionan con JSON. Quítelos o elija ese formato.</translation>
+        <translation>Los parches de «for» necesitan un formato con claves. Quítelos o elija otro formato.</translation>
     </message>
     <message>
         <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
@@ -2905,6 +2905,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change can no longer be stored: %1</source>
         <extracomment>%1: English text that says why.</extracomment>
         <translation>El cambio ya no se puede guardar: %1</translation>
+    </message>
+    <message>
+        <source>Its patches cannot be applied together.</source>
+        <translation>Sus parches no se pueden aplicar juntos.</translation>
     </message>
 </context>
 <context>

@@ -131,9 +131,9 @@
         <translation>«&#xa0;config&#xa0;» doit avoir les valeurs du fichier de l’application. Modifiez le fichier dans l’onglet «&#xa0;Configuration&#xa0;».</translation>
     </message>
     <message>
-        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <source>The patches in “for” need a format with keys. Remove them, or choose another format.</source>
         <extracomment>Do not translate &quot;for&quot;.</extracomment>
-        <translation>Les patchs de «&#xa0;for&#xa0;» ne fonctionnent qu’avec JSON. Supprimez-les ou choisissez ce format.</translation>
+        <translation>Les patchs de «&#xa0;for&#xa0;» nécessitent un format avec des clés. Supprimez-les ou choisissez un autre format.</translation>
     </message>
     <message>
         <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
@@ -2905,6 +2905,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change can no longer be stored: %1</source>
         <extracomment>%1: English text that says why.</extracomment>
         <translation>La modification ne peut plus être enregistrée&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Its patches cannot be applied together.</source>
+        <translation>Ses patchs ne peuvent pas être appliqués ensemble.</translation>
     </message>
 </context>
 <context>

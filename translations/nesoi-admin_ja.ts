@@ -131,9 +131,9 @@
         <translation>「config」の値はアプリケーションのファイルと同じでなければなりません。「設定」タブでファイルを編集してください。</translation>
     </message>
     <message>
-        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <source>The patches in “for” need a format with keys. Remove them, or choose another format.</source>
         <extracomment>Do not translate &quot;for&quot;.</extracomment>
-        <translation>「for」のパッチは JSON でのみ使えます。パッチを削除するか、JSON 形式を選んでください。</translation>
+        <translation>「for」のパッチにはキーを持つ形式が必要です。パッチを削除するか、別の形式を選んでください。</translation>
     </message>
     <message>
         <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
@@ -2881,6 +2881,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change can no longer be stored: %1</source>
         <extracomment>%1: English text that says why.</extracomment>
         <translation>この変更は保存できなくなりました: %1</translation>
+    </message>
+    <message>
+        <source>Its patches cannot be applied together.</source>
+        <translation>パッチを組み合わせて適用できません。</translation>
     </message>
 </context>
 <context>

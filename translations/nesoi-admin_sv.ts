@@ -131,9 +131,9 @@
         <translation>”config” måste ha samma värden som applikationens fil. Redigera filen på fliken ”Konfiguration”.</translation>
     </message>
     <message>
-        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <source>The patches in “for” need a format with keys. Remove them, or choose another format.</source>
         <extracomment>Do not translate &quot;for&quot;.</extracomment>
-        <translation>Patcharna i ”for” fungerar bara med JSON. Ta bort dem eller välj det formatet.</translation>
+        <translation>Patcharna i ”for” kräver ett format med nycklar. Ta bort dem eller välj ett annat format.</translation>
     </message>
     <message>
         <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
@@ -2905,6 +2905,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change can no longer be stored: %1</source>
         <extracomment>%1: English text that says why.</extracomment>
         <translation>Ändringen kan inte längre sparas: %1</translation>
+    </message>
+    <message>
+        <source>Its patches cannot be applied together.</source>
+        <translation>Dess patchar kan inte tillämpas tillsammans.</translation>
     </message>
 </context>
 <context>

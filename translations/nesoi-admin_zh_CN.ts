@@ -131,9 +131,9 @@
         <translation>“config”的值必须与应用的文件一致。请在“配置”选项卡中编辑文件。</translation>
     </message>
     <message>
-        <source>The patches in “for” work only with JSON. Remove them, or choose that format.</source>
+        <source>The patches in “for” need a format with keys. Remove them, or choose another format.</source>
         <extracomment>Do not translate &quot;for&quot;.</extracomment>
-        <translation>“for”中的补丁仅适用于 JSON。请移除补丁，或选择该格式。</translation>
+        <translation>“for”中的补丁需要带有键的格式。请移除补丁，或选择其他格式。</translation>
     </message>
     <message>
         <source>The file contains a character that its encoding, Latin-1, cannot represent. Remove it, or set “encoding” to utf-8 on the “Document” tab.</source>
@@ -2881,6 +2881,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The change can no longer be stored: %1</source>
         <extracomment>%1: English text that says why.</extracomment>
         <translation>此更改已无法存储：%1</translation>
+    </message>
+    <message>
+        <source>Its patches cannot be applied together.</source>
+        <translation>它的补丁无法一起应用。</translation>
     </message>
 </context>
 <context>

@@ -47,7 +47,7 @@ QString memberProblemText(const Problem &problem)
             "“config” must match the values in the application's file. Edit the file on the “Configuration” tab.");
     if (problem.is("for-needs-json"))
         //: Do not translate "for".
-        return ErrorText::tr("The patches in “for” work only with JSON. Remove them, or choose that format.");
+        return ErrorText::tr("The patches in “for” need a format with keys. Remove them, or choose another format.");
     if (problem.is("unencodable"))
         //: Do not translate "encoding".
         return ErrorText::tr("The file contains a character that its encoding, Latin-1, cannot represent. Remove it, "

@@ -266,6 +266,8 @@ QString instanceFailureText(const RolloutHost &failure)
         return HostModel::tr("Its template cannot be rendered with the change.");
     case HostCause::Secret:
         return HostModel::tr("It cannot get a secret, or cannot write it into the file.");
+    case HostCause::Patch:
+        return HostModel::tr("Its patches cannot be applied together.");
     case HostCause::Reload:
         return HostModel::tr("Its --reload or --restart command failed with the change.");
     case HostCause::Expired:

@@ -135,6 +135,7 @@ private Q_SLOTS:
     void promotesAndDeletesUnderAPolicyOnlyInAnEmergency();
     void rollsOutOnlyTheProtectedPartOfAPlan();
     void proposesASaveAndWithdrawsIt();
+    void proposesAPatch();
     void saysWhatTheTokenMayNotRead();
     void saysThatANodeIsTooOld();
     void showsNoApplicationWithoutItsSchema();
@@ -516,6 +517,30 @@ void RolloutsTest::proposesASaveAndWithdrawsIt()
     QVERIFY(f.waitForText(u"Rejected by admin"_s) && f.waitForText(u"not today"_s) && f.hasMark());
     QVERIFY(f.clickSoon(u"editCandidate"_s));
     QVERIFY(f.editor().document().contains("# enough"));
+}
+
+void RolloutsTest::proposesAPatch()
+{
+    KeyFile key;
+    Fixture f;
+    QVERIFY(f.startWithKey(key));
+    RestClient rest(f.node.port());
+    rest.put("/app/shop/config?format=yaml", "max: 20\n", adminField(key));
+    rest.put("/policies/prod", R"({"name": "prod", "covers": "/app/*", "approvals": 1})", adminField(key));
+    QVERIFY(f.open() && f.waitUntilRead());
+    f.editor().edit(QByteArray(f.editor().document()).insert(1, R"("for": {"eu": {"max": 4711}},)"));
+    QVERIFY(f.clickSoon(u"save"_s));
+    const PlanReview save(f.window);
+    save.child<QCheckBox>("untested").click();
+    QVERIFY(save.send());
+    QVERIFY(f.waitForText(u"Waiting for approval (0 of 1)"_s));
+    takePicture(f.window, u"proposed-patch"_s);
+    QVERIFY(!f.editor().isEdited() && f.clickSoon(u"reject"_s));
+    const PlanReview rejection(f.window);
+    rejection.setReason(u"not today"_s);
+    QVERIFY(rejection.send());
+    QVERIFY(f.waitForText(u"Rejected by admin"_s) && f.clickSoon(u"editCandidate"_s));
+    QVERIFY(f.editor().document().contains("\"max\": 4711"));
 }
 
 void RolloutsTest::saysWhatTheTokenMayNotRead()

@@ -3,6 +3,7 @@
 
 #include "client/jobs/applicationfile.h"
 
+#include "config/instances/patches.h"
 #include "config/values/jsonsyntax.h"
 #include "resource/application.h"
 #include "resource/canonicaljson.h"
@@ -62,8 +63,30 @@ QByteArray withFile(QByteArrayView document, const ConfigFile &file)
     object.remove("config");
     if (values)
         set("config", *values);
-    set("config_file", file.toMember(values ? *values : ConfigValue()));
+    ConfigValue parts{ConfigValue::Type::Object};
+    parts.set("config", values ? *values : ConfigValue());
+    parts.set("config_file", file.toMember(parts.at("config")));
+    if (object.find("for"))
+        setPatches(parts, patchesOf(parseValue(document)));
+    set("config_file", parts.at("config_file"));
     return object.print();
+}
+
+QByteArray withPatchChanges(const QByteArray &document, QByteArrayView before, QByteArrayView after)
+{
+    ConfigValue result = parseValue(document);
+    ConfigValue patches = patchesOf(result);
+    const ConfigValue later = parseValue(after);
+    const PatchNames changed
+        = changedPatches(before.isEmpty() ? patches : patchesOf(parseValue(before)), patchesOf(later));
+    for (const std::string &name : changed) {
+        if (const ConfigValue *patch = patchesOf(later).find(name))
+            patches.set(name, *patch);
+        else
+            patches.remove(name);
+    }
+    setPatches(result, std::move(patches));
+    return changed.empty() ? document : toByteArray(printIndented(result));
 }
 
 std::optional<Problem> checkFileChange(const ResourcePath &path, QByteArrayView text, QByteArrayView stored)
@@ -96,10 +119,18 @@ std::vector<FileWarning> warningsOfFile(const ResourcePath &path, QByteArrayView
     return file ? warningsOfFile(*file, schemaText) : std::vector<FileWarning>();
 }
 
-ApiRequest makeWriteRequest(const ResourcePath &path, const QByteArray &text, const QByteArray &etag)
+bool keepsPatchesIgnored(QByteArrayView text, QByteArrayView stored)
+{
+    const ConfigValue before = topLevelMember(stored, "for").isNull() ? ConfigValue() : parseValue(stored);
+    const ConfigValue after = ignoresPatches(before) ? parseValue(text) : ConfigValue();
+    return ignoresPatches(after) && haveSameValues(before.at("for"), after.at("for"));
+}
+
+ApiRequest makeWriteRequest(const ResourcePath &path, const QByteArray &text, const QByteArray &etag,
+                            QByteArrayView stored)
 {
     ApiRequest request = etag.isEmpty() ? ApiRequest::create(path, text) : ApiRequest::replace(path, text, etag);
-    if (mayHaveFile(path, text) && !parseDocument(path, text, {}))
+    if (mayHaveFile(path, text) && (!parseDocument(path, text, {}) || keepsPatchesIgnored(text, stored)))
         request.query.append({"restore", QByteArray("true")});
     return request;
 }

@@ -30,6 +30,8 @@ namespace nesoi
 /// Returns the document with this file and its values. If the file is invalid, the result has no `config`, and
 /// checkFileChange() says why. document: a valid JSON object.
 [[nodiscard]] QByteArray withFile(QByteArrayView document, const ConfigFile &file);
+/// Returns the document with the changes of patches between two other ones. before: empty if it is unknown.
+[[nodiscard]] QByteArray withPatchChanges(const QByteArray &document, QByteArrayView before, QByteArrayView after);
 
 /// Returns why an application with a file cannot be changed to this text, or nothing. stored: the version that was
 /// edited or copied. It is empty if there is none.
@@ -43,8 +45,13 @@ namespace nesoi
 [[nodiscard]] std::vector<FileWarning> warningsOfFile(const ResourcePath &path, QByteArrayView text,
                                                       QByteArrayView schemaText);
 
+/// Compat(0.3.0): Returns whether a text leaves a `for` unchanged that the stored application ignores.
+[[nodiscard]] bool keepsPatchesIgnored(QByteArrayView text, QByteArrayView stored);
+
 /// Returns the PUT for a text that a node has stored, or that checkFileChange() accepts. The node accepts it even if
 /// file and values disagree. etag: of the version to replace. If it is empty, the resource is created.
-[[nodiscard]] ApiRequest makeWriteRequest(const ResourcePath &path, const QByteArray &text, const QByteArray &etag);
+/// stored: the text of that version.
+[[nodiscard]] ApiRequest makeWriteRequest(const ResourcePath &path, const QByteArray &text, const QByteArray &etag,
+                                          QByteArrayView stored = {});
 
 } // namespace nesoi

@@ -5,10 +5,12 @@
 
 #include "client/catalog/catalog.h"
 #include "client/catalog/statuswatch.h"
+#include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "config/formats/configfile.h"
 #include "config/formats/format.h"
 #include "config/instances/instanceconfig.h"
+#include "config/instances/patches.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/text/names.h"
 #include "config/values/secretreferences.h"
@@ -34,11 +36,14 @@ constexpr qsizetype maxNamedInstances = 12;
 
 /// What an application gives to its instances.
 struct Delivered {
-    explicit Delivered(const ResourcePath &path, const QByteArray &text)
+    /// text: one of those of the item.
+    Delivered(const PlanItem &item, const QByteArray &text)
     {
-        const auto stored = parseDocument(path, text, storedLimits); // Adds `config` if there is only a file.
+        const auto stored = parseDocument(item.path, text, storedLimits); // Adds `config` if there is only a file.
         document = parseJsonOrNull(asStd(stored ? stored->text : text));
-        file = effectiveFile(document).value_or(EffectiveFile()).file;
+        if (ignoresPatches(document) && !keepsPatchesIgnored(text, item.before.text))
+            setPatches(document, document.at("for"));
+        unpatched = InstanceConfig::of(document);
     }
 
     [[nodiscard]] InstancePatches patchesOf(const HostRow &host) const
@@ -46,15 +51,15 @@ struct Delivered {
         return findPatches(document, patchNames(host.labels, asStd(host.name)));
     }
 
-    [[nodiscard]] InstanceConfig configOf(const HostRow &host) const
+    /// Returns nothing if the instance would refuse its patches.
+    [[nodiscard]] std::optional<InstanceConfig> configOf(const HostRow &host) const
     {
-        InstanceConfig config{file, document.at("config"), secretPinsOf(document), secretMarksOf(document)};
-        config.applyPatches(patchesOf(host));
-        return config;
+        InstanceConfig config = unpatched;
+        return config.applyPatches(patchesOf(host)) ? std::nullopt : std::optional(std::move(config));
     }
 
     ConfigValue document;
-    ConfigFile file;
+    InstanceConfig unpatched;
 };
 
 QString instanceName(const HostRow &host)
@@ -136,14 +141,18 @@ void PlanEffects::addInstances(const PlanItem &item, Instances &found) const
     const QList<HostRow> instances = m_instances.value(item.path.name().toByteArray());
     if (instances.isEmpty())
         return;
-    const Delivered before(item.path, item.before.text);
-    const Delivered after(item.path, item.text);
+    const Delivered before(item, item.before.text);
+    const Delivered after(item, item.text);
     std::map<std::pair<InstancePatches, InstancePatches>, bool> differs; // Most instances get the same patches.
+    const auto mayDiffer = [changesAll = before.unpatched != after.unpatched](const auto &one, const auto &other) {
+        const auto print = [](const ConfigValue *patch) { return printCompact(*patch); };
+        return changesAll || !std::ranges::equal(one, other, {}, print, print); // Patching a file takes much longer.
+    };
     for (const HostRow &host : instances) {
         if (m_reaches && !m_reaches(host))
             continue;
         const std::pair patches(before.patchesOf(host), after.patchesOf(host));
-        if (!differs.contains(patches))
+        if (!differs.contains(patches) && mayDiffer(patches.first, patches.second))
             differs[patches] = before.configOf(host) != after.configOf(host);
         const bool counts = !host.isOutOfService && host.useOf(item.path.name())->version != 0;
         if (counts)
@@ -194,7 +203,7 @@ QStringList PlanEffects::patchTexts(const PlanItem &item) const
 {
     if (!hasPatches(item))
         return {};
-    const Delivered after(item.path, item.text);
+    const Delivered after(item, item.text);
     QMap<QString, QStringList> hosts; // By the patches that they get.
     for (const HostRow &host : m_instances.value(item.path.name().toByteArray())) {
         QStringList patches;
@@ -219,8 +228,8 @@ QStringList PlanEffects::patchTexts(const PlanItem &item) const
 
 QStringList PlanEffects::patchWarnings(const PlanItem &item) const
 {
-    const Delivered after(item.path, item.text);
-    const ConfigValue &config = after.document.at("config");
+    Delivered after(item, item.text);
+    const ConfigValue &config = patchTarget(after.unpatched.values, after.unpatched.file.format);
     if (after.document.at("for").type != ConfigValue::Type::Object)
         return {tr("“for” has no effect, because it is not an object.")};
     const QList<HostRow> instances = m_instances.value(item.path.name().toByteArray());

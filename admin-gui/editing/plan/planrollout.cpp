@@ -3,6 +3,7 @@
 
 #include "editing/plan/planrollout.h"
 
+#include "client/jobs/applicationfile.h"
 #include "config/values/secretreferences.h"
 #include "editing/plan/planeffects.h"
 #include "resource/application.h"
@@ -38,7 +39,7 @@ QStringList changedOtherMembers(const QByteArray &before, const QByteArray &afte
     return names;
 }
 
-/// Returns the parameters for the pins that a rollout changes, because its body is only the file.
+/// Returns the parameters for the pins that a rollout changes, because its body is usually only the file.
 ApiRequest::Query changedPins(const QByteArray &before, const QByteArray &after)
 {
     const auto base = parseStrictJson(asStd(before));
@@ -76,7 +77,9 @@ QString PlanRollout::problemOf(const PlanItem &item, const PlanDelivery &deliver
         : QString();
     if (!item.isRollout)
         return needsEmergency;
-    if (const QStringList others = changedOtherMembers(item.before.text, item.text); !others.isEmpty())
+    QStringList others = changedOtherMembers(item.before.text, item.text);
+    others.removeAll(u"for"_s);
+    if (!others.isEmpty())
         //: %1: names of fields of a JSON document.
         return QString(tr("A rollout changes only the configuration. Leave out the changes to %1, or send them without "
                           "a rollout.")
@@ -92,13 +95,17 @@ ApiRequest PlanRollout::startRequest(const PlanItem &item, const PlanDelivery &d
 {
     const ConfigFile file = storedFile(item.text).value_or(EffectiveFile()).file;
     ApiRequest::Query query = delivery.options + changedPins(item.before.text, item.text);
-    query.append({"format", toByteArray(formatName(file.format))});
+    const bool changesPatches = changedOtherMembers(item.before.text, item.text).contains(u"for"_s);
+    if (changesPatches)
+        query.append({"document", QByteArray("true")});
+    else
+        query.append({"format", toByteArray(formatName(file.format))});
     if (delivery.allowsUntested)
         query.append({"allow_untested", QByteArray("true")});
     return {.method = ApiRequest::Method::Post,
             .path = item.path.part(ResourceKind::Rollout).text(),
             .query = query,
-            .body = toByteArray(file.bytes()),
+            .body = changesPatches ? withFile(item.text, file) : toByteArray(file.bytes()),
             .ifMatch = item.before.etag};
 }
 

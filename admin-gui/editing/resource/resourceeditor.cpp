@@ -249,7 +249,7 @@ void ResourceEditor::copyCurl(bool writes)
     ApiRequest request = ApiRequest::get(*state.path);
     if (writes) {
         const QByteArray text = shown().document().text();
-        request = shown().document().isValid() ? makeWriteRequest(*state.path, text, state.base->etag)
+        request = shown().document().isValid() ? makeWriteRequest(*state.path, text, state.base->etag, state.base->text)
                                                : ApiRequest::replace(*state.path, text, state.base->etag);
     }
     copy(toCurl(request, m_context.client.state().node, !m_context.client.credentials().token.isEmpty()),

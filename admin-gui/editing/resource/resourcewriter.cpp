@@ -29,9 +29,9 @@ ResourceWriter::ResourceWriter(ClusterClient &client, const ResourcePath &path, 
 void ResourceWriter::start()
 {
     ++m_attempts;
-    ApiRequest request
-        = m_write.request.value_or(text().isNull() ? ApiRequest::remove(path(), m_write.base.etag)
-                                                   : makeWriteRequest(path(), text(), m_write.base.etag));
+    ApiRequest request = m_write.request.value_or(
+        text().isNull() ? ApiRequest::remove(path(), m_write.base.etag)
+                        : makeWriteRequest(path(), text(), m_write.base.etag, m_write.base.text));
     request.reason = m_write.reason;
     request.isEmergency = m_write.isEmergency;
     m_queue->add(request, [this](const ApiResponse &response) { written(response); });

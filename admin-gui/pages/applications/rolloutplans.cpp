@@ -26,7 +26,7 @@ Plan rolloutActionPlan(const ResourcePath &application, const char *action, cons
     plan.isIndivisible = true;
     plan.request = [action, condition](const PlanItem &item) {
         if (item.policy) // A policy allows no early promotion, but an emergency may write the candidate.
-            return makeWriteRequest(item.path, item.text, item.before.etag);
+            return makeWriteRequest(item.path, item.text, item.before.etag, item.before.text);
         return ApiRequest{.method = ApiRequest::Method::Post,
                           .path = item.path.part(ResourceKind::Rollout).text() + '/' + action,
                           .query = condition};

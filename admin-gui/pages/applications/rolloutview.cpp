@@ -304,8 +304,9 @@ void RolloutView::undo()
 
 void RolloutView::editCandidate()
 {
-    if (const auto file = storedFile(m_watch.reading().candidate))
-        m_editor.edit(withFile(m_editor.base()->text, file->file));
+    const RolloutWatch::Reading &reading = m_watch.reading();
+    if (const auto file = storedFile(reading.candidate))
+        m_editor.edit(withFile(withPatchChanges(m_editor.base()->text, reading.base, reading.candidate), file->file));
 }
 
 } // namespace nesoi
