@@ -132,9 +132,10 @@ int RolloutStarter::check(bool replaces)
 
 void RolloutStarter::preview()
 {
-    // Of several patches, the node must still try those that it can.
+    // Of several patches, the node must still try those that it can. With waves, latecomers must take turns.
     m_proposesUntested = m_options.allowsUntested
-        && (m_candidate.changesPatches() || m_follower.send(commandRequest("GET", m_path + "/policy")).status == 200);
+        && (m_candidate.changesPatches() || !m_options.waves.empty()
+            || m_follower.send(commandRequest("GET", m_path + "/policy")).status == 200);
     m_preview = sendStart(true);
     const Clock::time_point end = Clock::now() + maxSecretDelay;
     while (!m_candidate.pins.empty() && hasProblemType(m_preview, "no-secret") && Clock::now() < end) {

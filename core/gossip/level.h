@@ -24,7 +24,7 @@ namespace nesoi
 constexpr int currentLevel = 3;
 constexpr int keepAliveLevel = 2;
 constexpr int identityLevel = 2;
-constexpr int waveLevel = 3;
+constexpr int siteLevel = 3; ///< Waves, and patches in all formats and in rollouts.
 constexpr int safeguardLevel = 3; ///< Floors, reverts, retries, urgent rollouts, and the ban on untested changes.
 
 /// How much of the cluster's data a node has.

@@ -43,7 +43,7 @@ PinSet withoutPins(PinSet pins, const PinSet &others)
     return pins;
 }
 
-/// Returns the new pins in the text of a candidate, or none if its file differs, too.
+/// Returns the new pins in the text of a candidate, or none if its file or its patches differ, too.
 PinSet rotatedPinsOf(const Record &base, QByteArrayView candidate)
 {
     if (!candidate.contains(QByteArrayView(secretPinsMember)))
@@ -52,7 +52,8 @@ PinSet rotatedPinsOf(const Record &base, QByteArrayView candidate)
     const ConfigValue after = parseJsonOrNull(asStd(candidate));
     const auto bytesOf
         = [](const ConfigValue &one) { return effectiveFile(one).value_or(EffectiveFile()).file.bytes(); };
-    return bytesOf(before) == bytesOf(after) ? withoutPins(pinSetOf(after), pinSetOf(before)) : PinSet();
+    const bool isRotation = bytesOf(before) == bytesOf(after) && haveSameValues(before.at("for"), after.at("for"));
+    return isRotation ? withoutPins(pinSetOf(after), pinSetOf(before)) : PinSet();
 }
 
 std::optional<ResourcePath> pathOfPin(const std::string &pin)

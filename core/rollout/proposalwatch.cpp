@@ -3,6 +3,7 @@
 
 #include "rollout/proposalwatch.h"
 
+#include "rollout/latecomers.h"
 #include "rollout/policyrules.h"
 #include "rollout/recordmembers.h"
 #include "rollout/reviews.h"
@@ -187,6 +188,15 @@ ProposalWatch::prepareStart(RolloutProposal next, const RecordPointer &applicati
                        .isExemptFromLimits = true};
     if (m_policy)
         write.fields = withUntested(options->isUrgent ? withUrgent(write.fields) : write.fields);
+    // Its instances may only be cut off. Their number is not known, so the limit of a policy comes first.
+    if (const auto chosen = withWavesOfPolicy(m_policy.get(), *options))
+        write.fields = withLatecomerRules(
+            write.fields,
+            {.candidate = next.candidate,
+             .bake = chosen->bake,
+             .timeout = chosen->timeout,
+             .maxUnavailable = m_policy && m_policy->maxUnavailable ? m_policy->maxUnavailable : chosen->maxUnavailable,
+             .waves = chosen->waves});
     return Finding{endedAs(std::move(next), ProposalState::Stored), {std::move(write)}};
 }
 

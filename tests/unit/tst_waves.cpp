@@ -275,6 +275,16 @@ private Q_SLOTS:
         }
     }
 
+    void anUntestedChangeWithWavesHasThemToo()
+    {
+        Sites sites("a1");
+        sites.silent = "a1";
+        sites.live(8);
+        sites.begin({.allowUntested = "true", .waves = "a"});
+        sites.live(10);
+        QVERIFY(hasLatecomerRules(*sites.store.find(shop)));
+    }
+
     void aTimerGetsALatecomerPastABatchThatNeverEnds()
     {
         using namespace std::chrono_literals;

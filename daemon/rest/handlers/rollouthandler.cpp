@@ -81,7 +81,7 @@ std::optional<Problem> checkWaveSupport(const ApiCall &call, const RolloutOption
     const PolicyPointer policy = call.node.store.policyOf(call.resource->subject());
     if (options.waves.isEmpty() && (!policy || policy->waves.isEmpty()))
         return std::nullopt;
-    return checkLevel(call.node.gossip.view()->members, waveLevel, "A rollout with waves");
+    return checkLevel(call.node.gossip.view()->members, siteLevel, "A rollout with waves");
 }
 
 /// status: of a success.

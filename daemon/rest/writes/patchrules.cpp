@@ -112,8 +112,7 @@ std::optional<Problem> checkPatches(PendingWrite &write)
 
 std::optional<Problem> checkPatchLevel(const NodeContext &node, QByteArrayView feature)
 {
-    constexpr int patchLevel = 3;
-    return checkLevel(node.gossip.view()->members, patchLevel, feature);
+    return checkLevel(node.gossip.view()->members, siteLevel, feature);
 }
 
 } // namespace nesoi
