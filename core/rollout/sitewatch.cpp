@@ -50,7 +50,7 @@ SiteWatch::Site *SiteWatch::find(const std::string &label)
     return found == m_sites.end() ? nullptr : &found->second;
 }
 
-void SiteWatch::count(Site &site, const WatchedHost &host, bool isRestarting, qint64 now) const
+void SiteWatch::count(Site &site, const WatchedHost &host, qint64 now) const
 {
     if (host.hasNewSign)
         site.heardAt = now;
@@ -63,7 +63,6 @@ void SiteWatch::count(Site &site, const WatchedHost &host, bool isRestarting, qi
     Tally &tally = site.tally;
     tally.takesPart = tally.takesPart || !host.isSkipped;
     tally.isAlive = tally.isAlive || host.isAlive;
-    tally.isRestarting = tally.isRestarting || isRestarting;
     tally.lastSign = std::max(tally.lastSign, host.lastSign.toMicroseconds());
     tally.longestTtl = std::max(tally.longestTtl, host.ttl.value_or(0));
     if (!host.record || host.isAlive)
@@ -78,7 +77,7 @@ SiteWatch::Verdict SiteWatch::update(const Store &store, const IsHostAlive &isAl
 {
     for (WatchedHost &host : m_bystanders) {
         host.read(store, isAlive, m_application);
-        count(m_sites.at(host.site), host, false, now);
+        count(m_sites.at(host.site), host, now);
     }
     const qint64 elapsed = now - std::exchange(m_updatedAt, now).value_or(now);
     Verdict verdict;
@@ -108,8 +107,10 @@ SiteWatch::State SiteWatch::judge(const Site &site, size_t wave, qint64 now)
     const Tally &tally = site.tally;
     if (site.state == State::LeftOut || (site.state == State::Lost && !tally.isAlive))
         return site.state;
-    if (tally.isAlive || tally.lastExpiry == never)
-        return tally.isAlive ? State::Alive : State::Down;
+    if (tally.isAlive)
+        return State::Alive;
+    if (tally.lastExpiry == never) // As in a site with one instance, all hosts are deleted.
+        return tally.isOverdue ? State::Lost : State::Down;
     // A host that had expired before the last heartbeat of another one has not fallen silent together with it.
     const bool isAnyExpiryEnough = site.wave < wave || tally.isRestarting;
     const bool isTogether = (isAnyExpiryEnough ? tally.lastExpiry : tally.lastExpiryWithout) >= tally.lastSign;

@@ -33,7 +33,8 @@ public:
     struct Tally {
         bool takesPart = false;
         bool isAlive = false;
-        bool isRestarting = false; ///< A host is on its way to the candidate.
+        bool isRestarting = false; ///< A host is deleted on its way to the candidate.
+        bool isOverdue = false; ///< Such a host has not even reported a failure in time.
         qint64 lastSign = 0;
         qint64 lastExpiry = never;
         qint64 lastExpiryWithout = never; ///< Of the hosts that have not reported the candidate.
@@ -61,8 +62,8 @@ public:
 
     /// Returns null for the empty label.
     [[nodiscard]] Site *find(const std::string &label);
-    /// Call it for each host in the steps before update(). isRestarting: see Tally.
-    void count(Site &site, const WatchedHost &host, bool isRestarting, qint64 now) const;
+    /// Call it for each host in the steps before update().
+    void count(Site &site, const WatchedHost &host, qint64 now) const;
     /// wave: the current one.
     [[nodiscard]] Verdict update(const Store &store, const IsHostAlive &isAlive, size_t wave, qint64 now);
     /// Returns the failure of a rollout that has no host left, if it has left out a site.

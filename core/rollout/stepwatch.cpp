@@ -70,8 +70,9 @@ StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAl
     // If no host of this step is left, the next one that is available takes their place.
     const std::span<const Host> rest = std::span(m_hosts).subspan(m_stepBegin);
     if (std::ranges::none_of(rest, &Host::isOnTrial)) {
-        const auto substitute = std::ranges::find_if(
-            m_hosts, [&](const Host &host) { return awaitsTurn(host) && isAvailable(host, now); });
+        const auto substitute = std::ranges::find_if(m_hosts, [&](const Host &host) {
+            return awaitsTurn(host) && host.wave <= m_wave && isAvailable(host, now);
+        });
         if (substitute != m_hosts.end())
             return {.turns = isSettled ? turnsUpTo(size_t(substitute - m_hosts.begin()) + 1, now) : std::nullopt};
     }
@@ -123,7 +124,7 @@ SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &i
             noteRecord(host, before, now);
         }
         if (host.ownSite && readsAll)
-            m_sites->count(*host.ownSite, host, host.isOnTrial() && !host.record && !host.hasReported, now);
+            countInSite(host, now);
     }
     SiteWatch::Verdict sites = readsAll ? m_sites->update(store, isAlive, m_wave, now) : SiteWatch::Verdict();
     for (Host &host : std::span(m_hosts).first(m_readHosts)) {
@@ -137,6 +138,16 @@ SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &i
     });
     m_wave = next == m_hosts.end() ? m_wave : next->wave;
     return sites;
+}
+
+void StepWatch::countInSite(const Host &host, qint64 now) const
+{
+    m_sites->count(*host.ownSite, host, now);
+    if (!host.isOnTrial() || host.record || host.hasReported)
+        return;
+    SiteWatch::Tally &tally = host.ownSite->tally;
+    tally.isRestarting = true;
+    tally.isOverdue = tally.isOverdue || isOverdue(host, now);
 }
 
 /// The hosts of a site neither expire nor come back at the same moment. So a host that has fallen silent with its
@@ -222,9 +233,7 @@ std::optional<RolloutHost> StepWatch::failureOf(const Host &host, qint64 now) co
     if (host.restarts > maxRestarts)
         return RolloutHost{host.path.text().toStdString(), HostCause::Restarts,
                            "It has restarted again and again since the change."};
-    const qint64 timeout = m_timeout + (host.takesTurns ? reportGrace : 0);
-    const bool isOverdue = host.missingSince && now >= *host.missingSince + timeout;
-    return isOverdue && !host.isOutOfReach ? std::optional(silence(host)) : std::nullopt;
+    return isOverdue(host, now) && !host.isOutOfReach ? std::optional(silence(host)) : std::nullopt;
 }
 
 RolloutHost StepWatch::silence(const Host &host) const
@@ -252,6 +261,11 @@ bool StepWatch::hasExpired(const Host &host, qint64 now) const
 {
     return host.record && !host.isAlive && now >= m_watchedSince + std::max(expiryGrace, host.ttl.value_or(0))
         && now >= host.excusedUntil;
+}
+
+bool StepWatch::isOverdue(const Host &host, qint64 now) const
+{
+    return host.missingSince && now >= *host.missingSince + m_timeout + (host.takesTurns ? reportGrace : 0);
 }
 
 /// Returns whether a host is on its way to the candidate, or on its way back after a failure that is tolerated.

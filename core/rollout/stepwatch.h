@@ -73,12 +73,14 @@ private:
 
     void follow(const RolloutTurns &turns);
     [[nodiscard]] SiteWatch::Verdict readHosts(const Store &store, const IsHostAlive &isAlive, qint64 now);
+    void countInSite(const Host &host, qint64 now) const;
     static void examineLink(Host &host, qint64 now);
     void examine(Host &host, qint64 now);
     void noteRecord(Host &host, const RecordPointer &before, qint64 now);
     [[nodiscard]] std::optional<RolloutHost> failureOf(const Host &host, qint64 now) const;
     [[nodiscard]] std::optional<RolloutHost> failureOfStep() const;
     [[nodiscard]] bool hasExpired(const Host &host, qint64 now) const;
+    [[nodiscard]] bool isOverdue(const Host &host, qint64 now) const;
     [[nodiscard]] bool isAwaited(const Host &host, qint64 now) const;
     [[nodiscard]] bool isAvailable(const Host &host, qint64 now) const;
     [[nodiscard]] std::optional<RolloutTurns> nextBatch(qint64 now) const;

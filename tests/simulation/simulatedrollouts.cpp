@@ -263,8 +263,6 @@ void SimulatedRollouts::request(SimulatedNode &node, WriteRequest &&request, con
             return "responds to " + what + ": " + (outcome.problem ? outcome.problem->type : QByteArray("done"))
                 + (outcome.decidedBy == DecidedBy::Node ? ", decided alone" : "");
         });
-        if (m_sites && outcome.record && rolloutStateOf(outcome.record->body()) == RolloutState::Running)
-            m_sites->checker().rolloutBegins();
         if (outcome.record && rolloutStateOf(outcome.record->body()) == RolloutState::Aborted)
             m_checker.aborted(*outcome.record, outcome.decidedBy);
     });

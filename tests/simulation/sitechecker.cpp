@@ -39,8 +39,11 @@ void SiteChecker::cut(char site, VirtualTime until)
 {
     m_cutUntil[site] = until;
     for (auto &[host, instance] : m_instances) {
-        if (siteOf(host) == site)
-            instance.configAtCut = instance.config;
+        if (siteOf(host) != site)
+            continue;
+        instance.configAtCut = instance.config;
+        if (now() < m_returningAt + catchUpTime) // The hosts have seen different turns, so their timers may meet.
+            instance.startedAt = 0;
     }
 }
 
@@ -67,8 +70,7 @@ void SiteChecker::restarts(const ResourcePath &host, VirtualTime readyAt, bool i
     instance.downUntil = counts ? readyAt : 0;
     instance.refused.reset();
     for (const auto &[other, neighbour] : m_instances) {
-        if (counts && areNeighbours(host, other) && neighbour.downUntil > now()
-            && neighbour.startedAt > m_begunAt + second)
+        if (counts && areNeighbours(host, other) && neighbour.downUntil > now() && neighbour.startedAt > m_begunAt)
             violated(host.text() + ' ' + purpose + " while " + other.text() + " is down");
     }
 }
@@ -95,6 +97,10 @@ void SiteChecker::triesLate(const ResourcePath &host, int config)
 
 void SiteChecker::moved(const RolloutMove &move)
 {
+    if (move.toTurns && move.toTurns->phase == RolloutTurns::Phase::Returning)
+        m_returningAt = now();
+    else if (move.toTurns && move.toTurns->version != turnsIn(move.turns).version)
+        m_begunAt = now();
     if (!move.to || move.toTurns || m_rollouts.rolloutIn(*move.from).state != RolloutState::Running)
         return;
     const Rollout &from = m_rollouts.rolloutIn(*move.from);

@@ -30,8 +30,6 @@ public:
     void cut(char site, VirtualTime until);
     /// A client does something that changes all instances together.
     void liftLimit();
-    /// A new rollout does not wait for the latecomers that are restarting already.
-    void rolloutBegins() { m_begunAt = now(); }
 
     /// Call it at each heartbeat. refused: the stored configuration, if the instance has refused it.
     void beats(const ResourcePath &host, int config, std::optional<int> refused);
@@ -64,7 +62,8 @@ private:
     RolloutChecker &m_rollouts;
     const bool m_isHealthy;
     VirtualTime m_liftedUntil = 0;
-    VirtualTime m_begunAt = 0;
+    VirtualTime m_begunAt = 0; ///< The first turn of a rollout does not wait for restarts that have begun.
+    VirtualTime m_returningAt = -minute; ///< The last turn of a rollback.
     VirtualTime m_movedAt = 0; ///< The end of the last step.
     std::map<ResourcePath, Instance> m_instances;
     std::map<char, VirtualTime> m_cutUntil; ///< By the site.

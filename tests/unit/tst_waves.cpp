@@ -183,6 +183,18 @@ private Q_SLOTS:
         QCOMPARE(sites.state(), "taken-back /srv/web/a1 expired");
     }
 
+    void theOnlyInstanceOfASiteCanBeLostDuringItsRestart()
+    {
+        Sites sites("a1");
+        sites.begin();
+        sites.run(1);
+        sites.remove(pathOf("/srv/web/a1"));
+        sites.run(20);
+        QVERIFY(sites.turns().lost.empty());
+        sites.run(25);
+        QCOMPARE(sites.state(), "taken-back /srv/web/a1 site-lost");
+    }
+
     void aCanaryThatStaysSilentAfterTheCutHasFailed()
     {
         Sites sites("a1 a2");
