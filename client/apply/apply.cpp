@@ -457,7 +457,9 @@ int printFolderFile(const ApplyOptions &options, const std::string &name)
             return Success;
         }
     }
-    return logError("There is no file for " + name + ". For shop.yaml, write --print shop.", WrongUsage);
+    return logError("There is no file for " + name
+                        + ". For shop.yaml, write --print shop. For shop@eu.yaml, write --print shop@eu.",
+                    WrongUsage);
 }
 
 int diffFolder(Nodes &nodes, const ApplyOptions &options, bool printsJson)

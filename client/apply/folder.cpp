@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "apply/folder.h"
+#include "apply/patchfile.h"
 #include "apply/workingtree.h"
 #include "base/differences.h"
 #include "base/output.h"
 #include "base/progress.h"
 #include "config/editing/editing.h"
-#include "config/formats/readers.h"
 #include "config/instances/patches.h"
 #include "config/text/encoding.h"
 #include "config/text/names.h"
@@ -196,45 +196,6 @@ void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool is
     file = std::move(merged);
 }
 
-/// Returns the first value of a patch that would mean something else as JSON, or null. base: what it replaces.
-const ConfigValue *findSpecialValue(const ConfigValue &value, const ConfigValue &base, ConfigFormat format)
-{
-    using enum ConfigFormat;
-    using Type = ConfigValue::Type;
-    const std::string &written = value.spelling;
-    const bool isOctal = value.type == Type::Number && written.size() > 1 && written[0] == '0' && written[1] >= '0'
-        && written[1] <= '9';
-    const bool isFlag = value.type == Type::Null && written.empty() && base.type == Type::Null && !value.key.empty();
-    if ((format == Yaml && (written.starts_with('!') || isOctal)) || (isFlag && (format == Yaml || format == Ini))
-        || (format == Toml && value.type == Type::String && written.find_first_of("\"'") != 0)
-        || (format == Env && !variablesUsedIn(written).empty()))
-        return &value;
-    for (const ConfigValue &child : value.children) {
-        if (const ConfigValue *found = findSpecialValue(child, base.at(child.key), format))
-            return found;
-    }
-    return nullptr;
-}
-
-/// Returns the values of a file such as shop@eu.yaml, which follows the rules for the file of a later folder.
-Result<ConfigValue, Error> parsePatchFile(const FolderFile &config, const FolderFile &file)
-{
-    // The format of a file such as db.conf is not known yet.
-    if (const auto merged = config.format == ConfigFormat::Text ? std::string() : mergeConfigs(config, file); !merged)
-        return merged.error();
-    ConfigValue base = config.document.at("config");
-    const ConfigValue values = parseSource(file.format, file.decoded().text)->values;
-    if (values.type == ConfigValue::Type::Null)
-        return ConfigValue{ConfigValue::Type::Object};
-    if (values.type != ConfigValue::Type::Object)
-        return Error{"A patch must be a single document with the keys that it changes."};
-    if (const ConfigValue *special = findSpecialValue(values, patchTarget(base, config.format), file.format))
-        return Error{"line " + std::to_string(special->line)
-                     + ": A patch is stored as JSON, which has no tags, dates, octal numbers, variables or keys "
-                       "without a value. Write a plain value."};
-    return file.document.at("config");
-}
-
 void collectPatches(Folder &folder, FolderApplication &files)
 {
     for (const auto &[label, sources] : files.patchFiles) {
@@ -244,7 +205,10 @@ void collectPatches(Folder &folder, FolderApplication &files)
                     {file.path + ": A patch needs the file of its application. Add that file, or correct this name."});
             if (!files.config.isValid() || !file.isValid())
                 continue;
-            if (const Result<ConfigValue, Error> patch = parsePatchFile(files.config, file))
+            // It must meet the rules for the file of a later folder. The format of db.conf is not known yet.
+            const auto merged
+                = files.config.format == ConfigFormat::Text ? std::string() : mergeConfigs(files.config, file);
+            if (const Result<ConfigValue, Error> patch = merged ? parsePatchFile(files.config, file) : merged.error())
                 combinePatches(files.patches[label], *patch);
             else
                 folder.invalid.push_back({file.path + ": " + patch.error().text});

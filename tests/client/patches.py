@@ -214,9 +214,16 @@ class PatchFiles(PatchTest):
             ("shop.yaml", "shop@eu.yaml", "a: 0644"), ("shop.yaml", "shop@eu.yaml", "a: !env A"),
             ("shop.yaml", "shop@eu.yaml", "a:1"), ("shop.yaml", "shop@eu.env", "A=1"),
             ("shop.toml", "shop@eu.toml", "a = 2027-01-01"), ("shop.env", "shop@eu.env", "A=${B}/x"),
-            ("shop.ini", "shop@eu.ini", "[a]\nflag"),
+            ("shop.ini", "shop@eu.ini", "[a]\nflag"), ("shop.ini", "shop@eu.ini", '[a]\nsamesite = "None"'),
+            *(("shop.yaml", "shop@eu.yaml", f"a: {value}") for value in ("off", ".inf", "2026-01-02")),
         )):
             self.assertIn(name, self.expect(2, "diff", self.write(str(number), {base: "", name: text})).stderr)
+
+    def test_usual_values_are_accepted(self):
+        self.expect(0, "apply", self.write("git", {
+            "shop.yaml": 'a: "x"\nb: x', "shop@eu.yaml": 'a: eu\nb: "off"\nc: 10.0.0.1\nd: http://a:1/\ne: 30s',
+            "php.ini": '[s]\na = "Lax"', "php@eu.ini": '[s]\na = "None"\nb = E_ALL'}))
+        self.assertIn('a = "None"\nb = E_ALL', self.expect(0, "get", "/app/php", "--label", "eu").stdout)
 
     def test_the_differences_of_300_sites_are_short(self):
         folder = self.write("git", {"shop.yaml": "a: 1\nb: 1"} | {f"shop@s{i}.yaml": f"a: {i}" for i in range(300)})
