@@ -13,6 +13,7 @@ import subprocess
 import threading
 import time
 from collections.abc import Iterable, Iterator
+from pathlib import Path
 
 from .patience import eventually
 from .processes import Client, Node, clean_environment, free_port
@@ -40,7 +41,7 @@ http {{
     map $args $is_check {{ health 1; }}
     map $args $is_request {{ health 0; default 1; }}
     server {{
-        listen 127.0.0.1:{port};
+        listen {address}:{port};
         access_log ../records check if=$is_check;
         access_log statuses status if=$is_request;
         set $name {name};
@@ -70,16 +71,17 @@ def serving(text: str, status: int = 200) -> str:
 
 
 class Load:
-    """Four clients, which send about 20 requests a second together."""
+    """Clients that each send about five requests a second."""
 
-    def __init__(self, port: int, names: list[str]):
+    def __init__(self, port: int, names: list[str], clients: int = 4):
         self.failures: list[str] = []
         self.durations: list[float] = []
+        self.responders: set[str] = set()
         self._latest: dict[str, str] = {}  # The last response of each instance
         self._port = port
         self._names = names
         self._end = threading.Event()
-        self._threads = [threading.Thread(target=self._run) for _ in range(4)]
+        self._threads = [threading.Thread(target=self._run) for _ in range(clients)]
         for thread in self._threads:
             thread.start()
 
@@ -103,6 +105,7 @@ class Load:
                 if answer.status == 200:
                     name, text = answer.body.decode().split()
                     self._latest[name] = text
+                    self.responders.add(name)
                 else:
                     self.failures.append(f"{answer.status} {answer.body[:100]!r}")
             except (OSError, ValueError, http.client.HTTPException) as error:
@@ -141,13 +144,18 @@ class FleetTest(RolloutTest):
     def store_shop(self) -> None:
         self.put_file("shop", "text", serving("first"))
 
-    def start_instance(self, name: str, *options: object) -> Client:
+    def prepare_nginx(self, name: str, address: str = "127.0.0.1") -> tuple[Path, int]:
+        """Returns the folder and the port of a new instance."""
         folder, port = self.folder / name, free_port()
         folder.mkdir()
         (folder / "gate").touch()
         (folder / "statuses").touch()
-        (folder / "nginx.conf").write_text(NGINX.format(basics=NGINX_BASICS, port=port, name=name))
+        (folder / "nginx.conf").write_text(NGINX.format(basics=NGINX_BASICS, address=address, port=port, name=name))
         self.ports[name] = port
+        return folder, port
+
+    def start_instance(self, name: str, *options: object) -> Client:
+        folder, port = self.prepare_nginx(name)
         url = f"http://127.0.0.1:{port}/"
         return self.start_nesoi("run", "--app", f"shop={folder}/shop.conf",
                                 "--template", f"{self.folder}/theme.mustache={folder}/theme.conf",
@@ -211,7 +219,7 @@ class FleetTest(RolloutTest):
         """Returns how often each instance was started with this text in its configuration."""
         return collections.Counter(re.findall(rf"(\S+) start .*{text}", (self.folder / "records").read_text()))
 
-    def count_most_down(self) -> int:
+    def count_most_down(self, among: Iterable[str] = ()) -> int:
         """An instance is down from the exit of its program until the next program has passed a health check."""
         states, most = dict.fromkeys(self.names, "up"), 0
         for name, event, detail in self.records()[self._first_record:]:
@@ -219,7 +227,7 @@ class FleetTest(RolloutTest):
                 states[name] = event
             elif states[name] != "exit":
                 states[name] = "up" if int(detail) == 200 else "unhealthy"
-            most = max(most, sum(state != "up" for state in states.values()))
+            most = max(most, sum(states[one] != "up" for one in among or states))
         return most
 
     def await_start(self, name: str, text: str, count: int = 1) -> None:
@@ -288,6 +296,8 @@ class FleetTest(RolloutTest):
 class SecureFleetTest(FleetTest):
     """Its nodes have a cluster key and HTTPS."""
 
+    addresses: list[str] = []  # The certificate has these besides 127.0.0.1.
+
     def start_nodes(self, *options: object) -> None:
         key, self._certificate = self.folder / "key", self.folder / "cert.pem"
         subprocess.run([self.nesoid, "--new-cluster-key", key], check=True)
@@ -299,9 +309,10 @@ class SecureFleetTest(FleetTest):
         self.environment |= {"NESOI_CA": str(self._certificate), "NESOI_TOKEN_FILE": str(self.folder / "admin.token")}
 
     def issue_certificate(self, has_expired: bool = False) -> None:
+        names = ",".join(f"IP:{address}" for address in ["127.0.0.1", *self.addresses])
         subprocess.run([*(["faketime", "-40 days"] if has_expired else []),
                         program("openssl"), "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1",
-                        "-nodes", "-subj", "/CN=nesoi", "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", "key.pem",
+                        "-nodes", "-subj", "/CN=nesoi", "-addext", f"subjectAltName={names}", "-keyout", "key.pem",
                         "-days", "30", "-out", self._certificate], cwd=self.folder, check=True, capture_output=True)
 
     def new_node(self, *options: object) -> Node:

@@ -44,7 +44,7 @@ def make_parser() -> argparse.ArgumentParser:
                         help="the node (default: that of build/dev)")
     parser.add_argument("--nesoi", metavar="PATH", type=Path, help="the client (default: that of the same build)")
     parser.add_argument("--jobs", metavar="N", type=int, default=1,
-                        help="for tests/endtoend/rollouts: runs this many tests at a time")
+                        help="for tests/endtoend: runs this many tests at a time")
     parser.add_argument("--long", action="store_true",
                         help="for tests/cluster: ten times as much of everything, which takes a quarter of an hour")
     return parser
