@@ -14,9 +14,12 @@ nesoi_python_test(endtoend_fleet_victoria rollouts/protected.py --jobs 2 --only 
 # Trouble of Nesoi itself, beside a fleet with a floor.
 nesoi_python_test(endtoend_outages outages/events.py --jobs 4)
 
+# Three sites in network namespaces, as in the guide.
+nesoi_python_test(endtoend_sites sites/waves.py --jobs 6)
+
 # Scrapes and TLS handshakes have deadlines of about a second, which a small machine misses beside five other entries.
 set_tests_properties(endtoend_fleet_approved endtoend_fleet_metrics endtoend_fleet_victoria endtoend_outages
-    PROPERTIES RUN_SERIAL ON)
+    endtoend_sites PROPERTIES RUN_SERIAL ON)
 
 # Secrets with three nodes and real instances.
 nesoi_python_test(endtoend_secrets_marker secrets/marker.py)
