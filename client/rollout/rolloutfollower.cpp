@@ -465,7 +465,7 @@ int RolloutFollower::finish(const Recovery &recovery)
     if (m_state.hasEnded())
         printLine(report.endLine(recovery));
     if (m_state.failure.cause == HostCause::SiteLost)
-        log("Check the link and the instances of the site. To continue without lost sites, use --tolerate-sites.");
+        log("Check the link and the instances of the site. To continue without lost sites, raise --tolerate-sites.");
     if (m_printsJson)
         printBody(m_state.text);
     return m_state.hasEnded() && m_state.phase != RolloutState::Promoted ? Failure : Success;

@@ -175,6 +175,9 @@ std::string RolloutReport::substituteLine(std::size_t turns) const
     const std::string host = substituteAt(turns);
     if (host.empty())
         return {};
+    if (const SiteIndex sites(m_state.waves);
+        sites.of(host).wave != sites.of(m_state.steps[m_state.step - 1].back()).wave)
+        return "No instance of this wave is left, so the next one begins with " + nameOf(host) + '.';
     return "No instance of step " + std::to_string(m_state.step) + " is left, so " + nameOf(host)
         + (m_state.step == 1 ? " is the canary." : " takes their place.");
 }
@@ -255,7 +258,8 @@ std::string RolloutReport::endLine(const Recovery &recovery) const
 {
     using enum RolloutState;
     const auto isAlive = [](const RolloutHost &skipped) {
-        return skipped.cause != HostCause::Dead && skipped.cause != HostCause::Stopped;
+        return skipped.cause != HostCause::Dead && skipped.cause != HostCause::Stopped
+            && skipped.cause != HostCause::CutOff;
     };
     const auto isReached = [this](const std::string &host) { return m_state.reached.contains(host); };
     const std::vector<std::string> hosts = m_state.remainingHosts();
@@ -264,9 +268,12 @@ std::string RolloutReport::endLine(const Recovery &recovery) const
     const std::string ofAll = " of " + std::to_string(instances) + " instances ";
     const std::string share = ' ' + std::to_string(others) + ofAll;
     if (m_state.phase == Promoted) {
+        const bool hasLostSite
+            = std::ranges::count(m_state.skipped, HostCause(HostCause::CutOff), &RolloutHost::cause) > 0;
         const std::string failed = ' ' + std::to_string(m_state.tolerated.size()) + ofAll + "failed with it.";
         return "Promoted. The change is stored." + (others > 0 ? share + "did not try it first." : "")
-            + (m_state.tolerated.empty() ? "" : failed);
+            + (m_state.tolerated.empty() ? "" : failed)
+            + (hasLostSite ? " Sites that are out of reach catch up when they are back." : "");
     }
     const std::string spared = others > 0 ? share + "never got the change." : "";
     if (m_state.phase == Superseded)

@@ -83,6 +83,8 @@ public:
     [[nodiscard]] const SharedOffer &application() const { return m_application; }
     /// Returns whether the application waits for tryDeferred(), or is on trial.
     [[nodiscard]] bool isDeferred() const { return m_isDeferred && !isRefused(*m_application); }
+    /// The same, or it was refused in that trial.
+    [[nodiscard]] bool isLate() const { return m_isDeferred; }
     /// Returns null before tryDeferred(), and if a rollout has overtaken the trial.
     [[nodiscard]] const SharedOffer &deferredTrial() const { return m_deferredTrial; }
     /// Returns the version to which the program returns from a candidate, or null.

@@ -104,6 +104,8 @@ void ApplicationWatch::receiveDocument(const std::string &text, bool asksForTurn
         m_replaced();
     if (!configuration->warning.empty() && (!last || configuration->version != last->version()))
         log(m_path + ": " + configuration->warning);
+    m_hasOtherPatches = last && (m_rule.refusal() || m_rule.isLate())
+        && !haveSameValues(parseResponse(last->document).at("for"), parseResponse(text).at("for"));
     m_defersApplication = asksForTurns && m_latecomer;
     // A program that has not started must not wait if it has a local copy.
     m_applicationSecrets.resolve(
@@ -141,7 +143,7 @@ void ApplicationWatch::offerApplication()
 {
     const SharedOffer offer = m_applicationSecrets.result();
     m_hasAsked = true;
-    m_defersApplication ? m_rule.deferApplication(offer) : m_rule.setApplication(offer);
+    setApplication(offer);
     const FallbackRule::State state = m_fallback ? m_fallback->state() : FallbackRule::State();
     if (state.refusal && state.refusal->version == offer->version()) {
         if (!m_rule.current())
@@ -152,6 +154,28 @@ void ApplicationWatch::offerApplication()
         keepGoodVersion({offer->failureCause, offer->failure, offer->version()});
     }
     choose();
+}
+
+/// A version that changes only the patches of other instances ends neither a refusal nor the wait for a turn.
+void ApplicationWatch::setApplication(const SharedOffer &offer)
+{
+    const SharedOffer last = m_rule.application();
+    const bool isSame
+        = last && (m_hasOtherPatches || last->version() == offer->version()) && !m_rule.differ(*last, *offer);
+    std::optional<RefusedVersion> refusal = m_rule.refusal();
+    const bool staysRefused = isSame && refusal && refusal->version == last->version() && !hasSuspect();
+    const bool staysFallenBack = staysRefused && m_fallback && m_fallback->state().refusal == refusal;
+    const bool defers = (m_defersApplication || (isSame && m_rule.isLate())) && !staysFallenBack;
+    defers ? m_rule.deferApplication(offer) : m_rule.setApplication(offer);
+    if (!staysRefused)
+        return;
+    refusal->version = offer->version();
+    if (staysFallenBack) {
+        m_fallback->refuseUndelivered(m_fallback->state().current, *refusal);
+        followFallback();
+    } else if (m_rule.isDeferred()) {
+        m_rule.refuseCandidate(*refusal);
+    }
 }
 
 void ApplicationWatch::loadLocalCopy()

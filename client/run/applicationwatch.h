@@ -99,6 +99,7 @@ private:
     void receiveDocument(const std::string &text, bool asksForTurns);
     [[nodiscard]] bool keepNewerVersion(const HttpResponse &older);
     void offerApplication();
+    void setApplication(const SharedOffer &offer);
     void keepGoodVersion(const RefusedVersion &refusal);
     void useLocalCopy(const std::string &reason);
     void followRollout();
@@ -125,6 +126,8 @@ private:
     LocalCopy m_copy;
     std::optional<CandidateWatch> m_rollout;
     std::optional<LatecomerWatch> m_latecomer;
+    bool m_hasOtherPatches
+        = false; ///< The last version has changed `for`. Only known if the program lacks the one before.
     bool m_defersApplication = false; ///< The last version comes from a rollout with waves.
     SecretResolver m_applicationSecrets;
     SecretResolver m_candidateSecrets;

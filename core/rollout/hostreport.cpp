@@ -75,7 +75,7 @@ ReportedVersions::Map ReportedVersions::parse(const Record &host)
     for (const ConfigValue &late : document.at(host_attribute::late).children) {
         const auto path = ResourcePath::fromKnownRecordText(toByteArray(late.key));
         if (path && path->kind() == ResourceKind::Application)
-            reported[*path].isHeldBack = parseEnumName<LateState>(lateStateNames, late.text) == LateState::HeldBack;
+            reported[*path].lateState = parseEnumName<LateState>(lateStateNames, late.text);
     }
     return reported;
 }

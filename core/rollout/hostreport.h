@@ -41,7 +41,7 @@ struct ReportedVersions {
 
     qint64 used = 0;
     qint64 refused = 0;
-    bool isHeldBack = false; ///< LateState::HeldBack
+    std::optional<LateState> lateState{};
 
     /// Leaves out all that is no version of an application, because any client may write these attributes.
     [[nodiscard]] static Map parse(const Record &host);

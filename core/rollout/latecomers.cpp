@@ -54,7 +54,7 @@ Latecomers::Latecomers(const Store &store, IsHostAlive isAlive)
 std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, const ResourcePath &host, qint64 now)
 {
     const RecordPointer record = m_store.find(application);
-    if (!record || !hasLatecomerRules(*record))
+    if (!record)
         return std::nullopt;
     const auto isStale = [now](const auto &entry) { return std::abs(now - entry.second.readAt) > maxQueueBreak; };
     if (const auto known = m_queues.find(application);
@@ -63,7 +63,8 @@ std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, co
         m_queues[application] = beginQueue(*record, now);
     }
     Queue &queue = m_queues.at(application);
-    if (std::abs(now - queue.readAt) >= queueReadingPause)
+    const RecordPointer rollout = m_store.find(application.part(ResourceKind::Rollout));
+    if (std::exchange(queue.rollout, rollout) != rollout || std::abs(now - queue.readAt) >= queueReadingPause)
         readHosts(queue, record, now);
 
     LatePlace place = queue.common;
@@ -80,7 +81,10 @@ std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, co
 
 Latecomers::Queue Latecomers::beginQueue(const Record &application, qint64 now) const
 {
-    const QByteArrayList rules = recordFieldIn(application.fields(), RecordTag::Waves).toByteArray().split(' ');
+    // A latecomer stays one through a change of other patches, which may have no waves.
+    constexpr QByteArrayView cautiousRules = " 1 60000 30000";
+    const QByteArrayView stored = recordFieldIn(application.fields(), RecordTag::Waves);
+    const QByteArrayList rules = (stored.isEmpty() ? cautiousRules : stored).toByteArray().split(' ');
     Queue queue{.version = application.version(),
                 .common = {.version = application.time.toUpdatedAt().toStdString(),
                            .timeout = std::chrono::milliseconds(rules.value(2).toUInt()),
@@ -100,7 +104,7 @@ Latecomers::Queue Latecomers::beginQueue(const Record &application, qint64 now) 
 void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint64 now) const
 {
     const ResourcePath path = application->path();
-    const RecordPointer rollout = m_store.find(path.part(ResourceKind::Rollout));
+    const RecordPointer &rollout = queue.rollout;
     queue.common.isPaused = rollout && rolloutBaseOf(rollout->body()) == queue.version
         && !isRolloutSettled(*rollout, application, turnsIn(m_store.find(path.part(ResourceKind::Turns))));
     queue.readAt = now;

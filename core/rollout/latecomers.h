@@ -27,7 +27,7 @@ class Latecomers
 public:
     Latecomers(const Store &store, IsHostAlive isAlive);
 
-    /// Returns nothing unless the application hasLatecomerRules(). now: cluster time, in microseconds since 1970.
+    /// Returns nothing if the application does not exist. now: cluster time, in microseconds since 1970.
     [[nodiscard]] std::optional<LatePlace> placeOf(const ResourcePath &application, const ResourcePath &host,
                                                    qint64 now);
 
@@ -58,6 +58,7 @@ private:
         WaveLabels labels{};
         InstanceShare limit{};
         qint64 readAt = 0;
+        RecordPointer rollout{}; ///< At that time; may be null.
         std::map<QByteArray, Member> members{}; ///< By their paths.
         std::map<GroupName, Group> groups{};
         std::map<ResourcePath, size_t> strangers{}; ///< For each service, the deleted hosts whose site is unknown.

@@ -16,6 +16,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 
 using namespace Qt::StringLiterals;
 
@@ -246,7 +247,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     const qint64 storedAt = revertTimeIn(application.fields()).value_or(counts.version);
     QByteArray refusingHost;
     QByteArray overdueHost;
-    qint64 heldBack = 0;
+    std::map<std::optional<LateState>, qint64> late;
     qint64 overdue = 0;
     qint64 overdueSince = m_now;
     for (const auto &[versions, hosts] : m_instances.groupsOf(path)) {
@@ -260,10 +261,11 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             counts.current += std::ssize(hosts);
         } else {
             counts.outdated += std::ssize(hosts);
-            heldBack += versions.isHeldBack ? std::ssize(hosts) : 0;
+            late[versions.lateState] += std::ssize(hosts);
             // The host may also have a version that is still on its way to this node.
             const qint64 since = std::max({storedAt, versions.used, hasCandidate ? rollout.endedAt : 0});
-            if (!versions.isHeldBack && !isKept(path, versions.used) && hasCome(since + outdatedAfterUs, path)) {
+            if (versions.lateState != LateState::HeldBack && !isKept(path, versions.used)
+                && hasCome(since + outdatedAfterUs, path)) {
                 overdue += std::ssize(hosts);
                 overdueHost = *hosts.begin();
                 overdueSince = std::min(overdueSince, since);
@@ -286,12 +288,15 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
         const RecordPointer host = m_store.find(ResourcePath::restore(ResourceKind::Host, refusingHost));
         const auto report = host ? HostReport::parse(*host, path) : std::nullopt;
         QJsonObject details = report ? detailsOfFailure(report->refusal) : QJsonObject();
-        if (heldBack > 0)
-            details[u"held_back"] = heldBack;
+        if (late.contains(LateState::HeldBack))
+            details[u"held_back"] = late[LateState::HeldBack];
         add(StatusType::VersionRefused, counts.refused, details, counts.version);
     }
+    QJsonObject outdated{{u"host"_s, QString::fromLatin1(overdueHost)}};
+    if (late.contains(LateState::Waiting))
+        outdated[u"waiting"] = late[LateState::Waiting];
     if (overdue > 0)
-        add(StatusType::VersionOutdated, overdue, {{u"host"_s, QString::fromLatin1(overdueHost)}}, overdueSince);
+        add(StatusType::VersionOutdated, overdue, outdated, overdueSince);
     return entries;
 }
 

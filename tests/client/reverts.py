@@ -69,6 +69,16 @@ class Reverts(PolicyTest):
             eventually(f"{host} has had {passwords}",
                        lambda: file.exists() and file.read_text().split() == list(passwords), ROLLOUT_LIMIT)
 
+    def test_the_patch_of_another_instance_does_not_bring_a_refused_file_back(self):
+        self.start_fleet()
+        (self.folder / "bad").touch()
+        self.nesoi_as("admin", "set", "/app/shop", "--for", "web1", "password=bad")
+        self.await_entries("version-refused", "count", {"shop": 1})
+        self.nesoi_as("admin", "set", "/app/shop", "--for", "web2", "password=other", "--rollout", "--bake", 0)
+        self.await_starts(("web2",), "good", "other")
+        self.await_entries("version-refused", "host", {"shop": "/srv/shop/web1"})
+        self.assertEqual((self.folder / "web1.starts").read_text().split(), ["good", "bad", "good"])
+
     def test_a_change_that_crashes_after_its_promotion_is_reverted_with_its_pin(self):
         self.start_fleet()
         self.nesoi_as("admin", "policy", "set", "prod", "--covers", "/app/shop", "--auto-revert")

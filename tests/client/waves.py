@@ -114,6 +114,12 @@ class Latecomers(TurnTest):
         self.await_current()
         self.await_starts("a 2000", "a 20", "a 2000", "b 2000")
 
+    def test_a_direct_change_of_another_site_releases_none_of_them(self):
+        waiting = self.hold_back()[0]
+        self.expect(0, "set", SHOP, "--for", "asia", "pool.max=1")
+        waiting.await_output(f"has refused {SHOP} (version {self.node.get(SHOP)['updated_at']})")
+        self.await_starts("a 2000", "a 20")
+
     def test_they_wait_neither_at_their_start_nor_for_a_direct_write(self):
         self.hold_back()[0].stop()
         self.start_instance("b")

@@ -139,7 +139,9 @@ void SiteChecker::checkBlame(const Rollout &rollout, const RolloutHost &failure,
         && wave >= sites.of(asStd(rollout.steps.at(size_t(rollout.step) - 1).front().text())).wave;
     const auto showsLostLink = [&](const std::string &path) {
         const Instance &instance = m_instances[pathOfEntry({path})];
-        return instance.configAtCut != candidate && instance.stoppedAt + minute < now();
+        // One that the candidate has broken has not fallen silent together with the others.
+        return instance.configAtCut != candidate && instance.stoppedAt + minute < now()
+            && std::ranges::count(m_rollouts.config(candidate).hits, pathOfEntry({path})) == 0;
     };
     if (!isOwnWave || std::ranges::any_of(sites.of(failure.path).hosts, showsLostLink))
         violated("the candidate " + QByteArray::number(candidate) + " is blamed for a lost link: " + host.text() + ' '

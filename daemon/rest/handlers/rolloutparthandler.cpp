@@ -20,10 +20,10 @@ namespace
 constexpr QByteArrayView rolloutTagHeader = "Nesoi-Rollout-Tag";
 
 /// Returns the same tag on all nodes, without quotes.
-QByteArray tagOfPart(const RolloutPart &part)
+QByteArray tagOfText(const std::string &text)
 {
     Hash128 hash;
-    hash.absorb(toByteArray(part.meaning()));
+    hash.absorb(toByteArray(text));
     return QByteArray::number(hash.low, 16).rightJustified(16, '0');
 }
 
@@ -32,7 +32,7 @@ Response getRolloutPart(const RolloutParts &parts, const Read &read)
     const auto found = parts.find(read.path, read.rolloutHost);
     if (!found)
         return notFound(read.path);
-    const QByteArray tag = '"' + tagOfPart(found->part) + '"';
+    const QByteArray tag = '"' + tagOfText(found->part.meaning()) + '"';
     std::optional<Response> answer = answerConditions(read.conditions, tag);
     Response response
         = answer ? *std::move(answer) : Response{.body = toByteArray(found->part.print(*found->candidate))};
@@ -44,11 +44,13 @@ Response getRolloutPart(const RolloutParts &parts, const Read &read)
 Response getLatePlace(const RolloutService &rollouts, const Read &read)
 {
     const ResourcePath application = read.path.subject();
-    if (const auto place
-        = rollouts.latePlaceOf(application, ResourcePath::restore(ResourceKind::Host, read.rolloutHost)))
-        return {.body = toByteArray(place->print())};
-    return Response::of(
-        {404, "not-found", "Instances take no turns for the stored version of " + application.text() + '.'});
+    const auto place = rollouts.latePlaceOf(application, ResourcePath::restore(ResourceKind::Host, read.rolloutHost));
+    if (!place)
+        return notFound(application);
+    const std::string text = place->print();
+    Response response{.body = toByteArray(text)}; // Never 304, because nothing would end a long poll.
+    response.entityTag = '"' + tagOfText(text) + '"';
+    return response;
 }
 
 } // namespace
@@ -79,7 +81,7 @@ Response getForRolloutHost(const NodeContext &node, const Read &read)
     Response response = getRecord(node.store, read);
     if (const ResourcePath rollout = read.path.part(ResourceKind::Rollout); mayRead(read.access, rollout.text())) {
         const auto found = node.rollouts.parts().find(rollout, read.rolloutHost);
-        response.addField(rolloutTagHeader, found ? tagOfPart(found->part) : QByteArrayLiteral("none"));
+        response.addField(rolloutTagHeader, found ? tagOfText(found->part.meaning()) : QByteArrayLiteral("none"));
         const RecordPointer record = response.status == 200 ? node.store.find(read.path) : RecordPointer();
         if (record && hasLatecomerRules(*record) && mayRead(read.access, rollout.part(ResourceKind::Turns).text()))
             response.addField("Nesoi-Take-Turns", "true");

@@ -281,7 +281,7 @@ class OpenNode(ApiTest):
         self.node.put("/srv/shop/web1", INSTANCE | {"labels": ["eu"], "nesoi_late": {"/app/shop": "waiting"}})
         self.send(201, "POST", f"{path}?format=yaml&waves=eu,us&wave_steps=1&tolerate_sites=1", b"currency: SEK\n")
         self.send(200, "GET", f"{path}?for=/srv/shop/web1")
-        self.send(404, "GET", f"{path}/turns?for=/srv/shop/web1")
+        self.send(404, "GET", "/app/none/rollout/turns?for=/srv/shop/web1")
         self.send(202, "POST", f"{path}/promote")
         eventually("it is promoted", lambda: self.node.get(path)["state"] == "promoted")
         self.assertIn("Nesoi-Take-Turns", self.send(200, "GET", "/app/shop?rollout_for=/srv/shop/web1").fields)
