@@ -3,6 +3,7 @@
 
 #include "apply/patchfile.h"
 
+#include "config/formats/outline.h"
 #include "config/formats/readers.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"

@@ -47,6 +47,7 @@ StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAl
 {
     follow(turns);
     SiteWatch::Verdict sites = readHosts(store, isAlive, now);
+    m_wave = currentWave(now);
     if (std::optional<RolloutHost> failure = failureOfStep(); failure || sites.failure)
         return {.failure = failure ? failure : sites.failure};
     if (sites.awaited != m_turns.lost) {
@@ -133,11 +134,19 @@ SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &i
         if (host.hasTurn || host.takesTurns)
             examine(host, now);
     }
+    return sites;
+}
+
+/// It is later than that of the step if all hosts of that wave are gone, or were gone when a substitute was chosen.
+size_t StepWatch::currentWave(qint64 now) const
+{
     const auto next = std::find_if(m_hosts.begin() + qsizetype(m_stepBegin), m_hosts.end(), [&](const Host &host) {
         return host.hasTurn ? !host.isGone : isAvailable(host, now);
     });
-    m_wave = next == m_hosts.end() ? m_wave : next->wave;
-    return sites;
+    size_t wave = next == m_hosts.end() ? m_wave : next->wave;
+    for (const Host &host : m_hosts)
+        wave = host.isOnTrial() ? std::max(wave, host.wave) : wave;
+    return wave;
 }
 
 void StepWatch::countInSite(const Host &host, qint64 now) const

@@ -73,6 +73,7 @@ private:
 
     void follow(const RolloutTurns &turns);
     [[nodiscard]] SiteWatch::Verdict readHosts(const Store &store, const IsHostAlive &isAlive, qint64 now);
+    [[nodiscard]] size_t currentWave(qint64 now) const;
     void countInSite(const Host &host, qint64 now) const;
     static void examineLink(Host &host, qint64 now);
     void examine(Host &host, qint64 now);
@@ -98,7 +99,7 @@ private:
     InstanceShare m_maxUnavailable;
     qint64 m_watchedSince;
     std::unique_ptr<SiteWatch> m_sites; ///< The hosts point into it.
-    size_t m_wave = 0; ///< That of the step, or of its substitute.
+    size_t m_wave = 0; ///< The last currentWave().
     qint64 m_laterWavesAt = SiteWatch::never; ///< When their hosts are read next.
     std::vector<Host> m_hosts; ///< Of all steps.
     size_t m_readHosts = 0; ///< How many of them an update reads.

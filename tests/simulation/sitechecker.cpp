@@ -4,7 +4,6 @@
 #include "sitechecker.h"
 
 #include <algorithm>
-#include <ranges>
 #include <set>
 #include <utility>
 
@@ -107,8 +106,10 @@ void SiteChecker::moved(const RolloutMove &move)
     const Rollout &to = *move.to;
     const int candidate = RolloutChecker::numberIn(to.candidate.text);
     const SimulatedConfig &config = m_rollouts.config(candidate);
-    const auto hosts = std::views::join(to.steps);
-    if (!config.groupsSites && !std::ranges::is_sorted(hosts, {}, siteOf))
+    std::vector<WatchedHost> hosts = WatchedHost::allOf(to);
+    std::erase_if(hosts, [](const WatchedHost &host) { return !host.takesTurns; }); // A substitute may overtake them.
+    if (!config.groupsSites
+        && !std::ranges::is_sorted(hosts, {}, [](const WatchedHost &host) { return siteOf(host.path); }))
         violated("the sites get the candidate " + QByteArray::number(candidate) + " out of order");
 
     const VirtualTime begun = std::exchange(m_movedAt, now());
