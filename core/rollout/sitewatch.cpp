@@ -3,6 +3,9 @@
 
 #include "rollout/sitewatch.h"
 
+#include "config/formats/format.h"
+#include "rollout/recordmembers.h"
+
 #include <algorithm>
 #include <ranges>
 #include <string_view>
@@ -15,6 +18,7 @@ namespace nesoi
 SiteWatch::SiteWatch(const Rollout &rollout)
     : m_application(rollout.candidate.path)
     , m_version(rollout.version())
+    , m_labels(WaveLabels::parse(rollout.waves.labels))
     , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
     , m_tolerance(rollout.waves.tolerate.of(rollout.waves.sites.size()))
 {
@@ -99,7 +103,24 @@ SiteWatch::Verdict SiteWatch::update(const Store &store, const IsHostAlive &isAl
             verdict.failure = lossOf(label);
         }
     }
+    if (!verdict.awaited.empty() && now >= m_searchAt) {
+        m_searchAt = now + m_timeout / 4;
+        findNewcomers(store, isAlive);
+    }
     return verdict;
+}
+
+/// An instance that has started during the rollout also shows that its site is not lost.
+void SiteWatch::findNewcomers(const Store &store, const IsHostAlive &isAlive)
+{
+    std::unordered_set<const Site *> found;
+    for (const RecordPointer &host : store.recordsMentioning(m_application, ResourceKind::Host)) {
+        const ConfigValue labels = parseJsonOrNull(asStd(nestedValueIn(host->body(), "labels")));
+        const std::string label = m_labels.siteOf(elementTexts(labels)).label;
+        if (const Site *site = find(label);
+            site && site->state == State::Lost && isAlive(host->path()) && found.insert(site).second)
+            m_bystanders.push_back({.path = host->path(), .site = label, .isSkipped = true});
+    }
 }
 
 SiteWatch::State SiteWatch::judge(const Site &site, size_t wave, qint64 now)

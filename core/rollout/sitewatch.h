@@ -70,15 +70,18 @@ public:
     [[nodiscard]] std::optional<RolloutHost> failureWithoutHosts() const;
 
 private:
+    void findNewcomers(const Store &store, const IsHostAlive &isAlive);
     [[nodiscard]] static State judge(const Site &site, size_t wave, qint64 now);
     [[nodiscard]] RolloutHost lossOf(const std::string &label) const;
 
     ResourcePath m_application;
     QByteArray m_version;
+    WaveLabels m_labels;
     qint64 m_timeout;
     size_t m_tolerance;
     size_t m_leftOut = 0;
     std::optional<qint64> m_updatedAt;
+    qint64 m_searchAt = never; ///< The earliest time for findNewcomers().
     std::map<std::string, Site> m_sites;
     std::vector<WatchedHost> m_bystanders; ///< The hosts of the sites that are in no step.
 };

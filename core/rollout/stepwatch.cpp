@@ -395,9 +395,9 @@ void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const
         return;
     RolloutSteps steps(rollout.steps.size());
     for (const Host &host : std::span(m_hosts).subspan(m_stepBegin)) {
-        // In a site, a host keeps its seat after its turn. It may come back with the candidate, and its neighbours
-        // must agree on their places for a rollback even if they are cut off.
-        if (host.isIn(SiteWatch::State::LeftOut) ? host.hasTurn && !host.isSkipped : !host.isGone || host.ownSite)
+        // In a site, a host keeps its seat after its turn. It may come back with the candidate, and the others
+        // need the same places for a rollback even if they have missed this record.
+        if (host.ownSite ? host.hasTurn || !host.isIn(SiteWatch::State::LeftOut) : !host.isGone)
             steps[size_t(host.hasTurn ? m_step : host.step) - 1].push_back(host.path);
     }
     // The number of the step is the rank of the record, so the steps that have begun stay even without any host.

@@ -205,8 +205,10 @@ SimulatedInstance::Program SimulatedInstance::followAsLatecomer()
     std::optional<LatecomerRule> &late = m_process.late;
     // Like the VersionRule, it does not leave a candidate for a version that is outdated already.
     const bool mayStay = running.isCandidate && running.version != m_process.refusedVersion;
+    if (mayStay && !m_isHealed && m_process.rule.base() > asStd(m_stored.version))
+        return running;
     if (!late)
-        return mayStay && !m_isHealed && m_process.rule.base() > asStd(m_stored.version) ? running : m_stored;
+        return m_stored;
     if (m_process.refusedVersion == m_stored.version) {
         late.emplace();
         if (m_isHealed) // The cause has gone.
@@ -244,6 +246,7 @@ void SimulatedInstance::use(const Program &program)
     restartProgram();
     if (m_sites)
         m_sites->checker().restarts(m_host, m_process.readyAt, wasHealthy,
+                                    program.isCandidate ? program.config : last.config,
                                     !program.isCandidate                      ? "returns"
                                         : program.version == m_stored.version ? "catches up"
                                                                               : "tries");

@@ -4,6 +4,7 @@
 #include "sitechecker.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -62,13 +63,21 @@ void SiteChecker::beats(const ResourcePath &host, int config, std::optional<int>
     instance.refused = refused;
 }
 
-void SiteChecker::restarts(const ResourcePath &host, VirtualTime readyAt, bool isPlanned, const char *purpose)
+void SiteChecker::restarts(const ResourcePath &host, VirtualTime readyAt, bool isPlanned, int candidate,
+                           const QByteArray &purpose)
 {
     Instance &instance = m_instances[host];
-    const bool counts = std::exchange(instance.startedAt, now()) > m_liftedUntil && isPlanned && m_isHealthy;
+    const bool counts = std::exchange(instance.startedAt, now()) > m_liftedUntil && isPlanned && m_isHealthy
+        && instance.stoppedAt + minute < now(); // After a stop, it takes its candidate again without a turn.
     instance.downUntil = counts ? readyAt : 0;
+    instance.downFor = candidate;
+    instance.isOnItsOwn = purpose != "tries"
+        && (now() < m_cutUntil[siteOf(host)] + second / 2
+            || (purpose == "returns" && std::ranges::count(std::views::join(m_steps), host) == 0));
     instance.refused.reset();
     for (const auto &[other, neighbour] : m_instances) {
+        if (instance.isOnItsOwn != neighbour.isOnItsOwn || (instance.isOnItsOwn && neighbour.downFor != candidate))
+            continue;
         if (counts && areNeighbours(host, other) && neighbour.downUntil > now() && neighbour.startedAt > m_begunAt)
             violated(host.text() + ' ' + purpose + " while " + other.text() + " is down");
     }
@@ -96,6 +105,8 @@ void SiteChecker::triesLate(const ResourcePath &host, int config)
 
 void SiteChecker::moved(const RolloutMove &move)
 {
+    if (move.to)
+        m_steps = move.to->steps;
     if (move.toTurns && move.toTurns->phase == RolloutTurns::Phase::Returning)
         m_returningAt = now();
     else if (move.toTurns && move.toTurns->version != turnsIn(move.turns).version)

@@ -33,8 +33,9 @@ public:
 
     /// Call it at each heartbeat. refused: the stored configuration, if the instance has refused it.
     void beats(const ResourcePath &host, int config, std::optional<int> refused);
-    /// isPlanned: the program was healthy.
-    void restarts(const ResourcePath &host, VirtualTime readyAt, bool isPlanned, const char *purpose);
+    /// isPlanned: the program was healthy. candidate: the one that it takes, or returns from.
+    void restarts(const ResourcePath &host, VirtualTime readyAt, bool isPlanned, int candidate,
+                  const QByteArray &purpose);
     void stopped(const ResourcePath &host);
     void waits(const ResourcePath &host, const Record &application);
     void triesLate(const ResourcePath &host, int config);
@@ -49,6 +50,8 @@ private:
         VirtualTime beatsSince = 0;
         VirtualTime startedAt = 0;
         VirtualTime downUntil = 0;
+        int downFor = 0; ///< A candidate.
+        bool isOnItsOwn = false; ///< It is cut off, or returns without a seat, so no later rollout can hold it.
         VirtualTime stoppedAt = -minute;
         std::optional<int> refused{};
     };
@@ -65,6 +68,7 @@ private:
     VirtualTime m_begunAt = 0; ///< The first turn of a rollout does not wait for restarts that have begun.
     VirtualTime m_returningAt = -minute; ///< The last turn of a rollback.
     VirtualTime m_movedAt = 0; ///< The end of the last step.
+    RolloutSteps m_steps; ///< Of the last move.
     std::map<ResourcePath, Instance> m_instances;
     std::map<char, VirtualTime> m_cutUntil; ///< By the site.
 };

@@ -195,6 +195,16 @@ private Q_SLOTS:
         QCOMPARE(sites.state(), "taken-back /srv/web/a1 site-lost");
     }
 
+    void aNewInstanceShowsThatItsSiteIsNotLost()
+    {
+        Sites sites("a1");
+        sites.begin();
+        sites.used["a2"] = sites.used["a1"];
+        sites.silent = "a1";
+        sites.live(20);
+        QCOMPARE(sites.state(), "taken-back /srv/web/a1 expired");
+    }
+
     void aCanaryThatStaysSilentAfterTheCutHasFailed()
     {
         Sites sites("a1 a2");
@@ -216,7 +226,7 @@ private Q_SLOTS:
         sites.silent = "a1 a2";
         sites.live(50);
         QCOMPARE(sites.state(), "promoted");
-        QCOMPARE(namesIn(sites.rollout().steps), "a1 b1 | b2");
+        QCOMPARE(namesIn(sites.rollout().steps), "a1 a2 b1 | b2");
         QCOMPARE(sites.rollout().skipped,
                  (std::vector<RolloutHost>{{"/srv/web/a1", HostCause::CutOff}, {"/srv/web/a2", HostCause::CutOff}}));
     }

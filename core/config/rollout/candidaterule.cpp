@@ -89,7 +89,7 @@ void CandidateRule::observeTurns(const RolloutTurns &turns, Time now)
         m_seats->setTurns(turns);
         follow(m_seats->partOf(m_host));
     }
-    if (isWithdrawn() && m_turns.isReturning(m_candidate))
+    if (isWithdrawn() && m_turns.isReturning(m_candidate) && !m_turns.isLost(m_candidateSeat.site))
         startReturnTimer(now);
     decide();
 }
