@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <ranges>
-#include <set>
 #include <utility>
 
 namespace nesoi::simulation
@@ -107,6 +106,8 @@ void SiteChecker::moved(const RolloutMove &move)
 {
     if (move.to)
         m_steps = move.to->steps;
+    if (move.toTurns && !move.toTurns->absent.empty() && !m_isHealthy)
+        m_passedOver.insert(toByteArray(move.toTurns->version));
     if (move.toTurns && move.toTurns->phase == RolloutTurns::Phase::Returning)
         m_returningAt = now();
     else if (move.toTurns && move.toTurns->version != turnsIn(move.turns).version)
@@ -119,7 +120,7 @@ void SiteChecker::moved(const RolloutMove &move)
     const SimulatedConfig &config = m_rollouts.config(candidate);
     std::vector<WatchedHost> hosts = WatchedHost::allOf(to);
     std::erase_if(hosts, [](const WatchedHost &host) { return !host.takesTurns; }); // A substitute may overtake them.
-    if (!config.groupsSites
+    if (!config.groupsSites && !m_passedOver.contains(to.version())
         && !std::ranges::is_sorted(hosts, {}, [](const WatchedHost &host) { return siteOf(host.path); }))
         violated("the sites get the candidate " + QByteArray::number(candidate) + " out of order");
 

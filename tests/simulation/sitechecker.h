@@ -7,6 +7,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 
 namespace nesoi::simulation
 {
@@ -71,6 +72,8 @@ private:
     RolloutSteps m_steps; ///< Of the last move.
     std::map<ResourcePath, Instance> m_instances;
     std::map<char, VirtualTime> m_cutUntil; ///< By the site.
+    /// The rollouts in which a leader has passed over absent hosts. The next leader may find these back.
+    std::set<QByteArray> m_passedOver;
 };
 
 } // namespace nesoi::simulation
