@@ -150,6 +150,8 @@ void Latecomers::count(Queue &queue, Member &member) const
         group.refusedBy = host.text().toStdString();
     else if (report.lateState)
         member.waitersAhead = group.waiting++;
+    else if (asStd(report.usedVersion) > queue.common.version) // It has missed a rollback, and returns by its timer.
+        ++group.changing;
 }
 
 } // namespace nesoi

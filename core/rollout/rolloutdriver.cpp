@@ -56,7 +56,8 @@ std::vector<ResourcePath> pathsToNotice(const Commit &commit)
             paths.push_back(change.after->path().part(ResourceKind::Rollout));
         else if (kind == ResourceKind::Policy)
             paths.push_back(ResourcePath::policies());
-        else if (kind == ResourceKind::Report || kind == ResourceKind::Health || isNewRefusal(change))
+        else if (kind == ResourceKind::Report || kind == ResourceKind::Health || kind == ResourceKind::Turns
+                 || isNewRefusal(change))
             paths.push_back(change.after->path());
         else if (kind == ResourceKind::Host && change.after->isTombstone())
             paths.push_back(change.after->path().part(ResourceKind::Report));
@@ -149,6 +150,10 @@ void RolloutDriver::readNoticed(const ResourcePath &path, const Situation &situa
     if (path.kind() == ResourceKind::Host) {
         if (const RecordPointer host = m_store.find(path))
             m_reverts.noticeHost(*host);
+        return;
+    }
+    if (path.kind() == ResourceKind::Turns) { // A former leader may have overwritten the end of a rollback.
+        m_watches.try_emplace(path.part(ResourceKind::Rollout), Watch{.since = now});
         return;
     }
     const auto watch = m_watches.try_emplace(path, Watch{.since = now}).first;

@@ -254,6 +254,36 @@ private Q_SLOTS:
         QVERIFY(sites.part("a2").mayReturn);
     }
 
+    void aRollbackEndsAgainAfterAFormerLeaderHasGivenTurns()
+    {
+        Sites sites("a1 a2 b1 b2");
+        sites.begin();
+        Node former;
+        former.receiveAll(sites);
+        sites.silent = "a1";
+        sites.live(40);
+        QCOMPARE(sites.turns().phase, RolloutTurns::Phase::Returned);
+        former.steady = sites.steady;
+        former.run(10);
+        sites.receive(former.store.find(shop.part(ResourceKind::Turns)));
+        QCOMPARE(sites.turns().phase, RolloutTurns::Phase::Trying);
+        sites.live(40);
+        QCOMPARE(sites.turns().phase, RolloutTurns::Phase::Returned);
+    }
+
+    void aLatecomerWaitsForANeighbourThatHasMissedARollback()
+    {
+        Sites sites("a1 a2 b1 b2");
+        sites.begin();
+        sites.reach("a1");
+        sites.silent = "a1 a2";
+        sites.live(40);
+        sites.beat("a1");
+        sites.beat("a2", ", 'nesoi_late': {'/app/shop': 'waiting'}");
+        Latecomers latecomers(sites.store, sites.isAlive());
+        QCOMPARE(latecomers.placeOf(shop, pathOf("/srv/web/a2"), sites.now()).value().batchesAhead, 1U);
+    }
+
     void latecomersQueueInTheirSite()
     {
         Sites sites("a1 a2 a3 b1 b2");
