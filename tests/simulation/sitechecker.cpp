@@ -25,6 +25,12 @@ ResourcePath pathOfEntry(const RolloutHost &entry)
     return *ResourcePath::parse(toByteArray(entry.path));
 }
 
+/// Such a rollout fails for lack of a host, as it does without waves.
+bool wereAllAbsent(const Rollout &rollout, const RolloutTurns &turns)
+{
+    return turns.absent.size() == size_t(std::ranges::distance(std::views::join(rollout.steps)));
+}
+
 } // namespace
 
 SiteChecker::SiteChecker(Cluster &cluster, RolloutChecker &rollouts, bool isHealthy)
@@ -135,7 +141,7 @@ void SiteChecker::moved(const RolloutMove &move)
         violated("the candidate " + QByteArray::number(candidate) + " leaves out more sites than it may");
     if (to.failure && to.failure->cause == HostCause::SiteLost && !leftOut.contains(siteOf(pathOfEntry(*to.failure))))
         checkLoss(*to.failure, begun);
-    else if (to.failure && !to.failure->cause.isOfChange())
+    else if (to.failure && !to.failure->cause.isOfChange() && !wereAllAbsent(from, turnsIn(move.turns)))
         checkBlame(from, *to.failure, candidate);
 }
 

@@ -57,7 +57,7 @@ private Q_SLOTS:
     {
         QFETCH(const Mutant, mutant);
         QFETCH(const Faults, faults);
-        for (quint64 seed = 1; seed <= 60; ++seed) {
+        for (quint64 seed = 1; seed <= 200; ++seed) { // Only 3 % of the seeds catch RevertByClock.
             const Verdict verdict
                 = run({.seed = seed, .nodes = 3, .faults = faults, .mutant = mutant, .hasReverts = true});
             if (verdict.violation.value_or(QByteArray()).contains(QTest::currentDataTag()))
