@@ -144,14 +144,14 @@ void Latecomers::count(Queue &queue, Member &member) const
     if (!isChanging && (isDeleted || !m_isAlive(host)))
         return;
     ++group.size;
-    if (isChanging)
+    const bool hasRefused = asStd(report.refusedVersion) == queue.common.version;
+    const bool hasMissedRollback = !hasRefused && !report.lateState && asStd(report.usedVersion) > queue.common.version;
+    if (isChanging || hasMissedRollback)
         ++group.changing;
-    else if (asStd(report.refusedVersion) == queue.common.version)
+    else if (hasRefused)
         group.refusedBy = host.text().toStdString();
     else if (report.lateState)
         member.waitersAhead = group.waiting++;
-    else if (asStd(report.usedVersion) > queue.common.version) // It has missed a rollback, and returns by its timer.
-        ++group.changing;
 }
 
 } // namespace nesoi
