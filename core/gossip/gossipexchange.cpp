@@ -33,12 +33,9 @@ std::optional<bool> isHeardBySender(NodeId node, const Message &message)
 void GossipNode::Private::process(const NetworkAddress &from, const Message &message)
 {
     const MessageHeader &head = message.header;
-    if (head.sender == self.id && head.startedAtMs != own.startedAtMs)
-        return respondToDuplicate(from, head);
-    if (std::ranges::find(seeds, from) != seeds.end())
-        seedOwners[from] = head.sender;
     if (head.sender == self.id)
-        return; // A seed is this node.
+        return head.startedAtMs == own.startedAtMs ? respondToSelf(from, message) : respondToDuplicate(from, head);
+    noteSeedOwner(from, head.sender);
     const auto [sender, isInContact] = noteSender(from, message);
     if (!sender)
         return;
@@ -59,7 +56,7 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     // process. These details make it continue with a higher generation.
     if (const MemberDetails &known = sender->details; head.kind == MessageKind::Syn && known.revision != 0
         && known.generation == head.generation && known.startedAtMs != head.startedAtMs)
-        send(from, encode({.header = header(MessageKind::Push), .details = {known}}, cluster));
+        sendDetails(from, known);
     for (const RosterEntry &dead : message.dead) {
         if (dead.id != self.id)
             members.addDead(dead, now);
@@ -104,6 +101,44 @@ std::pair<KnownMember *, bool> GossipNode::Private::noteSender(const NetworkAddr
     return {sender, !sender->isDeaf && now - sender->inContactAt < settings.intervalMs};
 }
 
+void GossipNode::Private::noteSeedOwner(const NetworkAddress &address, NodeId owner)
+{
+    if (std::ranges::find(seeds, address) != seeds.end())
+        seedOwners[address] = owner;
+}
+
+/// Handles a datagram with this node's id and start time. Usually a seed is this node. But a copy may have started in
+/// the same millisecond, and then only the address in its details differs.
+void GossipNode::Private::respondToSelf(const NetworkAddress &from, const Message &message)
+{
+    if (message.header.kind == MessageKind::Syn)
+        return sendDetails(from, own);
+    const auto details = std::ranges::find(message.details, self.id, &MemberDetails::id);
+    if (details == message.details.end())
+        return;
+    if (details->address == self.address)
+        noteSeedOwner(from, self.id);
+    else
+        breakTie(from, *details);
+}
+
+/// Of two processes with the same id and start time, the one with the higher address counts as started later.
+void GossipNode::Private::breakTie(const NetworkAddress &reachedAt, const MemberDetails &other)
+{
+    if (other.address < self.address) {
+        ++own.startedAtMs;
+        changeDetails();
+    } else {
+        sendDetails(reachedAt, own);
+    }
+    noteDuplicate(reachedAt, other.startedAtMs, {other.generation, other.revision});
+}
+
+void GossipNode::Private::sendDetails(const NetworkAddress &to, const MemberDetails &details)
+{
+    send(to, encode({.header = header(MessageKind::Push), .details = {details}}, cluster));
+}
+
 /// Handles a datagram with this node's id from another process. It may be a late one of its own former process, or come
 /// from a node with a copy of its data file. The response lets that node notice the conflict.
 void GossipNode::Private::respondToDuplicate(const NetworkAddress &from, const MessageHeader &head)
@@ -122,7 +157,7 @@ void GossipNode::Private::noteDuplicate(const NetworkAddress &address, quint64 s
         duplicateAddress = address;
         probesDuplicateUntil = now + duplicateLifetime;
     }
-    if (startedAtMs > own.startedAtMs)
+    if (startedAtMs >= own.startedAtMs)
         return;
     if (!duplicate || duplicate->startedAtMs != startedAtMs || now - duplicate->first > duplicateLifetime) {
         duplicate = {.startedAtMs = startedAtMs, .progress = progress, .first = now};
@@ -145,6 +180,8 @@ void GossipNode::Private::updateDetails(const Message &message)
             if (details.generation >= self.generation)
                 adoptGenerationAbove(details.generation);
             noteDuplicate(details.address, details.startedAtMs, {details.generation, details.revision});
+        } else if (details.address != self.address) {
+            breakTie(details.address, details);
         }
     }
 }

@@ -56,6 +56,10 @@ struct GossipNode::Private {
     // ---- Datagrams
     void process(const NetworkAddress &from, const Message &message);
     [[nodiscard]] std::pair<KnownMember *, bool> noteSender(const NetworkAddress &from, const Message &message);
+    void noteSeedOwner(const NetworkAddress &address, NodeId owner);
+    void respondToSelf(const NetworkAddress &from, const Message &message);
+    void breakTie(const NetworkAddress &reachedAt, const MemberDetails &other);
+    void sendDetails(const NetworkAddress &to, const MemberDetails &details);
     void respondToDuplicate(const NetworkAddress &from, const MessageHeader &header);
     void noteDuplicate(const NetworkAddress &address, quint64 startedAtMs, std::pair<quint64, quint64> progress);
     void updateDetails(const Message &message);

@@ -326,6 +326,8 @@ private Q_SLOTS:
     void clockOffsetsAreMeasured();
     void writesWithAWrongClockReachAll();
     void theYoungerOfTwoProcessesWithOneIdFindsOut();
+    void oneOfTwoCopiesThatStartTogetherFindsOut();
+    void aSeedThatIsTheNodeItselfIsNoCopy();
     void aRestartIsNoCopy();
     void aRestoredBackupFetchesWhatItForgot();
     void aRestoredBackupIsNotTakenForItsFormerProcess();
@@ -817,6 +819,32 @@ void TestGossipNode::theYoungerOfTwoProcessesWithOneIdFindsOut()
     QVERIFY(cluster[3].hasIdConflict);
     QVERIFY(!cluster[2].hasIdConflict);
     QVERIFY(!cluster[0].hasIdConflict);
+}
+
+void TestGossipNode::oneOfTwoCopiesThatStartTogetherFindsOut()
+{
+    // One knows the other, each knows the other, or both know only a third node. Node 3 is down.
+    for (const auto &[firstSeed, secondSeed] : {std::pair<size_t, size_t>(3, 1), {2, 3}, {2, 1}, {0, 0}}) {
+        Cluster cluster(4);
+        cluster.loss = 0.1;
+        cluster.start(0);
+        cluster.start(1, {addressOf(firstSeed)});
+        cluster.start(2, {addressOf(secondSeed)}, idOf(1));
+        // A third node cannot tell them apart until their heartbeats have drifted.
+        QVERIFY(cluster.runUntil(firstSeed == 0 ? 600'000 : 10'000, [&] { return cluster[2].hasIdConflict; }));
+        cluster.run(10'000);
+        QVERIFY(!cluster[1].hasIdConflict);
+    }
+}
+
+void TestGossipNode::aSeedThatIsTheNodeItselfIsNoCopy()
+{
+    Cluster cluster(1);
+    cluster.guessedAddress = addressOf(7);
+    cluster.startAll();
+    cluster.run(20'000);
+    QVERIFY(!cluster[0].hasIdConflict);
+    QVERIFY(cluster.gossip(0).silentSeeds().empty());
 }
 
 void TestGossipNode::aRestartIsNoCopy()
