@@ -54,9 +54,11 @@ bool ExpiryIndex::put(const RecordPointer &host, qint64 renewedAt, qint64 now)
         return wasDead && !host->isTombstone();
     }
     Host next{.record = host, .ttl = *life.ttl, .reap = life.reap, .renewedAt = renewedAt};
-    next.isDead = wasDead && (next.diesAt() <= now || isMarkedExpired(*host));
     next.wasSeenAlive = next.diesAt() > now;
-    if (next.isDead) {
+    if (known == m_hosts.end()) {
+        next.isDead = !next.wasSeenAlive && isMarkedExpired(*host);
+    } else if (wasDead && (!next.wasSeenAlive || isMarkedExpired(*host))) {
+        next.isDead = true;
         next.lateAt = known->lateAt;
         next.isHeld = known->isHeld;
     }

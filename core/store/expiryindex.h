@@ -39,6 +39,7 @@ public:
     /// Adds or replaces a host's current record, which may be a tombstone. renewedAt: when the host was last updated;
     /// the caller computes it from the record's time. Returns whether the host was dead and is alive again (revived).
     /// If the new record has already expired, the host is alive until the next expire(), which reports its death.
+    /// Only an unknown host that also isMarkedExpired() is dead at once.
     bool put(const RecordPointer &host, qint64 renewedAt, qint64 now);
     void remove(const ResourcePath &host);
 

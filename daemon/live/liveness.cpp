@@ -143,8 +143,8 @@ qint64 Liveness::renewedAt(const Record &host) const
 
 // ---- What the Writer tells
 
-/// Also adds hosts that came back on another node and have expired again: the leader may have notified web-hooks of the
-/// first, but not of the second.
+/// Also adds hosts that were created or came back on another node, and have expired since: the leader may have notified
+/// web-hooks of the first, but not of the second.
 std::optional<Commit> Liveness::update(const Commit &commit)
 {
     if (std::ranges::none_of(commit.changes, concernsLiveness))
@@ -155,9 +155,10 @@ std::optional<Commit> Liveness::update(const Commit &commit)
         if (!concernsHost(change))
             continue;
         const bool wasDead = m_index.isDead(change.after->path());
+        const bool isMarked = isMarkedExpired(*change.after);
         if (m_index.put(change.after, renewedAt(*change.after), steadyNow()))
             extended.revived.push_back(change.after);
-        else if (wasDead && !(isMarkedExpired(*change.after) && isRefresh(change)))
+        else if (wasDead ? !(isMarked && isRefresh(change)) : isMarked)
             extended.expired.push_back(change.after);
     }
     std::erase_if(extended.expired, [this](const RecordPointer &host) {

@@ -4,6 +4,7 @@
 #include "live/changefeed.h"
 #include "live/expirythread.h"
 #include "live/liveness.h"
+#include "store/keepalive.h"
 #include "writerfixture.h"
 
 #include <QDir>
@@ -242,6 +243,19 @@ private Q_SLOTS:
         QTRY_COMPARE(node.listener.told(), "created one, expired one"_ba);
         node.mergeHost("one", "\"ttl\": 10", born + 15 * second);
         QTRY_COMPARE(node.listener.told(), "created one, expired one, replaced one, expired one"_ba);
+        QVERIFY(!node.isAlive("one"));
+    }
+
+    void aNewHostThatIsMarkedExpiredIsNeverAlive()
+    {
+        Node node(m_log);
+        node.liveness.missedRefreshes(); // So only the commit itself can report the death.
+        const auto time = HybridTime::fromMicroseconds(wallTime - 20 * second);
+        const QByteArray text = "{\n  \"ttl\": 10,\n  \"updated_at\": \"" + time.toUpdatedAt() + "\"\n}\n";
+        const RecordPointer refresh(
+            Record::create(path("/srv/dm/one"), time, other, Record::Kind::Value, text, {1}, {}, time));
+        node.writer->merge({markExpired(*refresh, 0)});
+        QTRY_COMPARE(node.listener.told(), "created one, expired one"_ba);
         QVERIFY(!node.isAlive("one"));
     }
 
