@@ -31,6 +31,14 @@ Problem protectedBy(const Policy &policy, const ResourcePath &application, const
             .subtype = subtype};
 }
 
+/// Returns the text of an application's `for`; empty if it has none.
+QByteArray patchesIn(QByteArrayView application)
+{
+    const auto object = parseCanonicalObject(application, maxStoredDepth);
+    const JsonMember *patches = object ? object->find("for") : nullptr;
+    return patches ? patches->text : QByteArray();
+}
+
 /// text: the new one; empty for a deletion, or if it is not known.
 Problem refuseDirectWrite(const Policy &policy, const Record &application, bool isDeletion, QByteArrayView text)
 {
@@ -42,10 +50,13 @@ Problem refuseDirectWrite(const Policy &policy, const Record &application, bool 
         return protectedBy(policy, path, "needs-emergency",
                            "its file and its patches change only by a rollout: nesoi rollout " + path.text()
                                + " FILE. This write changes another field, which needs " + howToWriteInEmergency);
-    const bool hasPatches = topLevelMember(application.body(), "for") == "{" || topLevelMember(text, "for") == "{";
-    return protectedBy(policy, path, "needs-rollout",
-                       "it changes only by a rollout: nesoi rollout " + path.text() + " FILE"
-                           + (hasPatches ? ", or for a patch, nesoi set with --for and --rollout" : "")
+    // Compat(0.3.0): Its clients take needs-rollout to mean that a rollout of the file makes the whole change.
+    const bool changesPatches = !text.isEmpty() && patchesIn(application.body()) != patchesIn(text);
+    const QByteArray advice = changesPatches
+        ? QByteArray("its patches change only by a rollout: use nesoi set --for, edit or apply with --rollout")
+        : "it changes only by a rollout: nesoi rollout " + path.text() + " FILE";
+    return protectedBy(policy, path, changesPatches ? "needs-emergency" : "needs-rollout",
+                       advice
                            + ". If it cannot wait, roll it out with --urgent --reason TEXT. As a last resort, "
                              "write directly with "
                            + howToWriteInEmergency);

@@ -17,11 +17,11 @@ class Refusals(PolicyTest):
     def test_a_refusal_shows_the_command_that_works(self) -> None:
         self.protect()
         for method, target, body in (("PUT", FILE, NEW), ("PUT", FILE, OLD), ("PUT", "/app/shop", DOCUMENT),
-                                     ("PUT", "/app/shop", DOCUMENT | {"for": {"web1": {"pool": 2}}}),
                                      ("PATCH", "/app/shop", {"config": {"pool": 1}})):
             answer = self.ask("admin", 409, method, target, body)
             self.assertIn("nesoi rollout /app/shop", self.assert_problem(answer, "protected", "needs-rollout"))
-        for method, body in (("DELETE", None), ("PATCH", {"owner": "web"})):
+        for method, body in (("DELETE", None), ("PATCH", {"owner": "web"}),
+                             ("PUT", DOCUMENT | {"for": {"web1": {"pool": 2}}})):
             answer = self.ask("admin", 409, method, "/app/shop", body)
             self.assertIn("--emergency", self.assert_problem(answer, "protected", "needs-emergency"))
         self.assert_unchanged()
