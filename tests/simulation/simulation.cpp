@@ -212,6 +212,14 @@ private:
             m_cluster.writeChecker().violated(QByteArray::number(total / second) + " s later: " + *found);
     }
 
+    /// Nodes count the clocks of different dead members. One that is a period ahead drops tombstones that others still
+    /// compare. A real period is an hour.
+    [[nodiscard]] bool agreeOnTime() const
+    {
+        const auto [earliest, latest] = std::ranges::minmax(m_cluster.live(), {}, &SimulatedNode::clusterMicroseconds);
+        return latest->clusterMicroseconds() - earliest->clusterMicroseconds() < grace.periodUs;
+    }
+
     /// All nodes agree, and no client writes any more.
     void checkHooks()
     {
@@ -220,8 +228,9 @@ private:
         waitUntilFine(notificationTime, [this] { return m_cluster.hookTrouble(); });
         m_cluster.runFor(5 * second);
         const quint64 compared = comparisons();
+        const bool mustBeQuiet = m_scenario.isMixed && agreeOnTime();
         m_cluster.runFor(5 * second);
-        if (m_scenario.isMixed && comparisons() > compared)
+        if (mustBeQuiet && comparisons() > compared)
             m_cluster.writeChecker().violated("nodes that agree do not stop comparing");
         const Store &store = m_cluster.live().front()->store();
         for (const Receivers::Arrival &arrival : m_cluster.receivers().arrivals()) {
