@@ -275,7 +275,7 @@ private:
             fail(patches.error().text);
             return false;
         }
-        if (m_options.prunedPrefix && application.name.starts_with(*m_options.prunedPrefix))
+        if (m_options.prunes(application.name))
             prunePatches(application, *patches);
         for (const auto &[label, patch] : application.files.patches) {
             if (patch.children.empty())
@@ -338,8 +338,7 @@ private:
     [[nodiscard]] bool agreesOnPatches(const ComparedApplication &application, const ConfigValue &candidate,
                                        bool changesConfig) const
     {
-        const bool decidesAll
-            = changesConfig || (m_options.prunedPrefix && application.name.starts_with(*m_options.prunedPrefix));
+        const bool decidesAll = changesConfig || m_options.prunes(application.name);
         return std::ranges::none_of(
             changedPatches(patchesOf(candidate), patchesOf(application.document)),
             [&](const std::string &name) { return decidesAll || application.files.patches.contains(name); });
@@ -421,7 +420,7 @@ private:
     bool isPruned(const std::string &name, const StoredResource &stored, const FolderFile &file,
                   const std::string &suffix)
     {
-        if (file.exists() || !stored.exists() || !m_options.prunedPrefix || !name.starts_with(*m_options.prunedPrefix))
+        if (file.exists() || !stored.exists() || !m_options.prunes(name))
             return false;
         const auto ignored = std::ranges::find_if(m_folder.ignored, [&](const IgnoredEntry &other) {
             const std::string entry = m_folder.prefix + other.name;

@@ -60,6 +60,8 @@ struct PlanOptions {
     bool showsSecrets = false;
     std::set<std::string> retried; ///< The paths of the applications that count as changed in any case
     bool replacesCandidates = false; ///< A change in progress is a conflict also if the plan changes its application.
+
+    [[nodiscard]] bool prunes(const std::string &name) const { return prunedPrefix && name.starts_with(*prunedPrefix); }
 };
 
 /// Compares a folder with the cluster, and lets a node check each change. Writes nothing. Logs all errors and warnings.

@@ -104,9 +104,7 @@ void GossipNode::Private::pushTo(std::vector<NodeId> to, std::span<const RecordP
         for (const RecordPointer &record : what) {
             // The level of the member may merely be unknown yet, and without the fields it would end an overlap, or
             // let latecomers restart together.
-            if (format == WireFormat::V2
-                && (!previousSecretsOf(*record).empty()
-                    || !recordFieldIn(record->fields(), RecordTag::Waves).isEmpty()))
+            if (format == WireFormat::V2 && (!previousSecretsOf(*record).empty() || hasLatecomerRules(*record)))
                 continue;
             if (!packer.add(record))
                 break;

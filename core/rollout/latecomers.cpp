@@ -40,11 +40,6 @@ QByteArray withLatecomerRules(const QByteArray &fields, const Rollout &rollout)
     return withRecordField(fields, RecordTag::Waves, rules.join(' '));
 }
 
-bool hasLatecomerRules(const Record &application)
-{
-    return !recordFieldIn(application.fields(), RecordTag::Waves).isEmpty();
-}
-
 Latecomers::Latecomers(const Store &store, IsHostAlive isAlive)
     : m_store(store)
     , m_isAlive(std::move(isAlive))

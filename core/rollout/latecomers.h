@@ -16,8 +16,6 @@ namespace nesoi
 
 /// Returns the fields of a promoted application. They outlast the rollout, and reach a node together with the version.
 [[nodiscard]] QByteArray withLatecomerRules(const QByteArray &fields, const Rollout &rollout);
-/// Returns whether running instances take turns for this version of an application.
-[[nodiscard]] bool hasLatecomerRules(const Record &application);
 
 /// Tells latecomers their places. It reads the hosts of an application at most once a second, and only while they ask.
 ///

@@ -122,6 +122,11 @@ bool isUntested(QByteArrayView fields)
     return !recordFieldIn(fields, RecordTag::Untested).isEmpty();
 }
 
+bool hasLatecomerRules(const Record &application)
+{
+    return !recordFieldIn(application.fields(), RecordTag::Waves).isEmpty();
+}
+
 QByteArray withEmergency(const QByteArray &fields)
 {
     return fields + printRecordField(RecordTag::Emergency, "1");

@@ -84,6 +84,9 @@ constexpr qsizetype maxReasonSize = 1000; ///< In bytes.
 /// Returns when a revert was really written, which is later than the time of its record. Nothing: it is no revert.
 [[nodiscard]] std::optional<qint64> revertTimeIn(QByteArrayView fields);
 
+/// Returns whether running instances take turns for this version of an application.
+[[nodiscard]] bool hasLatecomerRules(const Record &application);
+
 /// Returns fields with the author of a proposal or a review. fields: empty, or only a reason.
 [[nodiscard]] QByteArray withPerson(QByteArray fields, const Person &person);
 [[nodiscard]] Person personIn(QByteArrayView fields);

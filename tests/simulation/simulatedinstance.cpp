@@ -4,6 +4,7 @@
 #include "simulatedinstance.h"
 
 #include "config/formats/format.h"
+#include "store/recordfields.h"
 
 #include <QByteArrayList>
 

@@ -71,7 +71,7 @@ Result<Document, Problem> parseCandidateBody(const ApiCall &call, const RecordPo
     }
     if (call.target.value("format"))
         return badParameter("format", "left out with ?document=true");
-    if (auto problem = checkPatchLevel(call.node, "A rollout of patches"))
+    if (auto problem = checkSiteLevel(call.node, "A rollout of patches"))
         return *std::move(problem);
     if (const auto conditions = parseConditions(call.request); conditions && !conditions->allowsWrite(entityTag(*base)))
         return preconditionFailed(base->path()); // Another client may have changed one of the other fields.

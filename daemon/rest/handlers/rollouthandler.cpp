@@ -12,6 +12,7 @@
 #include "rest/writes/copies.h"
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/kindrules.h"
+#include "rest/writes/patchrules.h"
 #include "rest/writes/pinning.h"
 #include "rollout/reviews.h"
 #include "rollout/startrequest.h"
@@ -81,7 +82,7 @@ std::optional<Problem> checkWaveSupport(const ApiCall &call, const RolloutOption
     const PolicyPointer policy = call.node.store.policyOf(call.resource->subject());
     if (options.waves.isEmpty() && (!policy || policy->waves.isEmpty()))
         return std::nullopt;
-    return checkLevel(call.node.gossip.view()->members, siteLevel, "A rollout with waves");
+    return checkSiteLevel(call.node, "A rollout with waves");
 }
 
 /// status: of a success.

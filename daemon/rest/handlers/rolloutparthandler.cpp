@@ -7,6 +7,7 @@
 #include "rest/nodecontext.h"
 #include "rollout/rolloutservice.h"
 #include "store/hash128.h"
+#include "store/recordfields.h"
 
 #include <algorithm>
 #include <utility>

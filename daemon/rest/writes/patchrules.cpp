@@ -80,7 +80,7 @@ struct PatchRules {
             if (changed.contains(patch.key))
                 written.insert(patch.key);
         }
-        auto problem = written.empty() ? std::nullopt : checkPatchLevel(node, "A patch for a file that is not JSON");
+        auto problem = written.empty() ? std::nullopt : checkSiteLevel(node, "A patch for a file that is not JSON");
         if (!problem && !written.empty() && !allowsOldInstances)
             problem = checkInstancesOfPatches(node, application.path, written);
         return problem || isRestore ? problem : tryPatches(application.text, baseText, written);
@@ -110,7 +110,7 @@ std::optional<Problem> checkPatches(PendingWrite &write)
     return rules.check(request.document, write.node.store.find(write.path()));
 }
 
-std::optional<Problem> checkPatchLevel(const NodeContext &node, QByteArrayView feature)
+std::optional<Problem> checkSiteLevel(const NodeContext &node, QByteArrayView feature)
 {
     return checkLevel(node.gossip.view()->members, siteLevel, feature);
 }

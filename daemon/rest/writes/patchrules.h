@@ -10,7 +10,7 @@ namespace nesoi
 
 /// Refuses patches that cannot be written into a file that is not JSON, or that an old node or instance would ignore.
 [[nodiscard]] std::optional<Problem> checkPatches(PendingWrite &write);
-/// Compat(0.3.0): Returns why not all nodes can handle such patches, or rollouts of patches.
-[[nodiscard]] std::optional<Problem> checkPatchLevel(const NodeContext &node, QByteArrayView feature);
+/// Compat(0.3.0): Returns why not all nodes can handle such patches, rollouts of patches, or waves.
+[[nodiscard]] std::optional<Problem> checkSiteLevel(const NodeContext &node, QByteArrayView feature);
 
 } // namespace nesoi
