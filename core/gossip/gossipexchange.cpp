@@ -179,6 +179,8 @@ void GossipNode::Private::updateDetails(const Message &message)
         } else if (details.startedAtMs != own.startedAtMs) {
             if (details.generation >= self.generation)
                 adoptGenerationAbove(details.generation);
+            else if (details.address == self.address)
+                continue; // Members pass on the details of this node's former process for a while.
             noteDuplicate(details.address, details.startedAtMs, {details.generation, details.revision});
         } else if (details.address != self.address) {
             breakTie(details.address, details);

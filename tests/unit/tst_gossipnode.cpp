@@ -329,6 +329,7 @@ private Q_SLOTS:
     void oneOfTwoCopiesThatStartTogetherFindsOut();
     void aSeedThatIsTheNodeItselfIsNoCopy();
     void aRestartIsNoCopy();
+    void lateDetailsOfAFormerProcessAreNoCopy();
     void aRestoredBackupFetchesWhatItForgot();
     void aRestoredBackupIsNotTakenForItsFormerProcess();
     void otherClustersAndVersionsAreCounted();
@@ -860,6 +861,22 @@ void TestGossipNode::aRestartIsNoCopy()
     cluster.run(10'000);
     QVERIFY(!cluster[1].hasIdConflict);
     QVERIFY(cluster.isWhole());
+}
+
+void TestGossipNode::lateDetailsOfAFormerProcessAreNoCopy()
+{
+    Cluster cluster(1);
+    cluster[0].generation = 1;
+    cluster.startAll();
+    for (quint64 revision = 1; revision <= 5; ++revision) {
+        const Message late{.header = {.kind = MessageKind::Push, .sender = idOf(1)},
+                           .details
+                           = {{.id = idOf(0), .generation = 1, .revision = revision, .address = addressOf(0)}}};
+        cluster.gossip(0).receive(addressOf(1), encode(late, clusterHash("nesoi")), cluster.now, wallAtStart);
+        cluster.run(1000);
+    }
+    QCOMPARE(cluster.gossip(0).members(cluster.now).size(), size_t(2));
+    QVERIFY(!cluster[0].hasIdConflict);
 }
 
 void TestGossipNode::aRestoredBackupFetchesWhatItForgot()
