@@ -59,3 +59,4 @@ endif()
 nesoi_tests(simulation-tests nesoi-simulation)
 # Takes longest: begins first, beside the others.
 set_tests_properties(tst_simulation PROPERTIES COST 1000 TIMEOUT 1800)
+set_tests_properties(tst_simulatedreverts PROPERTIES TIMEOUT 1800) # For sanitizers
