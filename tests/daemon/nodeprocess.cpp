@@ -7,8 +7,11 @@
 #include <QFile>
 
 #include <signal.h>
+#include <spawn.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
+#include <unistd.h>
+#include <vector>
 
 using namespace Qt::StringLiterals;
 
@@ -54,15 +57,21 @@ QStringList patientClusterOptions(std::initializer_list<const NodeProcess *> see
     return clusterOptions(seeds, {u"--gossip-interval"_s, u"1000"_s});
 }
 
+/// Avoids QProcess: after its vfork(), ThreadSanitizer misses the locks of the calling thread.
 bool createCertificate(const QString &folder)
 {
-    QProcess openssl;
-    openssl.start(u"openssl"_s,
-                  {u"req"_s, u"-x509"_s, u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s, u"ec_paramgen_curve:prime256v1"_s,
-                   u"-nodes"_s, u"-days"_s, u"2"_s, u"-subj"_s, u"/CN=node"_s, u"-addext"_s,
-                   u"subjectAltName=IP:127.0.0.1"_s, u"-keyout"_s, folder + u"/key.pem"_s, u"-out"_s,
-                   folder + u"/cert.pem"_s});
-    return openssl.waitForFinished() && openssl.exitCode() == 0;
+    const QByteArray path = QFile::encodeName(folder);
+    QByteArrayList words{"openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"};
+    words += {"-nodes", "-days", "2", "-subj", "/CN=node", "-addext", "subjectAltName=IP:127.0.0.1"};
+    words += {"-keyout", path + "/key.pem", "-out", path + "/cert.pem"};
+    std::vector<char *> arguments;
+    for (QByteArray &word : words)
+        arguments.push_back(word.data());
+    arguments.push_back(nullptr);
+    pid_t child = 0;
+    int status = 0;
+    return posix_spawnp(&child, arguments.front(), nullptr, nullptr, arguments.data(), environ) == 0
+        && TEMP_FAILURE_RETRY(waitpid(child, &status, 0)) == child && status == 0;
 }
 
 NodeProcess::NodeProcess(const QString &dataFile)
