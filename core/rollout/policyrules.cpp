@@ -34,6 +34,8 @@ Problem protectedBy(const Policy &policy, const ResourcePath &application, const
 /// Returns the text of an application's `for`; empty if it has none.
 QByteArray patchesIn(QByteArrayView application)
 {
+    if (topLevelMember(application, "for").isNull())
+        return {};
     const auto object = parseCanonicalObject(application, maxStoredDepth);
     const JsonMember *patches = object ? object->find("for") : nullptr;
     return patches ? patches->text : QByteArray();
