@@ -7,6 +7,7 @@
 #include "editing/resource/resourcebrowser.h"
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
+#include "keyedconsole.h"
 #include "keyfile.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/search/searchpage.h"
@@ -14,6 +15,7 @@
 #include "pagewindow.h"
 #include "planreview.h"
 #include "restclient.h"
+#include "runninginstance.h"
 #include "signin.h"
 
 #include <QApplication>
@@ -25,6 +27,7 @@
 #include <QLineEdit>
 #include <QMessageBox>
 #include <QSpinBox>
+#include <QTemporaryFile>
 #include <QTreeWidget>
 
 namespace tst_tokenspage
@@ -79,6 +82,8 @@ bool confirmReview(const QWidget &within)
 }
 
 const ResourcePath shop = *ResourcePath::parse("/app/shop");
+const QString instanceRules
+    = u"/app/shop: read, /app/shop/web-hooks: none, /srv/shop: write, /srv/shop/web-hooks: none"_s;
 const ResourcePath ci = *ResourcePath::tokens().member("ci");
 
 } // namespace
@@ -91,6 +96,8 @@ class TokensPageTest : public QObject
 private Q_SLOTS:
     void givesAnApplicationATokenForItsConfiguration();
     void offersATokenForTheShownApplication();
+    void anInstanceStartsWithItsToken();
+    void anotherPresetKeepsWhatTheUserHasEntered();
     void createsATokenWithOtherRules();
     void offersToStoreSecrets();
     void doesNotSendInvalidRules();
@@ -122,7 +129,7 @@ void TokensPageTest::givesAnApplicationATokenForItsConfiguration()
     QCOMPARE(dialog->name().text(), u"shop"_s);
     QVERIFY(waitFor([&] { return child<QLineEdit>(*dialog, u"memberName"_s).text() == u"/app/shop"_s; }));
     takePicture(*dialog, u"token-new"_s);
-    QVERIFY(click(*dialog, u"create"_s));
+    QVERIFY(waitFor([&] { return click(*dialog, u"create"_s); }));
 
     auto *secret = openDialog<QMessageBox>(*page);
     QVERIFY(secret);
@@ -130,7 +137,7 @@ void TokensPageTest::givesAnApplicationATokenForItsConfiguration()
     takePicture(*secret, u"token-secret"_s);
     QVERIFY(click(*secret, u"Copy and Close"_s));
     QVERIFY(waitFor([&] { return cell(*page, 0, 0) == "shop"_L1; }));
-    QCOMPARE(cell(*page, 0, 1), u"/app/shop: read"_s);
+    QCOMPARE(cell(*page, 0, 1), instanceRules);
     QVERIFY(waitFor([&] { return page->editor().base().has_value(); }));
     takePicture(fixture.window, u"tokens"_s);
     QVERIFY(fixture.connectWith(QApplication::clipboard()->text().toLatin1()));
@@ -158,8 +165,52 @@ void TokensPageTest::offersATokenForTheShownApplication()
     page->create(u"/app/shop"_s);
     auto *dialog = openDialog<CreateDialog>(*page);
     QVERIFY(dialog);
+    QTRY_VERIFY(button(*dialog, u"create"_s)->isEnabled());
     QTest::keyClick(dialog, Qt::Key_Return);
-    QVERIFY(waitFor([&] { return cell(*page, 0, 1) == "/app/shop: read"_L1; }));
+    QVERIFY(waitFor([&] { return cell(*page, 0, 1) == instanceRules; }));
+}
+
+void TokensPageTest::anInstanceStartsWithItsToken()
+{
+    KeyedConsole fixture;
+    QVERIFY(fixture.start() && fixture.write("/secrets/db", "hunter2"));
+    QVERIFY(fixture.write("/app/shop/config?format=text", "password nesoi-secret(db)\n") && fixture.signIn());
+    fixture.window().open({pageId::tokens});
+    fixture.window().findChild<TokensPage *>()->create(u"/app/shoe"_s);
+    auto *dialog = openDialog<CreateDialog>(fixture.window());
+    QTRY_VERIFY(showsText(*dialog, u"No secrets were added"_s));
+    child<QLineEdit>(*dialog, u"application"_s).setText(u"shop"_s);
+    QVERIFY(!button(*dialog, u"create"_s)->isEnabled());
+    QTRY_VERIFY(button(*dialog, u"create"_s)->isEnabled());
+    QVERIFY(std::ranges::count(dialog->findChildren<QLineEdit *>(), u"/secrets/db"_s, &QLineEdit::text) > 0);
+    takePicture(*dialog, u"token-preset"_s);
+    QVERIFY(click(*dialog, u"create"_s));
+    const auto *secret = openDialog<QMessageBox>(fixture.window());
+    QTemporaryFile token;
+    QVERIFY(secret && token.open() && token.write(secret->informativeText().toLatin1()) > 0 && token.flush());
+
+    const RunningInstance instance(fixture.keyed.port(), u"web1"_s, {u"--token-file"_s, token.fileName()});
+    QTRY_COMPARE(fixture.read("/srv/shop/web1").status, 200);
+    QCOMPARE(instance.file(), "password hunter2\n"_ba);
+}
+
+void TokensPageTest::anotherPresetKeepsWhatTheUserHasEntered()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    auto *page = new TokensPage(fixture.context);
+    fixture.show(page);
+    page->create();
+    auto *dialog = openDialog<CreateDialog>(*page);
+    dialog->name().setText(u"deploy"_s);
+    child<QLineEdit>(*dialog, u"memberName"_s).setText(u"/srv/mail"_s);
+    child<QLineEdit>(*dialog, u"application"_s).setText(u"shop-*"_s);
+    auto &preset = child<QComboBox>(*dialog, u"preset"_s);
+    for (const QString &role : {u"oncall"_s, u"prometheus"_s, u"reader"_s, u"ci"_s})
+        preset.setCurrentIndex(preset.findData(role));
+    QVERIFY(click(*dialog, u"create"_s));
+    QTRY_COMPARE(cell(*page, 0, 0), u"deploy"_s);
+    QCOMPARE(cell(*page, 0, 1), u"/app/shop-*: write, /srv/mail: read"_s);
 }
 
 void TokensPageTest::createsATokenWithOtherRules()
@@ -173,12 +224,7 @@ void TokensPageTest::createsATokenWithOtherRules()
     QVERIFY(dialog);
     dialog->name().setText(u"ci"_s);
     child<QLineEdit>(*dialog, u"memberName"_s).setText(u"/app/shop*"_s);
-    child<QLineEdit>(*dialog, u"checkedPath"_s).setText(u"/app/shop-eu"_s);
-    QCOMPARE(child<QLabel>(*dialog, u"checkResult"_s).text(),
-             u"The token has read permission on this path, but no write permission."_s);
     child<QComboBox>(*dialog, u"memberValue"_s).setCurrentIndex(1);
-    QCOMPARE(child<QLabel>(*dialog, u"checkResult"_s).text(),
-             u"The token has read and write permission on this path."_s);
     QVERIFY(!showsText(*dialog, u"cannot change"_s));
     QVERIFY(click(*dialog, u"create"_s));
     QVERIFY(waitFor([&] { return cell(*page, 0, 1) == "/app/shop*: write"_L1; }));
@@ -196,8 +242,6 @@ void TokensPageTest::offersToStoreSecrets()
     dialog->name().setText(u"ci"_s);
     child<QLineEdit>(*dialog, u"memberName"_s).setText(u"/secrets/prod-*"_s);
     child<QComboBox>(*dialog, u"memberValue"_s).setCurrentText(u"store (only secrets)"_s);
-    child<QLineEdit>(*dialog, u"checkedPath"_s).setText(u"/secrets/prod-db"_s);
-    QVERIFY(child<QLabel>(*dialog, u"checkResult"_s).text().startsWith("The token can store secrets"_L1));
     QVERIFY(click(*dialog, u"create"_s));
     QVERIFY(waitFor([&] { return cell(*page, 0, 1) == "/secrets/prod-*: store"_L1; }));
 }

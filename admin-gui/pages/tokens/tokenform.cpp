@@ -3,20 +3,39 @@
 
 #include "pages/tokens/tokenform.h"
 
+#include "client/catalog/catalog.h"
 #include "editing/form/membertable.h"
-#include "pages/tokens/accesscheck.h"
 #include "resource/canonicaljson.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
 
 #include <QCheckBox>
+#include <QCompleter>
 #include <QDateTimeEdit>
+#include <QLineEdit>
 
 namespace nesoi
 {
 
 using namespace Qt::StringLiterals;
+
+namespace
+{
+
+void suggestRulePaths(QLineEdit &field, const Catalog &catalog)
+{
+    const QStringList paths = QStringList{u"/"_s, u"/app"_s, u"/srv"_s, u"/metrics"_s, u"/secrets"_s, u"/tokens"_s}
+        + catalog.subjectPaths();
+    auto *completer = new QCompleter(paths, &field);
+    completer->setFilterMode(Qt::MatchContains);
+    completer->setMaxVisibleItems(8);
+    field.setCompleter(completer);
+    field.setPlaceholderText(u"/app/…"_s);
+    field.setLayoutDirection(Qt::LeftToRight); // Paths are ASCII.
+}
+
+} // namespace
 
 TokenForm::TokenForm(JsonEditor &json, const Catalog &catalog)
     : ResourceForm(json)
@@ -24,7 +43,6 @@ TokenForm::TokenForm(JsonEditor &json, const Catalog &catalog)
                               [&catalog](QLineEdit &path, QLineEdit * /*value*/) { suggestRulePaths(path, catalog); }))
     , m_expires(named("expires", new QCheckBox))
     , m_expiry(named("expiry", new QDateTimeEdit))
-    , m_check(new AccessCheck(catalog))
     , m_others(new Label(Label::Rank::Hint))
     , m_rulesField(addField("allow", m_rules))
 {
@@ -32,16 +50,12 @@ TokenForm::TokenForm(JsonEditor &json, const Catalog &catalog)
     boxRow(6, {m_expires, m_expiry, freeSpace}, expiry);
     expiry->setFocusProxy(m_expires);
     addField("expires", expiry)->setTexts({}, {});
-    addField({}, m_check)->setTexts({}, {});
     addField({}, m_others)->setTexts({}, {});
     m_expiry->setCalendarPopup(true);
     m_expiry->setEnabled(false);
     m_expiry->setDateTime(QDateTime(QDate::currentDate().addMonths(3), QTime(12, 0)));
     ignoreWheel(*m_expiry);
-    connect(m_rules, &MemberTable::edited, this, [this] {
-        setMember("allow", m_rules->json());
-        checkAccess();
-    });
+    connect(m_rules, &MemberTable::edited, this, [this] { setMember("allow", m_rules->json()); });
     connect(m_expires, &QCheckBox::toggled, m_expiry, &QWidget::setEnabled);
     connect(m_expires, &QCheckBox::toggled, this, &TokenForm::changeExpiry);
     connect(m_expiry, &QDateTimeEdit::dateTimeChanged, this, &TokenForm::changeExpiry);
@@ -54,16 +68,9 @@ void TokenForm::changeExpiry()
     setMember("expires", m_expires->isChecked() ? jsonString(time.toLatin1()) : QByteArray());
 }
 
-void TokenForm::checkAccess()
-{
-    const auto rules = AccessRules::parse({"allow", JsonMember::Type::Object, m_rules->json()});
-    m_check->setRules(rules ? *rules : AccessRules());
-}
-
 void TokenForm::showMembers()
 {
     m_rules->setJson(member("allow"));
-    checkAccess();
     m_others->setVisible(!member("trust").isNull() || !member("quota").isNull());
     const QByteArray expires = member("expires");
     m_expires->setChecked(!expires.isNull());

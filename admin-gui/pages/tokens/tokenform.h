@@ -11,7 +11,6 @@ class QDateTimeEdit;
 namespace nesoi
 {
 
-class AccessCheck;
 class Catalog;
 class MemberTable;
 
@@ -29,12 +28,10 @@ protected:
 
 private:
     void changeExpiry();
-    void checkAccess();
 
     MemberTable *m_rules;
     QCheckBox *m_expires;
     QDateTimeEdit *m_expiry;
-    AccessCheck *m_check;
     Label *m_others; ///< Shown if the token has fields that only its text shows.
     FormField *m_rulesField;
 };

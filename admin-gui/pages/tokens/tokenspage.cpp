@@ -3,21 +3,18 @@
 
 #include "pages/tokens/tokenspage.h"
 
-#include "client/catalog/catalog.h"
 #include "editing/collection/requestdialog.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
 #include "editing/resource/secretdialog.h"
-#include "editor/jsoneditor.h"
 #include "editor/text/jsontext.h"
 #include "models/agetext.h"
 #include "pages/tokens/tokenform.h"
+#include "pages/tokens/tokenpresetfields.h"
 #include "resource/canonicaljson.h"
 #include "resource/token.h"
-#include "shell/language/keeptranslated.h"
 #include "shell/look/controls.h"
-#include "shell/look/label.h"
 
 #include <QPushButton>
 #include <QSpinBox>
@@ -40,56 +37,6 @@ QString summaryOf(const AccessRules &rules)
         texts << QString::fromUtf8(member.key + ": " + member.string);
     return texts.join(", "_L1);
 }
-
-/// Asks for the application that will use a new token. Fills in the name and a rule: the token may read this
-/// application. The user can change both.
-class ApplicationField : public NameField
-{
-public:
-    ApplicationField(const Catalog &catalog, CreateDialog &dialog)
-        : NameField(
-            ResourcePath::applications(), [](const ResourcePath &) { return false; }, &dialog)
-        , m_hint(new Label(Label::Rank::Hint, this))
-        , m_unknown(new Label(Label::Rank::Warning, this))
-    {
-        setObjectName(u"application"_s);
-        m_unknown->setObjectName(u"unknownApplication"_s);
-        m_unknown->hide();
-        layout()->addWidget(m_unknown);
-        layout()->addWidget(m_hint);
-        QStringList names;
-        for (const ApplicationRow &row : catalog.applications().rows())
-            names << QString::fromLatin1(row.name);
-        suggest(names);
-        connect(this, &CheckedField::edited, &dialog, [this, &dialog, names] {
-            m_unknown->setVisible(path() && !names.contains(text()));
-            fillIn(dialog);
-        });
-        dialog.addAbove(this);
-        keepTranslated(*this, [this] { retranslate(); });
-    }
-
-private:
-    void fillIn(CreateDialog &dialog) const
-    {
-        const std::optional<ResourcePath> application = path();
-        if (!application)
-            return;
-        dialog.name().setText(text());
-        const QByteArray rules = "{\n    " + jsonString(application->text()) + ": \"read\"\n  }";
-        dialog.content().apply(editMember(dialog.content().text(), "allow", rules));
-    }
-    void retranslate()
-    {
-        setLabel(TokensPage::tr("For the &application"));
-        m_unknown->setText(TokensPage::tr("The console knows no application with this name. Check the spelling."));
-        m_hint->setText(TokensPage::tr("Fills in the name, and a rule for this application with its history, schema, "
-                                       "rollout and web-hooks. Leave this empty to choose other rules."));
-    }
-
-    Label *m_hint;
-    Label *m_unknown;
-};
 
 } // namespace
 
@@ -146,10 +93,7 @@ void TokensPage::enableRotation()
 void TokensPage::openCreateDialog(const QString &application)
 {
     CreateDialog &dialog = operations().create(m_collection, R"({"allow": {}})");
-    auto *field = new ApplicationField(m_context.catalog, dialog);
-    field->setText(application.section(u'/', -1));
-    if (application.isEmpty())
-        field->setFocus();
+    new TokenPresetFields(m_context, application.section(u'/', -1), dialog);
 }
 
 void TokensPage::rotate()
