@@ -12,6 +12,7 @@
 #include <QAbstractTableModel>
 #include <QAction>
 #include <QHeaderView>
+#include <QTextDocument>
 #include <QTreeView>
 
 #include <algorithm>
@@ -35,6 +36,18 @@ QString shortValue(const QString &value, const QString &other)
     return (begin > 0 ? u"…"_s : QString()) + part + (begin + maxSize < value.size() ? u"…"_s : QString());
 }
 
+QString noteOfChange(const ChangeSet::Change &change)
+{
+    if (change.wasLeftOut && !change.isSecret)
+        //: A note on a change: the user has cleared its checkbox in an earlier review.
+        return ChangeView::tr("left out before");
+    if (change.isSecret)
+        //: A note on a change: it has a password or a key.
+        return ChangeView::tr("secret");
+    //: A note on a change: it only applies to certain hosts.
+    return change.isHostSpecific ? ChangeView::tr("for some hosts") : QString();
+}
+
 /// A list that is as high as its first rows.
 class FittingList : public QTreeView
 {
@@ -45,7 +58,9 @@ public:
     [[nodiscard]] QSize sizeHint() const override
     {
         constexpr int maxRows = 8;
-        return {0, std::min(model()->rowCount(), maxRows) * std::max(sizeHintForRow(0), 0) + 2 * frameWidth()};
+        return {0,
+                std::min(model()->rowCount(), maxRows) * std::max(sizeHintForRow(0), 0) + 2 * frameWidth()
+                    + (isHeaderHidden() ? 0 : header()->sizeHint().height())};
     }
 
 protected:
@@ -60,7 +75,7 @@ protected:
 class ChangeListModel : public QAbstractTableModel
 {
 public:
-    enum Column { Key, Values, Note, ColumnCount };
+    enum Column { Key, Values, Note, ColumnCount, Left = Values, Right = Note };
 
     using QAbstractTableModel::QAbstractTableModel;
 
@@ -89,6 +104,13 @@ public:
             return change.isChosen ? Qt::Checked : Qt::Unchecked;
         if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
             return {};
+        const QString text = textOf(index, role);
+        return role == Qt::ToolTipRole && Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text) : text;
+    }
+
+    [[nodiscard]] QString textOf(const QModelIndex &index, int role) const
+    {
+        const ChangeSet::Change &change = changes.changes().at(index.row());
         constexpr qsizetype maxSize = 40; // Of the key and the old value. This leaves room for the new value.
         const auto shorten = [role](const QString &text) {
             return role == Qt::DisplayRole && text.size() > maxSize
@@ -97,19 +119,22 @@ public:
         };
         if (index.column() == Key)
             return shorten(change.label);
-        if (index.column() == Note) {
-            //: A note on a change: it has a password or a key.
-            const QString secret = change.isSecret ? ChangeView::tr("secret") : QString();
-            //: A note on a change: it only applies to certain hosts.
-            return change.isHostSpecific && !change.isSecret ? ChangeView::tr("for some hosts") : secret;
-        }
         const QString &before = showsSecrets ? change.before : change.maskedBefore;
         const QString &after = showsSecrets ? change.after : change.maskedAfter;
+        if (!titles.isEmpty())
+            return index.column() == Left ? shortValue(before, after) : shortValue(after, before);
+        if (index.column() == Note)
+            return noteOfChange(change);
         if (before.isNull() && after.isNull())
             return {};
         if (before.isNull() || after.isNull())
             return before.isNull() ? u"+ "_s + shortValue(after, {}) : u"− "_s + shortValue(before, {});
         return shorten(shortValue(before, after)) + u" → "_s + shortValue(after, before);
+    }
+
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation, int role) const override
+    {
+        return role == Qt::DisplayRole ? titles.value(section) : QVariant();
     }
 
     bool setData(const QModelIndex &index, const QVariant &value, int role) override
@@ -130,6 +155,7 @@ public:
     }
 
     ChangeSet changes;
+    QStringList titles; ///< Of the columns. Empty unless each version has its own column.
     bool canChoose = true;
     bool showsSecrets = false;
 };
@@ -184,6 +210,16 @@ void ChangeView::setChanges(const ChangeSet &changes, bool canChoose)
     showResult();
 }
 
+void ChangeView::setSides(const QString &left, const QString &right)
+{
+    //: Title of a column with the keys of a configuration.
+    m_model->titles = {tr("Key"), left, right};
+    m_list->setHeaderHidden(false);
+    m_list->setContextMenuPolicy(Qt::NoContextMenu);
+    m_list->header()->setSectionResizeMode(ChangeListModel::Right, QHeaderView::Stretch);
+    m_diff->setTitles(left, right);
+}
+
 const ChangeSet &ChangeView::changes() const
 {
     return m_model->changes;
@@ -193,7 +229,8 @@ void ChangeView::showResult()
 {
     const ChangeSet::Preview preview = changes().preview();
     m_count->setText(tr("%L1 of %L2 changes are chosen.").arg(changes().chosenCount()).arg(changes().changes().size()));
-    m_count->setVisible(changes().changes().size() > 1); // The list may show only the first ones.
+    // The list may show only the first changes.
+    m_count->setVisible(changes().changes().size() > 1 && m_model->titles.isEmpty());
     m_problem->setText(preview.problem);
     m_problem->setVisible(!preview.problem.isEmpty());
     m_diff->setDocuments(changes().path(), changes().before(), preview.text, changes().schemaText());

@@ -26,6 +26,8 @@ public:
 
     /// Shows a copy of the set. canChoose: if false, the list has no boxes.
     void setChanges(const ChangeSet &changes, bool canChoose = true);
+    /// Shows the two versions as equals, each in a column with this title. Call it before setChanges().
+    void setSides(const QString &left, const QString &right);
     /// Returns the set with the user's choice.
     [[nodiscard]] const ChangeSet &changes() const;
     [[nodiscard]] DiffView &diff() const { return *m_diff; }

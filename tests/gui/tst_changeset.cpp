@@ -28,6 +28,8 @@ private Q_SLOTS:
     void listsChangesOfFiles();
     void ignoresWhatNodesDoNotStore();
     void leavesOutSecretsAndPatches();
+    void namesPatchesAndPins();
+    void recognizesWhatWasLeftOut();
     void leavesSecretsOutOfANewResource();
     void aKeptSecretStaysWithItsElement();
     void copiesFilesWithoutSecrets_data();
@@ -212,9 +214,39 @@ void ChangeSetTest::leavesOutSecretsAndPatches()
         pathOf(), withConfig(R"({"max": 1, "password": "a", "dsn": "b"})"),
         withConfig(R"({"max": 2, "password": "x", "dsn": "y"})", R"(, "for": {"web1": {"max": 3}}, "team": 1)"),
         "[true, " + marksDsn + ']');
-    QCOMPARE(set.changes().at(3).label, u"for.web1"_s);
+    QCOMPARE(set.changes().at(3).label, u"Patch for web1"_s);
     QCOMPARE(set.leaveOutSecrets(), 3);
     QCOMPARE(*set.result(), withConfig(R"({"max": 2, "password": "a", "dsn": "b"})", R"(, "team": 1)"));
+}
+
+void ChangeSetTest::namesPatchesAndPins()
+{
+    const QByteArray members
+        = R"(, "for": {"web.eu": {"pool": {"max": 1}}}, "nesoi_secrets": {"db.password": "0123456789abcdef"})";
+    const auto labels = [&members](const QByteArray &after) {
+        const ChangeSet set(pathOf(), withConfig("{}", members), withConfig("{}", after));
+        QStringList all;
+        for (const ChangeSet::Change &change : set.changes())
+            all << change.label;
+        return all.join(u" | "_s);
+    };
+    QCOMPARE(labels(QByteArray(members).replace('1', '2')),
+             u"pool.max (patch for web.eu) | Version of the secret db.password"_s);
+    QCOMPARE(labels({}), u"All patches | Versions of secrets"_s);
+}
+
+void ChangeSetTest::recognizesWhatWasLeftOut()
+{
+    const auto nextReview = [](const char *format, const char *stored, const char *first, const char *second) {
+        ChangeSet earlier(pathOf(), withFile(format, stored), withFile(format, first));
+        earlier.setAllChosen(false);
+        ChangeSet later(pathOf(), withFile(format, stored), withFile(format, second));
+        later.leaveOutAgain(earlier.leftOut());
+        return resultingFile(later);
+    };
+    QCOMPARE(nextReview("yaml", "a: 1\nb: 1\nc: 1\n", "a: 2\nb: 2\n", "a: 2\nb: 3\n"), "a: 1\nb: 3\nc: 1\n");
+    QCOMPARE(nextReview("yaml", "- a\n", "- a\n- x\n", "- new\n- a\n- x\n"), "- new\n- a\n");
+    QCOMPARE(nextReview("text", "a\nb\n", "a\nx\n", "new\na\nx\n"), "new\na\nb\n");
 }
 
 void ChangeSetTest::leavesSecretsOutOfANewResource()
@@ -467,7 +499,7 @@ void ChangeSetTest::changesOfFormatKeepFileAndValuesTogether()
 
     ChangeSet toToml(pathOf(), withFile("yaml", "a: 1\n"),
                      withFile("toml", "a = 1\n").replace("{\n  \"config\"", "{\"b\": 1, \"config\""));
-    QCOMPARE(describe(toToml), uR"(b (document):  > 1 | File: "yaml" > "toml")"_s);
+    QCOMPARE(describe(toToml), uR"(b (not in the configuration):  > 1 | File: "yaml" > "toml")"_s);
     toToml.setChosen(0, false);
     QCOMPARE(resultingFile(toToml), "a = 1\n");
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "applicationfiles.h"
+#include "config/instances/patches.h"
 #include "config/text/encoding.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
@@ -105,6 +106,8 @@ private Q_SLOTS:
     void changesTheFormat();
     void showsTheValuesOfAStoredMismatch();
     void changesThatAreLeftOutStayInTheEditor();
+    void changesThatARolloutLeftOutAreNotChosenAgain();
+    void patchesAreEditedInEachFormat();
     void mergesTheLinesOfAFileAndTheOtherMembers();
     void selectsASearchHit();
     void wrapsLinesAndOffersToReplace();
@@ -350,8 +353,67 @@ void ConfigEditorTest::changesThatAreLeftOutStayInTheEditor()
     QVERIFY(review.send());
     QCOMPARE(f.file(), "first: 10\nb: 2\nc: 3\nlast: 4\n"_ba);
     QVERIFY(f.editor->isEdited() && f.drafts.contains(shop));
-    QVERIFY(f.save()); // Without a conflict.
-    QCOMPARE(f.file(), "first: 10\nb: 2\nc: 3\nlast: 40\n"_ba);
+
+    QVERIFY(f.reopen());
+    f.config().replaceText("first: 10\nb: 2\nc: 30\nlast: 40\n");
+    f.editor->save();
+    takePicture(PlanReview(f.window).dialog(), u"left-out-before"_s);
+    QVERIFY(PlanReview(f.window).send()); // Without a conflict.
+    QCOMPARE(f.file(), "first: 10\nb: 2\nc: 30\nlast: 4\n"_ba);
+    f.editor->save();
+    const PlanReview last(f.window);
+    QVERIFY(!last.canSend() && last.toggleChange(u"last"_s) && last.send());
+    QCOMPARE(f.file(), "first: 10\nb: 2\nc: 30\nlast: 40\n"_ba);
+}
+
+void ConfigEditorTest::changesThatARolloutLeftOutAreNotChosenAgain()
+{
+    Fixture f;
+    QVERIFY(f.begin("yaml", "host: prod\nmax: 1\n"));
+    QCOMPARE(f.rest().put("/policies/prod", R"({"name": "prod", "covers": "/app/*"})").status, 201);
+    f.editor->edit(f.editor->document().replace("\"name\"", R"("for": {"eu": {"max": 3}}, "name")"));
+    f.config().replaceText("host: staging\nmax: 2\n");
+    f.editor->save();
+    const PlanReview review(f.window);
+    QVERIFY(review.toggleChange(u"host"_s) && click(review.dialog(), u"untested"_s) && review.send());
+    QTRY_VERIFY(f.editor->base()->text.contains("max: 2"));
+    QVERIFY(patchesOf(parseJsonOrNull(asStd(f.editor->base()->text))).find("eu"));
+    QCOMPARE(f.file(), "host: prod\nmax: 2\n"_ba);
+    QCOMPARE(f.config().text(), "host: staging\nmax: 2\n"_ba);
+    f.editor->save();
+    const PlanReview next(f.window);
+    QVERIFY(next.isOpen());
+    QCOMPARE(next.dialog().run().items().first().text, f.editor->base()->text);
+}
+
+void ConfigEditorTest::patchesAreEditedInEachFormat()
+{
+    Fixture f;
+    QVERIFY(f.begin("yaml", "a: x\n"));
+    const QMap<QByteArray, QByteArray> files{{"json", "{\"a\": \"x\"}\n"}, {"yaml", "a: x\n"}, {"toml", "a = 'x'\n"},
+                                             {"properties", "a=x\n"},      {"env", "a=x\n"},   {"ini", "a=x\n"}};
+    const auto patches
+        = [&f] { return toByteArray(printCompact(patchesOf(parseJsonOrNull(asStd(f.rest().get("/app/shop").body))))); };
+    for (const auto &[format, file] : files.asKeyValueRange()) {
+        QVERIFY(f.store(format, file) && f.reopen());
+        f.editor->edit(
+            f.editor->document().replace("\"name\"", R"("for": {"eu": {"a": "v1"}, "us": {"a": "v1"}}, "name")"));
+        QVERIFY2(f.save(), format);
+
+        f.editor->edit(f.editor->document().replace("v1", "v2"));
+        f.config().replaceText(QByteArray(file).replace('x', 'y'));
+        f.editor->save();
+        const PlanReview review(f.window);
+        QVERIFY2(review.toggleChange(u"a (patch for us)"_s), format);
+        takePicture(review.dialog(), u"review-patches"_s);
+        QVERIFY2(review.send(), format);
+        QCOMPARE(patches(), R"({"eu":{"a":"v2"},"us":{"a":"v1"}})"_ba);
+        QCOMPARE(f.file(), QByteArray(file).replace('x', 'y'));
+
+        f.editor->json().apply(editMember(f.editor->document(), "for", {}));
+        QVERIFY2(f.save(), format);
+        QCOMPARE(patches(), "{}"_ba);
+    }
 }
 
 void ConfigEditorTest::mergesTheLinesOfAFileAndTheOtherMembers()

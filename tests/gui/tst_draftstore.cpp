@@ -26,7 +26,7 @@ namespace
 {
 
 const ResourcePath shop = *ResourcePath::applications().member("shop");
-const Draft draft{{"{}\n", "\"1\""}, "{\r\n\t\"é", QStringLiteral("für alle")};
+const Draft draft{{"{}\n", "\"1\""}, "{\r\n\t\"é", QStringLiteral("für alle"), {u"max+1"_s}};
 
 struct Window {
     explicit Window(const QString &folder, const QString &cluster = u"staging"_s)

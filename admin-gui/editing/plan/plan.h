@@ -110,6 +110,7 @@ struct Plan {
     QByteArray editedText{}; ///< If the draft of the only path has this text, it keeps the reason.
     QStringList notes{}; ///< What else the user should know.
     std::function<bool(const HostRow &)> reaches{}; ///< Whether the change gets to an instance. Null: to all.
+    std::function<void(ChangeSet &)> preselect{}; ///< Leaves out the changes that are not chosen at first.
     bool leavesSecretsOut = false; ///< Changes of secrets and of `for` are not chosen at first.
     bool isOrdered = false; ///< Sends one resource after the other, and stops at the first failure.
     bool isIndivisible = false; ///< The user can leave nothing out.

@@ -196,7 +196,9 @@ void PlanRun::finishItem(qsizetype index)
 {
     PlanItem &item = m_items[index];
     const std::shared_ptr<ChangeSet> earlier = std::exchange(item.changes, {});
-    if (item.state == State::Ready && (earlier || m_plan.leavesSecretsOut)) {
+    if (item.state == State::Ready && (earlier || m_plan.leavesSecretsOut || m_plan.preselect)) {
+        if (m_plan.preselect)
+            m_plan.preselect(*changesOf(index));
         if (m_plan.leavesSecretsOut)
             changesOf(index)->leaveOutSecrets();
         if (earlier)

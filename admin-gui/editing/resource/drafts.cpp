@@ -18,7 +18,7 @@ void Drafts::put(const ResourcePath &path, const Draft &draft)
 void Drafts::setReason(const ResourcePath &path, const QString &reason)
 {
     if (const Draft *draft = find(path))
-        put(path, {draft->base, draft->text, reason});
+        put(path, {draft->base, draft->text, reason, draft->leftOut});
 }
 
 void Drafts::remove(const ResourcePath &path)

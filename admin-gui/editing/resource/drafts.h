@@ -7,6 +7,7 @@
 
 #include <QMap>
 #include <QObject>
+#include <QStringList>
 
 namespace nesoi
 {
@@ -16,6 +17,7 @@ struct Draft {
     ResourceSnapshot base; ///< The version that was edited.
     QByteArray text; ///< Can be anything, even invalid JSON.
     QString reason{}; ///< What the user has typed in its review.
+    QStringList leftOut{}; ///< ChangeSet::leftOut() of its last review.
 
     bool operator==(const Draft &) const = default;
 };

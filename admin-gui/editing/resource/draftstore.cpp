@@ -8,6 +8,7 @@
 
 #include <QCryptographicHash>
 #include <QFile>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QUuid>
@@ -72,7 +73,10 @@ void DraftStore::takeOver(const QString &path)
     for (const QString &key : keys) {
         const auto member = [&](const char *name) { return all[key][QLatin1StringView(name)].toString().toUtf8(); };
         m_drafts.put(*pathOf(key),
-                     {{member("base"), member("etag")}, member("text"), QString::fromUtf8(member("reason"))});
+                     {{member("base"), member("etag")},
+                      member("text"),
+                      QString::fromUtf8(member("reason")),
+                      all[key]["left_out"_L1].toVariant().toStringList()});
     }
     if (!keys.isEmpty() && write())
         file.remove();
@@ -93,6 +97,7 @@ bool DraftStore::write()
         const Draft &draft = *m_drafts.find(path);
         all[QString::fromLatin1(path.text())] = QJsonObject{{u"base"_s, QString::fromUtf8(draft.base.text)},
                                                             {u"etag"_s, QString::fromUtf8(draft.base.etag)},
+                                                            {u"left_out"_s, QJsonArray::fromStringList(draft.leftOut)},
                                                             {u"reason"_s, draft.reason},
                                                             {u"text"_s, QString::fromUtf8(draft.text)}};
     }

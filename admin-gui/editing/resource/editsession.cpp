@@ -11,6 +11,7 @@
 #include "editing/resource/resourcewatch.h"
 #include "editor/diffview.h"
 #include "editor/jsoneditor.h"
+#include "editor/text/changeset.h"
 #include "editor/text/jsontext.h"
 #include "resource/document.h"
 #include "resource/schemaviolations.h"
@@ -149,7 +150,7 @@ void EditSession::processVersion(const ResourceSnapshot &theirs)
     m_state.readFailure.clear();
     restoreDraft();
     const QByteArray text = m_document.text();
-    if (m_state.base && theirs.text == m_state.base->text)
+    if (m_state.base && (theirs.text == m_state.base->text || lacksOnlyLeftOut(theirs)))
         setBase(theirs, text);
     else if (!m_state.isEdited)
         showVersion(theirs);
@@ -247,9 +248,25 @@ void EditSession::updateDraft()
     if (const Draft *draft = m_context.drafts.find(*m_state.path))
         m_state.reason = draft->reason;
     if (m_state.isEdited)
-        m_context.drafts.put(*m_state.path, {*m_state.base, text, m_state.reason});
+        m_context.drafts.put(*m_state.path, {*m_state.base, text, m_state.reason, leftOut()});
     else
         m_context.drafts.remove(*m_state.path);
+}
+
+QStringList EditSession::leftOut() const
+{
+    const Draft *draft = m_context.drafts.find(*m_state.path);
+    return draft ? draft->leftOut : QStringList();
+}
+
+/// Returns whether a version has just the edits that the user chose, as after their rollout. It then needs no merge.
+bool EditSession::lacksOnlyLeftOut(const ResourceSnapshot &version) const
+{
+    if (leftOut().isEmpty())
+        return false;
+    ChangeSet edits(*m_state.path, m_state.base->text, m_document.text(), schema());
+    edits.leaveOutAgain(leftOut());
+    return ChangeSet(*m_state.path, edits.preview().text, version.text).changes().isEmpty();
 }
 
 /// Applies the rules of a node, and checks an application and its schema against each other.
@@ -318,6 +335,7 @@ void EditSession::send(bool rollsOut)
         Plan plan = writePlan(*m_state.path, text, m_state.isGone ? ResourceSnapshot() : *m_state.base);
         plan.delivery.rollsOut = rollsOut;
         plan.closesOnFailure = true;
+        plan.preselect = [earlier = leftOut()](ChangeSet &changes) { changes.leaveOutAgain(earlier); };
         plan.sending = [this] {
             m_state.failure.reset();
             m_state.isSaving = true;
@@ -332,6 +350,8 @@ void EditSession::send(bool rollsOut)
 void EditSession::finished(const PlanItem &item, const QByteArray &reviewed)
 {
     using Kind = SendOutcome::Kind;
+    if (const Draft *draft = m_context.drafts.find(item.path); draft && item.changes)
+        m_context.drafts.put(item.path, {draft->base, draft->text, draft->reason, item.changes->leftOut()});
     if (!item.outcome) {
         m_state.isSaving = false;
         update();

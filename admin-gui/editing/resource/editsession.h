@@ -90,6 +90,8 @@ private:
     void setBase(const ResourceSnapshot &base, const QByteArray &text);
     void textEdited();
     void updateDraft();
+    [[nodiscard]] QStringList leftOut() const; ///< Returns Draft::leftOut.
+    [[nodiscard]] bool lacksOnlyLeftOut(const ResourceSnapshot &version) const;
     void update();
     [[nodiscard]] std::optional<Problem> check(const QByteArray &text,
                                                const std::optional<ResourceSnapshot> &base) const;

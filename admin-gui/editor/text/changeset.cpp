@@ -9,6 +9,9 @@
 #include "editor/text/jsontext.h"
 #include "resource/document.h"
 
+#include <QRegularExpression>
+#include <QSet>
+
 #include <algorithm>
 #include <functional>
 #include <set>
@@ -73,6 +76,44 @@ ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &version
     return document;
 }
 
+/// key: `for`, or a key below it.
+QString patchLabel(const QString &key)
+{
+    static const QRegularExpression form(uR"re(^for\.(?|"((?:[^"\\]|\\.)*)"|([^.\[]+))\.?(.*)$)re"_s);
+    const QRegularExpressionMatch parts = form.match(key);
+    if (!parts.hasMatch())
+        return key == "for"_L1 ? ChangeSet::tr("All patches") : key;
+    if (parts.captured(2).isEmpty())
+        //: %1: name of a host or a label.
+        return ChangeSet::tr("Patch for %1").arg(parts.captured(1));
+    //: %1: a key such as "pool.max". %2: name of a host or a label.
+    return ChangeSet::tr("%1 (patch for %2)").arg(parts.captured(2), parts.captured(1));
+}
+
+QString pinLabel(const ValueChange &change)
+{
+    if (change.key == secretPinsMember)
+        return ChangeSet::tr("Versions of secrets");
+    const std::string &name = (change.after ? change.after : change.before)->key;
+    //: %1: name of a secret.
+    return (encodingOfKey(name).empty() ? ChangeSet::tr("Version of the secret %1")
+                                        //: %1: name of a secret.
+                                        : ChangeSet::tr("Encoding of the secret %1"))
+        .arg(QString::fromStdString(secretOfKey(name)));
+}
+
+/// Returns a text for each line of a change, because blocks of lines can join or split. Indexes can change, too.
+QStringList identitiesOf(const ChangeSet::Change &change)
+{
+    static const QRegularExpression index(uR"(\[\d+\])"_s);
+    const bool isRemoval = change.after.isNull();
+    const QString prefix = QString(change.key).remove(index) + (isRemoval ? u'-' : u'+');
+    QStringList lines = (isRemoval ? change.before : change.after).split(u'\n', Qt::SkipEmptyParts);
+    for (QString &line : lines)
+        line.prepend(prefix);
+    return lines.isEmpty() ? QStringList{prefix} : lines;
+}
+
 /// Turns the changes of values into the entries of a ChangeSet.
 class ChangeDescriber
 {
@@ -94,7 +135,9 @@ public:
 
     ChangeSet::Change describe(const std::string &member, const ValueChange &change)
     {
-        ChangeSet::Change entry{.label = labelOf(member, change), .isHostSpecific = m_isApplication && member == "for"};
+        ChangeSet::Change entry{.label = labelOf(member, change),
+                                .key = QString::fromStdString(change.key),
+                                .isHostSpecific = m_isApplication && member == "for"};
         const int place = change.previous ? m_lines[change.previous].end() : m_lines[change.parent].begin + 1;
         entry.lines = {change.before ? m_lines[change.before] : LineRange{place, 0}, m_lines[change.after]};
         const Secrets &secrets = m_versions.masker().secrets();
@@ -145,6 +188,10 @@ private:
     [[nodiscard]] QString labelOf(const std::string &member, const ValueChange &change) const
     {
         QString key = change.key.empty() ? QString::fromStdString(member) : m_versions.masker().maskedKey(change);
+        if (m_isApplication && member == secretPinsMember)
+            return pinLabel(change);
+        if (m_isApplication && member == "for")
+            key = patchLabel(key);
         if (change.isOrder)
             return key.isEmpty() ? ChangeSet::tr("Order of the keys") : ChangeSet::tr("Order in %1").arg(key);
         if (key.isEmpty())
@@ -155,7 +202,7 @@ private:
             return key;
         if (member != "config_file" || !m_versions.hasFile())
             //: A key that is in the document of an application, but not in its configuration.
-            return ChangeSet::tr("%1 (document)").arg(key);
+            return ChangeSet::tr("%1 (not in the configuration)").arg(key);
         if (key.startsWith("config_file.config"_L1))
             //: %1: a key such as "config.pool.max".
             return ChangeSet::tr("%1 (differs from the file)").arg(key.section(u'.', 1));
@@ -275,6 +322,26 @@ qsizetype ChangeSet::leaveOutSecrets()
     for (Change &change : m_changes)
         change.isChosen = change.isChosen && !change.isSecret && !change.isHostSpecific;
     return chosen - chosenCount();
+}
+
+QStringList ChangeSet::leftOut() const
+{
+    QStringList identities;
+    for (const Change &change : m_changes) {
+        if (!change.isChosen)
+            identities += identitiesOf(change);
+    }
+    return identities;
+}
+
+void ChangeSet::leaveOutAgain(const QStringList &earlier)
+{
+    const QSet<QString> known(earlier.begin(), earlier.end());
+    const auto isKnown = [&known](const QString &identity) { return known.contains(identity); };
+    for (Change &change : m_changes) {
+        change.wasLeftOut = !known.isEmpty() && std::ranges::any_of(identitiesOf(change), isKnown);
+        change.isChosen = change.isChosen && !change.wasLeftOut;
+    }
 }
 
 ChangeSet::Preview ChangeSet::preview() const

@@ -12,6 +12,7 @@
 #include <QCoreApplication>
 #include <QList>
 #include <QString>
+#include <QStringList>
 
 #include <memory>
 
@@ -32,6 +33,7 @@ class ChangeSet
 public:
     struct Change {
         QString label{}; ///< Such as `database.pool.max`, without `config.`. It has no secret.
+        QString key{}; ///< The same in all languages. Empty for lines that are no values.
         QString before{}; ///< JSON, or text of the file. Null if it is added.
         QString after{}; ///< Null if it is removed.
         QString maskedBefore{};
@@ -39,6 +41,7 @@ public:
         bool isSecret = false; ///< One of the two sides has a secret, or a reference to one.
         bool isHostSpecific = false; ///< It is in `for`.
         bool isChosen = true;
+        bool wasLeftOut = false; ///< In an earlier review.
         LineChange lines{}; ///< Its place in the texts that a DiffView shows of the two versions.
     };
 
@@ -58,6 +61,11 @@ public:
     void setAllChosen(bool isChosen);
     /// Leaves out the changes that are secret or specific to hosts. Returns their number.
     qsizetype leaveOutSecrets();
+    /// Returns texts that identify the changes that are not chosen, even after their lines have moved. They may contain
+    /// secrets.
+    [[nodiscard]] QStringList leftOut() const;
+    /// Leaves out the changes that leftOut() of another set has returned. A key with another value is a new change.
+    void leaveOutAgain(const QStringList &earlier);
 
     /// Returns the document with only the chosen changes: after() if these are all, and before() if there are none.
     /// Fails if the choice gives an invalid file or document. The Problem's detail is translated.

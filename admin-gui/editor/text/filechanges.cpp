@@ -133,7 +133,8 @@ private:
         if (!isListed)
             return true;
         Change entry{.label
-                     = change.key.empty() ? ChangeSet::tr("File") : m_result.m_versions.masker().maskedKey(change)};
+                     = change.key.empty() ? ChangeSet::tr("File") : m_result.m_versions.masker().maskedKey(change),
+                     .key = QString::fromStdString(change.key)};
         const int place = change.previous ? m_before.rangeOf(change.previous).end()
                                           : m_before.rangeOf(change.parent).begin + (change.parent ? 1 : 0);
         entry.lines = {change.before ? m_before.rangeOf(change.before) : LineRange{place, 0}, //

@@ -3,6 +3,7 @@
 
 #include "editor/text/versionpair.h"
 
+#include "config/values/secretreferences.h"
 #include "editor/text/jsontext.h"
 #include "resource/canonicaljson.h"
 
@@ -52,6 +53,7 @@ ParsedVersion parseForComparing(const ResourcePath &path, const QByteArray &text
 /// Replaces the keys in the description of a file with the labels that their changes have.
 void labelDescription(ConfigValue &description)
 {
+    description.key = QCoreApplication::translate("nesoi::ChangeSet", "File").toStdString();
     for (ConfigValue &member : description.children) {
         if (member.key == "last_line_end")
             member.key = QCoreApplication::translate("nesoi::ChangeSet", "Line break at the end").toStdString();
@@ -112,6 +114,9 @@ std::array<MaskedText, 2> VersionPair::shownTexts() const
         const auto description = std::ranges::find(document.children, "config_file", &ConfigValue::key);
         if (m_versions[side].file && description != document.children.end())
             labelDescription(*description);
+        const auto pins = std::ranges::find(document.children, secretPinsMember, &ConfigValue::key);
+        if (pins != document.children.end() && !pins->children.empty())
+            pins->key = QCoreApplication::translate("nesoi::ChangeSet", "Versions of secrets").toStdString();
         return toByteArray(m_versions[side].isValid ? printIndented(document) : document.text);
     };
     const std::array rests{print(Before, m_versions[Before].document), print(After, m_versions[After].document)};
