@@ -40,7 +40,7 @@ Comparisons::Comparisons(MainWindow &window, ClusterClient &client, const Catalo
     connect(&window, &MainWindow::compareRequested, this, [this] { choose(); });
 }
 
-void Comparisons::choose(const QString &path)
+CompareWithDialog *Comparisons::makeChoice()
 {
     const ShownConnection &shown = m_window.connectionState();
     QList<Connection> others = savedConnections(m_settings);
@@ -49,14 +49,42 @@ void Comparisons::choose(const QString &path)
     });
     auto *dialog = new CompareWithDialog(shown.title, others, &m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+    return dialog;
+}
+
+void Comparisons::choose(const QString &path)
+{
+    CompareWithDialog *dialog = makeChoice();
     connect(dialog, &CompareWithDialog::clusterChosen, this,
-            [this, path](const Connection &connection) { compareWithCluster(connection, path); });
+            [this, path](const Connection &connection) { compareWithCluster(connection, {}, {}).filter(path); });
     connect(dialog, &CompareWithDialog::fileChosen, this,
             [this, path](const QString &file) { compareWithFile(file, path); });
     dialog->open();
 }
 
-void Comparisons::compareWithCluster(const Connection &connection, const QString &path)
+void Comparisons::compareApplications(const QList<ResourcePath> &paths)
+{
+    const ResourcePath &own = paths.first();
+    if (paths.size() > 1) {
+        open({ownSide(own), ownSide(paths.last())});
+        return;
+    }
+    QStringList names;
+    for (const ApplicationRow &row : m_catalog.applications().rows())
+        names << QString::fromLatin1(row.name);
+    CompareWithDialog *dialog = makeChoice();
+    dialog->askForApplication(own, names);
+    connect(dialog, &CompareWithDialog::ownClusterChosen, this, [this, own, dialog] {
+        open({ownSide(own), ownSide(dialog->application())});
+    });
+    connect(dialog, &CompareWithDialog::clusterChosen, this, [this, own, dialog](const Connection &connection) {
+        compareWithCluster(connection, own, dialog->application());
+    });
+    dialog->open();
+}
+
+CompareDialog &Comparisons::compareWithCluster(const Connection &connection, const Application &left,
+                                               const Application &right)
 {
     // It outlives the dialog while a banner offers to undo a copy, but not the window.
     auto *other = new OtherCluster;
@@ -67,31 +95,40 @@ void Comparisons::compareWithCluster(const Connection &connection, const QString
     const ShownConnection shown{
         .title = connection.title(), .colour = connection.colour, .isReadOnly = connection.isReadOnly};
     const PlanTarget target{other->client, other->catalog, m_window.banners(), shown};
-    CompareDialog &dialog = open({shown, {.client = &other->client}, target, owner}, path);
+    CompareDialog &dialog
+        = open({ownSide(left), Side{shown, {.client = &other->client, .application = right}, target, owner}});
     other->setParent(&m_window);
     auto *connector = new Connector(other->client, m_settings, dialog, &dialog);
     connector->connectTo(connection);
+    return dialog;
 }
 
 void Comparisons::compareWithFile(const QString &file, const QString &path)
 {
     const Result<QByteArray, QString> content = readFile(file);
     if (content)
-        open({.shown = {.title = QFileInfo(file).fileName()}, .content = {.file = *content}}, path);
+        open({ownSide({}), Side{{.title = QFileInfo(file).fileName()}, {.file = *content}}}).filter(path);
     else
         //: %1: name of a file.
         m_window.banners().post(Banner::failed(tr("%1 could not be read").arg(file), content.error()));
 }
 
-/// Opens the comparison with the other side at the right.
-CompareDialog &Comparisons::open(const CompareDialog::Side &other, const QString &path)
+Comparisons::Side Comparisons::ownSide(const Application &application) const
 {
     const ShownConnection &shown = m_window.connectionState();
-    const CompareDialog::Side own{
-        shown, {.client = &m_client}, PlanTarget{m_client, m_catalog, m_window.banners(), shown}};
-    auto *dialog = new CompareDialog({own, other}, &m_window);
+    return {shown,
+            {.client = &m_client, .application = application},
+            PlanTarget{m_client, m_catalog, m_window.banners(), shown}};
+}
+
+CompareDialog &Comparisons::open(CompareDialog::Sides sides)
+{
+    for (Side &side : sides) {
+        side.leftOut = m_leftOut.value(side.shown.title, side.leftOut);
+        m_leftOut.insert(side.shown.title, side.leftOut);
+    }
+    auto *dialog = new CompareDialog(sides, &m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->filter(path);
     dialog->open();
     return *dialog;
 }

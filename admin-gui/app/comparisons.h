@@ -15,9 +15,10 @@ namespace nesoi
 
 class Catalog;
 class ClusterClient;
+class CompareWithDialog;
 class MainWindow;
 
-/// Compares the cluster of a window with another cluster or a file: the menu entry "Compare With…".
+/// Compares the cluster of a window with another cluster or a file, or one application with another one.
 class Comparisons : public QObject
 {
     Q_OBJECT
@@ -28,16 +29,24 @@ public:
 
     /// Asks for the other cluster or the file. path: only resources whose path contains this text are shown.
     void choose(const QString &path = {});
+    /// Compares two applications of this cluster. If there is only one, asks for the other one and its cluster.
+    void compareApplications(const QList<ResourcePath> &paths);
 
 private:
-    void compareWithCluster(const Connection &connection, const QString &path);
+    using Side = CompareDialog::Side;
+    using Application = std::optional<ResourcePath>; ///< Nothing: the whole cluster.
+
+    CompareWithDialog *makeChoice();
+    CompareDialog &compareWithCluster(const Connection &connection, const Application &left, const Application &right);
     void compareWithFile(const QString &file, const QString &path);
-    CompareDialog &open(const CompareDialog::Side &other, const QString &path);
+    [[nodiscard]] Side ownSide(const Application &application) const;
+    CompareDialog &open(CompareDialog::Sides sides);
 
     MainWindow &m_window;
     ClusterClient &m_client;
     const Catalog &m_catalog;
     QSettings &m_settings;
+    QHash<QString, std::shared_ptr<CompareDialog::LeftOut>> m_leftOut; ///< By the title of the target.
 };
 
 } // namespace nesoi

@@ -113,6 +113,7 @@ void Console::addPages()
         .visit = [this](const Place &place) { m_window.visit(place); },
         .compare = [this](const QString &path) { m_comparisons.choose(path); },
         .connectionName = [this] { return m_window.connectionState().title; },
+        .compareApplications = [this](const QList<ResourcePath> &paths) { m_comparisons.compareApplications(paths); },
     };
     // In the order of the sidebar.
     add(pageId::overview, new OverviewPage(context), [] { return OverviewPage::tr("Overview"); });

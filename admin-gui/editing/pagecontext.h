@@ -15,6 +15,7 @@ class BannerStack;
 class Catalog;
 class ClusterClient;
 class Drafts;
+class ResourcePath;
 
 /// The parts of the console that a page uses. The objects that it refers to outlive the pages.
 struct PageContext {
@@ -30,6 +31,8 @@ struct PageContext {
     std::function<void(const QString &path)> compare;
     /// Returns the title of the current connection, as the window shows it.
     std::function<QString()> connectionName = [] { return QString(); };
+    /// Compares two applications, or one with another that the user chooses.
+    std::function<void(const QList<ResourcePath> &)> compareApplications{};
 };
 
 /// An entry that a page adds to the window's menus.

@@ -15,6 +15,7 @@
 #include "reservedport.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/connection/connectionband.h"
+#include "signin.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -57,6 +58,28 @@ struct Fixture : ConsoleFixture {
         window.menuBar()->findChild<QAction *>(u"compareWith"_s)->trigger();
         return window.findChild<CompareWithDialog *>();
     }
+    void close()
+    {
+        if (dialog)
+            std::exchange(dialog, nullptr)->reject();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    }
+
+    /// Compares an application of staging with another one.
+    void chooseApplication(const QString &own, const QString &other, const QString &cluster)
+    {
+        close();
+        MainWindow &window = console().window();
+        window.open({pageId::applications, u"/app/"_s + own});
+        window.findChild<QAction *>(u"applications.compare"_s)->trigger();
+        auto *choice = openDialog<CompareWithDialog>(window);
+        choice->findChild<QLineEdit *>(u"otherApplication"_s)->setText(other);
+        choice->findChild<QComboBox *>(u"other"_s)->setCurrentText(cluster);
+        takePicture(*choice, u"compare-choice"_s);
+        QTest::keyClick(choice->focusWidget(), Qt::Key_Return);
+        dialog = window.findChild<CompareDialog *>();
+    }
+
     /// Compares with production, which the dialog offers first.
     [[nodiscard]] bool compare() { return compareAfter(choose()); }
     [[nodiscard]] bool compareAfter(const CompareWithDialog *choice)
@@ -104,7 +127,10 @@ private Q_SLOTS:
     void pinsStayBehind();
     void aFailedCopyIsNotReportedAsDone();
     void theOtherConnectionEndsWithTheOfferToUndo();
-    void aTokenThatMayNotReadAllGetsNoComparison();
+    void aNarrowTokenComparesWhatItMayRead();
+    void aKeyIsCopiedToAnotherNameFormatAndCluster();
+    void aMissingApplicationIsCreatedWithoutSecrets();
+    void whatWasLeftOutIsNotChosenInTheNextCopy();
     void theMenuOfAnApplicationComparesOnlyThisOne();
     void severalResourcesAreCopiedBack();
     void differencesAreFiltered();
@@ -227,23 +253,90 @@ void CompareDialogTest::theOtherConnectionEndsWithTheOfferToUndo()
     QVERIFY(fixture.waitUntil([&] { return connections() == 0; }));
 }
 
-void CompareDialogTest::aTokenThatMayNotReadAllGetsNoComparison()
+void CompareDialogTest::aNarrowTokenComparesWhatItMayRead()
 {
     KeyFile key;
     Fixture fixture;
     fixture.options = key.create() ? key.options() : QStringList();
     QVERIFY(fixture.begin());
-    QVERIFY(fixture.put("/app/shop", applicationBody("shop")));
-    const QByteArray rules = R"({"name": "anonymous", "allow": {"/": "read", "/app/shop": "none"}})";
-    const QByteArray admin = "Authorization: Bearer " + key.adminToken() + "\r\n";
-    QCOMPARE(RestClient(fixture.production.port()).put("/tokens/anonymous", rules, admin).status, 201);
-    fixture.choose()->findChild<QPushButton *>(u"compare"_s)->click();
-    fixture.dialog = fixture.console().window().findChild<CompareDialog *>();
-    QVERIFY(fixture.waitUntil([&] { return fixture.problem().startsWith(u"Production could not be read"_s); }));
-    QCOMPARE(fixture.rows(), QStringList());
-    QCOMPARE(fixture.summary(), QString());
-    QVERIFY(!fixture.dialog->diff().isVisible());
-    takePicture(*fixture.dialog, u"compare-no-right"_s);
+    RestClient production(fixture.production.port());
+    const QMap<QByteArray, QByteArray> equal{
+        {"/app/mail", applicationBody("mail")},
+        {"/app/mail/schema", "true"},
+        {"/app/mail/web-hooks/ci", hookBody("ci", "http://" + fixture.address(0).toLatin1())},
+        {"/app/shop", applicationBody("shop")},
+        {"/srv/mail/mx1", hostBody("mx1")},
+        {"/srv/mail/mx1/maintenance", "{}"}};
+    for (const auto &[path, text] : equal.asKeyValueRange())
+        QVERIFY(fixture.put(path, text) && production.put(path, text, adminField(key)).status == 201);
+    QVERIFY(fixture.put("/app/new", applicationBody("new")));
+    createToken(fixture.production.port(), key, "anonymous", R"({"/": "write", "/app/shop": "none"})");
+    QVERIFY(fixture.compare());
+    QCOMPARE(fixture.rows(), QStringList{u"/app/new: only in Staging"_s});
+    QCOMPARE(fixture.summary(), u"Differences: 1 of 1 are shown. Equal: 5."_s);
+    QVERIFY(fixture.problem().endsWith(u"only one side: /app/shop"_s));
+    QTRY_VERIFY(showsText(*fixture.dialog, u"only some resources"_s));
+    takePicture(*fixture.dialog, u"compare-narrow"_s);
+    fixture.button(u"copyToRight"_s).click();
+    QVERIFY(fixture.confirm());
+    QCOMPARE(production.get("/app/new").status, 200);
+
+    fixture.chooseApplication(u"shop"_s, u"shop"_s, u"Production"_s);
+    QTRY_VERIFY(fixture.problem().startsWith(u"shop (Production) could not be read"_s));
+    QVERIFY(!fixture.dialog->diff().isVisible() && !fixture.button(u"copyToRight"_s).isEnabled());
+}
+
+void CompareDialogTest::aKeyIsCopiedToAnotherNameFormatAndCluster()
+{
+    KeyFile key;
+    Fixture fixture;
+    fixture.options = key.create() ? key.options() : QStringList();
+    QVERIFY(fixture.begin() && fixture.put("/app/test/config?format=yaml", "host: test\nmax: 30\nseal: ours\n"));
+    QVERIFY(fixture.put("/app/test/schema", R"({"properties": {"seal": {"writeOnly": true}}})"));
+    RestClient production(fixture.production.port());
+    QByteArray file = "host = 'real'\nmax = 20 # why\nseal = 'theirs'\n";
+    production.put("/app/shop/config?format=toml", file, adminField(key));
+    const QByteArray token = createToken(fixture.production.port(), key, "dana", R"({"/app/shop": "write"})");
+    fixture.chooseApplication(u"test"_s, u"shop"_s, u"Production"_s);
+    QVERIFY(enterToken(*fixture.dialog, token) && fixture.waitForComparison());
+    for (const auto *pane : fixture.dialog->findChildren<CodePane *>())
+        QVERIFY(!pane->text().contains(u"ours"_s) && !pane->text().contains(u"theirs"_s));
+    takePicture(*fixture.dialog, u"compare-formats"_s);
+    fixture.button(u"copyToRight"_s).click();
+    QVERIFY(PlanReview(*fixture.dialog).toggleChange(u"max"_s) && fixture.confirm());
+    QCOMPARE(production.get("/app/shop/config", adminField(key)).body, file.replace("20", "30"));
+
+    fixture.close();
+    QVERIFY(fixture.compare());
+    QCOMPARE(fixture.rows(), QStringList{u"/app/shop: only in Production"_s});
+}
+
+void CompareDialogTest::aMissingApplicationIsCreatedWithoutSecrets()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin() && fixture.put("/app/test/config?format=yaml", "max: 30\npassword: ours\n"));
+    fixture.chooseApplication(u"test"_s, u"shop"_s, u"Staging"_s);
+    QTRY_COMPARE(fixture.summary(), u"shop does not exist."_s);
+    QVERIFY(!fixture.button(u"copyToLeft"_s).isEnabled());
+    fixture.button(u"copyToRight"_s).click();
+    QVERIFY(fixture.confirm());
+    QCOMPARE(RestClient(fixture.node(0).port()).get("/app/shop/config").body, "max: 30\n"_ba);
+}
+
+void CompareDialogTest::whatWasLeftOutIsNotChosenInTheNextCopy()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    RestClient production(fixture.production.port());
+    production.put("/app/shop/config?format=yaml", "host: real\nmax: 1\n");
+    for (const QByteArray max : {"2", "3"}) {
+        QVERIFY(fixture.put("/app/shop/config?format=yaml", "host: test\nmax: " + max + '\n') && fixture.compare());
+        fixture.button(u"copyToRight"_s).click();
+        QVERIFY(max == "3" || PlanReview(*fixture.dialog).toggleChange(u"host"_s));
+        QVERIFY(fixture.confirm());
+        QCOMPARE(production.get("/app/shop/config").body, "host: real\nmax: " + max + '\n');
+        fixture.close();
+    }
 }
 
 void CompareDialogTest::theMenuOfAnApplicationComparesOnlyThisOne()

@@ -10,6 +10,7 @@
 #include "filedrop.h"
 #include "keyedconsole.h"
 #include "keyfile.h"
+#include "pages/applications/applicationlist.h"
 #include "pages/applications/rolloutview.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/overview/statuslist.h"
@@ -127,6 +128,7 @@ private Q_SLOTS:
     void rollOutABadChangeAndReadWhyItWasTakenBack();
     void approveAChangeAndSeeAMetricRollItBack();
     void copyToAProtectedProductionByARollout();
+    void promoteOneKeyAndApproveItAsAnotherPerson();
     void changeTheToken();
 };
 
@@ -513,6 +515,55 @@ void TasksTest::copyToAProtectedProductionByARollout()
     QTRY_VERIFY(showsText(*window.findChild<CompareDialog *>(), u"Rollout started: /app/shop"_s));
     QVERIFY(!showsText(window, u"copied to"_s));
     QCOMPARE(rest.get("/app/shop/config").body, "max: 20\n");
+}
+
+void TasksTest::promoteOneKeyAndApproveItAsAnotherPerson()
+{
+    KeyedConsole fixture;
+    QVERIFY(fixture.start() && fixture.write("/secrets/smtp", "old"));
+    const QByteArray mail = "mail: nesoi-secret(smtp)\n";
+    QVERIFY(fixture.write("/app/shop/config?format=yaml", "host: db.prod\npassword: real\nmax: 20\n" + mail));
+    QVERIFY(fixture.write("/secrets/smtp", "new"));
+    QVERIFY(
+        fixture.write("/app/staging-shop", R"({"name": "staging-shop", "config": {}, "for": {"web1": {"max": 1}}})"));
+    QVERIFY(fixture.write("/app/staging-shop/config?format=yaml", "host: db.test\npassword: test\nmax: 30\n" + mail));
+    QVERIFY(fixture.write("/policies/prod", R"({"name": "prod", "covers": "/app/shop", "approvals": 1})"));
+    const quint16 port = fixture.keyed.port();
+    QTemporaryFile token;
+    QVERIFY(token.open() && token.write(fixture.key.adminToken()) > 0 && token.flush());
+    const RunningInstance instance(port, u"web1"_s, {u"--token-file"_s, token.fileName()});
+    QTRY_COMPARE(fixture.read("/srv/shop/web1").status, 200);
+    const QByteArray before = instance.file();
+    QVERIFY(before.contains("max: 20") && before.contains("old"));
+    QVERIFY(fixture.signIn(R"({"/app/shop": "write", "/app/staging-shop": "read"})"));
+    MainWindow &window = fixture.window();
+    window.resize(1280, 720);
+
+    User developer(window);
+    developer.openPage(pageId::applications);
+    window.findChild<ApplicationList *>()->view().selectAll();
+    developer.choose(*window.findChild<QAction *>(u"applications.compare"_s));
+    QTRY_VERIFY(showsText(window, u"Differences: 5."_s));
+    QVERIFY(!button(window, u"Copy to staging-shop…"_s)->isEnabled());
+    takePictureOfDialog(u"task-compare-keys"_s);
+    QVERIFY(developer.click(u"Copy to shop…"_s));
+    const PlanReview review(window);
+    takePictureOfDialog(u"task-promote-nothing"_s);
+    QVERIFY(!review.canSend() && review.toggleChange(u"max"_s));
+    review.child<QSpinBox>("bake").setValue(1);
+    takePictureOfDialog(u"task-promote"_s);
+    QVERIFY2(review.send(), qPrintable(review.isOpen() ? review.text() : QString()));
+    QVERIFY(developer.click(u"Close"_s));
+    QCOMPARE(instance.file(), before);
+
+    fixture.console().client().requestSignIn();
+    QVERIFY(enterToken(window, createToken(port, fixture.key, "ann", R"({"/app/shop": "write"})")));
+    QTRY_COMPARE(fixture.console().client().ownToken().value_or(Token()).name, "ann"_ba);
+    window.open({pageId::applications, u"/app/shop/rollout"_s});
+    User approver(window);
+    QVERIFY(approver.click(u"approve"_s) && approver.click(u"send"_s));
+    QTRY_COMPARE(fixture.read("/app/shop/config").body, "host: db.prod\npassword: real\nmax: 30\n" + mail);
+    QCOMPARE(instance.file(), QByteArray(before).replace("20", "30"));
 }
 
 void TasksTest::rotateASecret()

@@ -5,11 +5,10 @@
 
 #include "client/jobs/background.h"
 #include "client/jobs/exportparser.h"
+#include "client/jobs/partialexport.h"
 
 #include <map>
 #include <utility>
-
-using namespace std::chrono_literals;
 
 namespace nesoi
 {
@@ -17,7 +16,22 @@ namespace nesoi
 namespace
 {
 
-constexpr RequestLimits limits{.timeout = 60s, .maxResponseBytes = 512 << 20};
+using TextsOfBothSides = std::map<QByteArray, std::array<QByteArray, 2>>;
+
+ComparisonJob::Difference differenceBetween(const TextsOfBothSides &texts, const QByteArray &left,
+                                            const QByteArray &right)
+{
+    const auto textAt = [&texts](const QByteArray &path, size_t side) {
+        const auto found = texts.find(path);
+        return found == texts.end() ? QByteArray() : found->second.at(side);
+    };
+    ComparisonJob::Difference difference{left, {textAt(left, 0), textAt(right, 1)}};
+    QByteArrayList schemas{textAt(left + "/schema", 0), textAt(right + "/schema", 1)};
+    schemas.removeAll(QByteArray());
+    if (!schemas.isEmpty() && left.startsWith("/app/"))
+        difference.schemas = '[' + schemas.join(',') + ']';
+    return difference;
+}
 
 } // namespace
 
@@ -33,25 +47,50 @@ void ComparisonJob::start()
     m_missing = 0;
     for (size_t i = 0; i < m_sides.size(); ++i) {
         const Side &side = m_sides.at(i);
-        m_files.at(i) = side.file;
-        if (!side.client)
-            continue;
-        const auto processResponse = [this, i](const ApiResponse &response) {
-            if (!response.ok()) {
-                stop();
-                Q_EMIT failed(i, response.reason());
-                return;
-            }
-            m_files.at(i) = response.body;
-            compareIfComplete();
-        };
-        ++m_missing;
-        side.client->send(side.request, m_run.get(), processResponse, limits).detach();
+        m_files.at(i) = {side.file};
+        m_missing += side.client ? 1 : 0;
+        if (side.application)
+            readPart(i);
+        else if (side.client)
+            readExport(i);
     }
 }
 
-void ComparisonJob::compareIfComplete()
+void ComparisonJob::readExport(size_t side)
 {
+    const ApiRequest &request = m_sides.at(side).request;
+    const auto processResponse = [this, side, isAll = request == Side().request](const ApiResponse &response) {
+        if (response.ok())
+            receive(side, {response.body});
+        else if (isAll && (response.status == 401 || response.status == 403))
+            readPart(side);
+        else
+            fail(side, response.reason());
+    };
+    m_sides.at(side).client->send(request, m_run.get(), processResponse, exportLimits).detach();
+}
+
+void ComparisonJob::readPart(size_t side)
+{
+    auto *part = new PartialExport(*m_sides.at(side).client, m_sides.at(side).application, m_run.get());
+    const auto finish = [this, side, part] {
+        if (const QString failure = part->failure(); !failure.isEmpty())
+            fail(side, failure);
+        else
+            receive(side, {part->document().print(), part->rules()});
+    };
+    connect(part, &PartialExport::finished, part, finish, Qt::QueuedConnection); // A failure deletes the sender.
+}
+
+void ComparisonJob::fail(size_t side, const QString &reason)
+{
+    stop();
+    Q_EMIT failed(side, reason);
+}
+
+void ComparisonJob::receive(size_t side, File file)
+{
+    m_files.at(side) = std::move(file);
     if (--m_missing > 0)
         return;
     const auto report = [this](Result result) {
@@ -62,32 +101,33 @@ void ComparisonJob::compareIfComplete()
             Q_EMIT failed(m_result.invalidSide, m_result.error);
     };
     runInBackground(
-        *m_run, [files = std::exchange(m_files, {})] { return compare(files); }, report);
+        *m_run, [sides = m_sides, files = std::exchange(m_files, {})] { return compare(sides, files); }, report);
 }
 
-ComparisonJob::Result ComparisonJob::compare(const Files &files)
+ComparisonJob::Result ComparisonJob::compare(const Sides &sides, const Files &files)
 {
     Result result;
-    std::map<QByteArray, std::array<QByteArray, 2>> texts;
+    TextsOfBothSides texts;
     for (size_t i = 0; i < files.size(); ++i) {
-        const auto document = parseExportFile(files.at(i));
+        const auto document = parseExportFile(files.at(i).text);
         if (!document)
             return {document.error(), i};
         result.hasGaps = result.hasGaps || document->hasGaps;
         for (const auto &[path, text] : document->resources)
             texts[path].at(i) = text;
     }
+    if (sides[0].application && sides[1].application) {
+        result.differences << differenceBetween(texts, sides[0].application->text(), sides[1].application->text());
+        return result;
+    }
     for (const auto &[path, both] : texts) {
-        if (both[0] == both[1]) {
+        const std::optional<AccessRules> &rules = files.at(both[0].isNull() ? 0 : 1).rules;
+        if (both[0] == both[1])
             ++result.equalCount;
-            continue;
-        }
-        Difference &difference = result.differences.emplace_back(Difference{path, both});
-        if (const auto found = texts.find(path + "/schema"); found != texts.end() && path.startsWith("/app/")) {
-            QByteArrayList schemas(found->second.begin(), found->second.end());
-            schemas.removeAll(QByteArray());
-            difference.schemas = '[' + schemas.join(',') + ']';
-        }
+        else if (rules && !rules->allows(Right::Read, path))
+            result.hidden << path;
+        else
+            result.differences << differenceBetween(texts, path, path);
     }
     return result;
 }

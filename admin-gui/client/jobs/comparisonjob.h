@@ -4,11 +4,13 @@
 #pragma once
 
 #include "client/transport/clusterclient.h"
+#include "resource/rules.h"
 
 #include <QObject>
 
 #include <array>
 #include <memory>
+#include <optional>
 
 namespace nesoi
 {
@@ -26,6 +28,8 @@ public:
         ClusterClient *client = nullptr; ///< Null: the resources are in the file.
         ApiRequest request{.path = "/export"}; ///< Returns an exported file.
         QByteArray file{};
+        /// If both sides have one, only these are compared. They give one Difference, even if they are equal.
+        std::optional<ResourcePath> application{};
     };
     using Sides = std::array<Side, 2>;
 
@@ -44,7 +48,9 @@ public:
 
     [[nodiscard]] const QList<Difference> &differences() const { return m_result.differences; } ///< Sorted by path.
     [[nodiscard]] qsizetype equalCount() const { return m_result.equalCount; } ///< Number of equal resources.
-    /// Returns whether a file says that it is incomplete. Nodes send all or nothing.
+    /// Returns the paths that one side has, and that the token of the other side may not read.
+    [[nodiscard]] const QByteArrayList &hidden() const { return m_result.hidden; }
+    /// Returns whether a file says that it is incomplete.
     [[nodiscard]] bool hasGaps() const { return m_result.hasGaps; }
 
 Q_SIGNALS:
@@ -53,17 +59,25 @@ Q_SIGNALS:
     void failed(size_t side, const QString &reason);
 
 private:
-    using Files = std::array<QByteArray, 2>;
+    struct File {
+        QByteArray text{};
+        std::optional<AccessRules> rules{}; ///< Only if the text lacks what they do not allow.
+    };
+    using Files = std::array<File, 2>;
     struct Result {
         QString error{}; ///< Why a file is invalid. Empty: both are valid.
         size_t invalidSide = 0;
         QList<Difference> differences{};
+        QByteArrayList hidden{};
         qsizetype equalCount = 0;
         bool hasGaps = false;
     };
 
-    void compareIfComplete();
-    [[nodiscard]] static Result compare(const Files &files);
+    void readExport(size_t side);
+    void readPart(size_t side);
+    void fail(size_t side, const QString &reason);
+    void receive(size_t side, File file);
+    [[nodiscard]] static Result compare(const Sides &sides, const Files &files);
 
     Sides m_sides;
     Files m_files{};

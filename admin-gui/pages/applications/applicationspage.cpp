@@ -13,6 +13,7 @@
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceoperations.h"
 #include "pages/applications/applicationlist.h"
+#include "pages/applications/compareaction.h"
 #include "pages/applications/instancesline.h"
 #include "pages/applications/rolloutview.h"
 #include "resource/canonicaljson.h"
@@ -61,6 +62,7 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
                                     u"applications"_s, this))
     , m_newToken(new QAction(symbol(pageId::tokens), {}, this))
     , m_deleteSchema(new QAction(symbol(u"remove"_s), {}, this))
+    , m_compare(addCompareAction(*m_browser, m_context))
 {
     ResourceEditor &editor = m_browser->editor();
     new InstancesLine(m_context, editor);
@@ -132,6 +134,7 @@ QList<PageEntry> ApplicationsPage::entries() const
     QList<PageEntry> entries = m_browser->entries();
     using Menu = WindowMenus::Menu;
     entries += {{Menu::File, m_rollout->startAction()}, {Menu::File, m_newToken}, {Menu::Edit, m_deleteSchema}};
+    entries.append({Menu::File, m_compare});
     return entries;
 }
 

@@ -38,6 +38,7 @@ private:
     ResourceBrowser *m_browser;
     QAction *m_newToken; ///< Creates a token for the shown application.
     QAction *m_deleteSchema;
+    QAction *m_compare;
     RolloutView *m_rollout = nullptr;
 };
 

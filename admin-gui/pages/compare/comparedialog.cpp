@@ -3,10 +3,13 @@
 
 #include "pages/compare/comparedialog.h"
 
+#include "client/jobs/resourcetexts.h"
 #include "editing/plan/planrollout.h"
 #include "editing/resource/importplan.h"
 #include "editing/rightsnotice.h"
+#include "editor/changeview.h"
 #include "editor/diffview.h"
+#include "pages/compare/copyplan.h"
 #include "shell/connection/connectionband.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/controls.h"
@@ -54,20 +57,22 @@ CompareDialog::CompareDialog(Sides sides, QWidget *parent)
     , m_summary(named("summary", new Label(Label::Rank::Hint, this)))
     , m_problem(named("problem", new Label(Label::Rank::Problem, this)))
     , m_copied(named("copied", new Label(Label::Rank::Body, this)))
-    , m_diff(new DiffView(this))
+    , m_keys(m_sides[0].content.application ? new ChangeView(this) : nullptr)
+    , m_diff(m_keys ? &m_keys->diff() : new DiffView(this))
     , m_copy{addButton(u"copyToLeft"_s), addButton(u"copyToRight"_s)}
 {
     createLayout();
     connect(m_job, &ComparisonJob::finished, this, [this] {
         m_isRead = true;
-        m_problem->setText(tr("The file is incomplete: its field “gaps” lists what is missing."));
-        m_problem->setVisible(m_job->hasGaps());
         showRows(m_lastRow);
+        if (m_keys && !m_keys->changes().changes().isEmpty())
+            m_keys->setFocus();
     });
     connect(m_job, &ComparisonJob::failed, this, &CompareDialog::showFailure);
     for (const Side &side : m_sides) {
         if (!side.content.client)
             continue;
+        connect(side.content.client, &ClusterClient::rightsChanged, this, &CompareDialog::showSelection);
         // What another token has read must not stay.
         connect(side.content.client, &ClusterClient::clusterLeft, this, &CompareDialog::read);
         connect(side.content.client, &ClusterClient::stateChanged, this, [this] {
@@ -105,6 +110,7 @@ void CompareDialog::createLayout()
         const Side &side = m_sides.at(i);
         auto *band = new ConnectionBand(this);
         band->setState(side.shown);
+        band->setVisible(!m_keys || !isOneCluster());
         m_rights.at(i) = side.content.client ? new RightsNotice(*side.content.client, {}, this) : nullptr;
         QVBoxLayout *column = boxColumn(8, {band, freeSpace});
         if (m_rights.at(i))
@@ -116,14 +122,17 @@ void CompareDialog::createLayout()
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(m_list);
     auto *detail = new QWidget(this); // It keeps the room while the difference is hidden.
-    boxColumn(0, {m_diff}, detail);
+    boxColumn(0, {m_keys ? BoxItem(m_keys) : BoxItem(m_diff)}, detail);
     splitter->addWidget(detail);
     splitter->setSizes({360, 840});
     splitter->setStretchFactor(1, 1);
     addContent({sides, boxRow(8, {m_kinds, {m_filter, 1}, m_hosts}), {splitter, 1}, m_summary, m_problem, m_copied});
     resize(1240, 680);
     setSizeGripEnabled(true);
-    m_list->setFocus();
+    for (QWidget *widget : std::initializer_list<QWidget *>{m_kinds, m_filter, m_hosts, m_list})
+        widget->setVisible(!m_keys);
+    if (!m_keys)
+        m_list->setFocus();
 }
 
 // ---- Reading
@@ -136,7 +145,7 @@ void CompareDialog::read()
     m_problem->hide();
     for (RightsNotice *notice : m_rights) {
         if (notice)
-            notice->setPath({});
+            notice->setPath(m_keys || isOverTime() ? "" : "/");
     }
     m_lastRow = std::max(0, m_list->currentIndex().row());
     m_list->clear();
@@ -150,11 +159,8 @@ void CompareDialog::read()
 
 void CompareDialog::showFailure(size_t side, const QString &reason)
 {
-    const ClusterClient *client = m_sides.at(side).content.client;
-    const bool lacksRight = client && client->readable("/") != Readable::All && !isOverTime();
-    const QString why = lacksRight ? tr("A comparison needs a token with read permission on everything.") : reason;
     //: %1: name of a cluster or a file, or a time. %2: a sentence.
-    m_problem->setText(tr("%1 could not be read. %2").arg(m_sides.at(side).shown.title, why));
+    m_problem->setText(tr("%1 could not be read. %2").arg(titleOf(side), reason));
     m_problem->show();
     m_summary->clear();
     if (m_rights.at(side))
@@ -177,14 +183,10 @@ CompareDialog::Kind CompareDialog::kindOf(const Difference &difference)
     return difference.texts[0].isNull() ? Kind::OnlyRight : Kind::Different;
 }
 
-bool CompareDialog::isShown(const Difference &difference) const
+bool CompareDialog::matchesFilter(const QByteArray &path) const
 {
-    const auto kind = static_cast<Kind>(m_kinds->currentIndex());
-    if (kind != Kind::All && kind != kindOf(difference))
-        return false;
-    if (!m_hosts->isChecked() && isAboutHost(difference.path))
-        return false;
-    return QString::fromUtf8(difference.path).contains(m_filter->text(), Qt::CaseInsensitive);
+    return (m_hosts->isChecked() || !isAboutHost(path))
+        && QString::fromUtf8(path).contains(m_filter->text(), Qt::CaseInsensitive);
 }
 
 /// Lists the differences that match the filters, and selects one of them.
@@ -193,16 +195,18 @@ void CompareDialog::showRows(int current)
     if (!m_isRead)
         return;
     m_list->clear();
+    const auto kind = static_cast<Kind>(m_kinds->currentIndex());
     QList<QTreeWidgetItem *> items;
     for (qsizetype i = 0; i < m_job->differences().size(); ++i) {
         const Difference &difference = m_job->differences().at(i);
-        if (!isShown(difference))
+        if ((kind != Kind::All && kind != kindOf(difference)) || !matchesFilter(difference.path))
             continue;
         items << new QTreeWidgetItem({QString::fromUtf8(difference.path), kindText(kindOf(difference))});
         items.last()->setData(0, differenceRole, i);
     }
     m_list->addTopLevelItems(items);
     m_list->setCurrentItem(items.value(std::min(current, static_cast<int>(items.size()) - 1)));
+    showGaps();
     showSelection();
     showSummary();
 }
@@ -228,21 +232,72 @@ void CompareDialog::showSelection()
     const QTreeWidgetItem *current = m_list->currentItem();
     m_diff->setVisible(current != nullptr); // It would say that nothing has changed.
     const Difference shown = current ? differenceOf(*current) : Difference{};
-    m_diff->setDocuments(ResourcePath::fromKnownRecordText(shown.path).value_or(ResourcePath::applications()),
-                         shown.texts[0], shown.texts[1], shown.schemas);
+    if (m_keys)
+        showKeys(shown);
+    else
+        m_diff->setDocuments(ResourcePath::fromKnownRecordText(shown.path).value_or(ResourcePath::applications()),
+                             shown.texts[0], shown.texts[1], shown.schemas);
     for (size_t i = 0; i < m_copy.size(); ++i) {
-        const std::optional<PlanTarget> &target = m_sides.at(i).target;
+        const Side &side = m_sides.at(i);
+        const auto mayWrite = [&side](const Difference &one) {
+            const auto path
+                = side.content.application ? side.content.application : ResourcePath::fromKnownRecordText(one.path);
+            return !path || side.target->client.mayWrite(*path);
+        };
         const QList<Difference> selected = selectedFor(i);
-        m_copy.at(i)->setEnabled(target && !selected.isEmpty()
-                                 && std::ranges::all_of(selected, [&target](const Difference &one) {
-                                        const auto path = ResourcePath::fromKnownRecordText(one.path);
-                                        return !path || target->client.mayWrite(*path);
-                                    }));
+        const bool differs = !selected.isEmpty() && (!m_keys || !m_keys->changes().changes().isEmpty());
+        m_copy.at(i)->setEnabled(side.target && differs && std::ranges::all_of(selected, mayWrite));
     }
+}
+
+void CompareDialog::showKeys(const Difference &pair)
+{
+    // The secrets of two clusters never have the same versions.
+    const auto shown
+        = [this](const QByteArray &text) { return withoutName(isOneCluster() ? text : withPinsOf(text, {})); };
+    m_keys->setSides(titleOf(0), titleOf(1));
+    m_keys->setChanges({*m_sides[0].content.application, shown(pair.texts[0]), shown(pair.texts[1]), pair.schemas},
+                       false);
+}
+
+/// Says what the comparison could not see.
+void CompareDialog::showGaps()
+{
+    QStringList gaps;
+    if (m_job->hasGaps())
+        gaps << tr("The file is incomplete: its field “gaps” lists what is missing.");
+    QByteArrayList hidden = m_job->hidden();
+    hidden.removeIf([this](const QByteArray &path) { return !matchesFilter(path); });
+    if (!hidden.isEmpty())
+        //: %1: a list of paths.
+        gaps << tr("Not compared, because you may read them on only one side: %1").arg(ImportPlan::shortList(hidden));
+    m_problem->setText(gaps.join(u'\n'));
+    m_problem->setVisible(!gaps.isEmpty());
+}
+
+QString CompareDialog::keysSummary() const
+{
+    for (size_t i = 0; i < m_sides.size(); ++i) {
+        if (m_job->differences().first().texts.at(i).isNull())
+            //: %1: name of an application.
+            return tr("%1 does not exist.").arg(titleOf(i));
+    }
+    return tr("Differences: %L1. Schemas and web-hooks are not compared.").arg(m_keys->changes().changes().size());
+}
+
+QString CompareDialog::titleOf(size_t side) const
+{
+    const Side &one = m_sides.at(side);
+    if (!one.content.application)
+        return one.shown.title;
+    const QString name = QString::fromLatin1(one.content.application->name());
+    return isOneCluster() ? name : u"%1 (%2)"_s.arg(name, one.shown.title);
 }
 
 void CompareDialog::showSummary()
 {
+    if (m_isRead && m_keys)
+        return m_summary->setText(keysSummary());
     if (m_isRead) {
         const QLocale locale;
         //: %1 to %3 are numbers of resources.
@@ -282,21 +337,23 @@ QString CompareDialog::kindText(Kind kind) const
 
 // ---- Copying
 
+Plan CompareDialog::planFor(size_t to) const
+{
+    const Side &side = m_sides.at(to);
+    if (side.content.application)
+        return CopyPlan::ofKeys(m_job->differences().first(), 1 - to, *side.content.application, isOneCluster());
+    Plan plan = CopyPlan::ofResources(selectedFor(to), 1 - to, isOverTime());
+    if (!side.leftOut->isEmpty())
+        plan.preselect = [earlier = *side.leftOut](ChangeSet &set) { set.leaveOutAgain(earlier.value(set.path())); };
+    return plan;
+}
+
 /// Shows what would be written, and writes it if the user confirms.
 void CompareDialog::copyTo(size_t to)
 {
     const Side &side = m_sides.at(to);
-    ExportDocument document;
-    QHash<ResourcePath, QByteArray> schemas;
-    for (const Difference &difference : selectedFor(to)) {
-        document.resources.emplace(difference.path, difference.texts.at(1 - to));
-        if (const auto path = ResourcePath::fromKnownRecordText(difference.path); path && !difference.schemas.isNull())
-            schemas.insert(*path, difference.schemas);
-    }
-    Plan plan = ImportPlan::of(document, !isOverTime());
-    plan.schemas = schemas;
-    plan.leavesSecretsOut = !isOverTime();
-    const QString name = side.shown.title;
+    Plan plan = planFor(to);
+    const QString name = titleOf(to);
     //: Title of a dialog. %1: name of a cluster. %2: a time.
     plan.title = isOverTime() ? tr("Restore %1 to Its State at %2").arg(name, m_sides.at(1 - to).shown.title)
                               //: Title of a dialog. %1: name of a cluster.
@@ -308,8 +365,15 @@ void CompareDialog::copyTo(size_t to)
                           : tr("%Ln resource(s) copied to %1", nullptr, count))
             .arg(name);
     };
+    if (m_keys)
+        //: %1: name of an application.
+        plan.doneText = [name](int) { return tr("The chosen keys were copied to %1").arg(name); };
     plan.changed = [owner = side.owner] {}; // The banner with "Undo" keeps it.
-    plan.finished = [this, doneText = plan.doneText](const PlanResult &result) {
+    plan.finished = [this, to, doneText = plan.doneText](const PlanResult &result) {
+        for (const PlanItem &item : result) {
+            if (item.changes && !m_keys)
+                m_sides.at(to).leftOut->insert(item.path, item.changes->leftOut());
+        }
         const auto count = static_cast<int>(std::ranges::count_if(result, &PlanItem::isStored));
         //: %1: what was done.
         const QString stored
@@ -325,8 +389,8 @@ void CompareDialog::copyTo(size_t to)
 
 void CompareDialog::retranslate()
 {
-    const QString left = m_sides[0].shown.title;
-    const QString right = m_sides[1].shown.title;
+    const QString left = titleOf(0);
+    const QString right = titleOf(1);
     //: Title of a dialog. Both are names of clusters or files, or times.
     setHeading(tr("Compare %1 With %2").arg(left, right));
     m_diff->setTitles(left, right);
@@ -341,10 +405,11 @@ void CompareDialog::retranslate()
     m_list->setAccessibleName(tr("Differences"));
     for (size_t i = 0; i < m_copy.size(); ++i) {
         const Side &side = m_sides.at(i);
+        const QString name = fontMetrics().elidedText(titleOf(i), Qt::ElideMiddle, 360).replace(u'&', u"&&"_s);
         //: Button: brings back the earlier versions of the selected resources.
         m_copy.at(i)->setText(isOverTime() ? tr("&Restore…")
                                            //: Button: copies the selected resources to a cluster. %1: its name.
-                                           : tr("Copy to %1…").arg(QString(side.shown.title).replace(u'&', u"&&"_s)));
+                                           : tr("Copy to %1…").arg(name));
         m_copy.at(i)->setToolTip(side.shown.isReadOnly ? tr("This connection is read-only")
                                                        : tr("Shows the difference before anything is sent"));
     }

@@ -21,22 +21,27 @@ class QTreeWidgetItem;
 namespace nesoi
 {
 
+class ChangeView;
 class DiffView;
 class Label;
 class RightsNotice;
 
 /// Lists the resources that differ between two clusters, or between a cluster and an exported file or an earlier time.
 /// Shows the difference of the selected one, and copies resources from one side to the other.
+/// If each side is an application, it lists and copies their keys instead.
 class CompareDialog : public Dialog
 {
     Q_OBJECT
 
 public:
+    using LeftOut = QHash<ResourcePath, QStringList>; ///< ChangeSet::leftOut() of the last copy of each resource.
+
     struct Side {
         ShownConnection shown{}; ///< Its title, its colour and whether it is read-only.
         ComparisonJob::Side content{};
         std::optional<PlanTarget> target{}; ///< The cluster to which resources can be copied.
         std::shared_ptr<void> owner{}; ///< Of the client, if it has to be kept for as long as a copy can be undone.
+        std::shared_ptr<LeftOut> leftOut = std::make_shared<LeftOut>(); ///< Of copies to this side.
     };
     using Sides = std::array<Side, 2>;
 
@@ -58,13 +63,19 @@ private:
     void read();
     void showRows(int current);
     void showSelection();
+    void showKeys(const Difference &pair);
+    void showGaps();
     void showSummary();
     void showFailure(size_t side, const QString &reason);
     void copyTo(size_t to);
+    [[nodiscard]] Plan planFor(size_t to) const;
+    [[nodiscard]] QString titleOf(size_t side) const;
+    [[nodiscard]] QString keysSummary() const;
+    [[nodiscard]] bool isOneCluster() const { return m_sides[0].content.client == m_sides[1].content.client; }
     /// Returns whether both sides are the same cluster, at different times.
-    [[nodiscard]] bool isOverTime() const { return m_sides[0].content.client == m_sides[1].content.client; }
+    [[nodiscard]] bool isOverTime() const { return isOneCluster() && !m_keys; }
     [[nodiscard]] static Kind kindOf(const Difference &difference);
-    [[nodiscard]] bool isShown(const Difference &difference) const;
+    [[nodiscard]] bool matchesFilter(const QByteArray &path) const;
     [[nodiscard]] QString kindText(Kind kind) const;
     [[nodiscard]] const Difference &differenceOf(const QTreeWidgetItem &item) const;
     /// Returns the selected resources that exist on the other side.
@@ -82,6 +93,7 @@ private:
     Label *m_summary;
     Label *m_problem; ///< Why the comparison has failed, or is incomplete.
     Label *m_copied;
+    ChangeView *m_keys; ///< Null unless two applications are compared. It then replaces the list, which has one row.
     DiffView *m_diff;
     std::array<QPushButton *, 2> m_copy; ///< Each copies to the side with the same index.
 };

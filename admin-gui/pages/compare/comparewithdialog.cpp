@@ -8,6 +8,7 @@
 #include "shell/look/label.h"
 
 #include <QComboBox>
+#include <QCompleter>
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
@@ -23,6 +24,8 @@ CompareWithDialog::CompareWithDialog(QString cluster, const QList<Connection> &s
     : Dialog(parent)
     , m_cluster(std::move(cluster))
     , m_saved(saved)
+    , m_applicationLabel(new Label(Label::Rank::Body, this))
+    , m_application(new QLineEdit(this))
     , m_label(new Label(Label::Rank::Body, this))
     , m_other(new QComboBox(this))
     , m_problem(new Label(Label::Rank::Problem, this))
@@ -36,7 +39,11 @@ CompareWithDialog::CompareWithDialog(QString cluster, const QList<Connection> &s
     for (const Connection &connection : saved)
         m_other->addItem(connection.title());
     m_compare->setDefault(true);
-    addContent({m_label, m_other, m_problem, freeSpace});
+    m_application->setObjectName(u"otherApplication"_s);
+    m_application->hide();
+    m_applicationLabel->setBuddy(m_application);
+    m_applicationLabel->hide();
+    addContent({m_applicationLabel, m_application, m_label, m_other, m_problem, freeSpace});
     setMinimumWidth(520);
 
     connect(m_other, &QComboBox::editTextChanged, this, &CompareWithDialog::check);
@@ -46,6 +53,34 @@ CompareWithDialog::CompareWithDialog(QString cluster, const QList<Connection> &s
     connect(m_compare, &QPushButton::clicked, this, &CompareWithDialog::choose);
     m_other->setFocus();
     keepTranslated(*this, [this] { retranslate(); });
+}
+
+void CompareWithDialog::askForApplication(const ResourcePath &own, const QStringList &suggestions)
+{
+    m_ownApplication = own;
+    m_other->insertItem(0, m_cluster);
+    m_other->setCurrentIndex(0);
+    m_file->hide();
+    m_applicationLabel->show();
+    m_application->show();
+    m_application->setCompleter(new QCompleter(suggestions, this));
+    m_application->completer()->setFilterMode(Qt::MatchContains);
+    m_application->setText(QString::fromLatin1(own.name()));
+    m_application->selectAll();
+    m_application->setFocus();
+    connect(m_application, &QLineEdit::textChanged, this, &CompareWithDialog::check);
+    retranslate();
+}
+
+std::optional<ResourcePath> CompareWithDialog::application() const
+{
+    const auto path = ResourcePath::applications().member(m_application->text().trimmed().remove("/app/"_L1).toUtf8());
+    return path ? std::optional(*path) : std::nullopt;
+}
+
+bool CompareWithDialog::isOwnCluster() const
+{
+    return m_ownApplication && m_other->currentText() == m_cluster;
 }
 
 Result<Connection, AddressError> CompareWithDialog::chosen() const
@@ -64,20 +99,22 @@ Result<Connection, AddressError> CompareWithDialog::chosen() const
 void CompareWithDialog::check()
 {
     const Result<Connection, AddressError> connection = chosen();
-    const bool isInvalid = !connection && !m_other->currentText().trimmed().isEmpty();
+    const bool isInvalid = !connection && !isOwnCluster() && !m_other->currentText().trimmed().isEmpty();
     m_problem->setText(isInvalid ? connection.error().text : QString());
     m_problem->setVisible(isInvalid);
     m_other->setAccessibleDescription(m_problem->text());
-    m_compare->setEnabled(connection.ok());
+    const bool isOther = isOwnCluster() ? application() != m_ownApplication : connection.ok();
+    m_compare->setEnabled(isOther && (!m_ownApplication || application()));
 }
 
 void CompareWithDialog::choose()
 {
     const Result<Connection, AddressError> connection = chosen();
-    if (!connection)
-        return;
     accept();
-    Q_EMIT clusterChosen(*connection);
+    if (isOwnCluster())
+        Q_EMIT ownClusterChosen();
+    else if (connection)
+        Q_EMIT clusterChosen(*connection);
 }
 
 void CompareWithDialog::askForFile()
@@ -96,8 +133,9 @@ void CompareWithDialog::askForFile()
 
 void CompareWithDialog::retranslate()
 {
-    //: Title of a dialog. %1: name of a cluster. The user then chooses another one.
-    setHeading(tr("Compare %1 With").arg(m_cluster));
+    //: Title of a dialog. %1: name of a cluster or an application. The user then chooses another one.
+    setHeading(tr("Compare %1 With").arg(m_ownApplication ? QString::fromLatin1(m_ownApplication->name()) : m_cluster));
+    m_applicationLabel->setText(tr("&Application"));
     m_label->setText(tr("&Saved connection, or address of a node"));
     //: Button: compares the cluster with an exported file.
     m_file->setText(tr("&File…"));

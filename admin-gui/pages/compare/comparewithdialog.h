@@ -3,12 +3,14 @@
 
 #pragma once
 
+#include "resource/resourcepath.h"
 #include "shell/connection/connection.h"
 #include "shell/look/dialog.h"
 
 #include <optional>
 
 class QComboBox;
+class QLineEdit;
 class QPushButton;
 
 namespace nesoi
@@ -25,7 +27,12 @@ public:
     /// cluster: name of the cluster that is compared. saved: the connections that are offered.
     CompareWithDialog(QString cluster, const QList<Connection> &saved, QWidget *parent = nullptr);
 
+    /// Also asks for an application to compare this one with, and offers its own cluster instead of a file.
+    void askForApplication(const ResourcePath &own, const QStringList &suggestions);
+    [[nodiscard]] std::optional<ResourcePath> application() const; ///< Returns the one that the user has entered.
+
 Q_SIGNALS:
+    void ownClusterChosen();
     void clusterChosen(const nesoi::Connection &connection);
     void fileChosen(const QString &file);
 
@@ -34,11 +41,15 @@ private:
     void check();
     void choose();
     void askForFile();
+    [[nodiscard]] bool isOwnCluster() const;
     /// Returns the saved connection with this name, or the addresses that the user has typed.
     [[nodiscard]] Result<Connection, AddressError> chosen() const;
 
     const QString m_cluster;
     const QList<Connection> m_saved;
+    std::optional<ResourcePath> m_ownApplication;
+    Label *m_applicationLabel;
+    QLineEdit *m_application;
     Label *m_label;
     QComboBox *m_other;
     Label *m_problem;
