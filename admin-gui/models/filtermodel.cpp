@@ -3,17 +3,12 @@
 
 #include "models/filtermodel.h"
 
-#include <QLocale>
-
 #include <algorithm>
 #include <iterator>
-#include <tuple>
 #include <utility>
 
 namespace nesoi
 {
-
-using namespace Qt::StringLiterals;
 
 namespace
 {
@@ -70,162 +65,14 @@ void FilterModel::setCondition(std::function<bool(int row)> condition)
 QVariant FilterModel::data(const QModelIndex &index, int role) const
 {
     QVariant accessible = role == Qt::AccessibleTextRole && m_accessibleText ? m_accessibleText(index) : QVariant();
-    if (accessible.isValid())
-        return accessible;
-    return isGroup(index) ? groupData(entryAt(index), index.column(), role) : QAbstractProxyModel::data(index, role);
+    return accessible.isValid() ? accessible : QAbstractProxyModel::data(index, role);
 }
-
-// ---- Groups
-
-void FilterModel::setGroups(NameGroups::NameOf nameOf)
-{
-    m_groups.emplace(std::move(nameOf));
-    rebuild();
-}
-
-bool FilterModel::canGroup() const
-{
-    return m_groups && m_words.isEmpty() && !m_condition && isInSourceOrder() && m_sortOrder == Qt::AscendingOrder
-        && m_source.rowCount() >= NameGroups::minRows;
-}
-
-std::pair<int, int> FilterModel::groupsAround(int first, int last) const
-{
-    const auto placeOf = [this](int row) {
-        const auto isBefore = [this](int entry, QByteArrayView name) { return m_groups->nameOf(entry) < name; };
-        const auto place = std::lower_bound(m_rows.begin(), m_rows.end(), m_groups->outermostNameOf(row), isBefore);
-        return static_cast<int>(place - m_rows.begin());
-    };
-    return {first == 0 ? 0 : placeOf(first), last == m_source.rowCount() ? rowCount() : placeOf(last)};
-}
-
-void FilterModel::updateGroups(int first, int last)
-{
-    const int count = m_source.rowCount();
-    if (canGroup() != m_isGrouped || m_groups->isOutdated(count)) {
-        rebuild();
-        return;
-    }
-    // The rows beside them can get or lose a group, too.
-    std::tie(first, last) = m_groups->wholeGroups(std::max(first - 1, 0), std::min(last + 1, count), count);
-    const auto [place, end] = groupsAround(first, last);
-    replaceEntries(place, end, m_groups->entriesOf(first, last));
-    Q_EMIT dataChanged(index(place, 0), index(groupsAround(first, last).second - 1, columnCount() - 1));
-}
-
-/// Replaces the entries from place to end (not included). Both the old and the new ones are sorted by name, so entries
-/// that stay need no signal.
-void FilterModel::replaceEntries(int place, int end, const std::vector<int> &entries)
-{
-    const auto isBefore = [this](int entry, int other) {
-        const int order = m_groups->nameOf(entry).compare(m_groups->nameOf(other));
-        return order != 0 ? order < 0 : entry < other;
-    };
-    const auto at = [this](int row) { return m_rows.begin() + row; };
-    auto next = entries.begin();
-    while (place < end || next != entries.end()) {
-        const auto fresh = next;
-        while (next != entries.end() && (place == end || isBefore(*next, *at(place))))
-            ++next;
-        int kept = place;
-        while (kept < end && (next == entries.end() || isBefore(*at(kept), *next)))
-            ++kept;
-        if (const int count = static_cast<int>(next - fresh); count > 0) {
-            insertEntries(place, {fresh, next});
-            place += count;
-            end += count;
-        } else if (kept > place) {
-            removeEntries(place, kept);
-            end -= kept - place;
-        } else { // The same entry.
-            ++place;
-            ++next;
-        }
-    }
-}
-
-void FilterModel::setOpen(const QModelIndex &group, bool isOpen)
-{
-    const int entry = entryAt(group);
-    if (isOpen)
-        m_groups->open(m_groups->nameOf(entry));
-    else
-        m_groups->close(entry);
-    const auto [first, last] = m_groups->rowsOf(entry, m_source.rowCount());
-    updateGroups(first, last);
-}
-
-void FilterModel::openGroupsOf(int sourceRow)
-{
-    if (!m_groups)
-        return;
-    m_groups->open(m_groups->nameOf(sourceRow));
-    if (m_isGrouped && proxyRow(sourceRow) < 0)
-        updateGroups(sourceRow, sourceRow + 1);
-}
-
-QModelIndexList FilterModel::groupsOf(const QModelIndex &index) const
-{
-    QModelIndexList groups;
-    if (!m_isGrouped || !index.isValid())
-        return groups;
-    for (const int group : m_groups->groupsOf(entryAt(index))) {
-        if (const int row = proxyRow(group); row >= 0)
-            groups << this->index(row, 0);
-    }
-    return groups;
-}
-
-QList<int> FilterModel::sourceRowsOf(QModelIndexList indexes) const
-{
-    std::ranges::sort(indexes, {}, &QModelIndex::row);
-    QList<int> rows;
-    int end = 0; // The groups so far contain the rows up to this one.
-    for (const QModelIndex &index : std::as_const(indexes)) {
-        const int entry = entryAt(index);
-        if (entry >= end) {
-            rows << entry;
-        } else if (entry < 0) {
-            const auto [first, last] = m_groups->rowsOf(entry, m_source.rowCount());
-            for (int row = std::max(first, end); row < last; ++row)
-                rows << row;
-            end = std::max(end, last);
-        }
-    }
-    return rows;
-}
-
-/// Returns the data of a group: its name and the number of its rows. Its path is the common beginning of their paths.
-QVariant FilterModel::groupData(int group, int column, int role) const
-{
-    const QByteArrayView name = m_groups->nameOf(group);
-    const auto [first, last] = m_groups->rowsOf(group, m_source.rowCount());
-    if (column != 0)
-        return {};
-    const QString text = u"%1 (%2)"_s.arg(QString::fromLatin1(name.chopped(1)), QLocale().toString(last - first));
-    switch (role) {
-    case Qt::DisplayRole:
-    case Qt::ToolTipRole:
-        return text;
-    case Qt::AccessibleTextRole:
-        //: Read out by screen readers for a group of names in a list. %1: such as "shop (12)".
-        return m_groups->isOpen(group) ? tr("Group %1, open").arg(text) : tr("Group %1, closed").arg(text);
-    case TableModel::PathRole: {
-        const QByteArray path = m_source.index(first, 0).data(role).toByteArray();
-        return path.chopped(m_groups->nameOf(first).size() - name.size());
-    }
-    default:
-        return {};
-    }
-}
-
-// ---- Structure
 
 QModelIndex FilterModel::mapToSource(const QModelIndex &index) const
 {
-    if (!index.isValid() || index.row() >= std::ssize(m_rows) || isGroup(index))
+    if (!index.isValid() || index.row() >= std::ssize(m_rows))
         return {};
-    return m_source.index(entryAt(index), index.column());
+    return m_source.index(m_rows[static_cast<size_t>(index.row())], index.column());
 }
 
 QModelIndex FilterModel::mapFromSource(const QModelIndex &sourceIndex) const
@@ -272,10 +119,6 @@ void FilterModel::sort(int column, Qt::SortOrder order)
         return;
     m_sortColumn = column;
     m_sortOrder = order;
-    if (m_isGrouped || canGroup()) {
-        rebuild();
-        return;
-    }
     std::vector<int> rows = m_rows;
     sortRows(rows);
     setRows(rows);
@@ -287,10 +130,6 @@ void FilterModel::sourceInserted(const QModelIndex & /*parent*/, int first, int 
     for (int &row : m_rows)
         row += row >= first ? count : 0;
     invalidateProxyRows();
-    if (m_isGrouped || canGroup()) {
-        updateGroups(first, last + 1);
-        return;
-    }
     std::vector<int> accepted;
     for (int row = first; row <= last; ++row) {
         if (isAccepted(row))
@@ -337,18 +176,10 @@ void FilterModel::sourceRemoved(const QModelIndex & /*parent*/, int first, int l
     for (int &row : m_rows)
         row -= row > last ? count : 0;
     invalidateProxyRows();
-    if (m_isGrouped)
-        updateGroups(first, first);
 }
 
 void FilterModel::sourceChanged(const QModelIndex &topLeft, const QModelIndex &bottomRight, const QList<int> &roles)
 {
-    if (m_isGrouped) { // Names never change, so only the content of rows can differ.
-        const auto [first, last] = m_groups->wholeGroups(topLeft.row(), bottomRight.row() + 1, m_source.rowCount());
-        const auto [place, end] = groupsAround(first, last);
-        Q_EMIT dataChanged(index(place, topLeft.column()), index(end - 1, bottomRight.column()), roles);
-        return;
-    }
     // Only the language or an age such as "3 min ago" has changed.
     const bool isOnlyText = roles == QList<int>{Qt::DisplayRole};
     if (!isOnlyText && bottomRight.row() - topLeft.row() >= maxSingleMoves)
@@ -394,27 +225,17 @@ int FilterModel::insertionRow(int sourceRow) const
     return static_cast<int>(place - m_rows.begin());
 }
 
-size_t FilterModel::slotOf(int entry) const
-{
-    return static_cast<size_t>(entry >= 0 ? entry : m_source.rowCount() - 1 - entry);
-}
-
-size_t FilterModel::slotCount() const
-{
-    return static_cast<size_t>(m_source.rowCount() + (m_groups ? m_groups->count() : 0));
-}
-
-int FilterModel::proxyRow(int entry) const
+int FilterModel::proxyRow(int sourceRow) const
 {
     if (!m_hasProxyRows) {
-        m_proxyRows.assign(slotCount(), -1);
+        m_proxyRows.assign(static_cast<size_t>(m_source.rowCount()), -1);
         for (size_t place = 0; place < m_rows.size(); ++place) {
-            if (slotOf(m_rows[place]) < m_proxyRows.size())
-                m_proxyRows[slotOf(m_rows[place])] = static_cast<int>(place);
+            if (m_rows[place] < std::ssize(m_proxyRows))
+                m_proxyRows[static_cast<size_t>(m_rows[place])] = static_cast<int>(place);
         }
         m_hasProxyRows = true;
     }
-    return slotOf(entry) < m_proxyRows.size() ? m_proxyRows[slotOf(entry)] : -1;
+    return sourceRow < std::ssize(m_proxyRows) ? m_proxyRows[static_cast<size_t>(sourceRow)] : -1;
 }
 
 void FilterModel::insertEntries(int place, std::span<const int> entries)
@@ -497,15 +318,9 @@ void FilterModel::sortRows(std::vector<int> &rows) const
     std::ranges::transform(texts, behindNumbers, &std::pair<QString, int>::second);
 }
 
-std::vector<int> FilterModel::acceptedRows()
+std::vector<int> FilterModel::acceptedRows() const
 {
     std::vector<int> rows;
-    if (canGroup()) {
-        rows = m_groups->entries(m_source.rowCount());
-        m_isGrouped = true;
-        return rows;
-    }
-    m_isGrouped = false;
     rows.reserve(static_cast<size_t>(m_source.rowCount()));
     for (int row = 0; row < m_source.rowCount(); ++row) {
         if (isAccepted(row))
@@ -517,7 +332,7 @@ std::vector<int> FilterModel::acceptedRows()
 
 void FilterModel::rebuild(bool narrowing)
 {
-    if (!narrowing || m_isGrouped) {
+    if (!narrowing) {
         setRows(acceptedRows());
         return;
     }
@@ -528,15 +343,16 @@ void FilterModel::rebuild(bool narrowing)
 
 void FilterModel::setRows(const std::vector<int> &rows)
 {
-    std::vector<bool> isKept(slotCount());
+    std::vector<bool> isKept(static_cast<size_t>(m_source.rowCount()));
     std::vector<int> fresh;
     for (const int row : rows) {
-        isKept[slotOf(row)] = true;
+        isKept[static_cast<size_t>(row)] = true;
         if (proxyRow(row) < 0)
             fresh.push_back(row);
     }
     std::vector<int> ordered; // The rows to remove come first.
-    std::ranges::copy_if(m_rows, std::back_inserter(ordered), [&](int row) { return !isKept[slotOf(row)]; });
+    std::ranges::copy_if(m_rows, std::back_inserter(ordered),
+                         [&](int row) { return !isKept[static_cast<size_t>(row)]; });
     const int gone = static_cast<int>(ordered.size());
     ordered.insert(ordered.end(), rows.begin(), rows.end());
 

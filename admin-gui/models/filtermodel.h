@@ -3,14 +3,12 @@
 
 #pragma once
 
-#include "models/namegroups.h"
 #include "models/tablemodel.h"
 
 #include <QAbstractProxyModel>
 #include <QString>
 
 #include <functional>
-#include <optional>
 #include <span>
 #include <vector>
 
@@ -24,9 +22,6 @@ namespace nesoi
 ///
 /// Selection, current row and scroll position stay as they are, because persistent indexes of remaining rows stay
 /// valid.
-///
-/// A long list can show groups of rows with similar names, see NameGroups. A group is a row of its own above its rows,
-/// which are hidden while it is closed. There are groups only in alphabetical order, and not while rows are filtered.
 class FilterModel : public QAbstractProxyModel
 {
     Q_OBJECT
@@ -43,23 +38,6 @@ public:
     /// Sets an additional condition for rows of the source. Null: none. Call it again if the result of the condition
     /// changes.
     void setCondition(std::function<bool(int row)> condition);
-
-    /// Allows groups. nameOf: returns the name of a row of the source.
-    void setGroups(NameGroups::NameOf nameOf);
-    [[nodiscard]] bool isGroup(const QModelIndex &index) const
-    {
-        return index.isValid() && index.row() < rowCount() && entryAt(index) < 0;
-    }
-    [[nodiscard]] bool isOpen(const QModelIndex &group) const { return m_groups->isOpen(entryAt(group)); }
-    void setOpen(const QModelIndex &group, bool isOpen);
-    /// Opens the groups that contain a row of the source. If it has none yet, later ones will be open.
-    void openGroupsOf(int sourceRow);
-    /// Returns the groups above a row that contain it, the smallest first.
-    [[nodiscard]] QModelIndexList groupsOf(const QModelIndex &index) const;
-    /// Returns the source rows of these rows, in the order in which they are shown. A group stands for all its rows.
-    [[nodiscard]] QList<int> sourceRowsOf(QModelIndexList indexes) const;
-    /// Returns the number of source rows that match the filter, including those in closed groups.
-    [[nodiscard]] int matchCount() const { return m_isGrouped ? m_source.rowCount() : rowCount(); }
 
     /// Sets a function that returns the text of a cell for screen readers, or an invalid QVariant to use its normal
     /// text. Call it before the model is shown.
@@ -87,43 +65,30 @@ private:
     void sourceRemoved(const QModelIndex &parent, int first, int last);
     void sourceChanged(const QModelIndex &topLeft, const QModelIndex &bottomRight, const QList<int> &roles);
 
-    [[nodiscard]] int entryAt(const QModelIndex &index) const { return m_rows[static_cast<size_t>(index.row())]; }
-    [[nodiscard]] QVariant groupData(int group, int column, int role) const;
-    [[nodiscard]] bool canGroup() const;
-    /// Returns the part of m_rows that shows these source rows, and all groups that contain them. last: not included.
-    [[nodiscard]] std::pair<int, int> groupsAround(int first, int last) const;
-    void updateGroups(int first, int last); ///< Must be called after source rows were inserted or removed there.
-    void replaceEntries(int place, int end, const std::vector<int> &entries);
-
     [[nodiscard]] bool isAccepted(int sourceRow) const;
     [[nodiscard]] bool isInSourceOrder() const { return m_sortColumn <= 0; }
     [[nodiscard]] bool isBefore(int sourceRow, int other) const; ///< Compares in the current sort order.
     [[nodiscard]] int insertionRow(int sourceRow) const; ///< Returns the row at which it would be inserted.
-    [[nodiscard]] int proxyRow(int entry) const; ///< Returns −1 if the entry is not shown.
-    /// Returns the position of an entry in m_proxyRows. Groups follow the source rows.
-    [[nodiscard]] size_t slotOf(int entry) const;
-    [[nodiscard]] size_t slotCount() const;
+    [[nodiscard]] int proxyRow(int sourceRow) const; ///< Returns −1 if the row is not shown.
     void insertOne(int sourceRow) { insertEntries(insertionRow(sourceRow), {&sourceRow, 1}); }
     void insertEntries(int place, std::span<const int> entries);
     void removeEntries(int place, int end); ///< end: not included.
     void changeOne(int sourceRow);
     void invalidateProxyRows() { m_hasProxyRows = false; }
     void sortRows(std::vector<int> &rows) const;
-    [[nodiscard]] std::vector<int> acceptedRows();
+    [[nodiscard]] std::vector<int> acceptedRows() const;
     void rebuild(bool narrowing = false);
     /// Inserts, moves and removes rows, so that persistent indexes stay valid.
     void setRows(const std::vector<int> &rows);
     void reorder(std::vector<int> rows); ///< rows: the same rows in a new order.
 
     TableModel &m_source;
-    std::vector<int> m_rows; ///< Entries (see NameGroups) in the order in which they are shown.
-    mutable std::vector<int> m_proxyRows; ///< For each entry, its index in m_rows, or −1.
+    std::vector<int> m_rows; ///< Source rows in the order in which they are shown.
+    mutable std::vector<int> m_proxyRows; ///< For each source row, its index in m_rows, or −1.
     mutable bool m_hasProxyRows = false;
     QByteArray m_filterText;
     QByteArrayList m_words; ///< In lower case.
     std::function<bool(int row)> m_condition;
-    std::optional<NameGroups> m_groups;
-    bool m_isGrouped = false; ///< m_rows can contain groups.
     std::function<QVariant(const QModelIndex &index)> m_accessibleText;
     int m_sortColumn = 0;
     Qt::SortOrder m_sortOrder = Qt::AscendingOrder;

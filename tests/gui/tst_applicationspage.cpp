@@ -120,7 +120,6 @@ private Q_SLOTS:
     void marksEditedResources();
     void menusContainTheEditorActions();
     void exportsAndImports();
-    void groupsManyNames();
     void duplicatesFileAndValuesAsTheyAreStored();
 };
 
@@ -528,55 +527,6 @@ void ApplicationsPageTest::exportsAndImports()
     QVERIFY(review.send());
     QCOMPARE(f.stored(), (QByteArrayList{"dm", "shop", "till"}));
     QVERIFY(f.rest().get("/app/shop").body.contains("blue"));
-}
-
-void ApplicationsPageTest::groupsManyNames()
-{
-    Fixture f;
-    QVERIFY(f.start());
-    QByteArrayList names{"shop.api", "shop.web", "till.api", "till.web"};
-    for (int i = 10; i < 40; ++i)
-        names << "z" + QByteArray::number(i);
-    for (const QByteArray &name : names)
-        f.rest().put("/app/" + name, applicationBody(name, R"({"colour": "blue"})"));
-    QVERIFY(f.open(32));
-    QCOMPARE(f.rows().first(3), (QStringList{u"shop (2)"_s, u"till (2)"_s, u"z10"_s}));
-    QCOMPARE(f.count(), u"34 application(s)"_s);
-
-    f.clickRow(0); // Opens the group and selects all its applications.
-    QCOMPARE(f.rows().first(4), (QStringList{u"shop (2)"_s, u"shop.api"_s, u"shop.web"_s, u"till (2)"_s}));
-    QCOMPARE(f.page->browser().list().selected().size(), 2);
-    QTest::keyClick(&f.view(), Qt::Key_Down);
-    QVERIFY(f.waitForShown("shop.api"));
-    CodePane &pane = f.config().pane();
-    pane.select({f.config().text().indexOf("blue"), 4});
-    QTest::keyClicks(&pane, u"red"_s);
-    takePicture(f.window, u"applications-groups"_s);
-    QTest::keyClick(&f.view(), Qt::Key_Left); // To the group.
-    QTest::keyClick(&f.view(), Qt::Key_Left); // Closes it.
-    QCOMPARE(f.rows().first(2), (QStringList{u"shop (2)"_s, u"till (2)"_s}));
-    QVERIFY(f.view().model()->index(0, 0).data(Qt::AccessibleTextRole).toString().contains(u"edited"_s));
-    QTest::keyClick(&f.view(), Qt::Key_Right);
-    QCOMPARE(f.rows().at(1), u"shop.api"_s);
-
-    f.page->select(u"/app/till.web"_s); // Opens the group.
-    QVERIFY(f.waitForShown("till.web"));
-    QCOMPARE(f.page->browser().list().selected().first().text(), "/app/till.web"_ba);
-    f.rest().put("/app/till.new", applicationBody("till.new"));
-    QVERIFY(waitFor([&] { return f.rows().contains(u"till.new"_s); }));
-    QCOMPARE(f.page->browser().list().selected().first().text(), "/app/till.web"_ba);
-
-    QTest::keySequence(&f.view(), QKeySequence::SelectAll);
-    QCOMPARE(f.page->browser().list().selected().size(), 35);
-    f.clickRow(0); // Closes the group "shop".
-    QCOMPARE(f.rows().at(1), u"till (3)"_s);
-    QTest::keyClick(&f.view(), Qt::Key_Delete);
-    const PlanReview review(f.window);
-    QVERIFY(review.isOpen());
-    QCOMPARE(review.rows().size(), 2);
-    QVERIFY(review.send());
-    QVERIFY(waitFor([&] { return f.rows().first() == u"till (3)"_s; }));
-    QVERIFY(!f.stored().contains("shop.api"));
 }
 
 void ApplicationsPageTest::duplicatesFileAndValuesAsTheyAreStored()

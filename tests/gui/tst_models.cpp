@@ -19,7 +19,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <map>
 #include <random>
 
 namespace tst_models
@@ -57,47 +56,6 @@ QList<ShownVersion> versions(int newest, int oldest)
     return page;
 }
 
-/// Returns what a FilterModel with groups shows. isOpen: whether a group such as "shop." is open.
-QStringList groupedNames(const SortedTable<ApplicationRow> &table,
-                         const std::function<bool(const QByteArray &)> &isOpen)
-{
-    std::map<QByteArray, qsizetype> sizes; // Keys are the beginnings of names.
-    const auto beginnings = [](const QByteArray &name) {
-        QByteArrayList all;
-        for (qsizetype dot = name.indexOf('.', 1); dot > 0; dot = name.indexOf('.', dot + 1))
-            all << name.first(dot + 1);
-        return all;
-    };
-    for (const ApplicationRow &row : table.rows()) {
-        for (const QByteArray &beginning : beginnings(row.name))
-            ++sizes[beginning];
-    }
-    std::erase_if(sizes, [&](const auto &group) {
-        const bool hasEqualPart = std::ranges::any_of(sizes, [&](const auto &other) {
-            return other.second == group.second && other.first != group.first && other.first.startsWith(group.first);
-        });
-        return group.second < 2 || group.second == table.size() || hasEqualPart;
-    });
-    const auto isVisible = [&](const QByteArray &name, const QByteArray &self) {
-        return std::ranges::all_of(beginnings(name), [&](const QByteArray &beginning) {
-            return beginning == self || !sizes.contains(beginning) || isOpen(beginning);
-        });
-    };
-    std::map<std::pair<QByteArray, bool>, QString> shown; // Groups come before a row with the same name.
-    for (const auto &[group, size] : sizes) {
-        if (isVisible(group, group))
-            shown[{group, false}] = u"%1 (%2)"_s.arg(QString::fromLatin1(group.chopped(1))).arg(size);
-    }
-    for (const ApplicationRow &row : table.rows()) {
-        if (isVisible(row.name, {}))
-            shown[{row.name, true}] = QString::fromLatin1(row.name);
-    }
-    QStringList names;
-    for (const auto &[key, text] : shown)
-        names << text;
-    return names;
-}
-
 } // namespace
 
 class ModelsTest : public QObject
@@ -122,8 +80,6 @@ private Q_SLOTS:
     void filteredRowsAreDeselected();
     void allWordsMustBeFound();
     void filters100000Rows();
-    void groupsNamesOfLongLists();
-    void groupsEqualASimpleImplementation();
     void emptyModelsHaveHeaders();
 };
 
@@ -555,78 +511,6 @@ void ModelsTest::filters100000Rows()
     for (int i = 0; i < 100; ++i)
         table.put({"application-5" + QByteArray::number(i) + "x", i});
     QCOMPARE(model.rowCount(), rows + 100);
-}
-
-void ModelsTest::groupsNamesOfLongLists()
-{
-    SortedTable<ApplicationRow> table;
-    ApplicationModel source(table);
-    FilterModel model(source);
-    const QAbstractItemModelTester tester(&model, fatal);
-    model.setGroups([&table](int row) -> QByteArrayView { return table.at(row).name; });
-    for (const QByteArray name : {"shop.api", "shop.eu.api", "shop.eu.web", "till.api"})
-        table.put({name, 1});
-    QCOMPARE(model.rowCount(), 4); // A short list has no groups.
-    for (int i = 10; i < 40; ++i)
-        table.put({"z" + QByteArray::number(i), i});
-    const auto top = [&model] { return column(model, 0).first(4); };
-    QCOMPARE(top(), (QStringList{u"shop (3)"_s, u"till.api"_s, u"z10"_s, u"z11"_s}));
-    QCOMPARE(model.matchCount(), 34);
-
-    model.setOpen(model.index(0, 0), true);
-    QCOMPARE(top(), (QStringList{u"shop (3)"_s, u"shop.api"_s, u"shop.eu (2)"_s, u"till.api"_s}));
-    QCOMPARE(model.sourceRowsOf({model.index(2, 0), model.index(0, 0), model.index(1, 0)}), (QList<int>{0, 1, 2}));
-    QCOMPARE(model.groupsOf(model.index(2, 0)), QModelIndexList{model.index(0, 0)});
-    const QPersistentModelIndex selected(model.index(1, 0));
-    table.put({"shop.ch", 1});
-    table.put({"a", 1});
-    QCOMPARE(selected.data().toString(), u"shop.api"_s);
-    QCOMPARE(column(model, 0).first(4), (QStringList{u"a"_s, u"shop (4)"_s, u"shop.api"_s, u"shop.ch"_s}));
-
-    model.setFilter(u"web"_s); // Finds names in closed groups.
-    QCOMPARE(column(model, 0), QStringList{u"shop.eu.web"_s});
-    model.setFilter({});
-    QCOMPARE(column(model, 0).at(4), u"shop.eu (2)"_s); // Open groups stay open.
-    model.openGroupsOf(source.rowOf("shop.eu.web"));
-    QCOMPARE(column(model, 0).at(5), u"shop.eu.api"_s);
-    model.sort(ApplicationModel::Updated, Qt::DescendingOrder);
-    QCOMPARE(model.index(0, 0).data().toString(), u"z39"_s);
-    QCOMPARE(model.rowCount(), table.size()); // Groups need the alphabetical order.
-}
-
-void ModelsTest::groupsEqualASimpleImplementation()
-{
-    std::mt19937 random(5);
-    const auto below = [&](int end) { return std::uniform_int_distribution(0, end - 1)(random); };
-    SortedTable<ApplicationRow> table;
-    ApplicationModel source(table);
-    FilterModel model(source);
-    const QAbstractItemModelTester tester(&model, fatal);
-    model.setGroups([&table](int row) -> QByteArrayView { return table.at(row).name; });
-    for (int round = 0; round < 3'000; ++round) {
-        if (const qsizetype first = below(400); first < table.size())
-            table.remove(first, std::min<qsizetype>(first + below(12), table.size() - 1));
-        if (const QModelIndex group = model.index(below(100), 0); model.isGroup(group))
-            model.setOpen(group, !model.isOpen(group));
-        QByteArrayList parts{QByteArray::number(below(12))};
-        for (int i = below(4); i > 0; --i)
-            parts.prepend(QByteArray(1, "ab-"[below(3)]));
-        table.put({parts.join('.'), round});
-        model.setFilter(below(10) ? QString() : u"a"_s);
-        if (!model.filter().isEmpty())
-            continue;
-
-        std::map<QByteArray, bool> open;
-        for (int row = 0; row < model.rowCount(); ++row) {
-            const QModelIndex index = model.index(row, 0);
-            if (model.isGroup(index))
-                open[index.data(TableModel::PathRole).toByteArray().sliced(5)]
-                    = model.isOpen(index); // Without "/app/".
-        }
-        const auto isOpen = [&open](const QByteArray &group) { return open[group]; };
-        QCOMPARE(column(model, 0),
-                 table.size() < NameGroups::minRows ? column(source, 0) : groupedNames(table, isOpen));
-    }
 }
 
 void ModelsTest::emptyModelsHaveHeaders()

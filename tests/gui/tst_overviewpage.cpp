@@ -104,7 +104,6 @@ private Q_SLOTS:
     void unknownStatusIsNeverWell();
     void laterReleasesSpeakForThemselves();
     void expiryIsShownInLocalTime();
-    void groupsShowTheWorstState();
     void fitsIntoTheWindow();
 };
 
@@ -283,14 +282,6 @@ void OverviewPageTest::expiryIsShownInLocalTime()
     const AttentionEntry entry{.type = "token-expiring", .details = {{u"expires"_s, u"2001-09-09 01:46:40"_s}}};
     const QString time = QLocale().toString(QDateTime::fromSecsSinceEpoch(1'000'000'000), QLocale::ShortFormat);
     QCOMPARE(StatusTexts::describe(entry).summary, u"The token expired on %1."_s.arg(time.simplified()));
-}
-
-void OverviewPageTest::groupsShowTheWorstState()
-{
-    const auto report = parseAttentionReport(R"({"complete": true, "entries": [{"path": "/srv/shopping"},
-        {"path": "/srv/shop.api/web-hooks/a"}, {"path": "/srv/shop.web"}, {"path": "/srv/shop.api"}]})");
-    QCOMPARE(report->worstOfGroup("/srv/shop.")->path, "/srv/shop.web");
-    QVERIFY(!report->worstOfGroup("/srv/mail."));
 }
 
 void OverviewPageTest::fitsIntoTheWindow()

@@ -47,16 +47,6 @@ const AttentionEntry *AttentionReport::worstOf(const QByteArray &path) const
     return index < 0 ? nullptr : &entries.at(index);
 }
 
-const AttentionEntry *AttentionReport::worstOfGroup(const QByteArray &prefix) const
-{
-    qsizetype worst = entries.size();
-    for (auto one = worstByPath.lowerBound(prefix); one != worstByPath.end() && one.key().startsWith(prefix); ++one) {
-        if (*one < worst && one.key().indexOf('/', prefix.size()) < 0)
-            worst = *one;
-    }
-    return worst == entries.size() ? nullptr : &entries.at(worst);
-}
-
 QSet<QByteArray> AttentionReport::pathsOf(const QByteArrayList &types) const
 {
     QSet<QByteArray> paths;

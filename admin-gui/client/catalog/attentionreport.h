@@ -62,8 +62,6 @@ struct AttentionReport {
 
     /// Returns the most severe entry of a resource, or null.
     [[nodiscard]] const AttentionEntry *worstOf(const QByteArray &path) const;
-    /// Returns the most severe entry of a group of names, or null. prefix: such as "/app/shop."
-    [[nodiscard]] const AttentionEntry *worstOfGroup(const QByteArray &prefix) const;
     /// Returns the paths that have an entry of one of these types.
     [[nodiscard]] QSet<QByteArray> pathsOf(const QByteArrayList &types) const;
     /// Returns whether the report has all entries of applications and services.

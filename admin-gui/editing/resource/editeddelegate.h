@@ -11,17 +11,15 @@ namespace nesoi
 {
 
 class Drafts;
-class FilterModel;
 
 /// Marks resources with unsaved changes in a list: with a dot and italics in the first column, and with a word for
-/// screen readers. Shows which rows are groups or belong to one.
+/// screen readers.
 class EditedDelegate : public QStyledItemDelegate
 {
     Q_OBJECT
 
 public:
-    /// drafts: must outlive this object. The mark for screen readers and groups require that the view has a
-    /// FilterModel.
+    /// drafts: must outlive this object. The mark for screen readers requires that the view has a FilterModel.
     EditedDelegate(const Drafts &drafts, QAbstractItemView &view);
 
 protected:
@@ -29,10 +27,8 @@ protected:
 
 private:
     [[nodiscard]] bool isEdited(const QModelIndex &index) const; ///< Always false for columns other than the first.
-    [[nodiscard]] QString groupMark(const QModelIndex &index, Qt::LayoutDirection direction) const;
 
     const Drafts &m_drafts;
-    FilterModel *m_rows; ///< Null if the view has another model.
 };
 
 } // namespace nesoi

@@ -12,7 +12,6 @@
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
-#include <QApplication>
 #include <QEvent>
 #include <QHeaderView>
 #include <QKeyEvent>
@@ -34,7 +33,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 
-/// Returns nothing if there is no such row. row: must not be a group.
+/// Returns nothing if there is no such row.
 std::optional<ResourcePath> pathOf(const QModelIndex &row)
 {
     // Not fromKnownRecordText(), because a service is not a record.
@@ -144,15 +143,7 @@ void ResourceList::connectSignals()
         showAll();
         m_filter->setFocus();
     });
-    connect(m_view, &QAbstractItemView::activated, this, [this](const QModelIndex &index) {
-        if (!m_filtered->isGroup(index)) // A double click on a group only opens it.
-            Q_EMIT opened();
-    });
-    connect(m_view, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
-        if (m_filtered->isGroup(index) && QApplication::keyboardModifiers() == Qt::NoModifier)
-            toggleGroup(index);
-    });
-    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ResourceList::keepShown);
+    connect(m_view, &QAbstractItemView::activated, this, &ResourceList::opened);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ResourceList::selectionChanged);
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &ResourceList::resourcesAdded);
     for (const QAbstractItemModel *rows :
@@ -176,11 +167,12 @@ void ResourceList::setCreatable(bool isCreatable)
 
 QList<ResourcePath> ResourceList::selected() const
 {
-    const QList<int> rows = m_filtered->sourceRowsOf(m_view->selectionModel()->selectedRows());
+    QModelIndexList rows = m_view->selectionModel()->selectedRows();
+    std::ranges::sort(rows, {}, &QModelIndex::row);
     QList<ResourcePath> paths;
     paths.reserve(rows.size());
-    for (const int row : rows)
-        paths << *pathOf(m_model.index(row, 0));
+    for (const QModelIndex &row : std::as_const(rows))
+        paths << *pathOf(row);
     return paths;
 }
 
@@ -202,7 +194,6 @@ bool ResourceList::select(const ResourcePath &path)
 {
     if (sourceRowOf(path) < 0)
         return false;
-    m_filtered->openGroupsOf(sourceRowOf(path));
     if (shownRowOf(path) < 0)
         showAll();
     const QModelIndex index = m_filtered->index(shownRowOf(path), 0);
@@ -226,13 +217,12 @@ std::optional<ResourcePath> ResourceList::neighbourOf(const QList<ResourcePath> 
     if (rows.isEmpty() || rows.last() < 0)
         return std::nullopt;
     const QModelIndex next = m_filtered->index(rows.last() + 1, 0);
-    if (next.isValid() && !m_filtered->isGroup(next))
+    if (next.isValid())
         return pathOf(next);
     int row = rows.last();
     while (rows.contains(row))
         --row;
-    const QModelIndex previous = m_filtered->index(row, 0);
-    return m_filtered->isGroup(previous) ? std::nullopt : pathOf(previous);
+    return pathOf(m_filtered->index(row, 0));
 }
 
 void ResourceList::focusFilter()
@@ -261,50 +251,12 @@ bool ResourceList::eventFilter(QObject *watched, QEvent *event)
         filterKey(key);
         return true;
     }
-    if (watched == m_view && groupKey(key))
-        return true;
     if (watched == m_view && (isEnter || isDown || key == Qt::Key_Home || key == Qt::Key_Space)
         && !m_view->selectionModel()->hasSelection() && m_filtered->rowCount() > 0) {
         selectFirst();
         return !isEnter;
     }
     return QWidget::eventFilter(watched, event);
-}
-
-/// Opens and closes groups as in a tree. Returns false if the key has its usual effect.
-bool ResourceList::groupKey(int key)
-{
-    const QModelIndex current = m_view->currentIndex();
-    const bool isGroup = m_filtered->isGroup(current);
-    const bool isForward = key == (isRightToLeft() ? Qt::Key_Left : Qt::Key_Right);
-    const bool isBack = key == (isRightToLeft() ? Qt::Key_Right : Qt::Key_Left);
-    const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
-    if (isGroup && (isEnter || (m_filtered->isOpen(current) ? isBack : isForward))) {
-        toggleGroup(current);
-        return true;
-    }
-    const QModelIndexList groups = isBack ? m_filtered->groupsOf(current) : QModelIndexList();
-    if (groups.isEmpty())
-        return false;
-    m_view->selectionModel()->setCurrentIndex(groups.first(), selectRow);
-    return true;
-}
-
-void ResourceList::toggleGroup(const QModelIndex &group)
-{
-    m_filtered->setOpen(group, !m_filtered->isOpen(group));
-    m_view->scrollTo(m_view->currentIndex());
-}
-
-/// Makes sure that selected resources stay visible if they become part of a group later.
-void ResourceList::keepShown(const QItemSelection &selected)
-{
-    for (const QItemSelectionRange &range : selected) {
-        for (int row = range.top(); row <= range.bottom(); ++row) {
-            if (const QModelIndex source = m_filtered->mapToSource(m_filtered->index(row, 0)); source.isValid())
-                m_filtered->openGroupsOf(source.row());
-        }
-    }
 }
 
 void ResourceList::selectFirst()
@@ -339,7 +291,7 @@ void ResourceList::showState()
     const Texts texts = this->texts();
     const QLocale locale;
     const int all = m_model.rowCount();
-    const int shown = m_filtered->matchCount();
+    const int shown = m_filtered->rowCount();
     const bool isFiltered = shown < all || !m_filter->text().isEmpty();
     const bool isReading = all == 0 && m_client.isOnline() && !m_catalog.progress().isComplete;
     const bool isForbidden = all == 0 && m_client.readable(texts.scope) == Readable::Nothing;

@@ -11,7 +11,6 @@
 
 #include <optional>
 
-class QItemSelection;
 class QLineEdit;
 class QPushButton;
 class QStackedWidget;
@@ -32,9 +31,6 @@ class TableModel;
 
 /// A list of resources with a filter. If it has nothing to show, it says what the user can do. Each kind of resource
 /// has its own subclass, which provides the rows and the texts.
-///
-/// A long list can show groups of names (FilterModel::setGroups()). A click, Left and Right open and close a group. A
-/// selected group stands for all its resources.
 class ResourceList : public QWidget
 {
     Q_OBJECT
@@ -112,10 +108,7 @@ private:
     void connectSignals();
     [[nodiscard]] Notice emptyNotice(const Texts &texts) const;
     void filterKey(int key);
-    [[nodiscard]] bool groupKey(int key);
-    void toggleGroup(const QModelIndex &group);
     void selectFirst();
-    void keepShown(const QItemSelection &selected);
     [[nodiscard]] int shownRowOf(const ResourcePath &path) const; ///< Returns the row in the view, or −1.
 
     ClusterClient &m_client;

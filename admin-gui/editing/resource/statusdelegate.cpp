@@ -4,8 +4,8 @@
 #include "editing/resource/statusdelegate.h"
 
 #include "client/catalog/statuswatch.h"
-#include "models/filtermodel.h"
 #include "models/statustexts.h"
+#include "models/tablemodel.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
 
@@ -36,9 +36,7 @@ StatusDelegate::StatusDelegate(const Drafts &drafts, const StatusWatch &status, 
 
 const AttentionEntry *StatusDelegate::entryAt(const QModelIndex &index) const
 {
-    const QByteArray path = index.data(TableModel::PathRole).toByteArray();
-    const auto *rows = qobject_cast<const FilterModel *>(index.model());
-    return rows && rows->isGroup(index) ? m_status.report().worstOfGroup(path) : m_status.report().worstOf(path);
+    return m_status.report().worstOf(index.data(TableModel::PathRole).toByteArray());
 }
 
 void StatusDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const

@@ -24,7 +24,7 @@ struct StatusLook {
 };
 
 /// Also shows the state of each application or service beside its name: with an icon, and with a label if there is
-/// room. A group shows the worst state of its resources.
+/// room.
 class StatusDelegate : public EditedDelegate
 {
 public:

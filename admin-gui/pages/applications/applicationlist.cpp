@@ -7,7 +7,6 @@
 #include "client/catalog/statuswatch.h"
 #include "editing/resource/statusdelegate.h"
 #include "models/applicationmodel.h"
-#include "models/filtermodel.h"
 #include "shell/look/symbol.h"
 
 #include <QTreeView>
@@ -24,7 +23,6 @@ ApplicationList::ApplicationList(ClusterClient &client, const Catalog &catalog, 
 {
     view().setItemDelegate(new StatusDelegate(drafts, StatusWatch::of(client), view()));
     setWidths(ApplicationModel::Name, {ApplicationModel::Updated});
-    rows().setGroups([&catalog](int row) -> QByteArrayView { return catalog.applications().at(row).name; });
     retranslate();
 }
 

@@ -6,7 +6,6 @@
 #include "client/catalog/catalog.h"
 #include "client/catalog/statuswatch.h"
 #include "editing/resource/statusdelegate.h"
-#include "models/filtermodel.h"
 #include "models/servicemodel.h"
 #include "shell/look/symbol.h"
 
@@ -25,7 +24,6 @@ ServiceList::ServiceList(ClusterClient &client, const Catalog &catalog, Drafts &
 {
     view().setItemDelegate(new StatusDelegate(drafts, StatusWatch::of(client), view()));
     setWidths(ServiceModel::Name, {ServiceModel::Hosts, ServiceModel::Alive});
-    rows().setGroups([&catalog](int row) -> QByteArrayView { return catalog.services().at(row).name; });
     view().setColumnHidden(ServiceModel::Updated, true); // ServiceHeader shows it for the selected service.
     view().header()->setSectionResizeMode(ServiceModel::Master, QHeaderView::Stretch); // Names may be long.
     view().setColumnHidden(ServiceModel::Master, true);
