@@ -24,19 +24,20 @@ MemberModel::MemberModel(QObject *parent)
     addColumn({QT_TR_NOOP("Role"), roleText, [](const Row &row) { return row.isLeader ? 0 : (row.isEntry ? 1 : 2); }});
     //: Title of a column: whether a member is alive.
     addColumn({QT_TR_NOOP("State"), [](const Row &row) { return MemberTexts::state(row.state); }, state});
-    //: Title of a column: how likely it is that a member has failed.
-    addColumn({.title = QT_TR_NOOP("Suspicion"),
-               .text = [](const Row &row) { return QLocale().toString(row.phi, 'f', 1); },
-               .sortKey = &Row::phi,
-               .isNumber = true,
-               .help = QT_TR_NOOP("How suspicious the node's silence is. At 8, the node is almost certainly dead.")});
-    //: Title of a column: how long ago a member compared its data with another member's.
-    addColumn({.title = QT_TR_NOOP("Compared"),
-               .text = comparedText,
-               .sortKey = [](const Row &row) { return row.comparedAgoS.value_or(std::numeric_limits<double>::max()); },
-               .isNumber = true,
-               .help = QT_TR_NOOP("When the node began its last completed comparison with another node. If that was "
-                                  "more than a minute ago, the node is lagging.")});
+    //: Title of a column: whether a member has all changes.
+    addColumn({.title = QT_TR_NOOP("Lag"),
+               .text = [](const Row &row) { return MemberTexts::freshness(row, row.comparison); },
+               .sortKey =
+                   [](const Row &row) {
+                       return row.comparison == Comparison::Recent
+                           ? 0
+                           : row.comparedAgoS.value_or(std::numeric_limits<double>::max());
+                   },
+               .help = QT_TR_NOOP("A node lags if it has not compared its data with another node for a minute.")});
+    //: Title of a column: how much memory a member uses.
+    addSizeColumn(QT_TR_NOOP("Memory"), &NodeMetrics::memoryBytes);
+    //: Title of a column: the size of the file in which a member stores everything.
+    addSizeColumn(QT_TR_NOOP("Data size"), &NodeMetrics::fileBytes);
     //: Title of a column: how far a member's clock is ahead.
     addColumn({.title = QT_TR_NOOP("Clock"),
                .text = clockText,
@@ -46,17 +47,28 @@ MemberModel::MemberModel(QObject *parent)
                    "How far the node's clock is ahead of the clock of the node that the console is connected to.")});
     //: Title of a column: the version of a member's software.
     addColumn({QT_TR_NOOP("Release"), &Row::version});
-    //: Title of a column: a member's identity, 16 hexadecimal digits.
-    addColumn({QT_TR_NOOP("Id"), [](const Row &row) { return QString::fromLatin1(row.id); }});
     setRole(PathRole, &Row::id);
     setRole(StateRole, state);
 }
 
-void MemberModel::setStatus(const ClusterStatus &status)
+void MemberModel::addSizeColumn(const char *title, double NodeMetrics::*bytes)
+{
+    const auto size = [bytes](const MemberRow &row) { return row.metrics ? qRound64((*row.metrics).*bytes) : 0; };
+    const auto text = [size](const MemberRow &row) {
+        if (size(row) > 0)
+            return QLocale().formattedDataSize(size(row), 1, QLocale::DataSizeSIFormat);
+        //: Of the memory or the data size of a member.
+        return row.isLive() ? tr("unknown") : QString();
+    };
+    addColumn({.title = title, .text = text, .sortKey = size, .isNumber = true});
+}
+
+void MemberModel::setStatus(const ClusterStatus &status, const std::function<NodeLoad(const QByteArray &)> &loadOf)
 {
     QList<MemberRow> fresh;
     for (const MemberStatus &member : status.members)
-        fresh.append({member, member.id == status.leader, member.id == status.self, status.comparisonOf(member)});
+        fresh.append({member, member.id == status.leader, member.id == status.self, status.comparisonOf(member),
+                      loadOf ? loadOf(member.id).metrics : std::nullopt});
     m_rows.replace(0, m_rows.size(), std::move(fresh));
 }
 
@@ -70,11 +82,6 @@ QString MemberModel::roleText(const MemberRow &row)
         return tr("leader");
     //: Of a member: the console is connected to it.
     return row.isEntry ? tr("connected") : QString();
-}
-
-QString MemberModel::comparedText(const MemberRow &row)
-{
-    return row.comparison == Comparison::NotNeeded ? QString() : MemberTexts::comparedAgo(row.comparedAgoS);
 }
 
 QString MemberModel::clockText(const MemberRow &row)

@@ -5,6 +5,7 @@
 
 #include "client/catalog/sortedtable.h"
 #include "client/transport/clusterstatus.h"
+#include "client/transport/nodemetrics.h"
 #include "models/rowmodel.h"
 
 namespace nesoi
@@ -14,6 +15,7 @@ struct MemberRow : MemberStatus {
     bool isLeader = false;
     bool isEntry = false; ///< The console is connected to this member.
     Comparison comparison = Comparison::Unknown;
+    std::optional<NodeMetrics> metrics{};
 
     [[nodiscard]] QByteArrayView key() const { return id; }
     bool operator==(const MemberRow &) const = default;
@@ -25,17 +27,18 @@ class MemberModel : public RowModel<MemberRow>
     Q_OBJECT
 
 public:
-    enum Column : quint8 { Address, Role, Status, Phi, Compared, ClockOffset, Version, Id, ColumnCount };
+    enum Column : quint8 { Address, Role, Status, Lag, Memory, DataSize, ClockOffset, Version, ColumnCount };
     using State = MemberStatus::State;
 
     explicit MemberModel(QObject *parent = nullptr);
 
-    void setStatus(const ClusterStatus &status); ///< Called once a second. Rows that have not changed stay as they are.
+    /// Called once a second. Rows that have not changed stay as they are. loadOf: takes the id of a member.
+    void setStatus(const ClusterStatus &status, const std::function<NodeLoad(const QByteArray &)> &loadOf = {});
     [[nodiscard]] const MemberStatus &member(int row) const { return at(row); }
 
 private:
+    void addSizeColumn(const char *title, double NodeMetrics::*bytes);
     [[nodiscard]] static QString roleText(const MemberRow &row);
-    [[nodiscard]] static QString comparedText(const MemberRow &row);
     [[nodiscard]] static QString clockText(const MemberRow &row);
 };
 

@@ -51,9 +51,9 @@ QStringList MemberTexts::roles(const MemberStatus &member, const ClusterStatus &
     return words;
 }
 
-QString MemberTexts::freshness(const MemberStatus &member, const ClusterStatus &cluster, const QLocale &locale)
+QString MemberTexts::freshness(const MemberStatus &member, Comparison comparison, const QLocale &locale)
 {
-    switch (cluster.comparisonOf(member)) {
+    switch (comparison) {
     case Comparison::Old:
         //: Of a member of the cluster: it may lack changes since then; %1 is a number of seconds. Must be as short as
         //: possible.
@@ -125,7 +125,7 @@ QString MemberTexts::sentence(const MemberStatus &member, const ClusterStatus &c
 {
     QStringList words = QStringList{state(member.state)} + roles(member, cluster);
     if (cluster.mayLag(member))
-        words << freshness(member, cluster, locale);
+        words << freshness(member, cluster.comparisonOf(member), locale);
     return isolated(member.address) + u": "_s + words.join(u", "_s);
 }
 

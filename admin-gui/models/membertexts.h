@@ -29,7 +29,7 @@ public:
     [[nodiscard]] static QStringList roles(const MemberStatus &member, const ClusterStatus &cluster);
     /// Returns whether the member has all data: "up to date", "lags by 75 s" or "lag unknown". Returns nothing for a
     /// member that is dead or has left.
-    [[nodiscard]] static QString freshness(const MemberStatus &member, const ClusterStatus &cluster,
+    [[nodiscard]] static QString freshness(const MemberStatus &member, Comparison comparison,
                                            const QLocale &locale = {});
     /// Returns when the member's last finished comparison began: "3.2 s ago" or "unknown".
     [[nodiscard]] static QString comparedAgo(std::optional<double> seconds, const QLocale &locale = {});

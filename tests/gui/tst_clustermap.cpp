@@ -436,7 +436,7 @@ void ClusterMapTest::unknownLagIsShown()
     QCOMPARE(linkTo(picture, idOf(1)).line, LinkPicture::Line::Solid);
     QCOMPARE(linkTo(picture, idOf(2)).line, LinkPicture::Line::Dashed);
     QCOMPARE(linkTo(picture, idOf(2)).text, u"lag unknown"_s);
-    QCOMPARE(MemberTexts::freshness(cluster.members[1], cluster), u"up to date"_s);
+    QCOMPARE(MemberTexts::freshness(cluster.members[1], cluster.comparisonOf(cluster.members[1])), u"up to date"_s);
     QVERIFY(MemberTexts::sentence(cluster.members[2], cluster).endsWith(u"lag unknown"_s));
 }
 
@@ -447,8 +447,8 @@ void ClusterMapTest::singleMemberDoesNotLagOnTheMap()
     QCOMPARE(cluster.comparisonOf(cluster.members[0]), Comparison::Unknown);
     cluster.members[1].state = State::Left;
     QCOMPARE(cluster.comparisonOf(cluster.members[0]), Comparison::NotNeeded);
-    QCOMPARE(MemberTexts::freshness(cluster.members[0], cluster), u"up to date"_s);
-    QCOMPARE(MemberTexts::freshness(cluster.members[1], cluster), QString());
+    QCOMPARE(MemberTexts::freshness(cluster.members[0], cluster.comparisonOf(cluster.members[0])), u"up to date"_s);
+    QCOMPARE(MemberTexts::freshness(cluster.members[1], cluster.comparisonOf(cluster.members[1])), QString());
     QCOMPARE(islandOf(composeMap(cluster, frameOf(defaultSize)), idOf(0)).status, u"connected here"_s);
 }
 

@@ -53,6 +53,7 @@ public:
         : m_isReady(m_fixture.startNodes(nodes) && m_fixture.connect() && m_fixture.waitForMembers(nodes))
     {
         m_fixture.console().window().open({pageId::members});
+        window().resize(1280, 720);
         map().setAnimated(false);
     }
 
@@ -77,13 +78,16 @@ public:
         }
         return -1;
     }
+    void showTab(MembersPage::Tab tab) { page().findChild<QTabWidget *>()->setCurrentIndex(tab); }
     void clickRow(int node)
     {
+        showTab(MembersPage::TableTab);
         const QRect place = table().visualRect(table().model()->index(rowOf(node), MemberModel::Address));
         QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, place.center());
     }
     void clickIsland(int node)
     {
+        showTab(MembersPage::MapTab);
         const QList<MemberStatus> &members = m_fixture.console().client().status().members;
         const auto index = std::ranges::find(members, m_fixture.memberId(node), &MemberStatus::id) - members.begin();
         QTest::mouseClick(&map(), Qt::LeftButton, {}, map().memberRect(static_cast<int>(index)).center().toPoint());
@@ -118,6 +122,7 @@ void MembersPageTest::mapTableAndDetailShareTheSelection()
     const QByteArray id = shown.table().currentIndex().data(TableModel::PathRole).toByteArray();
     QCOMPARE(shown.map().current(), id);
 
+    shown.showTab(MembersPage::MapTab);
     shown.map().setFocus();
     QTest::keyClick(&shown.map(), Qt::Key_Home);
     QCOMPARE(shown.table().currentIndex().data(TableModel::PathRole).toByteArray(), shown.map().current());
@@ -189,16 +194,20 @@ void MembersPageTest::plotsTheLoadOfTheSelectedNode()
 {
     Shown shown(2);
     QVERIFY(shown.isReady());
-    shown.page().findChild<QTabWidget *>()->setCurrentIndex(1);
+    shown.showTab(MembersPage::NodePlotsTab);
     const auto *state = shown.page().findChild<QLabel *>(u"loadState"_s);
     QVERIFY(state->isVisible()); // No member is selected.
     shown.clickRow(1);
+    shown.showTab(MembersPage::NodePlotsTab);
     QVERIFY(!state->isVisible());
     const TimePlot &requests = *shown.page().findChild<NodePlots *>()->plot(NodePlots::Requests);
     const auto samples = [&] { return requests.content().series.value(0).samples; };
     QVERIFY(ConsoleFixture::waitUntil([&] { return samples().size() >= 2; }));
     QVERIFY(samples().last().value > 0); // At least those of the console.
     shown.fixture().picture(u"members-load"_s);
+    for (const int column : {MemberModel::Memory, MemberModel::DataSize})
+        QVERIFY(
+            waitFor([&] { return shown.table().model()->index(0, column).data(TableModel::SortRole).toInt() > 0; }));
 }
 
 void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
@@ -213,7 +222,7 @@ void MembersPageTest::saysThatTheTokenMayNotReadTheLoad()
     QVERIFY(waitFor([&] { return window.connectionState().token == u"shop"_s; }));
     window.open(placeOfMember(fixture.console().client().status().self));
     auto &page = *window.findChild<MembersPage *>();
-    page.findChild<QTabWidget *>()->setCurrentIndex(1);
+    page.findChild<QTabWidget *>()->setCurrentIndex(MembersPage::NodePlotsTab);
     const auto *state = page.findChild<QLabel *>(u"loadState"_s);
     QVERIFY(waitFor([&] { return state->text().contains(u"/metrics"_s); }));
     QVERIFY(!state->isVisible()); // The text of the node is meant for programs.
@@ -234,6 +243,15 @@ void MembersPageTest::showsDeadMembers()
     }));
     QCOMPARE(shown.detailed(), shown.shownAddress(2));
     shown.fixture().picture(u"members-dead"_s);
+    shown.showTab(MembersPage::ClusterPlotsTab);
+    shown.fixture().picture(u"members-plots"_s);
+
+    QVERIFY(click(shown.page(), u"removeNode"_s));
+    auto *dialog = openDialog<QDialog>(shown.page());
+    QVERIFY(shown.fixture().node(2).start(clusterOptions({&shown.fixture().node(0)}))
+            && shown.fixture().waitForMembers(3));
+    QVERIFY(click(*dialog, u"remove"_s));
+    QVERIFY(waitFor([&] { return showsText(*dialog, u"is alive"_s); }));
 }
 
 void MembersPageTest::showsTheAgeOfTheData()

@@ -302,14 +302,15 @@ void ModelsTest::memberModelKeepsRows()
     QCOMPARE(model.index(0, MemberModel::Role).data().toString(), u"leader"_s);
     QCOMPARE(model.rowOf("cc"), 1);
 
-    const auto compared = [&model](int row) { return model.index(row, MemberModel::Compared).data().toString(); };
-    status.members[1].comparedAgoS = 3.24;
+    const auto compared = [&model](int row) { return model.index(row, MemberModel::Lag).data().toString(); };
+    status.members[1].comparedAgoS = 75.2;
     model.setStatus(status);
-    QCOMPARE(compared(0), u"unknown"_s);
-    QCOMPARE(compared(1), u"3.2 s ago"_s);
+    QCOMPARE(compared(0), u"lag unknown"_s);
+    QCOMPARE(compared(1), u"lags by 75 s"_s);
+    QCOMPARE(model.index(0, MemberModel::Memory).data().toString(), u"unknown"_s);
     status.members.removeAt(1);
     model.setStatus(status);
-    QCOMPARE(compared(0), QString()); // There is no other member with which it could compare.
+    QCOMPARE(compared(0), u"up to date"_s); // There is no other member with which it could compare.
 }
 
 void ModelsTest::versionModelSaysWhatIsMissingBetweenPages()

@@ -32,6 +32,7 @@
 #include <QMenuBar>
 #include <QPushButton>
 #include <QSpinBox>
+#include <QTableView>
 #include <QTemporaryFile>
 #include <QTreeWidget>
 
@@ -119,6 +120,7 @@ class TasksTest : public QObject
 private Q_SLOTS:
     void replaceAHostNameEverywhereAndUndoIt();
     void makeAnApplicationFromAYamlFile();
+    void removeADeadNode();
     void findOutWhyAWebHookFails();
     void findARefusedConfigurationByKeyboard();
     void copyAnApplicationToProduction();
@@ -187,6 +189,47 @@ void TasksTest::makeAnApplicationFromAYamlFile()
     RestClient rest(fixture.node(0).port());
     QCOMPARE(rest.get("/app/shop/config").body, yaml);
     QCOMPARE(jsonOf(rest.get("/app/shop"))[u"config"][u"database"][u"url"].toString(), u"pg://db1"_s);
+}
+
+void TasksTest::removeADeadNode()
+{
+    KeyedConsole fixture;
+    NodeProcess second;
+    NodeProcess lost;
+    QVERIFY(fixture.key.create() && fixture.keyed.start(clusterOptions({}, fixture.key.options())));
+    for (NodeProcess *node : {&second, &lost})
+        QVERIFY(node->start(clusterOptions({&fixture.keyed}, fixture.key.options())));
+    QVERIFY(fixture.signIn(R"({"/": "write"})") && fixture.waitForMembers(3));
+    MainWindow &window = fixture.window();
+    window.resize(1280, 720);
+    ClusterClient &client = fixture.console().client();
+    const QString address = u"127.0.0.1:%1"_s.arg(lost.port());
+    const auto &table = *window.findChild<QTableView *>(u"nodes"_s);
+    User user(window);
+    const auto selectNode = [&] {
+        const QModelIndex row = table.model()->match(table.model()->index(0, 0), Qt::DisplayRole, address).value(0);
+        user.click(*table.viewport(), table.visualRect(row).center());
+    };
+    user.openPage(pageId::members);
+    selectNode();
+    lost.kill();
+    QVERIFY(waitFor([&] { return showsText(window, u"Only an administrator can remove"_s); }));
+    QVERIFY(!button(window, u"removeNode"_s));
+
+    client.requestSignIn();
+    QVERIFY(enterToken(window, fixture.key.adminToken()));
+    QVERIFY(waitFor([&] { return window.connectionState().token == u"admin"_s; }));
+    selectNode();
+    client.setReadOnly(true);
+    QVERIFY(!button(window, u"removeNode"_s));
+    client.setReadOnly(false);
+    QVERIFY(user.click(u"removeNode"_s));
+    QVERIFY(showsText(*openDialog<QDialog>(window), u"network partition"_s));
+    takePictureOfDialog(u"task-remove-node"_s);
+    QVERIFY(user.click(u"remove"_s));
+    QVERIFY(waitFor(
+        [&] { return RestClient(second.port()).get("/cluster", adminField(fixture.key)).body.contains(R"("left")"); }));
+    QVERIFY(waitFor([&] { return !button(window, u"removeNode"_s); }));
 }
 
 void TasksTest::findOutWhyAWebHookFails()

@@ -171,7 +171,7 @@ private:
             status << MemberTexts::state(member.state);
         status << MemberTexts::roles(member, m_cluster);
         if (withLag && m_cluster.mayLag(member))
-            status << MemberTexts::freshness(member, m_cluster, m_frame.locale);
+            status << MemberTexts::freshness(member, m_cluster.comparisonOf(member), m_frame.locale);
         return status.join(u" · "_s);
     }
 
@@ -211,7 +211,7 @@ private:
             link.color = m_frame.stale ? theme.neutral : theme.warning;
             link.width = std::min(1.6 + 0.7 * std::log10(member.comparedAgoS.value_or(10)), 5.0);
             link.opacity = 1;
-            link.text = MemberTexts::freshness(member, m_cluster, m_frame.locale);
+            link.text = MemberTexts::freshness(member, m_cluster.comparisonOf(member), m_frame.locale);
         }
         return link;
     }

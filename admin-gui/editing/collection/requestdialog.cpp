@@ -53,6 +53,11 @@ void RequestDialog::focusReason()
     m_reason->setFocus();
 }
 
+void RequestDialog::hideReason()
+{
+    m_reason->hide();
+}
+
 void RequestDialog::showProblem(const QString &problem)
 {
     m_problem->setText(problem);

@@ -23,6 +23,7 @@ public:
 
     void addField(QWidget *input, const QString &label, const QString &explanation);
     void focusReason();
+    void hideReason(); ///< For a request that the history does not record.
     void showProblem(const QString &problem); ///< problem: empty if there is none.
     [[nodiscard]] QString reason() const;
     /// After a success, closes the dialog and calls back.

@@ -17,7 +17,7 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-MemberDetail::MemberDetail(QAction &connectHere, QAction &copyAddress, QWidget *parent)
+MemberDetail::MemberDetail(QAction &connectHere, QAction &copyAddress, QAction &remove, QWidget *parent)
     : QFrame(parent)
     , m_address(named("address", new Label(Label::Rank::Heading, this)))
     , m_state(new Label(Label::Rank::Body, this))
@@ -32,7 +32,9 @@ MemberDetail::MemberDetail(QAction &connectHere, QAction &copyAddress, QWidget *
     m_address->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_more->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
-    boxColumn(11, {boxColumn(3, {m_address, m_state, m_more, m_hints}), boxRow(8, {m_connect, m_copy, freeSpace})},
+    boxColumn(11,
+              {boxColumn(3, {m_address, m_state, m_more, m_hints}),
+               boxRow(8, {m_connect, m_copy, buttonFor(remove), freeSpace})},
               this)
         ->setContentsMargins(16, 12, 16, 14);
     showNone();
@@ -49,6 +51,7 @@ QPushButton *MemberDetail::buttonFor(QAction &action)
         button->setIcon(action.icon());
         button->setToolTip(action.toolTip());
         button->setEnabled(action.isEnabled());
+        button->setVisible(action.isVisible());
     };
     connect(&action, &QAction::changed, button, follow);
     connect(button, &QPushButton::clicked, &action, &QAction::trigger);
@@ -61,7 +64,8 @@ void MemberDetail::showMember(const MemberStatus &member, const ClusterStatus &c
     const QLocale locale;
     m_address->setText(MemberTexts::isolated(member.address));
     QStringList words = QStringList{MemberTexts::state(member.state)} + MemberTexts::roles(member, cluster);
-    if (const QString freshness = MemberTexts::freshness(member, cluster, locale); !freshness.isEmpty())
+    if (const QString freshness = MemberTexts::freshness(member, cluster.comparisonOf(member), locale);
+        !freshness.isEmpty())
         words << freshness;
     m_state->setText(words.join(u" · "_s));
 

@@ -15,23 +15,26 @@
 #include "models/statustexts.h"
 #include "pages/cluster/clusterrecorder.h"
 #include "pages/members/memberdetail.h"
+#include "pages/members/removenodedialog.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
+#include "shell/look/theme.h"
 
 #include <QAction>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QSortFilterProxyModel>
-#include <QSplitter>
+#include <QStyledItemDelegate>
 #include <QTabWidget>
 #include <QTableView>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace nesoi
@@ -40,25 +43,52 @@ namespace nesoi
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
+namespace
+{
+
+class NodeStateDelegate : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        QStyledItemDelegate::initStyleOption(option, index);
+        const Theme theme = Theme::current();
+        // In the order of MemberStatus::State.
+        const std::array looks{std::pair(u"good"_s, theme.good), std::pair(u"warning"_s, theme.warning),
+                               std::pair(u"error"_s, theme.bad), std::pair(u"idle"_s, theme.mutedText)};
+        const auto &[name, colour] = looks.at(index.data(TableModel::StateRole).toUInt());
+        option->icon = symbol(name, colour);
+        option->features |= QStyleOptionViewItem::HasDecoration;
+        option->decorationSize = QSize(16, 16);
+    }
+};
+
+} // namespace
+
 MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget *parent)
     : QWidget(parent)
     , m_context(std::move(context))
     , m_recorder(recorder)
     , m_connectHere(named("connectHere", new QAction(symbol(u"connection"_s), {}, this)))
     , m_copyAddress(named("copyAddress", new QAction(symbol(u"copy"_s), {}, this)))
+    , m_remove(named("removeNode", new QAction(symbol(u"remove"_s), {}, this)))
     , m_title(new Label(Label::Rank::Title, this))
     , m_hint(new Label(Label::Rank::Hint, this))
     , m_map(named("map", new ClusterMap(this)))
     , m_model(new MemberModel(this))
     , m_sorted(new QSortFilterProxyModel(this))
-    , m_table(named("members", new QTableView(this)))
-    , m_detail(new MemberDetail(*m_connectHere, *m_copyAddress, this))
+    , m_table(named("nodes", new QTableView(this))) // Compat(0.3.0): ignores its saved columns.
+    , m_detail(new MemberDetail(*m_connectHere, *m_copyAddress, *m_remove, this))
     , m_tabs(new QTabWidget(this))
     , m_plots(named("plots", new TimePlots(this)))
     , m_loadState(named("loadState", new Label(Label::Rank::Hint, this)))
     , m_nodePlots(new NodePlots(this))
 {
     m_copyAddress->setShortcut(QKeySequence(u"Ctrl+Shift+C"_s));
+    setUpTable();
     createLayout();
     connectSignals();
     keepTranslated(*this, [this] {
@@ -68,7 +98,7 @@ MembersPage::MembersPage(PageContext context, ClusterRecorder &recorder, QWidget
     showHistory();
 }
 
-void MembersPage::createLayout()
+void MembersPage::setUpTable()
 {
     m_sorted->setSourceModel(m_model);
     m_sorted->setSortRole(TableModel::SortRole);
@@ -82,48 +112,35 @@ void MembersPage::createLayout()
     m_table->setWordWrap(false);
     m_table->setHorizontalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_table->verticalHeader()->hide();
-    // With this row height, the table shows five members.
-    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 9);
+    m_table->verticalHeader()->setDefaultSectionSize(m_table->fontMetrics().height() + 14);
     m_table->horizontalHeader()->setHighlightSections(false);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_table->horizontalHeader()->setMinimumSectionSize(6 * fontMetrics().height());
     m_table->horizontalHeader()->setStretchLastSection(true);
-    for (const int column : {MemberModel::Version, MemberModel::Id})
-        m_table->setColumnHidden(column, true); // MemberDetail shows them.
+    m_table->setItemDelegateForColumn(MemberModel::Status, new NodeStateDelegate(m_table));
+}
+
+void MembersPage::createLayout()
+{
     for (QWidget *view : std::initializer_list<QWidget *>{m_map, m_table}) {
-        view->addActions({m_connectHere, m_copyAddress});
+        view->addActions({m_connectHere, m_copyAddress, m_remove});
         view->setContextMenuPolicy(Qt::ActionsContextMenu);
     }
-
-    auto *textPanel = new QWidget(this);
-    boxColumn(10, {{m_table, 1}, m_detail}, textPanel);
-    auto *beside = named("beside", new QSplitter(Qt::Horizontal, this));
-    beside->addWidget(m_map);
-    beside->addWidget(textPanel);
-    beside->setStretchFactor(0, 1);
-    beside->setStretchFactor(1, 1);
-    beside->setChildrenCollapsible(false);
-    beside->resize(940, 300);
-    beside->setSizes({400, 540});
-
-    auto *ofNode = new QWidget(this);
-    boxColumn(6, {m_loadState, {m_nodePlots, 1}}, ofNode)->setContentsMargins(0, 8, 0, 0);
-    m_plots->setContentsMargins(0, 8, 0, 0);
-    m_tabs->addTab(m_plots, {});
-    m_tabs->addTab(ofNode, {});
-
-    auto *below = named("below", new QSplitter(Qt::Vertical, this));
-    below->addWidget(beside);
-    below->addWidget(m_tabs);
-    below->setStretchFactor(0, 1);
-    below->setStretchFactor(1, 0);
-    below->setCollapsible(0, false);
-    below->resize(940, 640); // The approximate final size. Otherwise, setSizes() would start from the minimum sizes.
-    below->setSizes({330, 310});
+    const auto addTab = [this](std::initializer_list<BoxItem> items) {
+        auto *tab = new QWidget(this);
+        boxColumn(6, items, tab)->setContentsMargins(0, 8, 0, 0);
+        m_tabs->addTab(tab, {});
+    };
+    addTab({m_table});
+    addTab({m_map});
+    addTab({m_plots});
+    addTab({m_loadState, {m_nodePlots, 1}});
 
     auto *notice = new RightsNotice(m_context.client, "/metrics", this);
-    boxColumn(12, {boxRow(12, {{boxColumn(4, {m_title, m_hint}), 2}, {notice, 1}}), {below, 1}}, this)
+    boxColumn(12, {boxRow(12, {{boxColumn(4, {m_title, m_hint}), 2}, {notice, 1}}), {m_tabs, 1}, m_detail}, this)
         ->setContentsMargins(20, 16, 20, 16);
-    forwardFocus(*this, *m_map);
+    onEvents(*this, {QEvent::FocusIn},
+             [this] { m_tabs->currentIndex() == TableTab ? m_table->setFocus() : m_tabs->setFocus(); });
 }
 
 void MembersPage::connectSignals()
@@ -131,19 +148,25 @@ void MembersPage::connectSignals()
     const ClusterClient &client = m_context.client;
     connect(&client, &ClusterClient::statusRead, this, &MembersPage::showStatus);
     connect(&client, &ClusterClient::stateChanged, this, &MembersPage::showState);
+    connect(&client, &ClusterClient::rightsChanged, this, &MembersPage::showProblems);
     connect(&m_recorder, &ClusterRecorder::updated, this, &MembersPage::showHistory);
     connect(&StatusWatch::of(m_context.client), &StatusWatch::changed, this, &MembersPage::showProblems);
 
     connect(m_map, &ClusterMap::currentChanged, this,
             [this](const QByteArray &id) { setSelected(id, SelectedBy::User); });
     connect(m_map, &ClusterMap::memberActivated, m_detail, &MemberDetail::focusFirst);
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex &index) {
-        if (index.isValid())
-            setSelected(index.data(TableModel::PathRole).toByteArray(), SelectedBy::User);
-    });
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            [this](const QItemSelection &rows) {
+                if (!rows.isEmpty())
+                    setSelected(rows.first().topLeft().data(TableModel::PathRole).toByteArray(), SelectedBy::User);
+            });
     connect(m_table, &QTableView::activated, m_detail, &MemberDetail::focusFirst);
     connect(m_connectHere, &QAction::triggered, this, &MembersPage::connectToSelected);
     connect(m_copyAddress, &QAction::triggered, this, &MembersPage::copy);
+    connect(m_remove, &QAction::triggered, this, [this] {
+        if (const MemberStatus *member = selectedMember())
+            (new RemoveNodeDialog(m_context, *member, this))->open();
+    });
 }
 
 QList<PageEntry> MembersPage::entries() const
@@ -164,7 +187,7 @@ void MembersPage::showStatus()
     else
         m_map->setCluster(status);
     m_isSelecting = true;
-    m_model->setStatus(status);
+    m_model->setStatus(status, [this](const QByteArray &id) { return m_recorder.loadOf(id); });
     if (selectedMember() == nullptr)
         m_selectedId.clear();
     m_map->setCurrent(m_selectedId);
@@ -209,6 +232,12 @@ void MembersPage::showProblems()
             lines << description.summary + u' ' + description.nextStep;
         }
     }
+    const MemberStatus *const member = selectedMember();
+    const bool isDead = member != nullptr && member->state == MemberStatus::State::Dead;
+    const QString obstacle = RemoveNodeDialog::obstacle(m_context.client);
+    if (isDead && !obstacle.isEmpty())
+        lines << obstacle;
+    m_remove->setVisible(isDead && obstacle.isEmpty() && m_context.client.isOnline());
     m_detail->setHints(lines);
 }
 
@@ -298,12 +327,17 @@ void MembersPage::retranslate()
     //: Connects the console to the selected node of the cluster.
     m_connectHere->setText(tr("Connect to this &Node"));
     m_copyAddress->setText(tr("Copy A&ddress"));
+    m_remove->setText(tr("&Remove from Cluster…"));
     m_table->setAccessibleName(tr("Nodes"));
     m_plots->setAccessibleName(tr("Recent measurements of the nodes"));
+    //: Title of a tab with a table of the nodes.
+    m_tabs->setTabText(TableTab, tr("Table"));
+    //: Title of a tab with a map of the nodes.
+    m_tabs->setTabText(MapTab, tr("Map"));
     //: Title of a tab with plots of the whole cluster.
-    m_tabs->setTabText(0, tr("Cluster"));
+    m_tabs->setTabText(ClusterPlotsTab, tr("Cluster plots"));
     //: Title of a tab with plots of the selected node.
-    m_tabs->setTabText(1, tr("Selected node"));
+    m_tabs->setTabText(NodePlotsTab, tr("Node plots"));
 }
 
 } // namespace nesoi

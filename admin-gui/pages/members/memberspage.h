@@ -24,13 +24,15 @@ struct MemberStatus;
 class NodePlots;
 class TimePlots;
 
-/// Shows the nodes of the cluster on a map and in a table, describes the selected node, and shows charts of the last
-/// minutes: of the cluster, and of the selected node.
+/// Shows the nodes of the cluster in a table, and describes the selected one. The map and the plots of the last
+/// minutes have their own tabs.
 class MembersPage : public QWidget
 {
     Q_OBJECT
 
 public:
+    enum Tab : quint8 { TableTab, MapTab, ClusterPlotsTab, NodePlotsTab };
+
     /// recorder and the objects that context refers to must outlive the page.
     MembersPage(PageContext context, ClusterRecorder &recorder, QWidget *parent = nullptr);
 
@@ -41,6 +43,7 @@ public:
 private:
     enum class SelectedBy : quint8 { User, Program };
 
+    void setUpTable();
     void createLayout();
     void connectSignals();
     void showStatus();
@@ -63,6 +66,7 @@ private:
 
     QAction *m_connectHere;
     QAction *m_copyAddress;
+    QAction *m_remove;
     Label *m_title;
     Label *m_hint;
     ClusterMap *m_map;
