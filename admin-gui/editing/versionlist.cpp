@@ -5,6 +5,7 @@
 
 #include "config/differences/changedkeys.h"
 #include "shell/language/keeptranslated.h"
+#include "shell/look/shortening.h"
 
 #include <QHeaderView>
 #include <QLocale>
@@ -44,6 +45,7 @@ VersionList::VersionList(ClusterClient &client, QWidget *parent)
     setModel(m_rows);
     setRootIsDecorated(false);
     setUniformRowHeights(true);
+    setItemDelegate(new ShorteningDelegate(this));
     setAllColumnsShowFocus(true);
     setSelectionMode(ExtendedSelection);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);

@@ -8,6 +8,7 @@
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
+#include "shell/look/shortening.h"
 
 #include <QAbstractTableModel>
 #include <QAction>
@@ -112,13 +113,10 @@ public:
     {
         const ChangeSet::Change &change = changes.changes().at(index.row());
         constexpr qsizetype maxSize = 40; // Of the key and the old value. This leaves room for the new value.
-        const auto shorten = [role](const QString &text) {
-            return role == Qt::DisplayRole && text.size() > maxSize
-                ? text.first(maxSize / 2) + u'…' + text.last(maxSize / 2)
-                : text;
-        };
+        const auto fits = [role](const QString &text) { return role != Qt::DisplayRole || text.size() <= maxSize; };
         if (index.column() == Key)
-            return shorten(change.label);
+            return fits(change.label) ? change.label
+                                      : shortened(change.label, textsAround(index, Qt::ToolTipRole), fits);
         const QString &before = showsSecrets ? change.before : change.maskedBefore;
         const QString &after = showsSecrets ? change.after : change.maskedAfter;
         if (!titles.isEmpty())
@@ -129,7 +127,8 @@ public:
             return {};
         if (before.isNull() || after.isNull())
             return before.isNull() ? u"+ "_s + shortValue(after, {}) : u"− "_s + shortValue(before, {});
-        return shorten(shortValue(before, after)) + u" → "_s + shortValue(after, before);
+        const QString newValue = shortValue(after, before);
+        return shortened(shortValue(before, after), {newValue}, fits) + u" → "_s + newValue;
     }
 
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation, int role) const override

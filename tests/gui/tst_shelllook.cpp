@@ -3,6 +3,7 @@
 
 #include "shell/look/appearance.h"
 #include "shell/look/label.h"
+#include "shell/look/shortening.h"
 #include "shell/look/symbol.h"
 #include "shell/look/systemscheme.h"
 
@@ -16,6 +17,7 @@
 #include <QScrollBar>
 #include <QSettings>
 #include <QSignalSpy>
+#include <QStringListModel>
 #include <QtTest>
 
 namespace tst_shelllook
@@ -55,6 +57,7 @@ private Q_SLOTS:
     void followsTheSystemByDefault();
     void zoomAppliesToLabels();
     void dropDownListsShowAllChoices();
+    void shortenedTextsKeepWhatDiffers();
     void drawsEverySymbol();
     void symbolsFollowTheTheme();
     void followsThePortal();
@@ -203,6 +206,31 @@ void LookTest::dropDownListsShowAllChoices()
     const QAbstractItemView &list = *box.view();
     QVERIFY(list.visualRect(box.model()->index(box.count() - 1, 0)).bottom() < list.viewport()->height());
     QCOMPARE(list.verticalScrollBar()->maximum(), 0);
+}
+
+void LookTest::shortenedTextsKeepWhatDiffers()
+{
+    const auto cut = [](const QString &text, const QStringList &others, int size) {
+        return shortened(text, others, [size](const QString &one) { return one.size() <= size; });
+    };
+    QCOMPARE(cut(u"/app/prod-orders"_s, {}, 16), u"/app/prod-orders"_s);
+    QCOMPARE(cut(u"/app/prod-orders"_s, {}, 13), u"…prod-orders"_s);
+    QCOMPARE(cut(u"postgres://db.prod.example.org/orders"_s, {u"postgres://db.test.example.org/orders"_s}, 22),
+             u"…db.prod.example.org/…"_s);
+    QVERIFY(cut(u"pg://anna@orders.db.prod.example"_s, {u"pg://bert@orders.db.test.example"_s}, 16).contains(u"prod"));
+    for (int size = 0; size < 10; ++size)
+        QVERIFY(cut(u"😀😀😀😁😀😀"_s, {u"😀😀😀😀😀😀"_s}, size).isValidUtf16());
+
+    QStringList names;
+    for (const QString &stage : {u"prod"_s, u"test"_s}) {
+        for (int i = 100; i < 200; ++i)
+            names << u"company-%1-payments-gateway-%2-europe"_s.arg(stage).arg(i);
+    }
+    const QStringListModel model(names);
+    for (int row = 0; row < names.size(); ++row)
+        names[row] = cut(names[row], textsAround(model.index(row)), 14);
+    QCOMPARE(names.first(), u"…prod-…100-…"_s);
+    QCOMPARE(names.removeDuplicates(), 0);
 }
 
 void LookTest::drawsEverySymbol()

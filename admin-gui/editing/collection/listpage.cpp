@@ -11,6 +11,7 @@
 #include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
 #include "shell/look/label.h"
+#include "shell/look/shortening.h"
 #include "shell/look/symbol.h"
 
 #include <QHeaderView>
@@ -34,6 +35,7 @@ QTreeWidget *makeTextList(int columns, int stretched, QWidget *parent)
     auto *list = new QTreeWidget(parent);
     list->setRootIsDecorated(false);
     list->setUniformRowHeights(true);
+    list->setItemDelegate(new ShorteningDelegate(list));
     list->setAllColumnsShowFocus(true);
     list->setColumnCount(columns);
     list->header()->setStretchLastSection(false);

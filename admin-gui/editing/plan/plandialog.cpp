@@ -15,6 +15,7 @@
 #include "shell/connection/connectionband.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
+#include "shell/look/shortening.h"
 #include "store/recordfields.h"
 
 #include <QCoreApplication>
@@ -116,6 +117,7 @@ void PlanDialog::createLayout()
     m_list->setHeaderHidden(true);
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
+    m_list->setItemDelegate(new ShorteningDelegate(m_list));
     m_list->setAllColumnsShowFocus(true);
     m_list->header()->setSectionResizeMode(PlanModel::Resource, QHeaderView::Stretch);
     m_list->header()->setStretchLastSection(false);

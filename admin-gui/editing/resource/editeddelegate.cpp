@@ -12,7 +12,7 @@ namespace nesoi
 {
 
 EditedDelegate::EditedDelegate(const Drafts &drafts, QAbstractItemView &view)
-    : QStyledItemDelegate(&view)
+    : ShorteningDelegate(&view)
     , m_drafts(drafts)
 {
     connect(&drafts, &Drafts::changed, view.viewport(), qOverload<>(&QWidget::update));
@@ -35,7 +35,7 @@ bool EditedDelegate::isEdited(const QModelIndex &index) const
 
 void EditedDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
-    QStyledItemDelegate::initStyleOption(option, index);
+    ShorteningDelegate::initStyleOption(option, index);
     if (!isEdited(index))
         return;
     //: Entry in a list for a resource with unsaved changes. %1: its name.

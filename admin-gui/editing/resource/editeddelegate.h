@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include <QStyledItemDelegate>
+#include "shell/look/shortening.h"
 
 class QAbstractItemView;
 
@@ -14,7 +14,7 @@ class Drafts;
 
 /// Marks resources with unsaved changes in a list: with a dot and italics in the first column, and with a word for
 /// screen readers.
-class EditedDelegate : public QStyledItemDelegate
+class EditedDelegate : public ShorteningDelegate
 {
     Q_OBJECT
 

@@ -14,6 +14,7 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
+#include "shell/look/shortening.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -98,6 +99,7 @@ void CompareDialog::createLayout()
     m_hosts->setChecked(isOverTime()); // The hosts of two clusters always differ.
     m_list->setRootIsDecorated(false);
     m_list->setUniformRowHeights(true);
+    m_list->setItemDelegate(new ShorteningDelegate(m_list));
     m_list->setAllColumnsShowFocus(true);
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_list->setColumnCount(2);

@@ -14,6 +14,7 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
+#include "shell/look/shortening.h"
 #include "shell/look/symbol.h"
 
 #include <QHeaderView>
@@ -63,7 +64,7 @@ HookList::HookList(ClusterClient &client, const Catalog &catalog, Drafts &drafts
     setWidths(HookModel::Endpoint, {HookModel::Status, HookModel::LastDelivery});
     view().setColumnHidden(HookModel::Failures, true); // DeliveriesPane shows them for the selected web-hook.
     header.setMinimumSectionSize(48);
-    header.resizeSection(HookModel::Subject, 104);
+    header.resizeSection(HookModel::Subject, 144);
     header.resizeSection(HookModel::Name, 88);
     onEvents(view(), {QEvent::Resize}, [this, &header] {
         const bool isNarrow = view().width() < 540; // The details beside the list have these values, too.
@@ -205,7 +206,7 @@ void HookList::retranslateFilterButtons()
     //: Filter: only web-hooks that watch %1 ("/app/shop").
     m_subjectButton->setAccessibleName(tr("Only for %1").arg(path));
     m_subjectButton->setAccessibleDescription(m_subjectButton->toolTip());
-    const QString elided = fontMetrics().elidedText(path, Qt::ElideMiddle, 28 * fontMetrics().averageCharWidth());
+    const QString elided = shortened(path, {}, [](const QString &text) { return text.size() <= 28; });
     m_subjectButton->setText(tr("Only for %1").arg(MemberTexts::isolated(elided)));
 }
 
