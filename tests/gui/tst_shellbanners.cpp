@@ -31,6 +31,7 @@ private Q_SLOTS:
     void showsTheNewestFirst();
     void replacesABannerWithTheSameKey();
     void limitsTheNumberOfBanners();
+    void pagedBannersDoNotPileUp();
     void actionRunsAndDismisses();
     void threeButtonsLeaveRoomForTheText();
     void closeButtonDismisses();
@@ -101,6 +102,45 @@ void BannersTest::limitsTheNumberOfBanners()
         stack.post({Banner::Severity::Error, QString::number(i)});
     QCOMPARE(stack.count(), BannerStack::maxBanners);
     QCOMPARE(text(stack, 0), u"9"_s);
+}
+
+void BannersTest::pagedBannersDoNotPileUp()
+{
+    BannerStack stack;
+    stack.setPaged();
+    const auto post = [&stack](const Banner &banner) {
+        stack.post(banner);
+        QCoreApplication::processEvents();
+    };
+    const auto shown = [&stack] {
+        QStringList texts;
+        for (const BannerView *view : stack.findChildren<BannerView *>()) {
+            if (view->isVisible())
+                texts << view->banner().text;
+        }
+        return texts.join(u' ');
+    };
+    const Banner saved{.text = u"Saved."_s, .actions = {{u"Undo"_s, {}}}, .key = u"plan"_s};
+    post({.text = u"Offline."_s, .dismissible = false});
+    post(saved);
+    post(Banner::failed(u"Bad."_s, {}));
+    post(Banner::failed(u"Bad."_s, {}));
+    QCOMPARE(stack.count(), 3);
+    QCOMPARE(shown(), u"Offline. Bad."_s);
+    QTest::mouseClick(stack.findChildren<QToolButton *>(u"otherBanners"_s).last(), Qt::LeftButton);
+    QCOMPARE(shown(), u"Offline. Saved."_s);
+    QTest::keyClick(stack.focusWidget(), Qt::Key_Space);
+    QCOMPARE(shown(), u"Offline. Bad."_s);
+
+    stack.post({Banner::Severity::Warning, u"Risky."_s});
+    post(saved);
+    QCOMPARE(shown(), u"Offline. Saved. Risky."_s);
+
+    for (int i = 0; i < BannerStack::maxPagedBanners; ++i)
+        stack.post(Banner::failed(QString::number(i), {}));
+    while (stack.count() > 2)
+        stack.dismissNewest();
+    QCOMPARE(shown(), u"Offline. Saved."_s);
 }
 
 void BannersTest::actionRunsAndDismisses()

@@ -62,8 +62,13 @@ BannerView::BannerView(const Banner &banner, QWidget *parent)
     , m_reason(named("reason", new Label(Label::Rank::Body, this)))
     , m_texts(boxColumn(2, {m_text, m_reason}))
     , m_buttons(boxRow(12, {}))
+    , m_others(named("otherBanners", new QToolButton(this)))
     , m_dismiss(named("dismiss", new QToolButton(this)))
 {
+    m_others->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_others->setFocusPolicy(Qt::StrongFocus);
+    m_others->hide();
+    connect(m_others, &QToolButton::clicked, this, &BannerView::nextRequested);
     m_dismiss->setIcon(symbol(u"close"_s));
     m_dismiss->setFocusPolicy(Qt::StrongFocus);
     connect(m_dismiss, &QToolButton::clicked, this, &BannerView::dismissed);
@@ -72,7 +77,7 @@ BannerView::BannerView(const Banner &banner, QWidget *parent)
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_reason->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
-    boxRow(12, {m_icon, {m_texts, 1}, m_buttons, m_dismiss}, this)->setContentsMargins(14, 10, 10, 10);
+    boxRow(12, {m_icon, {m_texts, 1}, m_buttons, m_others, m_dismiss}, this)->setContentsMargins(14, 10, 10, 10);
     onEvents(*this, {QEvent::PaletteChange}, [this] { showIcon(); });
     keepTranslated(*this, [this] { retranslate(); });
     setBanner(banner);
@@ -99,6 +104,20 @@ void BannerView::setBanner(const Banner &banner)
     m_lifetime.stop();
     if (banner.lifetime.count() > 0)
         m_lifetime.start(banner.lifetime);
+}
+
+void BannerView::setOthers(int count, Banner::Severity worst)
+{
+    m_otherCount = count;
+    m_worstOther = worst;
+    m_others->setVisible(count > 0);
+    retranslate();
+    showIcon();
+}
+
+void BannerView::focusOthers()
+{
+    m_others->setFocus();
 }
 
 void BannerView::makeButtons()
@@ -142,6 +161,8 @@ void BannerView::retranslate()
     //: Read out by screen readers. %1 is a word such as "Error", %2 the message.
     setAccessibleName(tr("%1: %2").arg(lookOf(m_banner.severity).kind, m_banner.text));
     setAccessibleDescription(m_banner.reason);
+    //: Button in a message: shows the next of the hidden ones.
+    m_others->setText(tr("%Ln more message(s)", nullptr, m_otherCount));
     //: Tool tip of the button that closes a message.
     m_dismiss->setToolTip(tr("Dismiss (Esc)"));
     m_dismiss->setAccessibleName(tr("Dismiss"));
@@ -152,6 +173,8 @@ void BannerView::showIcon()
     const BannerLook look = lookOf(m_banner.severity);
     const int size = style()->pixelMetric(QStyle::PM_SmallIconSize) + 4;
     m_icon->setPixmap(symbol(look.icon, look.mark).pixmap(QSize(size, size), devicePixelRatioF()));
+    const BannerLook other = lookOf(m_worstOther);
+    m_others->setIcon(symbol(other.icon, other.mark));
 }
 
 void BannerView::paintEvent(QPaintEvent * /*event*/)

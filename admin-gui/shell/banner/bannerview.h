@@ -27,9 +27,13 @@ public:
     /// Shows another banner in this widget. If its buttons have the same texts, they keep the focus.
     void setBanner(const Banner &banner);
     void announce();
+    /// Shows a button that leads to the hidden banners, if there are any. worst: their highest severity.
+    void setOthers(int count, Banner::Severity worst);
+    void focusOthers();
 
 Q_SIGNALS:
     void dismissed();
+    void nextRequested();
     void announced(); ///< Emitted after screen readers have been notified.
 
 protected:
@@ -42,12 +46,15 @@ private:
     void showIcon();
 
     Banner m_banner;
+    int m_otherCount = 0;
+    Banner::Severity m_worstOther = Banner::Severity::Info;
     QTimer m_lifetime;
     QLabel *m_icon;
     QLabel *m_text;
     QLabel *m_reason;
     QBoxLayout *m_texts;
     QBoxLayout *m_buttons;
+    QToolButton *m_others;
     QToolButton *m_dismiss;
 };
 

@@ -109,6 +109,7 @@ void MainWindow::createLayout()
     m_toasts->setMinimumWidth(380);
     m_toasts->setContentsMargins(0, 0, 0, 24);
     m_banners->setToasts(*m_toasts);
+    m_banners->setPaged();
 
     setCentralWidget(new QWidget(this));
     boxColumn(0, {m_band, {boxRow(0, {m_sidebar, {boxColumn(0, {around, {over, 1}}), 1}}), 1}}, centralWidget());
