@@ -45,6 +45,9 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
     m_window.commandPalette().setTextCommand({
         .title =
             [this](const QString &text) {
+                if (m_client.state().phase != ConnectionState::Phase::Idle && placeOfUnlistedPath(text))
+                    //: Entry of the command palette. %1 is a path, such as /tokens/shop.
+                    return tr("Go to %1").arg(text);
                 //: Entry of the command palette: searches the contents of all resources for the text that was typed.
                 return m_client.state().phase == ConnectionState::Phase::Idle
                     ? QString()
@@ -52,7 +55,7 @@ Console::Console(QSettings &settings, Appearance &appearance, LanguageSwitch &la
             },
         .run =
             [this](const QString &text) {
-                m_window.open({pageId::search, text});
+                m_window.open(placeOfUnlistedPath(text).value_or(Place{pageId::search, text}));
             },
         .warning = [this] { return RightsNotice::text(m_client, "/"); },
     });

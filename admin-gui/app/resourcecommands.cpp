@@ -75,6 +75,16 @@ private:
     mutable bool m_isFresh = false;
 };
 
+std::optional<Place> placeOfUnlistedPath(const QString &text)
+{
+    if (text.startsWith("/cluster/members/"_L1))
+        return placeOfMember(text.section(u'/', 3).toLatin1());
+    const Place place = text.startsWith(u'/') ? placeOfCommand(text) : Place{};
+    const bool isUnlisted
+        = place.page == pageId::tokens || place.page == pageId::policies || place.page == pageId::secrets;
+    return isUnlisted ? std::optional(place) : std::nullopt;
+}
+
 std::vector<std::unique_ptr<CommandSource>> makeResourceCommands(const Catalog &catalog, const ClusterClient &client,
                                                                  const std::function<void(const Place &)> &open)
 {

@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace nesoi
@@ -23,5 +24,8 @@ class ClusterClient;
 [[nodiscard]] std::vector<std::unique_ptr<CommandSource>>
 makeResourceCommands(const Catalog &catalog, const ClusterClient &client,
                      const std::function<void(const Place &)> &open);
+
+/// Returns the place for a path that is the id of no command: that of a token, a policy, a secret or a node.
+[[nodiscard]] std::optional<Place> placeOfUnlistedPath(const QString &text);
 
 } // namespace nesoi

@@ -12,15 +12,19 @@
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
 #include "pages/applications/applicationspage.h"
+#include "pages/hooks/hookform.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/search/hitmodel.h"
 #include "pages/search/searchpage.h"
 #include "reservedport.h"
 #include "restclient.h"
+#include "shell/banner/bannerstack.h"
+#include "shell/command/commandpalette.h"
 #include "shell/connection/connectionband.h"
 #include "shell/connection/connectiondialog.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/window/sidebarbutton.h"
+#include "waitfor.h"
 
 #include <QCheckBox>
 #include <QLineEdit>
@@ -56,7 +60,9 @@ private Q_SLOTS:
     void draftsAreNotKeptForAnotherCluster();
     void productionIsMarkedAndReadOnly();
     void windowsShowDifferentClusters();
+    void webHookFormFitsBelowBanners();
     void paletteFindsEveryResource();
+    void paletteOpensPaths();
     void paletteOpensAMember();
     void paletteUsesTheChosenLanguage();
     void contentsAreSearchedFromEverywhere();
@@ -357,6 +363,28 @@ void ConsoleTest::windowsShowDifferentClusters()
     QCOMPARE(first.client().state().phase, ConnectionState::Phase::Online);
 }
 
+void ConsoleTest::webHookFormFitsBelowBanners()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1));
+    for (const QByteArray name :
+         {"prod-orders", "staging-orders", "company-europe-prod-payments-api", "company-europe-test-payments-api"})
+        QVERIFY(fixture.put("/app/" + name, applicationBody(name))
+                && fixture.put("/app/" + name + "/web-hooks/deploy", hookBody("deploy", "http://127.0.0.1:9/")));
+    QVERIFY(fixture.connect());
+    MainWindow &window = fixture.console().window();
+    window.resize(1280, 720);
+    window.open({pageId::webHooks, u"/app/prod-orders/web-hooks/deploy"_s});
+    const auto &form = *window.findChild<HookForm *>();
+    for (const QString &language : {u"en"_s, u"fr"_s, u"de"_s}) {
+        fixture.language().choose(language);
+        window.banners().post(Banner::failed(u"A file could not be read"_s, language));
+        QCoreApplication::processEvents();
+        fixture.picture(u"web-hook-form-"_s + language);
+        QVERIFY(waitFor([&] { return form.isVisible() && form.widget()->height() <= form.viewport()->height(); }));
+    }
+}
+
 void ConsoleTest::paletteFindsEveryResource()
 {
     NodeProcess node;
@@ -400,6 +428,31 @@ void ConsoleTest::paletteFindsEveryResource()
     QVERIFY(gone.contains({pageId::services, u"/srv/tills"_s}));
     QVERIFY(gone.contains({pageId::services, u"/srv/tills/web1"_s}));
     QCOMPARE(gone.last(), (Place{pageId::members, id}));
+}
+
+void ConsoleTest::paletteOpensPaths()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/srv/shop/web1", hostBody("web1")));
+    for (const QByteArray name : {"shop", "shop2"})
+        QVERIFY(fixture.put("/app/" + name, applicationBody(name)));
+    QVERIFY(fixture.connect());
+    MainWindow &window = fixture.console().window();
+    Place shown;
+    connect(&window, &MainWindow::placeShown, this, [&shown](const Place &place) { shown = place; });
+    const auto enter = [&](const QString &text) {
+        window.commandPalette().open();
+        auto *query = window.findChild<QLineEdit *>(u"query"_s);
+        QTest::keyClicks(query, text);
+        QTest::keyClick(query, Qt::Key_Return);
+        return shown;
+    };
+    for (const QByteArray path : {"/app/shop2", "/app/shop", "/srv/shop", "/policies/prod", "/secrets/db"})
+        QCOMPARE(enter(QString::fromLatin1(path)), placeOf(*ResourcePath::parse(path)));
+    QCOMPARE(enter(u" /app/shop/schema "_s).selection, u"/app/shop"_s);
+    QCOMPARE(enter(u"/cluster/members/"_s + QString::fromLatin1(fixture.memberId(0))),
+             placeOfMember(fixture.memberId(0)));
+    QCOMPARE(enter(u"/var/log"_s).page, QString(pageId::search));
 }
 
 void ConsoleTest::paletteOpensAMember()

@@ -16,6 +16,7 @@
 #include <QPushButton>
 #include <QRandomGenerator>
 
+#include <algorithm>
 #include <array>
 
 namespace nesoi
@@ -33,6 +34,14 @@ QString newSecret()
     QRandomGenerator::system()->fillRange(random.data(), random.size());
     const QByteArray bytes(reinterpret_cast<const char *>(random.data()), sizeof(random));
     return u"whsec_"_s + QString::fromLatin1(bytes.toBase64());
+}
+
+QWidget *receiverRow(QWidget *address, QWidget *kind)
+{
+    auto *row = new QWidget;
+    boxRow(6, {{address, 1}, kind}, row);
+    row->setFocusProxy(address);
+    return row;
 }
 
 } // namespace
@@ -102,11 +111,11 @@ HookForm::HookForm(JsonEditor &json)
     , m_format(named("hookFormat", new QComboBox))
     , m_secret(new SecretField)
     , m_refreshes(named("refreshes", new QCheckBox))
-    , m_endpointField(addField("endpoint", m_endpoint))
-    , m_formatField(addField("format", m_format))
+    , m_endpointField(addField("endpoint", receiverRow(m_endpoint, m_format)))
     , m_secretField(addField("secret", m_secret))
     , m_refreshesField(addField("refreshes", m_refreshes))
 {
+    m_format->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_endpoint->setPlaceholderText(u"https://10.0.0.7:4322/nesoi"_s);
     m_format->addItem({}, QString());
     for (const QString &service : {u"Slack"_s, u"Mattermost"_s, u"Discord"_s})
@@ -116,7 +125,15 @@ HookForm::HookForm(JsonEditor &json)
     connect(m_secret, &SecretField::edited, this, [this] { setMember("secret", m_secret->json()); });
     connect(m_refreshes, &QCheckBox::toggled, this,
             [this](bool isOn) { setMember("refreshes", isOn ? QByteArray("true") : QByteArray()); });
+    onEvents(*this, {QEvent::Resize}, [this] { updateGeometry(); });
     retranslate();
+}
+
+/// Makes the deliveries below the form give way, unless the window is small.
+QSize HookForm::minimumSizeHint() const
+{
+    return ResourceForm::minimumSizeHint().expandedTo(
+        {0, std::min(widget()->heightForWidth(width()), window()->height() * 2 / 5)});
 }
 
 void HookForm::changeFormat()
@@ -127,6 +144,7 @@ void HookForm::changeFormat()
     m_secret->setEnabled(m_format->currentIndex() == 0);
     m_refreshes->setEnabled(m_format->currentIndex() == 0);
     setEndpoint();
+    retranslate();
 }
 
 void HookForm::setEndpoint()
@@ -156,11 +174,14 @@ void HookForm::retranslate()
 {
     //: The receiver of a web-hook is a program, and not a chat service such as Slack.
     m_format->setItemText(0, tr("A program"));
-    m_formatField->setTexts(tr("Receiver"),
-                            tr("A chat service gets human-readable messages. Its address is a secret, so only the "
-                               "beginning is shown after you save."));
-    m_endpointField->setTexts(tr("Address of the receiver"),
-                              tr("Nesoi sends a request to this URL after each change."));
+    m_format->setAccessibleName(tr("Receiver"));
+    m_endpoint->setAccessibleName(tr("Address of the receiver"));
+    m_endpoint->setAccessibleDescription(
+        m_format->currentIndex() == 0
+            ? tr("Nesoi sends a request to this URL after each change.")
+            : tr("A chat service gets human-readable messages. Its address is a secret, so only the "
+                 "beginning is shown after you save."));
+    m_endpointField->setTexts(m_endpoint->accessibleName(), m_endpoint->accessibleDescription());
     m_secretField->setTexts(tr("Secret"),
                             tr("The receiver uses the secret to verify that a notification comes from Nesoi. Copy a "
                                "new secret before you save: it will not be shown again."));

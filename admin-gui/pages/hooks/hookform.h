@@ -45,6 +45,8 @@ class HookForm : public ResourceForm
 public:
     explicit HookForm(JsonEditor &json);
 
+    [[nodiscard]] QSize minimumSizeHint() const override;
+
 protected:
     void showMembers() override;
     void retranslate() override;
@@ -58,7 +60,6 @@ private:
     SecretField *m_secret;
     QCheckBox *m_refreshes;
     FormField *m_endpointField;
-    FormField *m_formatField;
     FormField *m_secretField;
     FormField *m_refreshesField;
 };

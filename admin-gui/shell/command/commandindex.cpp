@@ -8,6 +8,7 @@
 #include <QHash>
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 namespace nesoi
@@ -25,6 +26,17 @@ QHash<QString, int> bonusesFor(const QStringList &recent)
     for (qsizetype i = 0; i < recent.size(); ++i)
         bonuses.insert(recent[i], recentBonus - static_cast<int>(std::min<qsizetype>(i, recentBonus - 1)));
     return bonuses;
+}
+
+/// Returns the score of a command whose id is this path, begins with it, or is above it. Otherwise returns 0.
+int scoreOfPath(QStringView path, QStringView id)
+{
+    constexpr int perCharacter = recentBonus + 1; // The nearest path wins, even against a recent one.
+    constexpr int exact = 1000 * perCharacter;
+    const int distance = static_cast<int>(std::min<qsizetype>(std::abs(id.size() - path.size()), 499)) * perCharacter;
+    if (id.startsWith(path, Qt::CaseInsensitive))
+        return exact - distance;
+    return path.startsWith(id) && path[id.size()] == u'/' ? exact / 2 - distance : 0;
 }
 
 } // namespace
@@ -74,14 +86,16 @@ void CommandIndex::run(qsizetype entry) const
 QList<CommandIndex::Hit> CommandIndex::find(const QString &query, const QStringList &recent, qsizetype maxCount) const
 {
     const FuzzyQuery wanted(query);
+    const QString path = query.trimmed();
+    const bool isPath = path.startsWith(u'/');
     const QHash<QString, int> bonuses = bonusesFor(recent);
     std::vector<Hit> hits;
     hits.reserve(m_entries.size());
     for (size_t i = 0; i < m_entries.size(); ++i) {
         const Entry &entry = m_entries[i];
-        if ((entry.letters & wanted.letters()) != wanted.letters())
+        if (!isPath && (entry.letters & wanted.letters()) != wanted.letters())
             continue;
-        int score = wanted.score(title(entry), subtitle(entry));
+        int score = isPath ? scoreOfPath(path, entry.command->id) : wanted.score(title(entry), subtitle(entry));
         if (score == 0)
             continue;
         if (!bonuses.isEmpty())

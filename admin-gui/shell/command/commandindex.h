@@ -26,7 +26,8 @@ public:
     explicit CommandIndex(const QList<CommandSource *> &sources);
 
     /// Returns the best matches, the best one first. An empty query matches all commands. recent: ids of recently used
-    /// commands, the latest first; they are ranked higher than equally good matches.
+    /// commands, the latest first; they are ranked higher than equally good matches. A query that begins with "/" is
+    /// compared with the ids.
     [[nodiscard]] QList<Hit> find(const QString &query, const QStringList &recent, qsizetype maxCount) const;
 
     [[nodiscard]] qsizetype size() const { return static_cast<qsizetype>(m_entries.size()); }
