@@ -3,9 +3,12 @@
 
 #include "app/connectioncontrol.h"
 
+#include "app/contextimport.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/window/mainwindow.h"
+
+#include <QFileDialog>
 
 #include <utility>
 
@@ -56,6 +59,7 @@ ConnectionControl::ConnectionControl(MainWindow &window, ClusterClient &client, 
     connect(&window, &MainWindow::disconnectRequested, &m_connector, &Connector::disconnectFromCluster);
     connect(&window, &MainWindow::signInRequested, this, &ConnectionControl::signIn);
     connect(&window, &MainWindow::signOutRequested, this, &ConnectionControl::signOut);
+    connect(&window, &MainWindow::contextImportRequested, this, &ConnectionControl::chooseContext);
     connect(&window, &MainWindow::httpsRequested, this, &ConnectionControl::useHttps);
     connect(&m_connector, &Connector::tokenChanged, &window, &MainWindow::clearHistory);
     connect(&m_connector, &Connector::warned, this, [this](const QString &text) {
@@ -92,6 +96,32 @@ void ConnectionControl::signOut(const Connection &connection)
         m_window.confirmLeave([this] { m_connector.signOut(m_connector.connection()); });
     else
         m_connector.signOut(connection);
+}
+
+void ConnectionControl::chooseContext()
+{
+    auto *dialog = new QFileDialog(&m_window, ContextImport::tr("Import a Context File"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    // Queued, so that this dialog closes before the next one opens.
+    connect(dialog, &QFileDialog::fileSelected, this, &ConnectionControl::importContext, Qt::QueuedConnection);
+    dialog->open();
+}
+
+void ConnectionControl::importContext(const QString &file)
+{
+    const auto read = ContextImport::read(file);
+    if (!read)
+        //: %1 is the name of a file.
+        return m_window.banners().post(Banner::failed(tr("%1 could not be imported").arg(file), read.error()));
+    read->confirm(m_settings, m_window, [this, context = *read](bool isRemembered) {
+        m_window.confirmLeave([this, context, isRemembered] {
+            m_connector.disconnectFromCluster(); // Otherwise it would keep the token that is in use.
+            m_window.clearHistory();
+            m_window.connectTo(context.save(m_settings, isRemembered));
+            Q_EMIT m_window.connectionsSaved();
+        });
+    });
 }
 
 void ConnectionControl::useHttps()

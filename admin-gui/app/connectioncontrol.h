@@ -31,6 +31,8 @@ public:
 private:
     void signIn(const Connection &connection);
     void signOut(const Connection &connection);
+    void chooseContext();
+    void importContext(const QString &file);
     void useHttps();
     void updateWindow();
     void showFailOverBanner(const ConnectionState &state);

@@ -65,7 +65,7 @@ void Connector::connectTo(const Connection &connection)
         if (!guard || !isCurrent(connection))
             return; // The user has closed the window or chosen another connection meanwhile.
         if (!inUse.token.isEmpty())
-            credentials = {inUse.token, credentials.certificates, inUse.login};
+            credentials = {inUse.token, credentials.certificates, inUse.login, credentials.ca};
         m_client.setReadOnly(m_connection.isReadOnly);
         m_client.connectTo(nodeAddresses(connection.addresses), credentials,
                            {nodeAddresses(connection.members), connection.memberIds});
@@ -115,7 +115,7 @@ void Connector::recogniseCluster()
         members << member.toText();
     m_recognised = recognise(savedConnections(m_settings), m_connection, members, m_checkedMembers.ids);
     const auto isSavedMember = [this](const QString &address) { return m_recognised->members.contains(address); };
-    if (m_recognised && !m_connection.isMarked() && !m_credentials.hasToken(m_connection)
+    if (m_recognised && !m_connection.isMarked() && !m_credentials.hasToken(m_connection) && m_connection.ca.isEmpty()
         && std::ranges::all_of(m_connection.addresses, isSavedMember)) {
         // The user has typed the address of a known member, which needs no connection of its own.
         replaceConnection(m_settings, m_connection, std::nullopt);

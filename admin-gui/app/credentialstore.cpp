@@ -79,6 +79,7 @@ void CredentialStore::read(const Connection &connection, const std::function<voi
 {
     const QString key = keyOf(connection);
     Credentials credentials = m_inMemory.value(key);
+    credentials.ca = connection.ca;
     for (const QString &fingerprint : m_settings.value(certificatesKey).toStringList())
         credentials.certificates.insert(QByteArray::fromHex(fingerprint.toLatin1()));
     if (m_inMemory.contains(key) || !keys().contains(key)) {
@@ -106,7 +107,7 @@ void CredentialStore::setToken(const Connection &connection, const Credentials &
     const QString key = keyOf(connection);
     remove(key); // The previous token may be in another place.
     if (credentials.login)
-        m_settings.setValue(providersKey + key, credentials.login->provider().toList());
+        setProvider(connection, credentials.login->provider());
     if (!isRemembered) {
         m_inMemory.insert(key, credentials);
         return;
@@ -120,6 +121,11 @@ void CredentialStore::setToken(const Connection &connection, const Credentials &
 OpenIdProvider CredentialStore::lastProvider(const Connection &connection) const
 {
     return OpenIdProvider::fromList(m_settings.value(providersKey + keyOf(connection)).toStringList());
+}
+
+void CredentialStore::setProvider(const Connection &connection, const OpenIdProvider &provider)
+{
+    m_settings.setValue(providersKey + keyOf(connection), provider.toList());
 }
 
 void CredentialStore::saveRenewals(const QString &key, const std::shared_ptr<OpenIdLogin> &login)

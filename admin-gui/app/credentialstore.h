@@ -35,6 +35,7 @@ public:
     /// Replaces the token or login. Unless it is remembered, it is only kept in memory.
     void setToken(const Connection &connection, const Credentials &credentials, bool isRemembered);
     [[nodiscard]] OpenIdProvider lastProvider(const Connection &connection) const;
+    void setProvider(const Connection &connection, const OpenIdProvider &provider);
     void removeToken(const Connection &connection); ///< Removes it from memory, the keyring and the file.
     void removeTokensExcept(const QList<Connection> &kept);
     void acceptCertificate(const QByteArray &fingerprint);

@@ -54,7 +54,7 @@ SignInDialog::SignInDialog(const ClusterClient &client, const QString &title, co
     m_methods->setDocumentMode(true);
     m_methods->addTab(tokenPane, tr("Token"));
     m_methods->addTab(m_provider, tr("OpenID Provider"));
-    m_methods->setCurrentIndex(provider.issuer.isEmpty() ? 0 : 1);
+    m_methods->setCurrentIndex(provider.issuer.isEmpty() && provider.tokenName.isEmpty() ? 0 : 1);
     addContent({m_methods, m_problem, boxColumn(4, {m_remember, label(Label::Rank::Hint, place)}), freeSpace});
     setTabOrder(m_remember, &cancelButton());
     setTabOrder(&cancelButton(), m_signIn);

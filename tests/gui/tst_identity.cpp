@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "app/contextimport.h"
 #include "consolefixture.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
@@ -16,8 +17,10 @@
 #include <QAbstractItemView>
 #include <QAction>
 #include <QDir>
+#include <QFileDialog>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QTemporaryFile>
 #include <QtTest>
 
 namespace tst_identity
@@ -85,6 +88,16 @@ struct Fixture : ConsoleFixture {
         QFile file(QFileInfo(settings().fileName()).dir().filePath(u"tokens.ini"_s));
         return file.open(QFile::ReadOnly) ? file.readAll() : QByteArray();
     }
+    /// within: has the button.
+    [[nodiscard]] bool chooseContext(const QWidget &within, const QString &file)
+    {
+        auto *dialog = click(within, u"importContext"_s) ? openDialog<QFileDialog>(window()) : nullptr;
+        if (!dialog)
+            return false;
+        dialog->findChild<QLineEdit *>(u"fileNameEdit"_s)->setText(file);
+        static_cast<QDialog *>(dialog)->accept();
+        return true;
+    }
     [[nodiscard]] bool open(const Connection &connection)
     {
         choose("disconnect");
@@ -110,6 +123,8 @@ private Q_SLOTS:
     void nothingThatThePreviousTokenReadStays();
     void newRulesOfTheTokenApplyAtOnce();
     void aNewTokenForAnUnknownApplicationGetsAHint();
+    void importsAContext();
+    void checksAContext();
     void offersToUseHttps();
     void savedMembersReplaceADeadNode();
     void anotherClusterAtTheAddressOfAFormerMemberIsIgnored();
@@ -276,6 +291,77 @@ void IdentityTest::aNewTokenForAnUnknownApplicationGetsAHint()
     QVERIFY(dialog && showsText(*dialog, u"Check the spelling"_s));
     dialog->findChild<NameField *>(u"application"_s)->setText(u"shop"_s);
     QVERIFY(!showsText(*dialog, u"Check the spelling"_s));
+}
+
+void IdentityTest::importsAContext()
+{
+    Fixture fixture;
+    MainWindow &window = fixture.window();
+    window.resize(1280, 720);
+    const QTemporaryDir folder;
+    const ReservedPort port;
+    const QString address = u"127.0.0.1:%1"_s.arg(port.number());
+    const QString file = folder.filePath(u"admin.context"_s);
+    QVERIFY(fixture.keyed.run({u"--init"_s, address, u"--dir"_s, folder.path()}) == 0);
+    NodeProcess node(folder.filePath(u"nesoi.db"_s));
+    QVERIFY(
+        node.start({u"--config"_s, folder.filePath(u"nesoid.conf"_s), u"--port"_s, QString::number(port.number())}));
+
+    QVERIFY(fixture.chooseContext(window, folder.filePath(u"nesoi.join"_s)));
+    QVERIFY(waitFor([&] { return showsText(window, u"not a valid context file"_s); }));
+    takePicture(window, u"context-refused"_s);
+    QVERIFY(fixture.chooseContext(window, file) && click(*openDialog<Dialog>(window), u"import"_s));
+    QVERIFY(fixture.waitForToken(u"admin"_s));
+    const QByteArray token = fixture.client().credentials().token;
+    fixture.settings().sync();
+    QFile settings(fixture.settings().fileName());
+    QVERIFY(settings.open(QFile::ReadOnly) && !settings.readAll().contains(token));
+    QVERIFY(fixture.open(savedConnections(fixture.settings()).first()));
+    fixture.choose("signIn"); // Another token keeps the CA.
+    QVERIFY(enterToken(window, token) && fixture.waitForToken(u"admin"_s));
+
+    // A connection without the CA does not trust the node, until the file is imported into it.
+    const Connection marked = production(u"https://"_s + address);
+    saveConnections(fixture.settings(), {marked});
+    window.connectTo(marked);
+    auto *question = openDialog<QMessageBox>(window);
+    QVERIFY(question);
+    question->reject();
+    fixture.choose("connections");
+    QVERIFY(fixture.chooseContext(*openDialog<ConnectionDialog>(window), file));
+    auto *dialog = openDialog<Dialog>(window);
+    QVERIFY(showsText(*dialog, u"Production"_s));
+    takePicture(*dialog, u"context-import"_s);
+    dialog->findChild<QCheckBox *>()->click();
+    QVERIFY(click(*dialog, u"import"_s) && fixture.waitForToken(u"admin"_s));
+    QVERIFY(fixture.client().isReadOnly() && !fixture.tokenFile().contains(token));
+    QCOMPARE(savedConnections(fixture.settings()).size(), 1);
+}
+
+void IdentityTest::checksAContext()
+{
+    const auto read = [](const QByteArray &node, const QByteArray &fields = {}) {
+        QTemporaryFile file;
+        if (file.open())
+            file.write(R"({"nesoi_context": 1, "nodes": [")" + node + "\"]" + fields + '}');
+        file.close();
+        return ContextImport::read(file.fileName());
+    };
+    const QByteArray node = "https://localhost";
+    QVERIFY(read(node + "/nesoi").error().contains(u"not an address"));
+    QVERIFY(read(node + ":70000").error().contains(u"port"));
+    QVERIFY(read(node, R"(, "ca": "-----BEGIN CERTIFICATE-----\nAAAA")").error().contains(u"certificate"));
+    QVERIFY(read(node, R"(, "token": "nesoi_…")").error().contains(u"token"));
+    QVERIFY(read(node, QByteArray(1 << 20, ' ')).error().contains(u"too large"));
+
+    const QTemporaryDir folder;
+    QSettings settings(folder.filePath(u"settings.ini"_s), QSettings::IniFormat);
+    const CredentialStore &store = CredentialStore::of(settings);
+    QVERIFY(store.hasToken(read(node, R"(, "token": "old")")->save(settings, false)));
+    const Connection saved = read(node, R"(, "token_name": "ops")")->save(settings, false);
+    QCOMPARE(saved.addresses, QStringList{u"https://localhost:443"_s});
+    QVERIFY(!store.hasToken(saved));
+    QCOMPARE(store.lastProvider(saved).tokenName, u"ops"_s);
 }
 
 void IdentityTest::offersToUseHttps()

@@ -86,6 +86,7 @@ void ClusterClient::connectTo(const QList<NodeAddress> &addresses, const Credent
 void ClusterClient::connectLike(const ClusterClient &other, Credentials credentials)
 {
     credentials.certificates = other.m_credentials.certificates;
+    credentials.ca = other.m_credentials.ca;
     connectTo(other.m_givenNodes, credentials, other.m_members);
 }
 

@@ -3,6 +3,7 @@
 
 #include "client/transport/nodenetwork.h"
 
+#include "access/trustanchors.h"
 #include "client/transport/openidlogin.h"
 
 #include <QNetworkProxy>
@@ -53,7 +54,22 @@ QNetworkReply *NodeNetwork::createRequest(Operation operation, const QNetworkReq
         complete.setRawHeader("Authorization", "Bearer " + m_credentials.token);
     if (m_credentials.login && !m_credentials.login->provider().tokenName.isEmpty())
         complete.setRawHeader("Nesoi-Token-Name", QUrl::toPercentEncoding(m_credentials.login->provider().tokenName));
+    applyCa(complete);
     return QNetworkAccessManager::createRequest(operation, complete, body);
+}
+
+void NodeNetwork::applyCa(QNetworkRequest &request)
+{
+    if (m_ca != m_credentials.ca) {
+        m_ca = m_credentials.ca;
+        m_anchors = parseTrustAnchors(m_ca);
+        clearConnectionCache(); // A cached connection keeps the CA of its first request.
+    }
+    if (m_ca.isEmpty())
+        return;
+    QSslConfiguration tls = request.sslConfiguration();
+    tls.setCaCertificates(m_anchors);
+    request.setSslConfiguration(tls);
 }
 
 void NodeNetwork::checkCertificate(QNetworkReply *reply, const QList<QSslError> &errors)

@@ -22,6 +22,7 @@ struct Credentials {
     /// SHA-256 fingerprints of certificates that the user accepts although they are not valid for this system.
     QSet<QByteArray> certificates{};
     std::shared_ptr<OpenIdLogin> login{}; ///< If there is one, ClusterClient takes the token from it.
+    QByteArray ca{}; ///< Certificates in PEM format that are trusted instead of those of the system
 
     bool operator==(const Credentials &) const = default;
 };
@@ -46,9 +47,12 @@ protected:
     QNetworkReply *createRequest(Operation operation, const QNetworkRequest &request, QIODevice *body) override;
 
 private:
+    void applyCa(QNetworkRequest &request);
     void checkCertificate(QNetworkReply *reply, const QList<QSslError> &errors);
 
     const Credentials &m_credentials;
+    QByteArray m_ca; ///< The CA of the open connections
+    QList<QSslCertificate> m_anchors; ///< Parsed from m_ca
 };
 
 } // namespace nesoi

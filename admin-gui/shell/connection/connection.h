@@ -25,6 +25,7 @@ struct Connection {
     bool isReadOnly = false; ///< The console sends nothing that changes the cluster.
     QStringList members{}; ///< Addresses of the members that the cluster had when it last responded
     QStringList memberIds{}; ///< Their ids, by which the cluster is recognised at another address
+    QByteArray ca{}; ///< Certificates in PEM format that are trusted instead of those of the system
 
     bool operator==(const Connection &) const = default;
     /// Returns whether it is more than addresses.

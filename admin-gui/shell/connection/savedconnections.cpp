@@ -62,7 +62,8 @@ QList<Connection> savedConnections(QSettings &settings)
                                     colourNamed(settings.value("colour"_L1).toString()),
                                     settings.value("readOnly"_L1).toBool(),
                                     settings.value("members"_L1).toStringList(),
-                                    settings.value("memberIds"_L1).toStringList()};
+                                    settings.value("memberIds"_L1).toStringList(),
+                                    settings.value("ca"_L1).toByteArray()};
         if (!connection.addresses.isEmpty()) // The file may have been edited by hand.
             connections << connection;
     }
@@ -90,6 +91,8 @@ void saveConnections(QSettings &settings, const QList<Connection> &connections)
             settings.setValue("members"_L1, connections[i].members);
         if (!connections[i].memberIds.isEmpty())
             settings.setValue("memberIds"_L1, connections[i].memberIds);
+        if (!connections[i].ca.isEmpty())
+            settings.setValue("ca"_L1, connections[i].ca);
     }
     settings.endArray();
 }

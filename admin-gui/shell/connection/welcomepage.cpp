@@ -38,6 +38,7 @@ WelcomePage::WelcomePage(QWidget *parent)
     , m_problem(named("problem", new Label(Label::Rank::Problem, this)))
     , m_savedTitle(new Label(Label::Rank::Heading, this))
     , m_saved(boxColumn(4, {}))
+    , m_import(named("importContext", new QPushButton(this)))
     , m_manage(named("manage", new QPushButton(this)))
     , m_tryTitle(new Label(Label::Rank::Heading, this))
     , m_tryText(new Label(Label::Rank::Hint, this))
@@ -55,6 +56,7 @@ WelcomePage::WelcomePage(QWidget *parent)
     connect(m_address, &QLineEdit::textChanged, this, &WelcomePage::check);
     connect(m_address, &QLineEdit::returnPressed, this, &WelcomePage::connectTo);
     connect(m_connect, &QPushButton::clicked, this, &WelcomePage::connectTo);
+    connect(m_import, &QPushButton::clicked, this, &WelcomePage::importRequested);
     connect(m_manage, &QPushButton::clicked, this, &WelcomePage::manageRequested);
     connect(m_copy, &QPushButton::clicked, this, [this] { QApplication::clipboard()->setText(m_command->text()); });
     setFocusProxy(m_address);
@@ -71,8 +73,7 @@ void WelcomePage::createLayout()
     card->setMaximumWidth(560);
     QLayout *greeting = boxColumn(16, {icon, boxColumn(8, {m_title, m_text})});
     QLayout *address = boxColumn(8, {m_addressLabel, boxRow(8, {{m_address, 1}, m_connect}), m_problem});
-    QLayout *saved = boxColumn(8, {m_savedTitle, m_saved, m_manage});
-    saved->setAlignment(m_manage, Qt::AlignLeft);
+    QLayout *saved = boxColumn(8, {m_savedTitle, m_saved, boxRow(8, {m_import, m_manage, freeSpace})});
     QLayout *trial = boxColumn(8, {m_tryTitle, m_tryText, boxRow(8, {{m_command, 1}, m_copy})});
     boxColumn(26, {greeting, address, saved, trial}, card)->setContentsMargins(24, 24, 24, 24);
     QBoxLayout *page = boxColumn(0, {boxRow(0, {freeSpace, {card, 20}, freeSpace})}, this);
@@ -130,6 +131,8 @@ void WelcomePage::retranslate()
     m_savedTitle->setText(tr("Your connections"));
     //: Button: opens the list of saved connections.
     m_manage->setText(tr("&Manage connections…"));
+    //: Button: opens a file with the addresses, the CA and a token of a cluster.
+    m_import->setText(tr("&Import a context file…"));
     m_tryTitle->setText(tr("No cluster yet?"));
     m_tryText->setText(tr("To start three nodes on this machine, run this command in Nesoi's source folder. Then "
                           "connect to the address above."));

@@ -29,6 +29,7 @@ public:
 Q_SIGNALS:
     void connectRequested(const nesoi::Connection &connection);
     void manageRequested();
+    void importRequested();
 
 private:
     void createLayout();
@@ -44,6 +45,7 @@ private:
     QLabel *m_problem;
     QLabel *m_savedTitle;
     QVBoxLayout *m_saved;
+    QPushButton *m_import;
     QPushButton *m_manage;
     QLabel *m_tryTitle;
     QLabel *m_tryText;

@@ -141,6 +141,7 @@ void MainWindow::connectSignals()
 
     connect(m_welcome, &WelcomePage::connectRequested, this, &MainWindow::connectTo);
     connect(m_welcome, &WelcomePage::manageRequested, this, &MainWindow::openConnections);
+    connect(m_welcome, &WelcomePage::importRequested, this, &MainWindow::contextImportRequested);
     connect(m_signIn, &QPushButton::clicked, this, signIn);
     connect(m_offline, &OfflineNotice::signInRequested, this, signIn);
     connect(m_useHttps, &QPushButton::clicked, this, &MainWindow::httpsRequested);
@@ -337,6 +338,7 @@ void MainWindow::openConnections()
     connect(dialog, &ConnectionDialog::newWindowChosen, this, &MainWindow::windowRequested);
     connect(dialog, &ConnectionDialog::signInChosen, this, &MainWindow::signInRequested);
     connect(dialog, &ConnectionDialog::signOutChosen, this, &MainWindow::signOutRequested);
+    connect(dialog, &ConnectionDialog::importChosen, this, &MainWindow::contextImportRequested);
     openOnce(dialog);
 }
 

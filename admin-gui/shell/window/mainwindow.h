@@ -79,6 +79,7 @@ Q_SIGNALS:
     void connectionsRead(const QList<nesoi::Connection> &saved);
     void connectRequested(const nesoi::Connection &connection);
     void disconnectRequested();
+    void contextImportRequested();
     void signInRequested(const nesoi::Connection &connection); ///< Without addresses: the current connection.
     void signOutRequested(const nesoi::Connection &connection); ///< Without addresses: the current connection.
     void httpsRequested(); ///< The user wants to use HTTPS for the current connection.

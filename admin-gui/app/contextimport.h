@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "shell/connection/connection.h"
+
+#include <QCoreApplication>
+
+#include <functional>
+
+class QSettings;
+class QWidget;
+
+namespace nesoi
+{
+
+/// Turns a ContextFile into a saved connection with its credentials.
+class ContextImport
+{
+    Q_DECLARE_TR_FUNCTIONS(nesoi::ContextImport)
+
+public:
+    /// The error is a text for the user. It never contains the token.
+    [[nodiscard]] static Result<ContextImport, QString> read(const QString &fileName);
+
+    /// Shows what the file would add or replace, and calls back if the user agrees.
+    void confirm(QSettings &settings, QWidget &window, const std::function<void(bool isRemembered)> &confirmed) const;
+    /// Returns the saved connection. One that has these addresses already keeps its name, colour and read-only mode.
+    [[nodiscard]] Connection save(QSettings &settings, bool isRemembered) const;
+
+private:
+    Connection m_connection;
+    QByteArray m_token;
+    QString m_tokenName;
+};
+
+} // namespace nesoi
