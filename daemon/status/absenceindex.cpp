@@ -4,6 +4,7 @@
 #include "status/absenceindex.h"
 
 #include "config/formats/format.h"
+#include "config/instances/instanceconfig.h"
 #include "config/rollout/rolloutstate.h"
 #include "resource/statusrecords.h"
 #include "resource/token.h"
@@ -30,6 +31,8 @@ AbsenceIndex::Report parseHealthReport(const Store &store, const Record &record)
         written + ttlOfHealthReport(record.body())};
     qint64 latest = since - justBeforeUs;
     for (const ConfigValue &used : document.at(host_attribute::used).children) {
+        if (isVersionOfApplication(used.key, used.text))
+            report.instance.versions.insert(toByteArray(used.key), QString::fromStdString(used.text));
         const auto path = ResourcePath::fromKnownRecordText(toByteArray(used.key));
         const auto change = path && path->kind() == ResourceKind::Application ? store.find(*path) : RecordPointer();
         if (!change || change->time.toUpdatedAt() != toByteArray(used.text))

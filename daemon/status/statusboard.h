@@ -34,6 +34,7 @@ struct UnhealthyInstance {
     QByteArray host; ///< Its path.
     QString detail;
     qint64 since = 0; ///< In microseconds since 1970.
+    QHash<QByteArray, QString> versions{}; ///< Those that it runs, by the paths of their applications.
 
     bool operator==(const UnhealthyInstance &) const = default;
 };

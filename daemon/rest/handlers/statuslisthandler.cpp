@@ -10,6 +10,10 @@
 
 #include <QJsonArray>
 
+#include <algorithm>
+#include <functional>
+#include <iterator>
+
 using namespace Qt::StringLiterals;
 
 namespace nesoi
@@ -84,15 +88,27 @@ bool maySeeAllEntries(const AccessRules &rules, const QByteArray &scope)
         || (rules.allows(Right::Read, scope) && rules.allowsAllBelow(scope, Right::Read));
 }
 
+/// Returns those of a service or an application that the client may read.
+UnhealthyInstances selectUnhealthy(const StatusBoard::State &state, const Read &read)
+{
+    UnhealthyInstances found = state.unhealthy.value(read.statusOf);
+    if (read.statusOf.startsWith("/app/") && mayRead(read.access, read.statusOf)) {
+        const auto runsIt = [&read](const UnhealthyInstance &one) { return one.versions.contains(read.statusOf); };
+        for (const UnhealthyInstances &ofService : state.unhealthy)
+            std::ranges::copy_if(ofService, std::back_inserter(found), runsIt);
+        std::ranges::sort(found, std::less(), &UnhealthyInstance::host);
+    }
+    found.removeIf([&read](const UnhealthyInstance &one) { return !mayRead(read.access, one.host); });
+    return found;
+}
+
 StatusPage selectEntries(const StatusBoard::State &state, const Read &read)
 {
-    StatusPage page{{}, {}, state.gaps, state.instances.value(read.statusOf), state.unhealthy.value(read.statusOf)};
+    StatusPage page{{}, {}, state.gaps, state.instances.value(read.statusOf), selectUnhealthy(state, read)};
     const bool seesAll = !read.access
         || (maySeeAllEntries(read.access->rules, "/") && maySeeAllEntries(read.access->rules, "/policies"));
-    if (!seesAll && !maySeeAllEntries(read.access->rules, read.statusOf)) {
+    if (!seesAll && !maySeeAllEntries(read.access->rules, read.statusOf))
         page.gaps.insert(StatusGap::Permissions);
-        page.unhealthy.removeIf([&](const UnhealthyInstance &one) { return !mayRead(read.access, one.host); });
-    }
     if (page.unhealthy.size() > read.selection.limit) {
         page.gaps.insert(StatusGap::Limit);
         page.unhealthy = page.unhealthy.first(read.selection.limit);
@@ -134,10 +150,14 @@ QByteArray printStatusPage(const StatusPage &page, const RecordPointer &applicat
                                            {u"outdated"_s, instances.outdated}};
     }
     QJsonArray unhealthy;
-    for (const auto &[host, detail, since] : page.unhealthy)
-        unhealthy.append(QJsonObject{{u"host"_s, QString::fromLatin1(host)},
-                                     {u"detail"_s, detail},
-                                     {u"since"_s, QString::fromLatin1(momentText(since))}});
+    for (const auto &[host, detail, since, versions] : page.unhealthy) {
+        QJsonObject instance{{u"host"_s, QString::fromLatin1(host)},
+                             {u"detail"_s, detail},
+                             {u"since"_s, QString::fromLatin1(momentText(since))}};
+        if (application)
+            instance[u"version"] = versions.value(application->path().text());
+        unhealthy.append(instance);
+    }
     if (!unhealthy.isEmpty())
         object[u"unhealthy"] = unhealthy;
     QByteArray text = toText(object);

@@ -68,6 +68,16 @@ class Health(CauseTest):
             self.report("mail/m1", **odd)
             self.assertNotIn("application", self.entries()["service-unhealthy"]["details"])
 
+    def test_an_application_lists_its_unhealthy_instances_to_the_readers_of_both(self):
+        for host in "web/w1", "mail/m1":
+            self.report(host, using={"/app/shop": self.base})
+        self.report("mail/m2", using={"/app/mail": self.base, "/app/shop": "no time"})
+        self.add_token("both", {"/app/shop": "read", "/srv/web": "read"})
+        self.add_token("hosts", {"/srv": "read"})
+        for client, hosts in {"admin": ["/srv/mail/m1", "/srv/web/w1"], "both": ["/srv/web/w1"], "hosts": []}.items():
+            found = self.ask(client, 200, "GET", "/status?path=/app/shop").json().get("unhealthy", [])
+            self.assertEqual([(one["host"], one["version"]) for one in found], [(host, self.base) for host in hosts])
+
     def test_malformed_records_are_refused(self):
         for body in {}, {"detail": 7}, {"detail": "a\nb"}, {"detail": "a" * 301}, {"detail": "a", "ttl": "5"}:
             self.ask("admin", 400, "PUT", "/srv/mail/m1/health", body)
