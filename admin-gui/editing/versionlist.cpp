@@ -106,14 +106,6 @@ void VersionList::showRollouts()
     restart();
 }
 
-void VersionList::showOnlyRollouts()
-{
-    m_showsChanges = false;
-    hideColumn(VersionModel::Resource);
-    showColumn(VersionModel::Cause);
-    showRollouts();
-}
-
 void VersionList::setSearch(const VersionSearch &search)
 {
     m_search = search;
@@ -124,8 +116,8 @@ void VersionList::setSearch(const VersionSearch &search)
 /// Returns whether a version meets all conditions that do not depend on its keys.
 bool VersionList::isInScope(const ShownVersion &version) const
 {
-    return (m_showsChanges || version.rollout) && (m_showsHosts || !isMadeByHost(version))
-        && version.updatedAt >= m_search.since && version.updatedAt < m_search.until
+    return (m_showsHosts || !isMadeByHost(version)) && version.updatedAt >= m_search.since
+        && version.updatedAt < m_search.until
         && (m_search.author.isEmpty() || version.by.contains(m_search.author, Qt::CaseInsensitive));
 }
 
@@ -198,9 +190,6 @@ QString VersionList::countText() const
         return tr("The history could not be read. %1").arg(m_failure);
     if (!m_isRead || isReading())
         return tr("Reading the history: %Ln change(s) so far…", nullptr, count);
-    if (!m_showsChanges && m_rows->rowCount() == 0)
-        return m_isOldNode ? tr("This node is too old to list changed keys and rollouts.")
-                           : tr("The history has no rollouts here.");
     if (!isComplete())
         return tr("Only the newest %Ln change(s) have been read.", nullptr, count);
     if (m_rows->rowCount() < count)
@@ -316,10 +305,7 @@ void VersionList::read(const QByteArray &before, bool isRepeated)
     ApiRequest request{.path = "/history",
                        .query = {{"keys", "true"},
                                  {"hosts", m_showsHosts ? "true" : "false"},
-                                 {"rollouts",
-                                  !m_showsChanges       ? "only"
-                                      : m_showsRollouts ? "true"
-                                                        : "false"}}};
+                                 {"rollouts", m_showsRollouts ? "true" : "false"}}};
     request.query.append({"limit", QByteArray::number(before.isEmpty() || isRepeated ? rowsAtFirst : rowsAtOnce)});
     if (!m_path.isEmpty())
         request.query.append({"path", m_path});

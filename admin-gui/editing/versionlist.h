@@ -44,7 +44,6 @@ public:
     void setSearch(const VersionSearch &search);
     /// Adds a row for each rollout and each proposal.
     void showRollouts();
-    void showOnlyRollouts(); ///< For the path of one application.
     /// Shows or hides the changes that hosts make themselves: each instance reports a new configuration with them.
     void setShowsHosts(bool showsHosts);
     /// Stops to follow changes, or continues.
@@ -98,7 +97,6 @@ private:
     bool m_isPaused = false;
     bool m_showsHosts = false;
     bool m_showsRollouts = false;
-    bool m_showsChanges = true;
     bool m_isOldNode = false; ///< Compat(0.2.0): It tells neither keys nor rollouts.
     QString m_failure{}; ///< Why the last request has failed.
     QList<std::function<void()>> m_waiting; ///< The arguments of readAll().

@@ -281,6 +281,9 @@ QString instanceFailureText(const RolloutHost &failure)
     case HostCause::Invalid:
         //: %1: English text that says why.
         return HostModel::tr("The change can no longer be stored: %1").arg(detail);
+    case HostCause::SiteLost:
+        //: A site is a data centre, for example. %1: English text that names it.
+        return HostModel::tr("A site was lost: %1").arg(detail);
     case HostCause::Restarts:
         return HostModel::tr("It has restarted repeatedly since the change.");
     case HostCause::Ended:

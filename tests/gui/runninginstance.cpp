@@ -21,9 +21,10 @@ RunningInstance::RunningInstance(quint16 port, const QString &host, const QStrin
     m_process.setProcessEnvironment(environment);
     m_process.setWorkingDirectory(m_folder.path());
     const QString command = QStringLiteral("run --node http://127.0.0.1:%1 --app shop=shop.conf --on-change restart "
-                                           "--ttl 300 --srv shop/%2 --endpoint http=http://127.0.0.1:8080/");
+                                           "--srv shop/%2 --endpoint http=http://127.0.0.1:8080/");
+    const QStringList ttl = options.contains(u"--ttl"_s) ? QStringList() : QStringList{u"--ttl"_s, u"300"_s};
     const QStringList program{u"--"_s, u"sh"_s, u"-c"_s, u"grep -q 2000 shop.conf && exit 3; exec sleep 900"_s};
-    m_process.start(QStringLiteral(NESOI_CLIENT), command.arg(port).arg(host).split(u' ') + options + program);
+    m_process.start(QStringLiteral(NESOI_CLIENT), command.arg(port).arg(host).split(u' ') + ttl + options + program);
 }
 
 RunningInstance::~RunningInstance()

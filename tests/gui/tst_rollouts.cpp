@@ -8,10 +8,12 @@
 #include "editing/versionlist.h"
 #include "editor/diffview.h"
 #include "editor/jsoneditor.h"
+#include "editor/pane/codepane.h"
 #include "keyfile.h"
-#include "models/hostmodel.h"
 #include "pages/applications/applicationspage.h"
+#include "pages/applications/instancemodel.h"
 #include "pages/applications/rolloutview.h"
+#include "pages/applications/statusview.h"
 #include "pagewindow.h"
 #include "planreview.h"
 #include "rejectingproxy.h"
@@ -20,13 +22,14 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QLabel>
 #include <QPushButton>
 #include <QSpinBox>
-#include <QTabWidget>
-#include <QTreeView>
+
+#include <algorithm>
 
 namespace tst_rollouts
 {
@@ -58,6 +61,7 @@ struct Fixture : PageWindow {
     void showShop()
     {
         page = new ApplicationsPage(context);
+        window.resize(1076, 670); // The size of a page in a console of 1280×720
         show(page);
         page->select(u"/app/shop"_s);
     }
@@ -68,9 +72,17 @@ struct Fixture : PageWindow {
     }
     [[nodiscard]] ResourceEditor &editor() const { return page->browser().editor(); }
     void showRollout() const { page->select(u"/app/shop/rollout"_s); }
+    void showStatus() const { page->select(u"/app/shop/status"_s); }
+    [[nodiscard]] bool showsLine(const QString &line) const
+    {
+        return std::ranges::any_of(page->findChildren<CodePane *>(), [&line](const CodePane *pane) {
+            return pane->isVisible() && pane->text().contains(line);
+        });
+    }
+    template <typename Tab = RolloutView>
     [[nodiscard]] bool hasMark() const
     {
-        return !editor().views().tabIcon(editor().views().indexOf(page->findChild<RolloutView *>())).isNull();
+        return !editor().views().tabIcon(editor().views().indexOf(page->findChild<Tab *>())).isNull();
     }
     [[nodiscard]] bool protect()
     {
@@ -85,14 +97,14 @@ struct Fixture : PageWindow {
     {
         return waitFor([&] { return showsText(*page, part); });
     }
-    /// Waits for this column of the list of instances.
+    /// Waits for this column of the list of instances. It ignores times in parentheses.
     [[nodiscard]] bool waitForInstances(int column, const QStringList &expected) const
     {
         return waitFor([&] {
-            const QAbstractItemModel &model = *page->findChild<QTreeView *>(u"instanceList"_s)->model();
+            const QAbstractItemModel &model = *page->findChild<InstanceModel *>();
             QStringList texts;
             for (int row = 0; row < model.rowCount(); ++row)
-                texts << model.index(row, column).data().toString();
+                texts << model.index(row, column).data().toString().section(u" ("_s, 0, 0);
             return texts == expected;
         });
     }
@@ -129,8 +141,11 @@ private Q_SLOTS:
     void refusesWhatARolloutCannotDo();
     void keepsItsOptionsAfterACancelAndALostResponse();
     void countsDownFromTheChangeOfAHostNotFromItsHeartbeat();
-    void listsEarlierRollouts();
-    void showsARefusalWithoutARollout();
+    void listsChangesAndRolloutsInOneTimeline();
+    void showsARefusalOnlyWithItsOwnChange();
+    void keepsUnhealthyInstancesListed();
+    void showsSitesPatchesAndAFloor();
+    void explainsAProposalAndOffersWhatTheTokenMayDo();
     void rollsOutAnUndoAndClearsItsBanner();
     void promotesAndDeletesUnderAPolicyOnlyInAnEmergency();
     void rollsOutOnlyTheProtectedPartOfAPlan();
@@ -149,7 +164,7 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     const RunningInstance one(f.node.port(), u"web1"_s);
     const RunningInstance canary(f.node.port(), u"web2"_s, {u"--label"_s, u"canary"_s});
     f.putInstance("web3", 0);
-    QVERIFY(f.waitForInstances(HostModel::Labels, {{}, u"canary"_s, {}}));
+    QVERIFY(f.waitForInstances(InstanceModel::Labels, {{}, u"canary"_s, {}}));
     const QByteArray changed = yamlFile().replace("Old.", "New.");
 
     f.edit("Old.", "New.");
@@ -164,11 +179,11 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     QVERIFY(f.waitForText(u"step 1 of 2"_s));
     QVERIFY(f.waitForText(u"Reason: new zone"_s));
     QVERIFY(f.waitForText(u"does not reload: shop/web3"_s));
-    QVERIFY(f.waitForInstances(HostModel::Configuration, {u"current"_s, u"trying"_s, u"current"_s}));
+    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"current"_s, u"trying"_s, u"current"_s}));
     QCOMPARE(canary.file(), changed);
     QCOMPARE(one.file(), yamlFile());
     QVERIFY(!f.editor().isEdited());
-    QVERIFY(waitFor([&] { return f.page->findChild<DiffView *>()->changeCount() == 1; }));
+    QVERIFY(waitFor([&] { return f.page->findChild<RolloutView *>()->findChild<DiffView *>()->changeCount() == 1; }));
     takePicture(f.window, u"rollout-running"_s);
 
     f.editor().views().setCurrentIndex(0);
@@ -184,11 +199,11 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     QVERIFY2(promotion.text().contains(u"affected: shop/web1, shop/web3"_s), qPrintable(promotion.text()));
     QVERIFY(promotion.send());
     QVERIFY(f.waitForText(u"Promoted"_s));
-    QVERIFY(f.waitForInstances(HostModel::Configuration, {u"current"_s, u"current"_s, u"old"_s}));
+    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"old"_s, u"current"_s, u"current"_s}));
     QCOMPARE(f.rest().get("/app/shop/config").body, changed);
     takePicture(f.window, u"rollout-promoted"_s);
     QVERIFY(f.waitForText(u"Before"_s));
-    QCOMPARE(f.page->findChild<DiffView *>()->changeCount(), 1);
+    QCOMPARE(f.page->findChild<RolloutView *>()->findChild<DiffView *>()->changeCount(), 1);
 
     QVERIFY(f.clickSoon(u"undoRollout"_s));
     QVERIFY(PlanReview(f.window).send());
@@ -238,7 +253,7 @@ void RolloutsTest::keepsPinsAndRollsOutThoseOfAnEarlierVersion()
     QVERIFY(f.rest().get("/app/shop").body.contains(pinned));
 
     f.putInstance("web1");
-    QVERIFY(f.waitForInstances(HostModel::Name, {u"web1"_s}));
+    QVERIFY(f.waitForInstances(InstanceModel::Name, {u"shop/web1"_s}));
     f.edit(pinned, old);
     QVERIFY(f.clickSoon(u"rollOut"_s));
     QVERIFY(PlanReview(f.window).send());
@@ -312,8 +327,10 @@ void RolloutsTest::refusesWhatARolloutCannotDo()
     QVERIFY(f.open() && f.waitUntilRead());
     f.showRollout();
     QVERIFY(f.waitForText(u"No rollout yet"_s));
-    QVERIFY(f.waitForText(u"No instance is registered"_s));
     takePicture(f.window, u"rollout-none"_s);
+    f.showStatus();
+    QVERIFY(f.waitForText(u"No instance is registered"_s));
+    takePicture(f.window, u"status-none"_s);
     const auto refusal = [&f] {
         if (!f.clickSoon(u"rollOut"_s))
             return QString();
@@ -325,7 +342,7 @@ void RolloutsTest::refusesWhatARolloutCannotDo()
     f.edit("1.10", "2.50");
     QVERIFY(refusal().contains(u"No running instance"_s));
     f.putInstance("web1");
-    QVERIFY(f.waitForInstances(HostModel::Name, {u"web1"_s}));
+    QVERIFY(f.waitForInstances(InstanceModel::Name, {u"shop/web1"_s}));
     f.edit("ann", "bob");
     QVERIFY(refusal().contains(u"changes to owner"_s));
 
@@ -392,33 +409,161 @@ void RolloutsTest::countsDownFromTheChangeOfAHostNotFromItsHeartbeat()
     QVERIFY(secondsLeft() > 0 && secondsLeft() <= 106);
 }
 
-void RolloutsTest::listsEarlierRollouts()
+void RolloutsTest::listsChangesAndRolloutsInOneTimeline()
 {
     Fixture f;
     QVERIFY(f.beginWithRollout("max: 30\n") && f.waitForText(u"step 1 of 1"_s));
-    f.page->findChild<QTabWidget *>(u"rolloutParts"_s)->setCurrentIndex(2);
+    f.showStatus();
     const QAbstractItemModel &rows = *f.page->findChild<VersionList *>()->model();
-    QTRY_COMPARE(rows.rowCount(), 1);
+    QTRY_COMPARE(rows.rowCount(), 2);
     QCOMPARE(f.rest().post("/app/shop/rollout/abort", {}).status, 200);
     QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 40\n").status, 201);
-    QTRY_COMPARE(rows.rowCount(), 2);
+    QTRY_COMPARE(rows.rowCount(), 3);
     QTRY_VERIFY(rows.index(1, VersionModel::What).data().toString().contains(u"aborted"_s));
-    takePicture(f.window, u"rollout-earlier"_s);
+    QTRY_VERIFY(f.showsLine(u"max: 40"_s) && !button(*f.page, u"goBack"_s));
+    takePicture(f.window, u"status-timeline"_s);
 }
 
-void RolloutsTest::showsARefusalWithoutARollout()
+void RolloutsTest::showsARefusalOnlyWithItsOwnChange()
 {
     Fixture f;
     QVERIFY(f.begin("max: 20\n"));
     const RunningInstance instance(f.node.port(), u"web1"_s, {u"--verify"_s, u"grep -q 20"_s});
-    QVERIFY(f.waitForInstances(HostModel::Configuration, {u"current"_s}) && !f.hasMark());
-    f.rest().put("/app/shop/config", "max: 30\n");
-    QTRY_VERIFY(f.hasMark());
+    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"current"_s}) && !f.hasMark<StatusView>());
+    QCOMPARE(f.rest().post("/app/shop/rollout", "max: 400\n", "Nesoi-Reason: for the sale\r\n").status, 201);
     f.showRollout();
-    QVERIFY(f.waitForText(u"The configuration was refused"_s) && f.waitForText(u"shop/web1: Its --verify command"_s));
-    takePicture(f.window, u"rollout-refused"_s);
-    f.rest().put("/app/shop/config", "max: 120\n");
-    QTRY_VERIFY(!f.hasMark());
+    QVERIFY(f.waitForText(u"Rolled back"_s));
+    f.rest().put("/app/shop/config", "max: 30\n", "Nesoi-Reason: quick fix\r\n");
+    QTRY_VERIFY(f.hasMark<StatusView>() && !f.hasMark());
+    const QString refusal = u"refused the current version"_s;
+    QVERIFY(f.waitForText(u"has changed since"_s) && !showsText(*f.page, refusal));
+
+    f.showStatus();
+    QVERIFY(f.waitForText(refusal) && f.waitForText(u"shop/web1: Its --verify command"_s)
+            && f.waitForText(u"quick fix"_s));
+    QTRY_VERIFY(f.showsLine(u"max: 30"_s));
+    takePicture(f.window, u"status-refused"_s);
+    auto *timeline = f.page->findChild<VersionList *>();
+    QTest::keyClick(timeline, Qt::Key_Down);
+    QVERIFY(showsText(*f.page, u"for the sale"_s) && !showsText(*f.page, refusal) && !f.showsLine(u"max: 30"_s));
+    QTRY_VERIFY(f.showsLine(u"max: 400"_s));
+    QTest::keyClick(timeline, Qt::Key_Up);
+    QVERIFY(f.clickSoon(u"Undo…"_s) && PlanReview(f.window).send());
+    QCOMPARE(f.rest().get("/app/shop/config").body, "max: 20\n");
+    QTRY_VERIFY(!f.hasMark<StatusView>());
+}
+
+void RolloutsTest::keepsUnhealthyInstancesListed()
+{
+    Fixture f;
+    QVERIFY(f.begin("max: 20\n"));
+    const QStringList check{u"--check-command"_s, u"grep -q 20 shop.conf"_s, u"--ttl"_s, u"3"_s};
+    const RunningInstance canary(f.node.port(), u"web1"_s, check);
+    const RunningInstance other(f.node.port(), u"web2"_s, check);
+    QVERIFY(f.waitForText(u"2 of 2 instances use it"_s));
+    QCOMPARE(f.rest().post("/app/shop/rollout?timeout=3600", "max: 30\n").status, 201);
+    f.showRollout();
+    QVERIFY(f.waitForText(u"shop/web1: health check failing"_s)
+            && f.waitForText(u"1 of 2 instances use it, 1 unhealthy"_s));
+    QVERIFY(f.waitForInstances(InstanceModel::Version, {u"trying"_s, u"current"_s}));
+    QCOMPARE(f.rest().get("/srv/shop/web1").status, 404);
+    takePicture(f.window, u"rollout-canary"_s);
+
+    f.rest().put("/app/shop/config", "max: 40\n", "Nesoi-Reason: larger pool\r\n");
+    delete f.page;
+    QVERIFY(f.protect() && f.open());
+    f.showStatus();
+    QVERIFY(f.waitForText(u"runs on 2 unhealthy"_s) && f.waitForText(u"0 of 2 instance"_s) && f.hasMark<StatusView>());
+    takePicture(f.window, u"status-down"_s);
+    QVERIFY(f.clickSoon(u"goBack"_s) && PlanReview(f.window).send());
+    QVERIFY(f.waitForText(u"2 of 2 instances use it"_s));
+}
+
+void RolloutsTest::showsSitesPatchesAndAFloor()
+{
+    Fixture f;
+    QVERIFY(f.start());
+    f.rest().put("/app/shop",
+                 R"({"name": "shop", "config": {"max": 20}, "for": {"eu": {"vat": 19}, "web1": {"log": 1}}})");
+    f.rest().put("/policies/floor", R"({"name": "floor", "covers": "/srv/shop", "floor": "90%"})");
+    const RunningInstance reachable(f.node.port(), u"web1"_s, {u"--label"_s, u"eu"_s});
+    f.putInstance("web2");
+    QJsonObject remote = jsonOf(f.rest().get("/srv/shop/web2"));
+    remote.remove(u"updated_at"_s);
+    const auto setRemote = [&](const QString &key, const QJsonValue &value) {
+        remote.insert(key, value);
+        f.rest().put("/srv/shop/web2", QJsonDocument(remote).toJson());
+    };
+    setRemote(u"labels"_s, QJsonArray{u"us"_s});
+    QVERIFY(f.protect() && f.open() && f.waitForInstances(InstanceModel::Patches, {u"eu + web1"_s, {}}));
+    const auto start = f.rest().post("/app/shop/rollout?waves=us,eu&urgent=true&timeout=5&format=json",
+                                     R"({"max": 30})", "Nesoi-Reason: sale\r\n");
+    QVERIFY2(start.status == 201, start.body);
+    setRemote(u"ttl"_s, 0.2);
+    f.showRollout();
+    QVERIFY(f.waitForText(u"us (lost): 1 instance"_s) && f.waitForText(u"eu: 1 instance"_s)
+            && f.waitForText(u"Urgent rollout"_s));
+    takePicture(f.window, u"rollout-waves"_s);
+    QVERIFY(f.waitForText(u"The site us could not be reached"_s));
+    f.showStatus();
+    QVERIFY(f.waitForText(u"floor"_s) && f.waitForText(u"A site was lost"_s));
+    QTRY_VERIFY(f.showsLine(u"30"_s));
+    takePicture(f.window, u"status-floor"_s);
+}
+
+void RolloutsTest::explainsAProposalAndOffersWhatTheTokenMayDo()
+{
+    KeyFile key;
+    Fixture f;
+    QVERIFY(key.create() && f.node.start(key.options()));
+    createToken(f.node.port(), key, "anonymous", R"({"/": "write"})");
+    QVERIFY(f.connect());
+    f.rest().put("/app/shop/config?format=yaml", "max: 20\n");
+    f.putInstance("web1");
+    f.rest().put(
+        "/policies/prod",
+        R"({"name": "prod", "covers": "/app/*", "approvals": 2, "approvers": ["ann", "olga"], "emergency": ["olga"]})",
+        adminField(key));
+    const QByteArray fields = adminField(key) + "Nesoi-Reason: for the sale\r\n";
+    QCOMPARE(f.rest()
+                 .post("/app/shop/rollout?steps=100%25&bake=0&timeout=3600&allow_untested=true", "max: 30\n", fields)
+                 .status,
+             202);
+    const auto signIn = [&](const QByteArray &name, const QByteArray &rules) {
+        delete f.page;
+        f.client.connectTo({f.address()}, {.token = createToken(f.node.port(), key, name, rules)});
+        const bool isOpen = f.open();
+        f.showRollout();
+        return isOpen;
+    };
+    const auto offered = [&f] {
+        QStringList names{u"approve"_s, u"reject"_s, u"abort"_s, u"promote"_s};
+        names.removeIf([&f](const QString &name) { return !button(*f.page, name); });
+        return names.join(u' ');
+    };
+    QVERIFY(signIn("reader", R"({"/app/shop": "read"})") && f.waitForText(u"Ask one of these: ann, olga"_s));
+    QCOMPARE(offered(), QString());
+    QVERIFY(signIn("ann", R"({"/": "read"})") && f.clickSoon(u"approve"_s));
+    const PlanReview approval(f.window);
+    for (const QString &part :
+         {u"by admin"_s, u"for the sale"_s, u"Steps: 100%"_s, u"without a canary"_s, u"no bake time"_s})
+        QVERIFY2(approval.text().contains(part), qPrintable(approval.text()));
+    takePicture(f.window, u"proposal-risks"_s);
+    takePicture(approval.dialog(), u"proposal-approval"_s);
+    QVERIFY(approval.send() && f.waitForText(u"You have approved"_s));
+    QCOMPARE(offered(), u"reject"_s);
+
+    QVERIFY(signIn("olga", R"({"/": "write"})") && f.clickSoon(u"approve"_s));
+    const PlanReview last(f.window);
+    const QRect place = button(*f.page, u"approve"_s)->geometry();
+    QCOMPARE(f.window.focusWidget(), button(*f.page, u"approve"_s));
+    QVERIFY(last.send());
+    QTRY_COMPARE(offered(), u"abort promote"_s);
+    QVERIFY(!qobject_cast<QPushButton *>(f.window.focusWidget()));
+    QVERIFY(!button(*f.page, u"promote"_s)->geometry().intersects(place));
+    QVERIFY(signIn("dana", R"({"/": "write"})"));
+    QTRY_VERIFY(f.page->findChild<RolloutWatch *>()->reading().policy);
+    QTRY_COMPARE(offered(), u"abort"_s);
 }
 
 void RolloutsTest::rollsOutAnUndoAndClearsItsBanner()
@@ -426,7 +571,7 @@ void RolloutsTest::rollsOutAnUndoAndClearsItsBanner()
     Fixture f;
     QVERIFY(f.begin("max: 20\n"));
     f.putInstance("web1");
-    QVERIFY(f.waitForInstances(HostModel::Name, {u"web1"_s}));
+    QVERIFY(f.waitForInstances(InstanceModel::Name, {u"shop/web1"_s}));
     const auto save = [&f](const QByteArray &comment) {
         f.edit("max: 20", "max: 20 # " + comment);
         return f.clickSoon(u"save"_s) && PlanReview(f.window).send()
@@ -475,7 +620,7 @@ void RolloutsTest::rollsOutOnlyTheProtectedPartOfAPlan()
     QVERIFY(f.begin("max: 20\n") && f.protect());
     f.rest().put("/app/till", applicationBody("till"));
     f.putInstance("web1");
-    QVERIFY(f.waitForInstances(HostModel::Name, {u"web1"_s}));
+    QVERIFY(f.waitForInstances(InstanceModel::Name, {u"shop/web1"_s}));
     Plan plan{.paths = {*f.editor().path(), *ResourcePath::parse("/app/till")}};
     plan.decide
         = [](const PlanStep &step) { step.write(applicationBody(step.path().name().toByteArray(), "\"new\"")); };
@@ -506,8 +651,8 @@ void RolloutsTest::proposesASaveAndWithdrawsIt()
     QVERIFY(!save.canSend() && save.text().contains(u"after 1 approval"_s));
     save.child<QCheckBox>("untested").click();
     QVERIFY(save.send());
-    QVERIFY(f.waitForText(u"Waiting for approval (0 of 1)"_s) && f.waitForText(u"allow_untested=true"_s));
-    QVERIFY(!f.editor().isEdited() && !button(*f.page, u"approve"_s)->isEnabled());
+    QVERIFY(f.waitForText(u"Waiting for approval (0 of 1)"_s) && f.waitForText(u"it is stored untested"_s));
+    QVERIFY(!f.editor().isEdited() && f.waitForText(u"Another person must"_s) && !button(*f.page, u"approve"_s));
 
     QVERIFY(f.clickSoon(u"reject"_s));
     const PlanReview rejection(f.window);
@@ -553,6 +698,7 @@ void RolloutsTest::saysWhatTheTokenMayNotRead()
     QVERIFY(f.open());
     f.showRollout();
     QVERIFY(f.waitForText(u"No rollout yet"_s));
+    f.showStatus();
     QVERIFY(f.waitForText(u"does not have permission to read services"_s));
     takePicture(f.window, u"rollout-no-right"_s);
 }

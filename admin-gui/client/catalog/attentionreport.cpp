@@ -89,6 +89,13 @@ std::optional<AttentionReport> parseAttentionReport(const QByteArray &json)
                             .candidate = instances["candidate"_L1].toInt(),
                             .refused = instances["refused"_L1].toInt()};
     }
+    const QJsonArray unhealthy = object["unhealthy"_L1].toArray();
+    for (const auto &value : unhealthy) {
+        const QJsonObject one = value.toObject();
+        report.unhealthy.append({one["host"_L1].toString().toLatin1(), one["detail"_L1].toString(),
+                                 parseTime(one["since"_L1].toString().toLatin1()).value_or(0),
+                                 parseTime(one["version"_L1].toString().toLatin1()).value_or(0)});
+    }
     return report;
 }
 

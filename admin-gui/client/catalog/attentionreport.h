@@ -52,12 +52,21 @@ struct AttentionReport {
         int refused = 0;
     };
 
+    /// An instance whose health check fails. It may have no host.
+    struct Unhealthy {
+        QByteArray host; ///< Its path.
+        QString detail;
+        qint64 since = 0;
+        qint64 version = 0; ///< The one that it runs, in the report of an application.
+    };
+
     Phase phase = Phase::Unread;
     QString failure{}; ///< If the phase is Failed: why, as a sentence for the user.
     QList<AttentionEntry> entries{}; ///< The most severe first.
     QMap<QByteArray, qsizetype> worstByPath{}; ///< The index of the first entry of each path.
     QList<Gap> gaps{};
     std::optional<Instances> instances{};
+    QList<Unhealthy> unhealthy{}; ///< Only in the report of one service or application.
     bool mayReadResources = false; ///< The token may read all applications and services.
 
     /// Returns the most severe entry of a resource, or null.

@@ -42,6 +42,7 @@ MemberStatus parseMember(const QJsonObject &object)
     member.generation = object.value("generation"_L1).toInteger();
     member.priority = object.value("priority"_L1).toInt();
     member.version = object.value("version"_L1).toString();
+    member.level = object.value("level"_L1).toInt();
     return member;
 }
 

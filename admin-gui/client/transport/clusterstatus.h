@@ -28,6 +28,7 @@ struct MemberStatus {
     qint64 generation = 0; ///< Number of its starts.
     int priority = 0;
     QString version{};
+    int level = 0; ///< Which features it understands. 3: those of release 0.4.0.
 
     /// Returns whether it takes part in the cluster, as far as is known: it is alive or suspect.
     [[nodiscard]] bool isLive() const { return state == State::Alive || state == State::Suspect; }

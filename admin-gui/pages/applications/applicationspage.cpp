@@ -14,8 +14,10 @@
 #include "editing/resource/resourceoperations.h"
 #include "pages/applications/applicationlist.h"
 #include "pages/applications/compareaction.h"
+#include "pages/applications/instancemodel.h"
 #include "pages/applications/instancesline.h"
 #include "pages/applications/rolloutview.h"
+#include "pages/applications/statusview.h"
 #include "resource/canonicaljson.h"
 #include "schema/proposal.h"
 #include "shell/language/keeptranslated.h"
@@ -65,9 +67,13 @@ ApplicationsPage::ApplicationsPage(PageContext context, QWidget *parent)
     , m_compare(addCompareAction(*m_browser, m_context))
 {
     ResourceEditor &editor = m_browser->editor();
-    new InstancesLine(m_context, editor);
+    auto *watch = new RolloutWatch(m_context.client, &editor);
+    connect(&editor, &ResourceEditor::pathChanged, watch, [watch, &editor] { watch->follow(editor.path()); });
+    auto *instances = new InstanceModel(m_context, editor, *watch);
+    new InstancesLine(m_context, editor, *instances);
     QWidget *schemaTab = editor.addSchemaTab(proposedSchemaText);
-    m_rollout = new RolloutView(m_context, editor);
+    m_rollout = new RolloutView(m_context, editor, *watch, *instances);
+    m_status = new StatusView(m_context, editor, *instances);
     connect(&m_rollout->watch(), &RolloutWatch::changed, this, [this, &editor, schemaTab] {
         // Compat(0.1.0): a node without rollouts has no schemas either.
         if (const auto status = m_rollout->watch().reading().status; status != RolloutWatch::Status::Unread)
@@ -105,13 +111,14 @@ ApplicationsPage::~ApplicationsPage()
 
 void ApplicationsPage::select(const QString &selection)
 {
-    const std::optional<ResourcePath> path = ResourcePath::fromKnownRecordText(selection.toLatin1());
-    if (path && path->kind() == ResourcePath::Kind::Application)
-        m_browser->show(*path);
-    if (path && path->kind() == ResourcePath::Kind::Rollout) {
-        m_browser->show(path->subject());
+    const auto path = ResourcePath::fromKnownRecordText(selection.section(u'/', 0, 2).toLatin1());
+    if (!path || path->kind() != ResourceKind::Application)
+        return;
+    m_browser->show(*path);
+    if (const QString tab = selection.section(u'/', 3); tab == "rollout"_L1)
         m_browser->editor().showTab(m_rollout);
-    }
+    else if (tab == "status"_L1)
+        m_browser->editor().showTab(m_status);
 }
 
 void ApplicationsPage::create()

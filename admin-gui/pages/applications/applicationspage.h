@@ -12,8 +12,9 @@ namespace nesoi
 
 class ResourceBrowser;
 class RolloutView;
+class StatusView;
 
-/// Lists all applications and shows the configuration, the schema and the rollout of the selected one.
+/// Lists all applications and shows the configuration, the schema, the rollout and the status of the selected one.
 class ApplicationsPage : public QWidget
 {
     Q_OBJECT
@@ -23,7 +24,8 @@ public:
     explicit ApplicationsPage(PageContext context, QWidget *parent = nullptr);
     ~ApplicationsPage() override;
 
-    void select(const QString &selection); ///< selection: the path of an application or its rollout.
+    /// selection: the path of an application, which "/rollout" or "/status" may follow.
+    void select(const QString &selection);
     void create();
 
     [[nodiscard]] ResourceBrowser &browser() const { return *m_browser; }
@@ -40,6 +42,7 @@ private:
     QAction *m_deleteSchema;
     QAction *m_compare;
     RolloutView *m_rollout = nullptr;
+    StatusView *m_status = nullptr;
 };
 
 } // namespace nesoi

@@ -7,30 +7,29 @@
 #include "editing/resource/resourceeditor.h"
 #include "editing/resource/resourceheader.h"
 #include "models/statustexts.h"
+#include "pages/applications/instancemodel.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/label.h"
 
 #include <QLocale>
 
+#include <algorithm>
+
 namespace nesoi
 {
 
-InstancesLine::InstancesLine(const PageContext &context, ResourceEditor &editor)
+InstancesLine::InstancesLine(const PageContext &context, ResourceEditor &editor, const InstanceModel &instances)
     : QWidget(&editor)
-    , m_catalog(context.catalog)
-    , m_editor(editor)
-    , m_watch(context.client)
+    , m_instances(instances)
     , m_plain(new Label(Label::Rank::Hint, this))
     , m_warning(new Label(Label::Rank::Warning, this))
 {
     boxColumn(0, {m_plain, m_warning}, this);
     editor.findChild<ResourceHeader *>()->layout()->addWidget(this);
-    connect(&editor, &ResourceEditor::pathChanged, this,
-            [this] { m_watch.follow(m_editor.path() ? std::optional(m_editor.path()->text()) : std::nullopt); });
-    connect(&m_watch, &StatusWatch::changed, this, &InstancesLine::refresh);
-    connect(&m_catalog, &Catalog::changed, this, [this](const ChangeEvent &event) {
-        if (event.path == m_editor.path())
+    connect(&instances, &InstanceModel::changed, this, &InstancesLine::refresh);
+    connect(&context.catalog, &Catalog::changed, this, [this, &editor](const ChangeEvent &event) {
+        if (event.path == editor.path())
             refresh();
     });
     const StatusWatch &all = StatusWatch::of(context.client);
@@ -41,35 +40,49 @@ InstancesLine::InstancesLine(const PageContext &context, ResourceEditor &editor)
 
 void InstancesLine::refresh()
 {
-    const AttentionReport &report = m_watch.report();
+    const AttentionReport &report = m_instances.status();
     QString text = StatusTexts::caveat(report);
-    bool isRefused = false;
-    if (report.phase == AttentionReport::Phase::Read && report.instances && m_editor.path()) {
+    bool warns = false;
+    if (report.phase == AttentionReport::Phase::Read && report.instances) {
         // The status may lag behind a write. Its numbers are then about the version before.
-        const qsizetype row = m_catalog.applications().find(m_editor.path()->name());
-        const bool isCurrent = row < 0 || m_catalog.applications().at(row).updatedAt <= report.instances->version;
+        const bool isCurrent = m_instances.storedVersion() <= report.instances->version;
         text = isCurrent ? countsText(*report.instances) : StatusTexts::caveat({});
-        isRefused = isCurrent && report.instances->refused > 0;
+        warns = isCurrent && (report.instances->refused > 0 || !report.unhealthy.isEmpty());
     }
-    (isRefused ? m_warning : m_plain)->setText(text);
-    m_plain->setVisible(!isRefused);
-    m_warning->setVisible(isRefused);
+    (warns ? m_warning : m_plain)->setText(text);
+    m_plain->setVisible(!warns);
+    m_warning->setVisible(warns);
 }
 
 QString InstancesLine::countsText(const AttentionReport::Instances &instances) const
 {
-    const bool isComplete = m_watch.report().coversResources();
-    const QString caveat = StatusTexts::caveat(m_watch.report());
-    if (instances.total == 0)
-        return isComplete ? tr("No instance reports that it uses this application.") : caveat;
+    const bool isComplete = m_instances.status().coversResources();
+    const QString caveat = StatusTexts::caveat(m_instances.status());
+    // The node counts only the live instances.
+    const int unhealthy = m_instances.count(InstanceRow::State::Unhealthy);
+    const int total = std::max(instances.total + unhealthy,
+                               m_instances.rowCount() - m_instances.count(InstanceRow::State::OutOfService));
+    if (total == 0)
+        return isComplete ? tr("No live instance uses this application.") : caveat;
+    if (instances.total == 0 && unhealthy > 0 && isComplete)
+        return tr("0 of %Ln instance(s) healthy", nullptr, total);
     QString text = tr("Saved version: %1 of %2 instances use it")
-                       .arg(QLocale().toString(instances.current), QLocale().toString(instances.total));
+                       .arg(QLocale().toString(instances.current), QLocale().toString(total));
+    if (unhealthy > 0)
+        //: %1: such as "Saved version: 2 of 3 instances use it".
+        text = tr("%1, %Ln unhealthy", nullptr, unhealthy).arg(text);
+    if (const int expired = m_instances.count(InstanceRow::State::Expired); expired > 0)
+        //: %1: such as "Saved version: 2 of 3 instances use it".
+        text = tr("%1, %Ln expired", nullptr, expired).arg(text);
     if (instances.refused > 0)
         //: %1: such as "Saved version: 0 of 1 instances use it".
         text = tr("%1, %Ln refused", nullptr, instances.refused).arg(text);
     if (instances.candidate > 0)
         //: %1: such as "Saved version: 2 of 3 instances use it".
         text = tr("%1, %Ln in a rollout", nullptr, instances.candidate).arg(text);
+    if (!m_instances.mayReadAllHosts())
+        //: %1: such as "Saved version: 2 of 3 instances use it".
+        text = tr("%1 (your token may not see all unhealthy ones)").arg(text);
     return isComplete ? text : QString(text + QStringLiteral(" · ") + caveat);
 }
 

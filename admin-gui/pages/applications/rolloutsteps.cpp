@@ -5,7 +5,9 @@
 
 #include "client/catalog/catalog.h"
 #include "client/transport/timeparser.h"
+#include "editing/plan/planeffects.h"
 #include "models/agetext.h"
+#include "pages/applications/rollouttexts.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"
@@ -55,32 +57,61 @@ void RolloutStepBars::setRollout(const Rollout &rollout)
     m_countdown->setVisible(isRunning);
     const Theme &theme = Theme::current();
     QColor current = rollout.hasEnded() ? theme.mutedText : theme.accent;
-    if (rollout.state == RolloutState::Promoted || rollout.state == RolloutState::TakenBack)
-        current = rollout.isRolledBack() ? theme.bad : theme.good;
+    if (rollout.state == RolloutState::TakenBack)
+        current = theme.bad;
+    const SiteIndex index(rollout.waves);
+    const std::set<QString> lost = lostSites(rollout, m_context.catalog.hosts());
     for (int step = 1; step <= count; ++step) {
-        QWidget &column = *m_row->itemAt(step - 1)->widget();
-        auto &bar = *column.findChild<QProgressBar *>();
-        const QString text
-            = tr("Step %L1: %Ln instance(s)", nullptr, int(rollout.steps[size_t(step - 1)].size())).arg(step);
-        const bool fits = fontMetrics().horizontalAdvance(text) < width() / count - m_row->spacing();
-        column.findChild<Label *>()->setText(fits ? text : QString::number(step));
-        column.setToolTip(text);
-        bar.setAccessibleName(text);
+        const std::vector<ResourcePath> &hosts = rollout.steps[size_t(step - 1)];
+        std::set<QString> sites;
+        for (const ResourcePath &host : hosts)
+            sites.insert(QString::fromStdString(index.of(asStd(host.text())).label));
+        const bool isLost = std::ranges::any_of(sites, [&lost](const QString &site) { return lost.contains(site); });
+        const QColor passed = isLost ? theme.warning : theme.good;
+        const bool hasPassed = step < rollout.step || (step == rollout.step && rollout.state == RolloutState::Promoted);
+        showCaption(step, int(hosts.size()), rollout.waves.isEmpty() ? QString() : sitesText(sites, lost));
+        auto &bar = *m_row->itemAt(step - 1)->widget()->findChild<QProgressBar *>();
         bar.setValue(step < rollout.step ? 100 : step == rollout.step ? int(100 * progress) : 0);
-        const QString style
-            = u"QProgressBar::chunk { background: %1; }"_s.arg((step < rollout.step ? theme.good : current).name());
+        const QString style = u"QProgressBar::chunk { background: %1; }"_s.arg((hasPassed ? passed : current).name());
         if (bar.styleSheet() != style)
             bar.setStyleSheet(style);
     }
 }
 
+QString RolloutStepBars::sitesText(const std::set<QString> &sites, const std::set<QString> &lost)
+{
+    QStringList names;
+    for (const QString &site : sites) {
+        if (lost.contains(site))
+            //: %1: name of a site, such as a data centre, that cannot be reached.
+            names.prepend(tr("%1 (lost)").arg(site));
+        else
+            //: Caption of the step of a rollout whose instances belong to no site, such as a data centre.
+            names << (site.isEmpty() ? tr("no site") : site);
+    }
+    return joinFirst(names, u", "_s, 3);
+}
+
+/// Shows the longest caption that fits.
+void RolloutStepBars::showCaption(int step, int instances, const QString &sites)
+{
+    const QString text = sites.isEmpty() ? tr("Step %L1: %Ln instance(s)", nullptr, instances).arg(step)
+                                         //: Caption of a step of a rollout. %1: names of sites.
+                                         : tr("%1: %Ln instance(s)", nullptr, instances).arg(sites);
+    QString caption = QString::number(step);
+    for (const QString &longer : {sites, text}) {
+        if (!longer.isEmpty() && fontMetrics().horizontalAdvance(longer) < width() / m_row->count() - m_row->spacing())
+            caption = longer;
+    }
+    QWidget &column = *m_row->itemAt(step - 1)->widget();
+    column.findChild<Label *>()->setText(caption);
+    column.findChild<QProgressBar *>()->setAccessibleName(text);
+    column.setToolTip(text);
+}
+
 double RolloutStepBars::showCurrentStep(const Rollout &rollout)
 {
-    QSet<QByteArray> leftOut;
-    for (const auto *list : {&rollout.skipped, &rollout.tolerated}) {
-        for (const RolloutHost &host : *list)
-            leftOut << toByteArray(host.path);
-    }
+    const QSet<QByteArray> leftOut = hostsLeftOut(rollout);
     const SortedTable<HostRow> &hosts = m_context.catalog.hosts();
     std::vector<const HostRow *> ready;
     size_t missing = 0;

@@ -10,6 +10,7 @@
 #include <QWidget>
 
 #include <optional>
+#include <set>
 #include <vector>
 
 class QHBoxLayout;
@@ -20,7 +21,7 @@ namespace nesoi
 class Label;
 struct HostRow;
 
-/// Shows a bar for each step of a rollout, and how long the current step still bakes.
+/// Shows a bar for each step of a rollout with its sites, and how long the current step still bakes.
 ///
 /// Only the leader knows when a bake began. It begins when the last instance reports the candidate, so the time of the
 /// last change of these hosts is a close estimate. The history has that time, whereas a host has its last heartbeat.
@@ -34,6 +35,8 @@ public:
     void setRollout(const Rollout &rollout); ///< Call it once a second while the rollout is running.
 
 private:
+    [[nodiscard]] static QString sitesText(const std::set<QString> &sites, const std::set<QString> &lost);
+    void showCaption(int step, int instances, const QString &sites);
     /// Says what the current step waits for, and returns how far it has come, from 0 to 1.
     [[nodiscard]] double showCurrentStep(const Rollout &rollout);
     void readBakeStart(std::vector<const HostRow *> hosts);

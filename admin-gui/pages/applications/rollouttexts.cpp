@@ -6,7 +6,7 @@
 #include "editing/plan/planeffects.h"
 #include "models/agetext.h"
 #include "models/hostmodel.h"
-#include "models/statustexts.h"
+#include "pages/applications/proposalreview.h"
 #include "pages/applications/rolloutview.h"
 
 #include <QLocale>
@@ -36,6 +36,7 @@ QStringList skippedHostTexts(const Rollout &rollout)
     //: %1: names of hosts.
     const QHash<HostCause::Kind, QString> texts{
         {HostCause::Dead, RolloutView::tr("Skipped because not alive: %1")},
+        {HostCause::CutOff, RolloutView::tr("Skipped because the site cannot be reached: %1")},
         {HostCause::Stopped, RolloutView::tr("Skipped because stopped: %1")},
         {HostCause::Maintenance, RolloutView::tr("Skipped because out of service: %1")},
         {HostCause::NoPermission, RolloutView::tr("Skipped because its token may not read the application: %1")},
@@ -90,6 +91,10 @@ QStringList rolloutInstanceTexts(const Rollout &rollout, const SortedTable<HostR
 QString takeBackText(const Rollout &rollout, const SortedTable<HostRow> &hosts)
 {
     const RolloutHost failure = rollout.failure.value_or(RolloutHost());
+    if (failure.cause == HostCause::SiteLost)
+        //: %1: name of a site, such as a data centre.
+        return RolloutView::tr("The site %1 could not be reached in time. Check its connection, and roll out again.")
+            .arg(QString::fromStdString(SiteIndex(rollout.waves).of(failure.path).label));
     if (failure.cause.isOfChange())
         return instanceFailureText(failure);
     // The leader may have seen only that the host was gone. The host knows why.
@@ -172,18 +177,16 @@ QStringList rolloutOriginTexts(const Change &change, const QString &begun, qint6
     return lines;
 }
 
-RolloutTexts proposalTexts(const RolloutProposal &proposal)
+RolloutTexts proposalTexts(const RolloutProposal &proposal, const Policy &policy)
 {
     RolloutTexts texts = proposalStateTexts(proposal);
     //: %1: name of a token, or an address; %2: date and time.
     texts.details = rolloutOriginTexts(proposal, RolloutView::tr("Proposed by %1, %2."), proposal.createdAt);
-    QByteArrayList options;
-    for (const auto &[name, member] : RolloutOptions::names) {
-        if (const std::optional<QByteArray> &value = proposal.options.*member)
-            options << QByteArray(name) + '=' + *value;
+    const auto options = RolloutOptions::parse(proposal.options);
+    if (options && proposal.state == ProposalState::Waiting) {
+        texts.details << ProposalReview::steps(*options, policy);
+        texts.risks = ProposalReview::risks(*options, policy);
     }
-    if (!options.isEmpty())
-        texts.details << RolloutView::tr("Options: %1").arg(QString::fromUtf8(options.join(", ")));
     return texts;
 }
 
@@ -202,7 +205,7 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
                 reading.status == Failed ? reading.failure
                                          : RolloutView::tr("Your token does not have permission to read it.")};
     if (reading.proposal)
-        return proposalTexts(*reading.proposal);
+        return proposalTexts(*reading.proposal, reading.policy.value_or(Policy()));
     if (!reading.rollout)
         return {.state = RolloutView::tr("No rollout yet"),
                 .details
@@ -213,15 +216,36 @@ RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTabl
     //: About a rollout. %1: name of a token, or an address; %2: date and time.
     texts.details << rolloutOriginTexts(rollout, RolloutView::tr("Started by %1, %2."), rollout.startedAt);
     texts.details << skippedHostTexts(rollout) << rolloutInstanceTexts(rollout, hosts);
+    if (rollout.isUrgent)
+        texts.risks << ProposalReview::urgencyText();
+    if (const std::set<QString> lost = lostSites(rollout, hosts); !lost.empty() && texts.failure.isEmpty())
+        //: %1: names of sites, such as data centres, that cannot be reached.
+        texts.risks << RolloutView::tr("Lost sites: %1")
+                           .arg(joinFirst(QStringList(lost.begin(), lost.end()), u", "_s, maxNamedHosts));
     return texts;
 }
 
-QString storedRefusalsText(const AttentionReport &status, const ResourcePath &application)
+std::set<QString> lostSites(const Rollout &rollout, const SortedTable<HostRow> &hosts)
 {
-    const auto refusal = std::ranges::find_if(status.entries, [&application](const AttentionEntry &entry) {
-        return entry.path == application.text() && entry.type == "version-refused";
-    });
-    return refusal == status.entries.end() ? QString() : StatusTexts::describe(*refusal).summary;
+    const SiteIndex index(rollout.waves);
+    std::set<QString> lost;
+    for (const RolloutHost &host : rollout.skipped) {
+        if (host.cause == HostCause::CutOff)
+            lost.insert(QString::fromStdString(index.of(host.path).label));
+    }
+    if (rollout.failure && rollout.failure->cause == HostCause::SiteLost)
+        lost.insert(QString::fromStdString(index.of(rollout.failure->path).label));
+    const auto hasExpired = [&hosts](const std::string &path) {
+        const QByteArrayList parts = toByteArray(path).split('/');
+        const qsizetype row = hosts.find({parts.value(2), parts.value(3)});
+        return row >= 0 && hosts.at(row).isExpired();
+    };
+    for (const RolloutSite &site : rollout.waves.sites) {
+        if (!rollout.hasEnded() && !site.hosts.empty() && std::ranges::all_of(site.hosts, hasExpired))
+            lost.insert(QString::fromStdString(site.label));
+    }
+    lost.erase(QString());
+    return lost;
 }
 
 } // namespace nesoi

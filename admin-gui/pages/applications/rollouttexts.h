@@ -3,12 +3,13 @@
 
 #pragma once
 
-#include "client/catalog/attentionreport.h"
 #include "client/catalog/catalogrows.h"
 #include "client/catalog/sortedtable.h"
 #include "pages/applications/rolloutwatch.h"
 
 #include <QStringList>
+
+#include <set>
 
 namespace nesoi
 {
@@ -18,10 +19,11 @@ struct RolloutTexts {
     QString state; ///< A heading, such as "Promoted".
     QString failure{}; ///< Why it was rolled back, has not started, or could not be read.
     QStringList details{}; ///< What happens, who has started it and why, and the skipped hosts.
+    QStringList risks{}; ///< What makes it less safe than usual.
 };
 
 [[nodiscard]] RolloutTexts rolloutTexts(const RolloutWatch::Reading &reading, const SortedTable<HostRow> &hosts);
-/// Says how many instances have refused the stored version of an application, and why. Empty if none has.
-[[nodiscard]] QString storedRefusalsText(const AttentionReport &status, const ResourcePath &application);
+/// Returns the sites that a rollout has lost. While it runs, these include the sites in which all hosts have expired.
+[[nodiscard]] std::set<QString> lostSites(const Rollout &rollout, const SortedTable<HostRow> &hosts);
 
 } // namespace nesoi

@@ -4,19 +4,17 @@
 #include "pages/applications/rolloutview.h"
 
 #include "client/catalog/catalog.h"
-#include "client/catalog/statuswatch.h"
 #include "client/jobs/applicationfile.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
-#include "editing/places.h"
 #include "editing/resource/resourceeditor.h"
 #include "editing/rightsnotice.h"
-#include "editing/versionlist.h"
 #include "editor/diffview.h"
+#include "pages/applications/instancemodel.h"
+#include "pages/applications/proposalreview.h"
 #include "pages/applications/rolloutmetrics.h"
 #include "pages/applications/rolloutsteps.h"
 #include "pages/applications/rollouttexts.h"
-#include "pages/services/hostlist.h"
 #include "resource/application.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
@@ -29,8 +27,7 @@
 
 #include <QAction>
 #include <QPushButton>
-#include <QTabWidget>
-#include <QTreeView>
+#include <QTabBar>
 
 #include <utility>
 
@@ -39,29 +36,30 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-RolloutView::RolloutView(PageContext &context, ResourceEditor &editor)
+RolloutView::RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch,
+                         const InstanceModel &instances)
     : m_context(context)
     , m_editor(editor)
-    , m_watch(context.client)
+    , m_watch(watch)
+    , m_instances(instances)
     , m_start(named("applications.rollOut", new QAction(this)))
     , m_startButton(addButton("rollOut", [this] { m_editor.rollOut(); }))
     , m_state(named("rolloutState", new Label(Label::Rank::Heading, this)))
     , m_approve(addButton("approve", [this] { judge(true); }))
     , m_reject(addButton("reject", [this] { judge(false); }))
-    , m_promote(addButton("promote", [this] { end(RolloutPlans::promote); }))
     , m_abort(addButton("abort", [this] { end(RolloutPlans::abort); }))
+    , m_promote(addButton("promote", [this] { end(RolloutPlans::promote); }))
     , m_undo(addButton("undoRollout", [this] { undo(); }))
     , m_edit(addButton("editCandidate", [this] { editCandidate(); }))
     , m_signIn(addButton("signInForRollout", [this] { m_context.client.requestSignIn(); }))
+    , m_obstacle(new Label(Label::Rank::Hint, this))
     , m_failure(named("rolloutFailure", new Label(Label::Rank::Problem, this)))
+    , m_risks(new Label(Label::Rank::Warning, this))
     , m_steps(new RolloutStepBars(context, this))
     , m_details(named("rolloutDetails", new Label(Label::Rank::Body, this)))
     , m_metrics(new RolloutMetrics(this))
-    , m_parts(named("rolloutParts", new QTabWidget(this)))
     , m_hints(new BannerStack(this))
-    , m_instances(new HostList(context.client, context.catalog, context.drafts, u"instance"_s, this))
     , m_change(new DiffView(this))
-    , m_earlier(new VersionList(context.client, this))
 {
     createLayout();
     connectSignals();
@@ -80,20 +78,15 @@ void RolloutView::createLayout()
 {
     m_state->setWordWrap(true);
     m_details->setAlignment(Qt::AlignTop);
-    auto *earlier = new QWidget(this);
-    auto *summary = new Label(Label::Rank::Hint, earlier);
-    m_earlier->showOnlyRollouts();
-    connect(m_earlier, &VersionList::summaryChanged, summary,
-            [this, summary] { summary->setText(m_earlier->summary()); });
-    boxColumn(6, {{m_earlier, 1}, summary}, earlier);
-    m_parts->setDocumentMode(true);
-    for (QWidget *part : QWidgetList{m_change, m_instances, earlier}) {
-        part->setContentsMargins(0, 6, 0, 0);
-        m_parts->addTab(part, {});
-    }
-    QLayout *top = boxRow(8, {{m_state, 1}, m_approve, m_reject, m_promote, m_abort, m_undo, m_edit, m_signIn});
-    QLayout *middle = boxRow(16, {{boxColumn(8, {m_steps, m_details}), 1}, {m_metrics, 1}});
-    boxColumn(8, {top, m_failure, middle, {m_parts, 1}}, this)->setContentsMargins(0, 10, 0, 0);
+    QLayout *top = boxRow(8, {{m_state, 1}, m_approve, m_reject, m_abort, m_undo, m_edit, m_signIn});
+    // "Promote" appears right after an approval, so it must not be in the place of "Approve".
+    QBoxLayout *details = boxRow(8, {{m_details, 1}});
+    details->addWidget(m_promote, 0, Qt::AlignTop);
+    QLayout *middle = boxRow(16, {{boxColumn(8, {m_steps, details}), 1}, {m_metrics, 1}});
+    boxColumn(8, {top, m_obstacle, m_failure, middle, m_risks, {m_change, 1}}, this)->setContentsMargins(0, 10, 0, 0);
+    QSizePolicy keepsRoom = m_change->sizePolicy();
+    keepsRoom.setRetainSizeWhenHidden(true);
+    m_change->setSizePolicy(keepsRoom);
     m_editor.addButton(m_startButton);
     m_editor.views().addConfiguration();
     m_hints->setContentsMargins(0, 8, 0, 8);
@@ -112,7 +105,6 @@ void RolloutView::connectSignals()
         m_editor.showTab(this);
         m_watch.poll();
     });
-    connect(m_parts, &QTabWidget::currentChanged, this, &RolloutView::showChange);
     connect(&m_watch, &RolloutWatch::changed, this, &RolloutView::showState);
     connect(&m_editor, &ResourceEditor::pathChanged, this, &RolloutView::showApplication);
     connect(&m_editor, &ResourceEditor::schemaChanged, this, &RolloutView::showChange);
@@ -128,9 +120,6 @@ void RolloutView::connectSignals()
         m_watch.poll();
         showState(); // A host may tell only now why it has failed.
     });
-    connect(&m_instances->view(), &QTreeView::activated, this, [this](const QModelIndex &row) {
-        m_context.open({pageId::services, QString::fromLatin1(row.data(TableModel::PathRole).toByteArray())});
-    });
 }
 
 void RolloutView::retranslate()
@@ -143,9 +132,6 @@ void RolloutView::retranslate()
     m_promote->setText(tr("Promote…"));
     m_approve->setText(tr("Approve…"));
     m_reject->setText(tr("Reject…"));
-    m_parts->setTabText(0, tr("Difference"));
-    m_parts->setTabText(1, tr("Instances"));
-    m_parts->setTabText(2, tr("All Rollouts"));
     m_abort->setText(tr("Abort…"));
     m_undo->setText(tr("Undo…"));
     m_edit->setText(tr("Edit This Change"));
@@ -154,42 +140,33 @@ void RolloutView::retranslate()
 
 void RolloutView::showApplication()
 {
-    const std::optional<ResourcePath> &path = m_editor.path();
     m_now = {};
     if (!std::exchange(m_shownChange, {}).isEmpty())
         m_change->setDocuments(ResourcePath::applications(), {}, {});
-    m_instances->setScope({.application = path ? path->name().toByteArray() : QByteArray()});
-    if (path)
-        m_earlier->setPath(path->text());
-    m_watch.follow(path);
 }
 
 void RolloutView::showState()
 {
     const RolloutWatch::Reading &reading = m_watch.reading();
     RolloutTexts texts = rolloutTexts(reading, m_context.catalog.hosts());
-    const QString refusals = m_editor.path()
-        ? storedRefusalsText(StatusWatch::of(m_context.client).report(), *m_editor.path())
-        : QString();
     const bool hasChange = reading.rollout || reading.proposal;
     const bool isOnPresentVersion = hasChange
         && isSameEtag(m_now.etag, entityTag(reading.rollout ? reading.rollout->base : reading.proposal->base));
-    const bool hasFailed = isOnPresentVersion && !texts.failure.isEmpty();
-    if (!refusals.isEmpty() && !hasChange && texts.failure.isEmpty())
-        texts.state = tr("The configuration was refused");
-    texts.failure = QString(texts.failure + u'\n' + refusals).trimmed();
-    const bool warns = hasFailed || !refusals.isEmpty();
+    if (reading.isRunning())
+        texts.failure = m_instances.failuresWith(reading.rollout->startedAt);
+    else if (hasChange && !isOnPresentVersion && !m_now.text.isNull() && m_now.text != reading.candidate)
+        texts.risks << tr("The application has changed since. The tab “Status” shows its latest change.");
+    const bool warns = isOnPresentVersion && !texts.failure.isEmpty();
     m_editor.views().setTabIcon(m_editor.views().indexOf(this),
                                 warns ? symbol(u"warning"_s, Theme::current().warning) : QIcon());
-    if (m_parts->isTabVisible(0) != hasChange) {
-        m_parts->setTabVisible(0, hasChange);
-        m_parts->setCurrentIndex(hasChange ? 0 : 1);
-    }
+    m_change->setVisible(hasChange);
     if (isOnPresentVersion && std::exchange(m_clearedEtag, m_now.etag) != m_now.etag)
         withdrawUndo(PlanTarget::of(m_context), *m_editor.path());
     m_state->setText(texts.state);
     m_failure->setText(texts.failure);
     m_failure->setVisible(!texts.failure.isEmpty());
+    m_risks->setText(texts.risks.join(u'\n'));
+    m_risks->setVisible(!texts.risks.isEmpty());
     m_details->setText(texts.details.join(u'\n'));
     m_editor.views().showTitles();
     showHint(reading.isRunning() || reading.isWaiting() ? texts.state : QString());
@@ -247,32 +224,62 @@ void RolloutView::enableActions()
         && reading.status != RolloutWatch::Status::Unsupported; // Compat(0.1.0): such nodes have no rollouts.
     m_start->setEnabled(canStart);
     m_startButton->setEnabled(canStart);
-    for (QPushButton *button : {m_promote, m_abort}) {
-        button->setVisible(reading.isRunning());
-        button->setEnabled(mayRollOut && !m_now.text.isNull());
-    }
-    // A policy may name approvers who can only read, so the node decides about the permission.
-    const std::optional<Token> &token = m_context.client.ownToken();
-    const bool isOwn = token && reading.proposal && token->client() == reading.proposal->client;
-    m_reject->setVisible(reading.isWaiting());
-    m_reject->setEnabled(!m_context.client.isReadOnly() && !m_now.text.isNull());
-    m_approve->setVisible(reading.isWaiting() && reading.proposal->approvedBy.size() < reading.proposal->approvals);
-    m_approve->setEnabled(m_reject->isEnabled() && !isOwn);
-    m_approve->setToolTip(isOwn ? tr("Another person must approve your change.") : QString());
-    m_undo->setVisible(isPromoted && m_now.text == reading.candidate);
-    m_undo->setEnabled(mayWrite);
+    const bool mayEnd = reading.isRunning() && mayRollOut && !m_now.text.isNull();
+    offerVerdicts();
+    offer(m_abort, mayEnd);
+    offer(m_promote, mayEnd && policyAllowsPromotion());
+    offer(m_undo, mayWrite && isPromoted && m_now.text == reading.candidate);
     const bool isDropped = reading.proposal && !reading.isWaiting() && reading.proposal->state < ProposalState::Stored;
-    m_edit->setVisible(isDropped || (reading.rollout && reading.rollout->hasEnded() && !isPromoted));
-    m_edit->setEnabled(mayWrite && !m_editor.isEdited());
+    offer(m_edit, mayWrite && (isDropped || (reading.rollout && reading.rollout->hasEnded() && !isPromoted)));
+    m_edit->setEnabled(!m_editor.isEdited());
     m_edit->setToolTip(m_editor.isEdited() ? tr("Save or discard your edits first.") : QString());
     m_signIn->setVisible(reading.status == RolloutWatch::Status::Forbidden);
     m_signIn->setText(RightsNotice::buttonText(m_context.client));
+}
+
+void RolloutView::offerVerdicts()
+{
+    const RolloutWatch::Reading &reading = m_watch.reading();
+    const bool isOpen = reading.isWaiting() && reading.policy && !m_now.text.isNull();
+    const bool needsApproval = isOpen && reading.proposal->approvedBy.size() < reading.proposal->approvals;
+    const QString obstacle
+        = needsApproval ? ProposalReview::obstacle(m_context.client, *reading.proposal, *reading.policy) : QString();
+    m_obstacle->setText(obstacle);
+    m_obstacle->setVisible(!obstacle.isEmpty());
+    offer(m_approve, needsApproval && obstacle.isEmpty());
+    offer(m_reject, isOpen && ProposalReview::mayReject(m_context.client, *reading.proposal, *reading.policy));
+}
+
+/// Shows or hides a button. Qt would pass its focus on to the next button, which does something else.
+void RolloutView::offer(QPushButton *button, bool isOffered)
+{
+    if (!isOffered && window()->focusWidget() == button)
+        m_editor.views().tabBar()->setFocus();
+    button->setVisible(isOffered);
+}
+
+/// Under a policy, an early promotion is an emergency write.
+bool RolloutView::policyAllowsPromotion() const
+{
+    const std::optional<Policy> &policy = m_watch.reading().policy;
+    const std::optional<Token> &token = m_context.client.ownToken();
+    if (!token || token->rules.areOfAdministrator())
+        return true;
+    return policy && (policy->name.isEmpty() || namesClient(policy->emergency, token->client(), token->person));
 }
 
 void RolloutView::judge(bool approves)
 {
     const RolloutWatch::Reading &reading = m_watch.reading();
     Plan plan = RolloutPlans::judge(*reading.proposal, approves, reading.candidate, m_now);
+    const RolloutTexts texts = rolloutTexts(reading, m_context.catalog.hosts());
+    plan.notes << texts.details;
+    if (approves && !texts.risks.isEmpty()) {
+        plan.decide = [decide = plan.decide, risks = texts.risks.join(u' ')](const PlanStep &step) {
+            step.warn(risks); // As one warning, because the review shows only the first few.
+            decide(step);
+        };
+    }
     plan.changed = [this] { m_watch.poll(); };
     review(PlanTarget::of(m_context), std::move(plan), *this);
 }

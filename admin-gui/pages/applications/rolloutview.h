@@ -10,29 +10,27 @@
 #include <QWidget>
 
 class QPushButton;
-class QTabWidget;
 
 namespace nesoi
 {
 
 class BannerStack;
 class DiffView;
-class HostList;
+class InstanceModel;
 class Label;
 class ResourceEditor;
 class RolloutMetrics;
 class RolloutStepBars;
-class VersionList;
 
-/// The tab "Rollout" of the application in an editor: its last rollout or proposal, its instances and earlier rollouts.
+/// The tab "Rollout" of the application in an editor: its last rollout or proposal.
 /// The user can approve, reject, promote, abort and undo a change. The view adds itself and a button to the editor.
 class RolloutView : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// context: must outlive this object. editor: becomes its owner.
-    RolloutView(PageContext &context, ResourceEditor &editor);
+    /// context, watch and instances must outlive this object. editor: becomes its owner.
+    RolloutView(PageContext &context, ResourceEditor &editor, RolloutWatch &watch, const InstanceModel &instances);
 
     [[nodiscard]] QAction *startAction() const { return m_start; } ///< Rolls out the edited configuration.
     [[nodiscard]] const RolloutWatch &watch() const { return m_watch; }
@@ -48,6 +46,9 @@ private:
     void showChange();
     void showHint(const QString &state);
     void enableActions();
+    void offerVerdicts();
+    void offer(QPushButton *button, bool isOffered);
+    [[nodiscard]] bool policyAllowsPromotion() const;
 
     void judge(bool approves);
     void end(decltype(RolloutPlans::abort) makePlan);
@@ -56,7 +57,8 @@ private:
 
     PageContext &m_context;
     ResourceEditor &m_editor;
-    RolloutWatch m_watch;
+    RolloutWatch &m_watch;
+    const InstanceModel &m_instances;
     ResourceSnapshot m_now; ///< The newest version of the application. The editor may have an older one.
     QByteArrayList m_shownChange; ///< The texts in m_change. Setting them again would lose the user's place.
     QString m_hintedState; ///< What the banner in the tab "Configuration" says. Empty: there is none.
@@ -66,20 +68,19 @@ private:
     Label *m_state;
     QPushButton *m_approve;
     QPushButton *m_reject;
-    QPushButton *m_promote;
     QPushButton *m_abort;
+    QPushButton *m_promote;
     QPushButton *m_undo;
     QPushButton *m_edit;
     QPushButton *m_signIn;
+    Label *m_obstacle; ///< Why the user may not approve.
     Label *m_failure;
+    Label *m_risks;
     RolloutStepBars *m_steps;
     Label *m_details;
     RolloutMetrics *m_metrics;
-    QTabWidget *m_parts;
     BannerStack *m_hints;
-    HostList *m_instances;
     DiffView *m_change;
-    VersionList *m_earlier;
 };
 
 } // namespace nesoi

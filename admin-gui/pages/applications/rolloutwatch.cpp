@@ -42,7 +42,7 @@ void RolloutWatch::follow(const std::optional<ResourcePath> &application)
     m_rollout.reset();
     m_proposal.reset();
     m_changeTime = 0;
-    for (Poll *one : {&m_rolloutPoll, &m_proposalPoll, &m_readingsPoll}) {
+    for (Poll *one : {&m_rolloutPoll, &m_proposalPoll, &m_readingsPoll, &m_policyPoll}) {
         one->request.cancel();
         one->etag.clear();
     }
@@ -57,18 +57,24 @@ void RolloutWatch::poll()
     const bool isUseless = m_reading.status == Status::Unsupported || m_reading.status == Status::Forbidden;
     if (!m_path || isUseless || !m_client.isOnline())
         return;
-    read(ResourceKind::Rollout, m_rolloutPoll, &RolloutWatch::processRollout);
-    read(ResourceKind::Proposal, m_proposalPoll, &RolloutWatch::processProposal);
-    if (m_rollout && !m_rollout->metrics.empty())
-        read(ResourceKind::Readings, m_readingsPoll, &RolloutWatch::processReadings);
+    read(m_path->part(ResourceKind::Rollout).text(), m_rolloutPoll, &RolloutWatch::processRollout);
+    read(m_path->part(ResourceKind::Proposal).text(), m_proposalPoll, &RolloutWatch::processProposal);
+    readDetails();
 }
 
-void RolloutWatch::read(ResourceKind kind, Poll &poll, void (RolloutWatch::*process)(const ApiResponse &))
+void RolloutWatch::readDetails()
+{
+    if (m_reading.isRunning() || m_reading.isWaiting())
+        read(m_path->text() + "/policy", m_policyPoll, &RolloutWatch::processPolicy);
+    if (m_rollout && !m_rollout->metrics.empty())
+        read(m_path->part(ResourceKind::Readings).text(), m_readingsPoll, &RolloutWatch::processReadings);
+}
+
+void RolloutWatch::read(const QByteArray &path, Poll &poll, void (RolloutWatch::*process)(const ApiResponse &))
 {
     if (poll.request.isActive())
         return;
-    ApiRequest request = ApiRequest::get(m_path->part(kind));
-    request.ifNoneMatch = poll.etag;
+    const ApiRequest request{.path = path, .ifNoneMatch = poll.etag};
     poll.request = m_client.send(request, this, [this, &poll, process](const ApiResponse &response) {
         if (response.status == 304)
             return;
@@ -91,8 +97,6 @@ void RolloutWatch::processRollout(const ApiResponse &response)
     else
         m_reading.status = response.status == 401 || response.status == 403 ? Status::Forbidden : Status::Failed;
     chooseLatest();
-    if (m_rollout && !m_rollout->metrics.empty())
-        read(ResourceKind::Readings, m_readingsPoll, &RolloutWatch::processReadings);
 }
 
 void RolloutWatch::processProposal(const ApiResponse &response)
@@ -103,12 +107,19 @@ void RolloutWatch::processProposal(const ApiResponse &response)
     chooseLatest();
 }
 
+void RolloutWatch::processPolicy(const ApiResponse &response)
+{
+    if (!response.error && response.status < 500)
+        m_reading.policy = response.ok() ? Policy::parse(response.body).value_or(Policy()) : Policy();
+}
+
 void RolloutWatch::chooseLatest()
 {
     const bool isProposal = m_reading.status == Status::Read && m_proposal
         && (!m_rollout || (m_rollout->proposal != m_proposal->id && m_rollout->startedAt < m_proposal->createdAt));
     m_reading.rollout = isProposal ? std::nullopt : m_rollout;
     m_reading.proposal = isProposal ? m_proposal : std::nullopt;
+    readDetails();
     if (!isProposal && !m_rollout)
         return;
     const qint64 time = isProposal ? m_proposal->createdAt : m_rollout->startedAt;
@@ -124,6 +135,16 @@ void RolloutWatch::chooseLatest()
     };
     const QByteArray base = entityTag(isProposal ? m_proposal->base : m_rollout->base);
     m_baseRequest = m_client.send(ApiRequest::earlier(*m_path, base), this, setBase);
+}
+
+QSet<QByteArray> hostsLeftOut(const Rollout &rollout)
+{
+    QSet<QByteArray> paths;
+    for (const auto *list : {&rollout.skipped, &rollout.tolerated}) {
+        for (const RolloutHost &host : *list)
+            paths << toByteArray(host.path);
+    }
+    return paths;
 }
 
 } // namespace nesoi

@@ -4,10 +4,12 @@
 #pragma once
 
 #include "client/transport/clusterclient.h"
+#include "resource/policy.h"
 #include "rollout/proposal.h"
 #include "rollout/rollout.h"
 
 #include <QObject>
+#include <QSet>
 
 #include <optional>
 
@@ -37,6 +39,8 @@ public:
         QByteArray candidate{}; ///< The application with the change, as in ResourceSnapshot::text.
         QByteArray base{}; ///< The application before the change. Null if the history has not delivered it.
         QByteArray metrics{}; ///< The record of the readings. It may belong to an earlier rollout.
+        /// It is read only while a change runs or waits. Its name is empty if the application has none.
+        std::optional<Policy> policy{};
 
         [[nodiscard]] bool isRunning() const { return rollout && !rollout->hasEnded(); }
         [[nodiscard]] bool isWaiting() const { return proposal && proposal->state == ProposalState::Waiting; }
@@ -58,10 +62,12 @@ private:
         QByteArray etag{};
     };
 
-    void read(ResourceKind kind, Poll &poll, void (RolloutWatch::*process)(const ApiResponse &));
+    void readDetails();
+    void read(const QByteArray &path, Poll &poll, void (RolloutWatch::*process)(const ApiResponse &));
     void processRollout(const ApiResponse &response);
     void processProposal(const ApiResponse &response);
     void processReadings(const ApiResponse &response) { m_reading.metrics = response.body; }
+    void processPolicy(const ApiResponse &response);
     void chooseLatest();
 
     ClusterClient &m_client;
@@ -73,7 +79,11 @@ private:
     Poll m_rolloutPoll;
     Poll m_proposalPoll;
     Poll m_readingsPoll;
+    Poll m_policyPoll;
     RequestHandle m_baseRequest;
 };
+
+/// Returns the paths of the hosts for which a rollout no longer waits.
+[[nodiscard]] QSet<QByteArray> hostsLeftOut(const Rollout &rollout);
 
 } // namespace nesoi

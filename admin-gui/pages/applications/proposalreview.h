@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "resource/policy.h"
+#include "rollout/proposal.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace nesoi
+{
+
+class ClusterClient;
+
+/// What an approver needs to know about a proposal. An application without a policy has a default Policy here.
+class ProposalReview
+{
+    Q_DECLARE_TR_FUNCTIONS(nesoi::ProposalReview)
+
+public:
+    [[nodiscard]] static QStringList steps(const RolloutOptions &options, const Policy &policy);
+    /// Explains the options that may be riskier than the defaults, as `nesoi approve` does.
+    [[nodiscard]] static QStringList risks(const RolloutOptions &options, const Policy &policy);
+    [[nodiscard]] static QString urgencyText();
+
+    [[nodiscard]] static bool mayReject(const ClusterClient &client, const RolloutProposal &proposal,
+                                        const Policy &policy);
+    /// Returns why the user may not approve, or an empty text.
+    [[nodiscard]] static QString obstacle(const ClusterClient &client, const RolloutProposal &proposal,
+                                          const Policy &policy);
+};
+
+} // namespace nesoi
