@@ -43,12 +43,14 @@ CreateDialog::CreateDialog(ClusterClient &client, const ResourcePath &collection
     , m_name(new NameField(collection, std::move(taken), this))
     , m_document(new DocumentEditor(this))
     , m_content(&m_document->json())
+    , m_warning(new Label(Label::Rank::Warning, this))
     , m_problem(new Label(Label::Rank::Problem, this))
     , m_create(addButton(u"create"_s))
 {
     m_problem->setObjectName(u"writeProblem"_s);
     m_create->setDefault(true);
-    addContent({m_above, m_name, {m_document, 1}, m_problem});
+    m_warning->hide();
+    addContent({m_above, m_name, {m_document, 1}, m_warning, m_problem});
     resize(620, 520);
     setSizeGripEnabled(true);
     setSchema({});
@@ -226,6 +228,13 @@ void CreateDialog::finished(const ResourcePath &path, const SendOutcome &outcome
     }
     //: %1: a sentence with the reason.
     showProblem(tr("It was not created. %1").arg(outcome.problem ? problemText(*outcome.problem) : outcome.reason));
+}
+
+void CreateDialog::showWarning(const QString &warning)
+{
+    m_warning->setText(warning);
+    m_warning->setVisible(!warning.isEmpty());
+    m_create->setAccessibleDescription(warning);
 }
 
 void CreateDialog::showProblem(const QString &problem)

@@ -7,8 +7,8 @@
 #include "editing/form/resourceform.h"
 #include "editing/resource/namefield.h"
 #include "editing/resource/resourcewriter.h"
-
 #include "shell/look/dialog.h"
+
 #include <QByteArray>
 
 #include <functional>
@@ -41,6 +41,7 @@ public:
     /// Makes a file the configuration of a new application. fileName: suggests the format and the name; may be empty.
     void setFile(const QString &fileName, const QByteArray &bytes);
     void setSchema(const QByteArray &schema); ///< Of the application that is duplicated. It tells further secrets.
+    void showWarning(const QString &warning); ///< Shows it above the buttons. Empty: none.
     /// Adds another field above the name.
     void addAbove(QWidget *field);
     /// Changes the collection of the new resource, which must be of the same kind. Nothing: it is not known yet.
@@ -75,6 +76,7 @@ private:
     NameField *m_name;
     DocumentEditor *m_document;
     JsonEditor *m_content; ///< The text in m_document.
+    Label *m_warning;
     Label *m_problem;
     QPushButton *m_create;
 };

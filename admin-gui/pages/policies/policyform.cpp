@@ -3,10 +3,15 @@
 
 #include "pages/policies/policyform.h"
 
+#include "config/formats/format.h"
+#include "config/presets/policypreset.h"
 #include "resource/canonicaljson.h"
+#include "shell/look/controls.h"
 
+#include <QCheckBox>
 #include <QJsonDocument>
 #include <QLineEdit>
+#include <QPushButton>
 #include <QRegularExpression>
 
 #include <utility>
@@ -18,32 +23,82 @@ using namespace Qt::StringLiterals;
 
 PolicyForm::PolicyForm(JsonEditor &json)
     : ResourceForm(json)
+    , m_preset(named("preset", new QPushButton))
 {
     const char *share = QT_TR_NOOP("A number of instances, or a percentage such as 25%.");
     m_lines = {
-        {"covers", Type::Text, QT_TR_NOOP("Applications"),
-         QT_TR_NOOP(
-             "One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.")},
+        {"covers", Type::Text, QT_TR_NOOP("Applications or services"),
+         QT_TR_NOOP("A path such as /app/shop, or a prefix such as /app/prod-* or /srv/prod-*. The policy inherits "
+                    "nothing from a wider one.")},
+        {"floor", Type::Text, QT_TR_NOOP("Floor"),
+         QT_TR_NOOP("A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those "
+                    "that have expired.")},
         {"approvals", Type::Number, QT_TR_NOOP("Approvals that a change needs")},
         {"approvers", Type::List, QT_TR_NOOP("Who may approve"),
          QT_TR_NOOP(
              "Tokens or people, such as “oncall, sso/alice”. By default, each writer of the application may approve.")},
-        {"emergency", Type::List, QT_TR_NOOP("Who may write in an emergency, besides administrators")},
+        {"emergency", Type::List, QT_TR_NOOP("Who may write in an emergency, besides administrators"),
+         QT_TR_NOOP("They may also start urgent rollouts, which need no approval.")},
+        {"auto_revert", Type::Flag, QT_TR_NOOP("Revert a version that most instances refuse")},
+        {"forbid_untested", Type::Flag, QT_TR_NOOP("Forbid changes that no instance can try")},
         {"min_bake", Type::Number, QT_TR_NOOP("Shortest bake time in seconds")},
         {"max_first_step", Type::Number, QT_TR_NOOP("Largest first step"), share},
         {"max_unavailable", Type::Number, QT_TR_NOOP("Limit for unavailable instances"), share},
         {"max_tolerate", Type::Number, QT_TR_NOOP("Limit for tolerated failures"), share},
+        {"waves", Type::Text, QT_TR_NOOP("Waves"),
+         QT_TR_NOOP("The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.")},
+        {"wave_steps", Type::Text, QT_TR_NOOP("Sites after each wave"),
+         QT_TR_NOOP("Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.")},
         {"metric", Type::Text, QT_TR_NOOP("PromQL query of a metric"), "", "query"},
         {"metric", Type::Number, QT_TR_NOOP("Highest good value of the metric"), "", "limit"},
         {"metric", Type::Text, QT_TR_NOOP("Name of the metric"), "", "name"},
     };
-    for (Line &line : m_lines) {
+    addInput(m_lines.first());
+    m_presetField = addField("preset", m_preset);
+    m_preset->setAutoDefault(false);
+    m_preset->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    connect(m_preset, &QPushButton::clicked, this, &PolicyForm::applyPreset);
+    for (qsizetype i = 1; i < m_lines.size(); ++i)
+        addInput(m_lines[i]);
+    connect(m_lines.first().input, &QLineEdit::textEdited, this, &PolicyForm::showFittingFields);
+    retranslate();
+}
+
+void PolicyForm::addInput(Line &line)
+{
+    if (line.type == Type::Flag) {
+        line.box = new QCheckBox;
+        line.field = addField(line.member, line.box);
+        connect(line.box, &QCheckBox::clicked, this,
+                [this, name = line.member](bool isOn) { setMember(name, isOn ? "true"_ba : QByteArray()); });
+    } else {
         line.input = new QLineEdit;
-        line.input->setObjectName(QString::fromLatin1(QByteArray(line.member + line.key)));
         line.field = addField(line.member, line.input);
         connect(line.input, &QLineEdit::textEdited, this, [this, line] { change(line); });
     }
-    retranslate();
+    line.field->input().setObjectName(QString::fromLatin1(QByteArray(line.member + line.key)));
+}
+
+void PolicyForm::applyPreset()
+{
+    ConfigValue policy{ConfigValue::Type::Object};
+    for (const Line &line : std::as_const(m_lines))
+        policy.set(line.member.toStdString(), parseJsonOrNull(asStd(member(line.member))));
+    const ConfigValue before = policy;
+    applyProductionPreset(policy);
+    for (const ConfigValue &rule : policy.children) {
+        if (!haveSameValues(rule, before.at(rule.key)))
+            setMember(rule.key, toByteArray(printCompact(rule)));
+    }
+    showMembers();
+}
+
+/// A field that does not fit stays while it has a value, so that the user can clear it.
+void PolicyForm::showFittingFields()
+{
+    const bool coversServices = m_lines.first().input->text().trimmed().startsWith("/srv"_L1);
+    for (const Line &line : m_lines.sliced(1))
+        line.field->setVisible((line.member == "floor") == coversServices || !member(line.member).isNull());
 }
 
 /// Writes a text that is no number as a string, so that the check of the policy says what is wrong with it.
@@ -81,15 +136,24 @@ void PolicyForm::showMembers()
         const QString text = line.type == Type::List
             ? QJsonDocument::fromJson(value).toVariant().toStringList().join(u", "_s)
             : QString::fromUtf8(plainText(value));
-        if (line.input->text() != text)
+        if (line.box)
+            line.box->setChecked(value == "true");
+        else if (line.input->text() != text)
             line.input->setText(text);
     }
+    showFittingFields();
 }
 
 void PolicyForm::retranslate()
 {
-    for (const Line &line : std::as_const(m_lines))
-        line.field->setTexts(tr(line.label), tr(line.explanation));
+    for (const Line &line : std::as_const(m_lines)) {
+        line.field->setTexts(line.box ? QString() : tr(line.label), tr(line.explanation));
+        if (line.box)
+            line.box->setText(tr(line.label));
+    }
+    m_preset->setText(tr("Apply the Production Preset"));
+    m_presetField->setTexts(
+        {}, tr("Raises weaker rules. Use it once for your applications, and in a second policy for their services."));
 }
 
 } // namespace nesoi

@@ -1,0 +1,108 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "models/policytexts.h"
+
+#include <QLocale>
+
+#include <set>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns those of the clients that a list does not name, with commas between them.
+QString clientsBeyond(QByteArrayList clients, const QByteArrayList &list = {})
+{
+    clients.removeIf(
+        [&list](const QByteArray &client) { return list.contains(client) || namesClient(list, client, {}); });
+    return QString::fromUtf8(clients.join(", "));
+}
+
+} // namespace
+
+QStringList PolicyTexts::rulesBeyond(const Policy &policy, const Policy &other)
+{
+    QStringList rules;
+    const auto add = [&rules](bool isStricter, const QString &rule) {
+        if (isStricter)
+            rules << rule;
+    };
+    const auto limit = [&add](std::optional<InstanceShare> own, std::optional<InstanceShare> to, const QString &rule) {
+        if (own) // Whether a count or a percentage is stricter depends on the number of instances.
+            add(!to || to->number > own->number || (to->isPercentage != own->isPercentage && to->number > 0),
+                rule.arg(QString::fromStdString(own->toText())));
+    };
+    const bool isAlone = other.covers.isEmpty() && !policy.coversServices();
+    add(isAlone, tr("Each change needs a rollout."));
+    add(policy.approvals > other.approvals, tr("Each change needs %Ln approval(s).", nullptr, policy.approvals));
+    if (!policy.approvers.isEmpty())
+        add(other.approvers.isEmpty() || !clientsBeyond(other.approvers, policy.approvers).isEmpty(),
+            //: %1: names of tokens or people.
+            tr("Only %1 may approve.").arg(clientsBeyond(policy.approvers)));
+    add(policy.minBake > other.minBake, tr("The bake time is at least %L1 s.").arg(double(policy.minBake) / 1e6));
+    //: Here and in the next two texts, %1 is a number of instances or a percentage.
+    limit(policy.maxFirstStep, other.maxFirstStep, tr("The first step is limited to %1."));
+    limit(policy.maxUnavailable, other.maxUnavailable, tr("Unavailable instances are limited to %1."));
+    limit(policy.maxTolerate, other.maxTolerate, tr("Tolerated failures are limited to %1."));
+    const QByteArray groups = policy.waveSteps.isEmpty() ? QByteArray() : QByteArray(" (" + policy.waveSteps + ')');
+    add(!policy.waves.isEmpty() && (policy.waves != other.waves || policy.waveSteps != other.waveSteps),
+        //: %1: labels of sites, such as "eu,us".
+        tr("Rollouts have the waves %1.").arg(QString::fromUtf8(QByteArray(policy.waves + groups))));
+    if (const auto &metric = policy.metric)
+        add(!other.metric || other.metric->query != metric->query || other.metric->limit > metric->limit,
+            tr("The metric “%1” must not exceed %2.")
+                .arg(QString::fromUtf8(metric->name), QLocale().toString(metric->limit)));
+    add(policy.forbidsUntested && !other.forbidsUntested, tr("Untested changes are forbidden."));
+    add(policy.autoRevert && !other.autoRevert, tr("A version that most instances refuse is reverted."));
+    //: The floor is the share of a service's hosts that discovery keeps listing, even if they have expired.
+    add(policy.floor > other.floor, tr("The floor is %1 percent.").arg(policy.floor));
+    add(isAlone || !clientsBeyond(other.emergency, policy.emergency).isEmpty(),
+        policy.emergency.isEmpty()
+            ? tr("Only administrators may bypass the policy.")
+            : tr("Only administrators and %1 may bypass the policy.").arg(clientsBeyond(policy.emergency)));
+    return rules;
+}
+
+QString PolicyTexts::describe(const Policy &policy)
+{
+    return tr("The policy “%1” protects this application.").arg(QString::fromUtf8(policy.name)) + u'\n'
+        + rulesBeyond(policy, {}).join(u'\n');
+}
+
+QString PolicyTexts::mainRule(const Policy &policy)
+{
+    if (policy.coversServices())
+        //: Here and in the next two texts: what a policy requires, in very few words.
+        return tr("%1% floor").arg(policy.floor);
+    return policy.approvals > 0 ? tr("%Ln approval(s)", nullptr, policy.approvals) : tr("Rollouts");
+}
+
+QStringList PolicyTexts::losses(const std::optional<PolicySet> &stored, const PolicySet::Texts &changes)
+{
+    if (!stored)
+        return {tr("The other policies have not been read, so it is not known whether protection is lost.")};
+    const PolicySet changed = stored->with(changes);
+    const QByteArrayList scopes = stored->scopes() + changed.scopes();
+    QStringList losses;
+    for (const QByteArray &scope : std::set(scopes.begin(), scopes.end())) {
+        const Policy *before = stored->find(scope);
+        const Policy *after = changed.find(scope);
+        if (!before)
+            continue;
+        const QString path = QString::fromUtf8(scope);
+        if (const QStringList rules = rulesBeyond(*before, after ? *after : Policy()); !rules.isEmpty())
+            //: %1: a path such as /app/prod-*. %3: sentences such as "Each change needs 2 approvals."
+            losses << tr("%1 loses these rules of the policy “%2”: %3")
+                          .arg(path, QString::fromUtf8(before->name), rules.join(u' '));
+        if (const QString dropped = after ? clientsBeyond(before->emergency, after->emergency) : QString();
+            !dropped.isEmpty())
+            //: %1: names of tokens or people. %2: a path such as /app/prod-*.
+            losses << tr("%1 may no longer change %2 in an emergency.").arg(dropped, path);
+    }
+    return losses;
+}
+
+} // namespace nesoi
