@@ -3,19 +3,24 @@
 
 #include "models/applicationmodel.h"
 
+#include "models/policytexts.h"
 #include "models/statustexts.h"
 
 namespace nesoi
 {
 
 ApplicationModel::ApplicationModel(const SortedTable<ApplicationRow> &table, const AttentionReport *status,
-                                   QObject *parent)
+                                   const PolicyWatch *policies, QObject *parent)
     : RowModel(table, parent)
 {
     using Row = ApplicationRow;
     const auto name = [](const Row &row) { return QString::fromLatin1(row.name); };
-    const auto state
-        = [status](const Row &row) { return status ? StatusTexts::state(*status, row.path().text()) : QString(); };
+    const auto state = [status, policies](const Row &row) {
+        QString text = status ? StatusTexts::state(*status, row.path().text()) : QString();
+        if (const Policy *policy = policies ? policies->find(row.path().text()) : nullptr)
+            text += u'\n' + PolicyTexts::describe(*policy);
+        return text;
+    };
     //: Title of a column: the name of an application.
     addColumn({.title = QT_TR_NOOP("Name"), .text = name, .toolTip = [=](const Row &row) -> QString {
                    return name(row) + u'\n' + state(row);

@@ -10,6 +10,7 @@ namespace nesoi
 {
 
 struct AttentionReport;
+class PolicyWatch;
 
 /// All applications.
 class ApplicationModel : public RowModel<ApplicationRow>
@@ -19,9 +20,10 @@ class ApplicationModel : public RowModel<ApplicationRow>
 public:
     enum Column : quint8 { Name, Updated, ColumnCount };
 
-    /// status: describes the rows for tool tips and screen readers. It must outlive the model, and may be null.
+    /// status and policies describe the rows for tool tips and screen readers. They must outlive the model, and may be
+    /// null.
     explicit ApplicationModel(const SortedTable<ApplicationRow> &table, const AttentionReport *status = nullptr,
-                              QObject *parent = nullptr);
+                              const PolicyWatch *policies = nullptr, QObject *parent = nullptr);
 
     [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
 };

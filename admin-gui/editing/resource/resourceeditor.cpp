@@ -8,6 +8,7 @@
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/resource/editorhints.h"
+#include "editing/resource/policylock.h"
 #include "editing/resource/resourceheader.h"
 #include "editor/jsoneditor.h"
 #include "shell/banner/bannerstack.h"
@@ -56,6 +57,7 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     , m_retry(m_nothing->addButton())
     , m_resourceView(new QWidget(this))
     , m_header(new ResourceHeader(m_resourceView))
+    , m_lock(named("policyLock", new PolicyLock(context.client, m_resourceView)))
     , m_saveButton(named("save", new QPushButton(m_resourceView)))
     , m_discardButton(named("discard", new QPushButton(m_resourceView)))
     , m_more(named("more", new QToolButton(m_resourceView)))
@@ -69,6 +71,13 @@ ResourceEditor::ResourceEditor(PageContext &context, QWidget *parent)
     connect(m_session, &EditSession::rolloutStarted, this, &ResourceEditor::rolloutStarted);
     connect(m_session, &EditSession::read, this, &ResourceEditor::read);
     connect(m_retry, &QPushButton::clicked, m_session, &EditSession::readAgain);
+    const auto readPolicy = [this] { m_lock->read(path()); };
+    connect(this, &ResourceEditor::pathChanged, this, readPolicy);
+    connect(this, &ResourceEditor::editedChanged, this, readPolicy);
+    connect(m_lock, &PolicyLock::changed, this, [this] {
+        enableActions();
+        Q_EMIT policyChanged(m_lock->needsApproval());
+    });
     m_loadingTimer.setSingleShot(true);
     connect(&m_loadingTimer, &QTimer::timeout, this, &ResourceEditor::showState);
     keepTranslated(*this, [this] { retranslate(); });
@@ -112,6 +121,7 @@ void ResourceEditor::createLayout()
     menu->addSeparator();
     menu->addActions({action(Action::CopyPath), action(Action::CopyGet), action(Action::CopyPut)});
     m_more->setMenu(menu);
+    m_header->addMark(m_lock);
     m_header->addButton(m_discardButton);
     m_header->addButton(m_saveButton);
     m_header->addButton(m_more);
@@ -322,12 +332,18 @@ void ResourceEditor::enableActions()
     action(Action::CopyPut)->setEnabled(state.base.has_value());
     m_saveButton->setEnabled(shown().canSave());
     m_discardButton->setVisible(state.isEdited);
+
+    const bool saves = !m_lock->needsApproval() || state.path != path() || state.isGone;
+    //: Button: shows a change, and then asks other people to approve it.
+    const QString propose = tr("Propose…");
+    //: Shows the changes to a resource before they are sent.
+    action(Action::Save)->setText(saves ? tr("&Save…") : propose);
+    //: Button: shows the changes to a resource before they are sent.
+    m_saveButton->setText(saves ? tr("Save…") : propose);
 }
 
 void ResourceEditor::retranslate()
 {
-    //: Shows the changes to a resource before they are sent.
-    action(Action::Save)->setText(tr("&Save…"));
     action(Action::Discard)->setText(tr("&Discard Changes"));
     //: Merges the user's own changes with those that another user made meanwhile.
     action(Action::Merge)->setText(tr("&Merge…"));
@@ -340,8 +356,6 @@ void ResourceEditor::retranslate()
     action(Action::Reload)->setText(tr("&Read Again"));
     //: Shows all versions of a resource.
     action(Action::ShowHistory)->setText(tr("&History"));
-    //: Button: shows the changes to a resource before they are sent.
-    m_saveButton->setText(tr("Save…"));
     m_saveButton->setToolTip(tr("Shows the difference before anything is sent (%1)")
                                  .arg(QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText)));
     m_discardButton->setText(tr("Discard"));

@@ -25,6 +25,7 @@ namespace nesoi
 class DocumentEditor;
 class EmptyState;
 class JsonEditor;
+class PolicyLock;
 class ResourceHeader;
 
 /// Shows one resource (an application, a host, a web-hook, a token) with its header, its buttons and its views. An
@@ -79,6 +80,7 @@ Q_SIGNALS:
     void editedChanged(bool isEdited);
     void schemaChanged();
     void rolloutStarted();
+    void policyChanged(bool needsApproval);
     /// Emitted for each version that is read, even while the text is edited.
     void read(const nesoi::ResourceSnapshot &snapshot);
 
@@ -107,6 +109,7 @@ private:
     QPushButton *m_retry;
     QWidget *m_resourceView; ///< Shows the resource.
     ResourceHeader *m_header;
+    PolicyLock *m_lock;
     QPushButton *m_saveButton;
     QPushButton *m_discardButton;
     QToolButton *m_more;

@@ -23,15 +23,15 @@ ResourceHeader::ResourceHeader(QWidget *parent)
     , m_facts(named("facts", new ElidedLabel(Label::Rank::Hint, this)))
     , m_updated(named("updated", new Label(Label::Rank::Hint, this)))
     , m_by(named("author", new ElidedLabel(Label::Rank::Hint, this)))
+    , m_title(boxRow(10, {m_name, m_remark, freeSpace}))
     , m_buttons(boxRow(8, {}))
 {
     m_facts->hide();
     m_by->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    QHBoxLayout *title = boxRow(10, {m_name, m_remark, freeSpace});
-    title->setAlignment(m_name, Qt::AlignBaseline);
-    title->setAlignment(m_remark, Qt::AlignBaseline);
+    m_title->setAlignment(m_name, Qt::AlignBaseline);
+    m_title->setAlignment(m_remark, Qt::AlignBaseline);
     // The author is elided before the others.
-    boxColumn(4, {boxRow(12, {{title, 1}, m_buttons}), boxRow(18, {m_path, m_facts, m_updated, {m_by, 1}})}, this);
+    boxColumn(4, {boxRow(12, {{m_title, 1}, m_buttons}), boxRow(18, {m_path, m_facts, m_updated, {m_by, 1}})}, this);
     m_tick.setSingleShot(true);
     onEvents(*this, {QEvent::Show}, [this] { showState(); });
     connect(&m_tick, &QTimer::timeout, this, &ResourceHeader::showState);
@@ -63,6 +63,11 @@ void ResourceHeader::setFacts(const QString &facts)
 {
     m_facts->setFullText(facts);
     m_facts->setVisible(!facts.isEmpty());
+}
+
+void ResourceHeader::addMark(QWidget *mark)
+{
+    m_title->insertWidget(1, mark);
 }
 
 void ResourceHeader::addButton(QWidget *button, const QWidget *before)

@@ -29,6 +29,7 @@ public:
     void setRemark(const QString &remark);
     /// Shows other facts about the resource beside the path; empty: none.
     void setFacts(const QString &facts);
+    void addMark(QWidget *mark); ///< Directly after the name.
     void addButton(QWidget *button, const QWidget *before = nullptr); ///< before: null adds it at the end.
 
 private:
@@ -42,6 +43,7 @@ private:
     ElidedLabel *m_facts;
     Label *m_updated;
     ElidedLabel *m_by;
+    QHBoxLayout *m_title;
     QHBoxLayout *m_buttons;
     QTimer m_tick; ///< Updates the text that says how long ago the resource was changed.
 };

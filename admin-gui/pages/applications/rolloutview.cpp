@@ -101,6 +101,7 @@ void RolloutView::createLayout()
 void RolloutView::connectSignals()
 {
     connect(m_start, &QAction::triggered, &m_editor, &ResourceEditor::rollOut);
+    connect(&m_editor, &ResourceEditor::policyChanged, m_startButton, &QWidget::setHidden); // "Propose" does the same.
     connect(&m_editor, &ResourceEditor::rolloutStarted, this, [this] {
         m_editor.showTab(this);
         m_watch.poll();

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "editing/resource/policylock.h"
+
+#include "client/transport/clusterclient.h"
+#include "models/policytexts.h"
+#include "shell/language/keeptranslated.h"
+#include "shell/look/symbol.h"
+
+#include <QToolTip>
+
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace Qt::StringLiterals;
+
+PolicyLock::PolicyLock(ClusterClient &client, QWidget *parent)
+    : QToolButton(parent)
+    , m_client(client)
+{
+    setIcon(symbol(u"secrets"_s));
+    setAutoRaise(true);
+    connect(this, &QToolButton::clicked, this,
+            [this] { QToolTip::showText(mapToGlobal(rect().center()), toolTip(), this); });
+    connect(&PolicyWatch::of(client), &PolicyWatch::changed, this, [this] { read(m_path); });
+    keepTranslated(*this, [this] { setPolicy(m_policy); });
+}
+
+void PolicyLock::read(const std::optional<ResourcePath> &path)
+{
+    m_request.cancel();
+    if (m_path != path)
+        setPolicy({});
+    m_path = path;
+    if (!path || path->kind() != ResourceKind::Application)
+        return;
+    m_request = m_client.send({.path = path->text() + "/policy"}, this, [this](const ApiResponse &response) {
+        if (response.ok() || response.status == 404)
+            setPolicy(response.ok() ? Policy::parse(response.body) : std::nullopt);
+    });
+}
+
+void PolicyLock::setPolicy(std::optional<Policy> policy)
+{
+    m_policy = std::move(policy);
+    setText(m_policy ? PolicyTexts::mainRule(*m_policy) : QString());
+    setToolButtonStyle(needsApproval() ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
+    setToolTip(m_policy ? PolicyTexts::describe(*m_policy) : QString());
+    setVisible(m_policy.has_value());
+    Q_EMIT changed();
+}
+
+} // namespace nesoi
