@@ -155,6 +155,12 @@ void Console::countProblems()
         if (const AttentionEntry &entry = report.entries.at(index); entry.isProblem())
             ++m_problems[placeOfEntry({.path = entry.path}).page];
     }
+    const auto needsApproval = [](const AttentionEntry &entry) {
+        return entry.type == "rollout-waiting"
+            && entry.details[u"approved"].toInt() < entry.details[u"approvals"].toInt();
+    };
+    m_window.setBadge(pageId::overview,
+                      {.count = std::ranges::count_if(report.entries, needsApproval), .countsProposals = true});
     showBadges();
 }
 

@@ -7,6 +7,7 @@
 #include "app/connectioncontrol.h"
 #include "app/resourcecommands.h"
 #include "client/catalog/catalog.h"
+#include "client/catalog/rejectionwatch.h"
 #include "client/transport/clusterclient.h"
 #include "editing/resource/drafts.h"
 #include "editing/resource/draftstore.h"
@@ -60,6 +61,7 @@ private:
     UnsavedGuard m_unsaved{m_window, m_drafts};
     ConnectionControl m_control;
     Comparisons m_comparisons;
+    RejectionWatch m_rejections{m_client, m_catalog};
     QHash<QString, qint64> m_problems; ///< For the id of each page: how many of its items have a problem.
     QTimer m_loadingTimer; ///< Runs while the catalog is being read.
     /// Functions that create a resource. Keys are the ids of the pages.

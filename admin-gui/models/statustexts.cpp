@@ -122,6 +122,8 @@ std::optional<StatusTexts::Description> StatusTexts::describeChange(const Attent
                  tr("Review the difference, then approve or reject it."), tr("needs approval")}};
     if (entry.type == "rollout-waiting")
         return {{tr("A rollout is waiting to start."), tr("Follow its progress, or abort it."), tr("waiting")}};
+    if (entry.type == "proposal-rejected")
+        return {{tr("Your proposal was rejected."), tr("Edit the change, and propose it again."), tr("rejected")}};
     if (entry.type == "rollout-rolled-back")
         return {{tr("The rollout was rolled back."), tr("Fix the cause, and roll the change out again."),
                  tr("rolled back")}};

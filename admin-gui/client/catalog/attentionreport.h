@@ -28,6 +28,7 @@ struct AttentionEntry {
 
     [[nodiscard]] bool isProblem() const { return severity != Severity::Info; }
     [[nodiscard]] QByteArray member() const; ///< Returns the id of the member that the entry is about, if any.
+    bool operator==(const AttentionEntry &) const = default;
 };
 
 /// What the console knows of GET /status.

@@ -27,7 +27,7 @@ StatusWatch::StatusWatch(const ClusterClient &client)
     });
 }
 
-const StatusWatch &StatusWatch::of(ClusterClient &client)
+StatusWatch &StatusWatch::of(ClusterClient &client)
 {
     auto *watch = client.findChild<StatusWatch *>(QString(), Qt::FindDirectChildrenOnly);
     if (!watch) {
@@ -44,6 +44,12 @@ void StatusWatch::follow(const std::optional<QByteArray> &path)
     m_report = {};
     restart();
     Q_EMIT changed();
+}
+
+void StatusWatch::setOwnEntries(const QList<AttentionEntry> &entries)
+{
+    if (std::exchange(m_ownEntries, entries) != entries)
+        restart();
 }
 
 void StatusWatch::restart()
@@ -90,6 +96,11 @@ void StatusWatch::processResponse(const ApiResponse &response)
             return;
         }
         m_report = *std::move(report);
+        for (const AttentionEntry &entry : std::as_const(m_ownEntries)) {
+            if (!m_report.worstOf(entry.path))
+                m_report.worstByPath.insert(entry.path, m_report.entries.size());
+            m_report.entries << entry;
+        }
         m_report.mayReadResources = m_client.readable("/") == Readable::All;
         // A long list is read less often, because it has megabytes and changes all the time.
         m_nextRead.start(pause + std::chrono::milliseconds(m_report.entries.size() / 4));

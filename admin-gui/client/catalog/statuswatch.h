@@ -26,10 +26,12 @@ class StatusWatch : public QObject
 public:
     explicit StatusWatch(const ClusterClient &client); ///< client: must outlive this object.
     /// Returns the watch of all entries, which all parts of the console share. The client owns it.
-    [[nodiscard]] static const StatusWatch &of(ClusterClient &client);
+    [[nodiscard]] static StatusWatch &of(ClusterClient &client);
 
     /// Forgets the report, and follows the entries at this path. Empty: all entries. Nothing: stops.
     void follow(const std::optional<QByteArray> &path);
+    /// Sets the entries that the console adds to those of the node. They must have the severity Info.
+    void setOwnEntries(const QList<AttentionEntry> &entries);
     [[nodiscard]] const AttentionReport &report() const { return m_report; }
 
 Q_SIGNALS:
@@ -45,6 +47,7 @@ private:
     HttpClient m_http; ///< Has its own connections, so that no other request waits behind a long poll.
     std::optional<QByteArray> m_path;
     AttentionReport m_report;
+    QList<AttentionEntry> m_ownEntries;
     QByteArray m_etag;
     RequestHandle m_request;
     QTimer m_nextRead;

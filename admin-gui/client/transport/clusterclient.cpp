@@ -476,6 +476,14 @@ bool ClusterClient::mayWrite(const ResourcePath &path) const
     return rules.allows(path.kind() == ResourceKind::Secret ? Right::Store : Right::Write, path.text());
 }
 
+bool ClusterClient::isUser(const QString &author) const
+{
+    // A person is the same with each token.
+    return m_ownToken
+        && (m_ownToken->subject.isEmpty() ? author.toLatin1() == m_ownToken->name
+                                          : author.section(u'/', 1).toLatin1() == m_ownToken->subject);
+}
+
 Readable ClusterClient::readable(QByteArrayView path) const
 {
     if (path == "/" || path == ResourcePath::allHooks().text()) {

@@ -122,6 +122,7 @@ public:
     /// Returns the name and the rules of the token that the console uses. Nothing: the cluster is open, or they are not
     /// known yet. They are known before reloadNeeded().
     [[nodiscard]] const std::optional<Token> &ownToken() const { return m_ownToken; }
+    [[nodiscard]] bool isUser(const QString &author) const; ///< Returns whether ownToken() has this identity.
     /// Returns whether the user may change this resource or the members of this collection, as far as is known. Both
     /// isReadOnly() and the token can prevent it.
     [[nodiscard]] bool mayWrite(const ResourcePath &path) const;

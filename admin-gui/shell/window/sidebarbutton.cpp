@@ -4,11 +4,13 @@
 #include "shell/window/sidebarbutton.h"
 
 #include "shell/language/keeptranslated.h"
+#include "shell/look/controls.h"
 #include "shell/look/theme.h"
 
 #include <QLocale>
 #include <QPainter>
 #include <QStyle>
+#include <QToolTip>
 
 namespace nesoi
 {
@@ -29,6 +31,12 @@ SidebarButton::SidebarButton(const QIcon &icon, QWidget *parent)
     setAutoExclusive(true);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_Hover);
+    filterEvents(*this, {QEvent::ToolTip}, [this](const QEvent & /*event*/) {
+        const bool explainsBadge = m_badge.countsProposals && m_badge.count > 0;
+        if (explainsBadge)
+            QToolTip::showText(QCursor::pos(), accessibleName(), this);
+        return explainsBadge;
+    });
     keepTranslated(*this, [this] { refresh(); });
 }
 
@@ -58,6 +66,10 @@ void SidebarButton::refresh()
 {
     if (m_badge.count <= 0)
         setAccessibleName(text());
+    else if (m_badge.countsProposals)
+        //: %1 is the name of a page.
+        setAccessibleName(
+            tr("%1, %Ln change(s) waiting for approval", nullptr, static_cast<int>(m_badge.count)).arg(text()));
     else if (m_badge.needsAttention)
         //: Read out by screen readers. %1 is the name of a page, %2 the number beside it.
         setAccessibleName(tr("%1, %2, needs attention").arg(text(), badgeText()));
@@ -104,12 +116,14 @@ void SidebarButton::paintEvent(QPaintEvent * /*event*/)
         const int height = fontMetrics().height() + 2;
         const int width = std::max(height, fontMetrics().horizontalAdvance(count) + 14);
         const QRect pill(rest.right() - width + 1, rest.center().y() - height / 2, width, height);
-        if (m_badge.needsAttention) {
+        if (m_badge.needsAttention || m_badge.countsProposals) {
             painter.setPen(Qt::NoPen);
-            painter.setBrush(theme.warningTint);
+            painter.setBrush(m_badge.needsAttention ? theme.warningTint : theme.info);
             painter.drawRoundedRect(visual(pill), height / 2.0, height / 2.0);
         }
         painter.setPen(m_badge.needsAttention ? theme.warning : (isChecked() ? theme.onSelection : theme.mutedText));
+        if (m_badge.countsProposals)
+            painter.setPen(theme.infoTint);
         painter.drawText(visual(pill), Qt::AlignCenter, count);
         rest.setRight(pill.left() - gap);
     }

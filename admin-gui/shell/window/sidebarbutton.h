@@ -12,6 +12,7 @@ namespace nesoi
 struct Badge {
     qint64 count = 0; ///< 0: no badge is shown.
     bool needsAttention = false; ///< Drawn as a warning.
+    bool countsProposals = false; ///< It counts the changes that wait for approval.
 
     bool operator==(const Badge &) const = default;
 };
