@@ -27,7 +27,6 @@
 #include <QJsonObject>
 #include <QLabel>
 #include <QPushButton>
-#include <QSpinBox>
 
 #include <algorithm>
 
@@ -171,8 +170,8 @@ void RolloutsTest::startsWithALabelPromotesAndUndoes()
     QVERIFY(f.clickSoon(u"rollOut"_s));
     const PlanReview start(f.window);
     start.child<QComboBox>("label").setCurrentText(u"canary"_s);
-    start.child<QSpinBox>("bake").setValue(3600);
-    start.child<QSpinBox>("timeout").setValue(3600);
+    start.child<QLineEdit>("bake").setText(u"3600"_s);
+    start.child<QLineEdit>("timeout").setText(u"3600"_s);
     start.setReason(u"new zone"_s);
     takePicture(start.dialog(), u"rollout-start"_s);
     QVERIFY(start.send());
@@ -371,7 +370,7 @@ void RolloutsTest::keepsItsOptionsAfterACancelAndALostResponse()
     QVERIFY(f.clickSoon(u"rollOut"_s));
     const PlanReview cancelled(f.window);
     cancelled.child<QLineEdit>("steps").setText(u"50%,100%"_s);
-    cancelled.child<QSpinBox>("bake").setValue(3600);
+    cancelled.child<QLineEdit>("bake").setText(u"3600"_s);
     cancelled.cancel();
 
     QVERIFY(f.clickSoon(u"rollOut"_s) && PlanReview(f.window).send());

@@ -31,7 +31,6 @@
 #include <QListWidget>
 #include <QMenuBar>
 #include <QPushButton>
-#include <QSpinBox>
 #include <QTableView>
 #include <QTemporaryFile>
 #include <QTreeWidget>
@@ -593,7 +592,7 @@ void TasksTest::promoteOneKeyAndApproveItAsAnotherPerson()
     const PlanReview review(window);
     takePictureOfDialog(u"task-promote-nothing"_s);
     QVERIFY(!review.canSend() && review.toggleChange(u"max"_s));
-    review.child<QSpinBox>("bake").setValue(1);
+    review.child<QLineEdit>("bake").setText(u"1"_s);
     takePictureOfDialog(u"task-promote"_s);
     QVERIFY2(review.send(), qPrintable(review.isOpen() ? review.text() : QString()));
     QVERIFY(developer.click(u"Close"_s));
@@ -632,7 +631,7 @@ void TasksTest::rotateASecret()
     user.pressEnter();
     const PlanReview review(fixture.window());
     QVERIFY(review.text().contains(u"shop/web1"));
-    review.child<QSpinBox>("bake").setValue(1);
+    review.child<QLineEdit>("bake").setText(u"1"_s);
     takePictureOfDialog(u"task-rotate"_s);
     QVERIFY(user.click(u"send"_s));
     QCOMPARE(user.clicks(), 3);

@@ -8,41 +8,36 @@
 #include <QWidget>
 
 class QCheckBox;
-class QComboBox;
-class QLineEdit;
-class QSpinBox;
 
 namespace nesoi
 {
 
-/// The part of a review in which the user chooses a PlanDelivery. It shows only what applies to the chosen items.
+struct ClusterStatus;
+class RolloutFields;
+
+/// The part of a review in which the user chooses a PlanDelivery. It shows only what applies to the chosen items, and
+/// what the user may do.
 class DeliveryFields : public QWidget
 {
     Q_OBJECT
 
 public:
-    DeliveryFields(const PlanDelivery &delivery, QWidget *parent);
+    DeliveryFields(const PlanDelivery &delivery, const ClusterStatus &cluster, QWidget *parent);
 
     void setItems(const Plan &plan, const QList<PlanItem> &items);
-    void addLabels(const QByteArrayList &labels); ///< Offers them for the canaries.
     [[nodiscard]] PlanDelivery delivery() const;
-    [[nodiscard]] bool takesText(const QWidget *widget) const { return m_options->isAncestorOf(widget); }
+    [[nodiscard]] RolloutFields &options() const { return *m_options; } ///< The parent puts them into its layout.
 
 Q_SIGNALS:
     void toggled(); ///< Emitted when the user has clicked a box.
 
 private:
-    void createOptions();
-    void setOptions(const ApiRequest::Query &options);
-
+    const bool m_isUpgraded; ///< Compat(0.3.0): such nodes have neither waves nor urgent rollouts.
     QCheckBox *m_rollsOut;
     QCheckBox *m_untested;
+    QCheckBox *m_urgent;
     QCheckBox *m_emergency;
-    QWidget *m_options;
-    QLineEdit *m_steps;
-    QComboBox *m_label;
-    QSpinBox *m_bake;
-    QSpinBox *m_timeout;
+    RolloutFields *m_options;
 };
 
 } // namespace nesoi

@@ -33,7 +33,8 @@ struct PlanDelivery {
     bool rollsOut = false; ///< Otherwise, only the applications that have a policy get a rollout.
     bool allowsUntested = false; ///< If no instance can try a change, the leader stores it.
     bool isEmergency = false; ///< Everything is written directly, in spite of policies.
-    ApiRequest::Query options{}; ///< Of each rollout.
+    bool isUrgent = false; ///< Rollouts skip the approvals, the metric and the minimum bake time of policies.
+    ApiRequest::Query options{}; ///< Of each rollout: only those that the user has entered.
 
     bool operator==(const PlanDelivery &) const = default;
 };
@@ -41,6 +42,7 @@ struct PlanDelivery {
 /// One resource of a plan, and what becomes of it.
 struct PlanItem {
     enum class State : quint8 { Unread, Ready, Unchanged, Refused, Done, Failed }; ///< Failed: another try may work.
+    enum class Pending : quint8 { Nothing, Rollout, Proposal, OwnProposal };
 
     ResourcePath path;
     State state = State::Unread;
@@ -56,6 +58,8 @@ struct PlanItem {
     QStringList fileWarnings{}; ///< About `text`. Those that the stored file does not have come first.
     std::optional<SendOutcome> outcome{}; ///< Of the last attempt to send it.
     std::shared_ptr<const Policy> policy{}; ///< That protects the application. Null: none.
+    bool mayBypass = false; ///< The policy allows the user emergencies and urgent rollouts.
+    Pending pending = Pending::Nothing; ///< Another change of the application that is in progress.
     bool isRollout = false; ///< Sending only starts or proposes a rollout, so the application stays as it is for now.
 
     /// Returns the path that the user knows: that of the host, if the item takes it out of service or puts it back.

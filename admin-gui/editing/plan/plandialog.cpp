@@ -8,9 +8,11 @@
 #include "editing/plan/deliveryfields.h"
 #include "editing/plan/planmodel.h"
 #include "editing/plan/planrollout.h"
+#include "editing/plan/rolloutfields.h"
 #include "editing/plan/serviceeffects.h"
 #include "editor/changeview.h"
 #include "editor/diffview.h"
+#include "models/policytexts.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/connection/connectionband.h"
 #include "shell/look/controls.h"
@@ -60,7 +62,7 @@ bool isToDelete(const PlanItem &item)
 }
 
 /// Returns a sentence with %1 for the path of the item and %2 for the name of its cluster.
-QString intentOf(const PlanItem &item)
+QString intentOf(const PlanItem &item, const PlanDelivery &delivery)
 {
     if (!item.isToSend())
         //: Here and in the next texts, %1 is the path of a resource, and %2 the name of a cluster.
@@ -68,12 +70,42 @@ QString intentOf(const PlanItem &item)
     if (item.path.kind() == ResourceKind::Maintenance)
         return item.text.isNull() ? PlanDialog::tr("%1 will be put back in service on %2.")
                                   : PlanDialog::tr("%1 will be taken out of service on %2.");
+    if (PlanRollout::needsApproval(item, delivery))
+        return PlanDialog::tr("A change of %1 will be proposed on %2.");
     if (item.isRollout)
         return PlanDialog::tr("%1 will be changed by a rollout on %2.");
     if (item.text.isNull())
         return PlanDialog::tr("%1 will be deleted on %2.");
     return item.before.text.isNull() ? PlanDialog::tr("%1 will be created on %2.")
                                      : PlanDialog::tr("%1 will be changed on %2.");
+}
+
+QStringList lostProtectionOf(ClusterClient &client, const QList<PlanItem> &items)
+{
+    PolicySet::Texts changes;
+    for (const PlanItem &item : items) {
+        if (item.isToSend() && item.path.kind() == ResourceKind::Policy)
+            changes.insert(item.path.name().toByteArray(), item.text);
+    }
+    return changes.isEmpty() ? QStringList() : PolicyTexts::losses(PolicyWatch::of(client).policies(), changes);
+}
+
+/// Returns the text of the button if all chosen items are rolled out, otherwise an empty one.
+QString rolloutButtonText(const PlanRun &run)
+{
+    QString text;
+    for (const PlanItem &item : run.items()) {
+        if (item.isToSend() && !item.isRollout)
+            return {};
+        if (item.state != PlanItem::State::Ready || !item.isChosen || !item.isRollout)
+            continue;
+        if (!PlanRollout::needsApproval(item, run.delivery()))
+            text = PlanDialog::tr("Start Rollout");
+        else if (text.isEmpty())
+            //: Button: asks other people to approve a change.
+            text = PlanDialog::tr("Propose");
+    }
+    return text;
 }
 
 /// Compat(0.1.0): such nodes would drop a reason without a notice.
@@ -95,7 +127,7 @@ PlanDialog::PlanDialog(PlanTarget target, Plan plan, QWidget *parent)
     , m_notices(new BannerStack(this))
     , m_changes(new ChangeView(this))
     , m_notes(named("notes", new Label(Label::Rank::Body, this)))
-    , m_delivery(new DeliveryFields(m_run.delivery(), this))
+    , m_delivery(new DeliveryFields(m_run.delivery(), m_target.client.status(), this))
     , m_reason(named("reasonField", new QLineEdit(this)))
     , m_progress(new QProgressBar(this))
     , m_send(addButton(u"send"_s))
@@ -143,8 +175,10 @@ void PlanDialog::createLayout()
     splitter->insertWidget(0, m_list);
     splitter->setChildrenCollapsible(false);
     splitter->setSizes({320, 860});
-    QVBoxLayout *below = boxColumn(12, {m_notices, m_notes, m_delivery, m_reason});
-    addContent({boxRow(12, {{m_summary, 1}, m_progress}), {splitter, 1}, freeSpace, below});
+    QVBoxLayout *left = boxColumn(8, {{splitter, 1}, freeSpace, m_notices, m_notes});
+    addContent(
+        {boxRow(12, {{m_summary, 1}, m_progress}), {boxRow(16, {{left, 1}, &m_delivery->options()}), 1}, m_delivery});
+    addBesideButtons(m_reason);
     QWidget *last = previousInFocusChain(); // Tab reaches all other fields before the reason.
     while (!(last->focusPolicy() & Qt::TabFocus) || last->focusProxy())
         last = last->previousInFocusChain();
@@ -153,7 +187,7 @@ void PlanDialog::createLayout()
     if (plan.hidesTexts)
         resize(720, plan.paths.size() > 1 ? 560 : 320);
     else
-        resize(plan.paths.size() > 1 ? 1240 : 1040, 660);
+        resize(plan.paths.size() > 1 ? 1240 : 1120, 660);
     setSizeGripEnabled(true);
     ConnectionBand::addTo(*this, m_target.shown);
 }
@@ -178,6 +212,7 @@ void PlanDialog::connectSignals()
         m_model->refresh();
         updateTexts();
     });
+    connect(&m_delivery->options(), &RolloutFields::edited, this, &PlanDialog::updateTexts);
     connect(m_reason, &QLineEdit::textChanged, this, &PlanDialog::updateButtons);
     connect(m_send, &QPushButton::clicked, this, &PlanDialog::proceed);
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
@@ -187,14 +222,17 @@ void PlanDialog::connectSignals()
         if (m_phase != Phase::Reviewing || !isVisible())
             return;
         m_effects = PlanEffects(m_target, m_run.plan(), m_run.items());
-        m_delivery->addLabels(m_effects.labels());
+        m_delivery->options().addLabels(m_effects.labels());
         updateTexts();
     };
     connect(&m_target.catalog, &Catalog::countsChanged, this, updateEffects);
     connect(&m_target.catalog, &Catalog::progressChanged, this, updateEffects);
+    connect(&PolicyWatch::of(m_target.client), &PolicyWatch::changed, this, updateEffects);
     connect(&StatusWatch::of(m_target.client), &StatusWatch::changed, this, [this] {
-        if (m_phase == Phase::Reviewing && isVisible() && m_effects.updateRollouts(m_target, m_run.plan()))
+        if (m_phase == Phase::Reviewing && isVisible() && m_run.updatePending()) {
+            m_model->refresh();
             updateTexts();
+        }
     });
     const auto leave = [this] {
         m_hasLeftCluster = true;
@@ -220,7 +258,7 @@ void PlanDialog::redirectTyping()
         return true;
     };
     for (QWidget *widget : findChildren<QWidget *>()) {
-        if (!qobject_cast<QLineEdit *>(widget) && !m_delivery->takesText(widget))
+        if (!qobject_cast<QLineEdit *>(widget) && !m_delivery->options().isAncestorOf(widget))
             filterEvents(*widget, {QEvent::KeyPress}, redirect);
     }
 }
@@ -285,9 +323,12 @@ void PlanDialog::setPhase(Phase phase)
     m_list->setEnabled(!isBusy);
     m_changes->setEnabled(!isBusy);
     m_delivery->setEnabled(!isBusy);
+    m_delivery->options().setEnabled(!isBusy);
+    if (phase == Phase::Reviewing)
+        m_run.updatePending();
     if (!isBusy) {
         m_effects = PlanEffects(m_target, m_run.plan(), m_run.items());
-        m_delivery->addLabels(m_effects.labels());
+        m_delivery->options().addLabels(m_effects.labels());
         m_model->reload(phase == Phase::Reviewing && !m_run.plan().isIndivisible);
         m_list->setCurrentIndex(m_model->index(0, PlanModel::Resource));
     }
@@ -334,6 +375,13 @@ void PlanDialog::showNotices()
             post(Banner::Severity::Warning,
                  tr("The change takes effect at once, without a rollout or approvals. The history marks it as an "
                     "emergency."));
+        if (m_run.delivery().isUrgent)
+            post(Banner::Severity::Warning,
+                 tr("The rollout skips the approvals, the metric and the minimum bake time. The history marks it as an "
+                    "emergency."));
+        post(Banner::Severity::Error, m_delivery->options().problem());
+        post(Banner::Severity::Warning,
+             joinFirst(lostProtectionOf(m_target.client, m_run.items()), u"\n"_s, maxNoticeLines));
         const ServiceEffects services(m_target, m_run.items());
         post(Banner::Severity::Warning, joinFirst(services.warnings, u"\n"_s, maxNoticeLines));
         notes << joinFirst(services.notes, u"\n"_s, maxNoticeLines) << m_effects.instancesText(m_run.items());
@@ -345,7 +393,8 @@ void PlanDialog::showNotices()
         m_notices->setToolTip(warnings.size() > maxNoticeLines ? warnings.join(u'\n') : QString());
         if (!item.changes || item.changes->result()) // Otherwise, the list of changes says what is wrong.
             post(Banner::Severity::Error, item.problem);
-        notes << joinFirst(m_effects.patchTexts(item), u"\n"_s, maxNoticeLines) << PlanRollout::notesOf(item);
+        notes << joinFirst(m_effects.patchTexts(item), u"\n"_s, maxNoticeLines)
+              << PlanRollout::notesOf(item, m_run.delivery());
     }
     notes.removeAll(QString());
     m_notes->setText(notes.join(u'\n'));
@@ -372,7 +421,8 @@ QString PlanDialog::summary() const
     QStringList texts{
         tr("%Ln resource(s) will be changed on %1.", nullptr, count(&PlanItem::isToSend)).arg(m_target.shown.title)};
     if (m_run.items().size() == 1)
-        texts = {intentOf(m_run.items().first()).arg(m_run.items().first().shownPath(), m_target.shown.title)};
+        texts = {intentOf(m_run.items().first(), m_run.delivery())
+                     .arg(m_run.items().first().shownPath(), m_target.shown.title)};
     else if (const int deleted = count(isToDelete))
         texts << tr("%Ln of them will be deleted.", nullptr, deleted);
     if (const int rollouts = count(isToRollOut); rollouts > 0 && m_run.items().size() > 1)
@@ -394,6 +444,11 @@ QString PlanDialog::summary() const
 
 void PlanDialog::updateTexts()
 {
+    const QList<PlanItem> &items = m_run.items();
+    const bool proposesEdit
+        = !m_run.plan().editedText.isNull() && PlanRollout::needsApproval(items.first(), m_run.delivery());
+    //: %1: path of an application.
+    setHeading(proposesEdit ? tr("Propose a change of %1").arg(items.first().shownPath()) : m_run.plan().title);
     m_summary->setText(summary());
     if (m_phase == Phase::Reviewing && keepsReasons(m_target.client.status())) // Compat(0.1.0): no rollouts either.
         m_delivery->setItems(m_run.plan(), m_run.items());
@@ -404,15 +459,15 @@ void PlanDialog::updateTexts()
 void PlanDialog::updateButtons()
 {
     const Plan &plan = m_run.plan();
-    const bool needsReason = plan.needsReason || m_run.delivery().isEmergency;
+    const bool needsReason = plan.needsReason || m_run.delivery().isEmergency || m_run.delivery().isUrgent;
     m_reason->setPlaceholderText(needsReason ? tr("Reason (required)") : tr("Reason, for the history (optional)"));
     const bool canSend = (!needsReason || !m_reason->text().trimmed().isEmpty()) && count(&PlanItem::isToSend) > 0
-        && (!plan.isIndivisible || count(isBlocked) == 0);
+        && (!plan.isIndivisible || count(isBlocked) == 0) && m_delivery->options().problem().isEmpty();
     m_send->setEnabled(m_phase == Phase::Failed || (m_phase == Phase::Reviewing && canSend));
     //: Button: sends the displayed changes to the node.
     QString send = plan.button.isEmpty() ? tr("&Send") : plan.button;
-    if (count(isToRollOut) > 0 && count(isToRollOut) == count(&PlanItem::isToSend))
-        send = tr("Start Rollout");
+    if (const QString rollOut = rolloutButtonText(m_run); !rollOut.isEmpty())
+        send = rollOut;
     const bool deletes = plan.isDeletion || (!plan.isOrdered && count(isToDelete) > 0); // A rename loses nothing.
     if (deletes)
         send = count(isToDelete) == count(&PlanItem::isToSend) ? tr("&Delete") : tr("&Send and Delete");

@@ -4,7 +4,6 @@
 #include "editing/plan/planeffects.h"
 
 #include "client/catalog/catalog.h"
-#include "client/catalog/statuswatch.h"
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "config/formats/configfile.h"
@@ -95,7 +94,6 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
         if (changesApplication(item))
             m_instances.insert(item.path.name().toByteArray(), {});
     }
-    updateRollouts(target, plan);
     const SortedTable<HostRow> &hosts = target.catalog.hosts();
     for (qsizetype row = 0; row < hosts.size() && !m_instances.isEmpty(); ++row) {
         for (const ApplicationUse &use : hosts.at(row).uses) {
@@ -108,15 +106,6 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
             "Your token does not have permission to read all hosts, so it is not known which instances are affected.");
     else if (!target.catalog.progress().isComplete)
         m_gap = tr("The hosts are still being read, so it is not known yet which instances are affected.");
-}
-
-bool PlanEffects::updateRollouts(const PlanTarget &target, const Plan &plan)
-{
-    if (plan.request)
-        return false;
-    const QSet<QByteArray> paths
-        = StatusWatch::of(target.client).report().pathsOf({"rollout-running", "rollout-waiting"});
-    return std::exchange(m_rollingOut, paths) != paths;
 }
 
 QByteArrayList PlanEffects::labels() const
@@ -259,8 +248,10 @@ QStringList PlanEffects::warningsOf(const PlanItem &item) const
     QStringList warnings = item.warnings;
     if (item.state != PlanItem::State::Ready)
         return warnings;
-    if (!item.isRollout && m_rollingOut.contains(item.path.text()))
+    if (!item.isRollout && item.pending != PlanItem::Pending::Nothing)
         warnings << tr("This ends the rollout that is running or waiting for this application.");
+    else if (item.isToSend() && item.pending != PlanItem::Pending::Nothing)
+        warnings << tr("This replaces the proposal that is waiting. Its approvals no longer count.");
     if (hasPatches(item))
         warnings << patchWarnings(item);
     warnings << item.fileWarnings;

@@ -7,7 +7,6 @@
 #include "editing/plan/plan.h"
 
 #include <QCoreApplication>
-#include <QSet>
 
 namespace nesoi
 {
@@ -21,9 +20,6 @@ public:
     PlanEffects() = default;
     /// Takes the live hosts that use the applications of these items.
     PlanEffects(const PlanTarget &target, const Plan &plan, const QList<PlanItem> &items);
-    /// Takes the rollouts from the status. Returns whether they have changed.
-    bool updateRollouts(const PlanTarget &target, const Plan &plan);
-
     /// Names the instances that the chosen items affect. Empty if these are no applications.
     [[nodiscard]] QString instancesText(const QList<PlanItem> &items) const;
     [[nodiscard]] QStringList patchTexts(const PlanItem &item) const; ///< Says which host gets which patch of `for`.
@@ -37,7 +33,6 @@ private:
     void addInstances(const PlanItem &item, Instances &found) const;
 
     QHash<QByteArray, QList<HostRow>> m_instances; ///< By the name of their application.
-    QSet<QByteArray> m_rollingOut; ///< The paths of the applications whose rollout a plain write would end.
     std::function<bool(const HostRow &)> m_reaches;
     QString m_gap; ///< Why there may be other instances. Empty: all are known.
 };

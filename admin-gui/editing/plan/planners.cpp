@@ -138,8 +138,6 @@ QStringList deletionNotes(const QList<ResourcePath> &paths, const Catalog &catal
         return hostDeletionNotes(paths, catalog, areExpired);
     case ResourceKind::Token:
         return {Planners::tr("Its users lose access at once. A new token with the same name gets a different secret.")};
-    case ResourceKind::Policy:
-        return {Planners::tr("Its applications lose their protection, unless a more general policy covers them.")};
     case ResourceKind::Hook:
         return {Planners::tr("Its receiver will no longer be notified.")};
     default:

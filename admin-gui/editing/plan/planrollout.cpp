@@ -72,11 +72,19 @@ bool PlanRollout::isPossible(const Plan &plan, const PlanItem &item)
 
 QString PlanRollout::problemOf(const PlanItem &item, const PlanDelivery &delivery, bool mayHaveInstances)
 {
-    QString needsEmergency = item.policy && !delivery.isEmergency
-        ? tr("The policy “%1” allows this only in an emergency.").arg(QString::fromUtf8(item.policy->name))
-        : QString();
-    if (!item.isRollout)
+    const QString policy = item.policy ? QString::fromUtf8(item.policy->name) : QString();
+    const bool isUrgent = delivery.isUrgent && item.policy;
+    QString needsEmergency;
+    if (item.policy && !item.mayBypass)
+        needsEmergency = tr("Your token may not bypass the policy “%1”. Ask an administrator.").arg(policy);
+    else if (item.policy && !delivery.isEmergency)
+        needsEmergency = tr("The policy “%1” allows this only in an emergency.").arg(policy);
+    if (!item.isRollout || (isUrgent && !item.mayBypass))
         return needsEmergency;
+    if (item.pending == PlanItem::Pending::Rollout)
+        return tr("Another rollout of this application is running. Wait for its end, or abort it.");
+    if (item.pending == PlanItem::Pending::Proposal && !isUrgent)
+        return tr("The proposal of another user is waiting. It must be approved or rejected first.");
     QStringList others = changedOtherMembers(item.before.text, item.text);
     others.removeAll(u"for"_s);
     if (!others.isEmpty())
@@ -86,6 +94,8 @@ QString PlanRollout::problemOf(const PlanItem &item, const PlanDelivery &deliver
                            .arg(others.join(u", "_s))
                        + u' ' + needsEmergency)
             .trimmed();
+    if (!mayHaveInstances && item.policy && item.policy->forbidsUntested)
+        return tr("The policy “%1” forbids untested changes. Start an instance that can try the change.").arg(policy);
     if (!mayHaveInstances && !delivery.allowsUntested)
         return tr("No running instance can try the change. Start one, or allow an untested change.");
     return {};
@@ -102,6 +112,8 @@ ApiRequest PlanRollout::startRequest(const PlanItem &item, const PlanDelivery &d
         query.append({"format", toByteArray(formatName(file.format))});
     if (delivery.allowsUntested)
         query.append({"allow_untested", QByteArray("true")});
+    if (delivery.isUrgent && item.policy)
+        query.append({"urgent", QByteArray("true")});
     return {.method = ApiRequest::Method::Post,
             .path = item.path.part(ResourceKind::Rollout).text(),
             .query = query,
@@ -109,12 +121,17 @@ ApiRequest PlanRollout::startRequest(const PlanItem &item, const PlanDelivery &d
             .ifMatch = item.before.etag};
 }
 
-QStringList PlanRollout::notesOf(const PlanItem &item)
+bool PlanRollout::needsApproval(const PlanItem &item, const PlanDelivery &delivery)
+{
+    return item.isRollout && item.policy && item.policy->approvals > 0 && !delivery.isUrgent;
+}
+
+QStringList PlanRollout::notesOf(const PlanItem &item, const PlanDelivery &delivery)
 {
     if (!item.isRollout)
         return {};
     QStringList notes;
-    if (item.policy)
+    if (item.policy && !delivery.isUrgent)
         notes << (item.policy->approvals == 0
                       ? tr("The policy “%1” requires a rollout.")
                       : tr("The policy “%1” requires a rollout, which starts after %Ln approval(s).", nullptr,

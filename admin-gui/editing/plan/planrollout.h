@@ -21,7 +21,9 @@ public:
     /// Returns why the item cannot be delivered in this way. Empty: it can.
     [[nodiscard]] static QString problemOf(const PlanItem &item, const PlanDelivery &delivery, bool mayHaveInstances);
     [[nodiscard]] static ApiRequest startRequest(const PlanItem &item, const PlanDelivery &delivery);
-    [[nodiscard]] static QStringList notesOf(const PlanItem &item); ///< Says what its rollout and its policy mean.
+    [[nodiscard]] static bool needsApproval(const PlanItem &item, const PlanDelivery &delivery);
+    /// Says what its rollout and its policy mean.
+    [[nodiscard]] static QStringList notesOf(const PlanItem &item, const PlanDelivery &delivery);
     [[nodiscard]] static QString resultText(const PlanResult &items); ///< Names the rollouts that were requested.
 };
 

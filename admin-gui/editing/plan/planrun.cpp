@@ -4,6 +4,7 @@
 #include "editing/plan/planrun.h"
 
 #include "client/catalog/catalog.h"
+#include "client/catalog/statuswatch.h"
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "editing/plan/planrollout.h"
@@ -109,6 +110,7 @@ void PlanRun::read(qsizetype index)
     item.problem.clear();
     item.warnings.clear();
     item.policy.reset();
+    item.mayBypass = false;
     const auto readVersion = [this, index, &item] {
         if (m_plan.seen.contains(item.path) && (!item.outcome || m_plan.closesOnFailure)) {
             item.before = m_plan.seen.value(item.path);
@@ -188,6 +190,10 @@ void PlanRun::readPolicy(qsizetype index)
             return decided(index, State::Failed, response.reason());
         if (const auto policy = response.ok() ? Policy::parse(response.body) : std::nullopt)
             item.policy = std::make_shared<Policy>(*policy);
+        const std::optional<Token> &token = m_client.ownToken();
+        item.mayBypass = item.policy && m_client.mayWrite(item.path)
+            && (!token || token->rules.areOfAdministrator()
+                || namesClient(item.policy->emergency, token->client(), token->person));
         endStep();
     });
 }
@@ -317,6 +323,31 @@ void PlanRun::setDelivery(const PlanDelivery &delivery)
     m_usedApplications.reset();
     for (PlanItem &item : m_items)
         checkAgain(item);
+}
+
+bool PlanRun::updatePending()
+{
+    using Pending = PlanItem::Pending;
+    const AttentionReport &report = StatusWatch::of(m_client).report();
+    QHash<QByteArray, Pending> found;
+    for (const AttentionEntry &entry : report.entries) {
+        if (entry.type == "rollout-running")
+            found[entry.path] = Pending::Rollout;
+        else if (entry.type == "rollout-waiting") // Without a token, only the node knows who the user is.
+            found[entry.path] = !m_client.ownToken() || m_client.isUser(entry.details[u"by"].toString())
+                ? Pending::OwnProposal
+                : Pending::Proposal;
+    }
+    if (m_plan.request || report.phase == AttentionReport::Phase::Failed)
+        found.clear();
+    bool hasChanged = false;
+    for (PlanItem &item : m_items) {
+        if (const Pending now = found.value(item.path.text()); std::exchange(item.pending, now) != now) {
+            checkAgain(item);
+            hasChanged = true;
+        }
+    }
+    return hasChanged;
 }
 
 void PlanRun::applyChoice(qsizetype index)

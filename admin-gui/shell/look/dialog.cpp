@@ -38,6 +38,11 @@ void Dialog::addContent(std::initializer_list<BoxItem> items)
     m_column->insertLayout(m_column->count() - 1, boxColumn(12, items), 1);
 }
 
+void Dialog::addBesideButtons(QWidget *field)
+{
+    m_buttons->insertWidget(0, field, 1);
+}
+
 QPushButton *Dialog::addButton(const QString &objectName)
 {
     auto *button = new QPushButton(this);

@@ -25,6 +25,7 @@ public:
     /// Sets the heading and the title of the window.
     void setHeading(const QString &heading);
     void addContent(std::initializer_list<BoxItem> items);
+    void addBesideButtons(QWidget *field); ///< It gets the free space in their row.
     /// Adds a button to the right of all others. Enter does not press it, unless the caller makes it the default.
     QPushButton *addButton(const QString &objectName);
     [[nodiscard]] QPushButton &cancelButton() const { return *m_cancel; } ///< Its text is "Cancel" at first.

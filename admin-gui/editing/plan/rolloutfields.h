@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "client/transport/apirequest.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QLineEdit;
+
+namespace nesoi
+{
+
+struct Policy;
+
+/// The options of the rollouts in a review. An empty field is not sent, and shows the default of the node.
+class RolloutFields : public QWidget
+{
+    Q_OBJECT
+
+public:
+    RolloutFields(const ApiRequest::Query &options, bool hasWaves, QWidget *parent);
+
+    void setLimits(const Policy &limits); ///< Takes the minimum bake time and the required waves.
+    void addLabels(const QByteArrayList &labels); ///< Offers them for the canaries.
+    [[nodiscard]] ApiRequest::Query options() const;
+    [[nodiscard]] QString problem() const; ///< Returns why a policy would refuse the options, or an empty text.
+
+Q_SIGNALS:
+    void edited();
+
+private:
+    void addField(QWidget *field, const char *name, const QString &text, const QString &help);
+
+    QLineEdit *m_steps;
+    QComboBox *m_label;
+    QLineEdit *m_waves;
+    QLineEdit *m_waveSteps;
+    QLineEdit *m_bake;
+    QLineEdit *m_timeout;
+    double m_minBake = 0; ///< In seconds.
+};
+
+} // namespace nesoi
