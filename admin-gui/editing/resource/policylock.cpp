@@ -31,11 +31,18 @@ PolicyLock::PolicyLock(ClusterClient &client, QWidget *parent)
 
 void PolicyLock::read(const std::optional<ResourcePath> &path)
 {
-    m_request.cancel();
-    if (m_path != path)
+    if (m_path != path) {
+        m_request.cancel();
         setPolicy({});
+    }
     m_path = path;
     if (!path || path->kind() != ResourceKind::Application)
+        return;
+    if (const std::optional<PolicySet> &all = PolicyWatch::of(m_client).policies()) {
+        const Policy *policy = all->find(path->text());
+        return setPolicy(policy ? std::optional(*policy) : std::nullopt);
+    }
+    if (m_request.isActive())
         return;
     m_request = m_client.send({.path = path->text() + "/policy"}, this, [this](const ApiResponse &response) {
         if (response.ok() || response.status == 404)
