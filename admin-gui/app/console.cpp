@@ -91,8 +91,6 @@ void Console::add(const QString &id, Widget *widget, const std::function<QString
 
     if constexpr (requires { widget->create(QString()); })
         m_creators.emplace(id, [widget](const QString &selection) { widget->create(selection); });
-    else if constexpr (requires { widget->create(); })
-        m_creators.emplace(id, [widget](const QString & /*selection*/) { widget->create(); });
     if constexpr (requires { widget->entries(); }) {
         for (const PageEntry &entry : widget->entries())
             m_window.addPageAction(entry.menu, entry.action, entry.isGlobal ? QString() : id);

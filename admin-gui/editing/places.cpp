@@ -3,6 +3,9 @@
 
 #include "editing/places.h"
 
+#include "client/catalog/attentionreport.h"
+#include "client/transport/timeparser.h"
+
 namespace nesoi
 {
 
@@ -54,6 +57,34 @@ Place placeOfExpiredHosts()
 Place placeOfMember(const QByteArray &id)
 {
     return {pageId::members, QString::fromLatin1(id)};
+}
+
+Place placeOfChange(const QByteArray &path, qint64 updatedAt)
+{
+    return {pageId::changes, QString::fromLatin1(path) + u'@' + QString::number(updatedAt)};
+}
+
+Place placeOfEntry(const AttentionEntry &entry)
+{
+    static const QByteArrayList aboutLatestChange{"version-refused", "revert-blocked",      "emergency-write",
+                                                  "stored-untested", "application-deleted", "policy-deleted"};
+    const auto detail = [&entry](QStringView key) { return entry.details[key].toString().toLatin1(); };
+    if (entry.type == "cluster-open")
+        return {pageId::tokens};
+    const auto path = ResourcePath::parse(entry.path);
+    if (!path || entry.path.startsWith("/cluster"))
+        return placeOfMember(entry.member());
+    if (const auto changedAt = parseTime(detail(u"changed_at")))
+        return placeOfChange(detail(u"application"), *changedAt);
+    if (aboutLatestChange.contains(entry.type))
+        return placeOfChange(entry.path);
+    if (entry.type == "version-reverted")
+        return placeOfChange(entry.path, changeBeforeLatest);
+    if (entry.type == "service-gone")
+        return {pageId::changes, QString::fromLatin1(entry.path)};
+    if (const auto secret = ResourcePath::secrets().member(detail(u"secret")))
+        return placeOf(*secret);
+    return placeOf(path->kind() == ResourceKind::Application ? path->part(ResourceKind::Rollout) : *path);
 }
 
 } // namespace nesoi

@@ -11,6 +11,8 @@
 namespace nesoi
 {
 
+struct AttentionEntry;
+
 /// Ids of the console's pages. Each is also the name of the page's icon.
 namespace pageId // NOLINT(readability-identifier-naming): used like a class of constants.
 {
@@ -34,5 +36,15 @@ inline constexpr QLatin1StringView policies{"policies"};
 
 /// Returns the place that shows a member. Its selection is the member's id.
 [[nodiscard]] Place placeOfMember(const QByteArray &id);
+
+// These stand for the time of a change.
+inline constexpr qint64 latestChange = -1;
+inline constexpr qint64 changeBeforeLatest = -2;
+
+/// Returns the place that shows a change of a resource with its difference. Its selection is "PATH@TIME".
+/// updatedAt: in microseconds since 1970.
+[[nodiscard]] Place placeOfChange(const QByteArray &path, qint64 updatedAt = latestChange);
+/// Returns the place of the change that is responsible for an entry, or else the place where the user can act on it.
+[[nodiscard]] Place placeOfEntry(const AttentionEntry &entry);
 
 } // namespace nesoi

@@ -53,6 +53,8 @@ HostModel::State livenessOf(const HostRow &row)
         return HostModel::State::Unknown;
     if (row.isOutOfService)
         return HostModel::State::OutOfService;
+    if (row.isHeld)
+        return HostModel::State::Held;
     return row.isAlive ? HostModel::State::Alive : HostModel::State::Expired;
 }
 
@@ -63,6 +65,9 @@ QString livenessText(const HostRow &row)
     if (row.isOutOfService)
         //: State of a host: a user has hidden it from clients, for example to repair it.
         return HostModel::tr("out of service");
+    if (row.isHeld)
+        //: State of a host: it has expired, but clients still get it, because its service has too few live hosts.
+        return HostModel::tr("held by the floor");
     //: State of a host: its last heartbeat is within its lifetime (TTL), or it has no lifetime.
     return row.isAlive ? HostModel::tr("alive")
                        //: State of a host: its last heartbeat is longer ago than its lifetime (TTL).

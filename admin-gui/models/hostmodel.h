@@ -20,7 +20,7 @@ public:
     enum Column : quint8 { Name, Status, Endpoints, Master, Ttl, Configuration, Updated, Service, Labels };
     /// Only the column Configuration has Behind and Trying. Behind: the host lacks the current version of an
     /// application.
-    enum class State : quint8 { Unknown, Alive, Expired, Behind, Trying, OutOfService };
+    enum class State : quint8 { Unknown, Alive, Expired, Behind, Trying, OutOfService, Held };
 
     /// Which hosts the model has. At most one member is set; with none, it has no rows.
     struct Scope {

@@ -7,6 +7,7 @@
 #include "models/hostmodel.h"
 
 #include <QDateTime>
+#include <QHash>
 #include <QLocale>
 #include <QStringList>
 
@@ -58,7 +59,8 @@ QString StatusTexts::subject(const AttentionEntry &entry)
 StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
 {
     const EntryDetails details{entry.details};
-    for (const auto describeKind : {describeResource, describeChange, describeNodes}) {
+    for (const auto describeKind :
+         {describeService, describeResource, describeInstances, describeChange, describeNodes}) {
         std::optional<Description> known = describeKind(entry);
         if (!known)
             continue;
@@ -75,9 +77,25 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
     return {statusTextLine(entry.summary), statusTextLine(entry.nextStep)};
 }
 
-std::optional<StatusTexts::Description> StatusTexts::describeResource(const AttentionEntry &entry)
+StatusTexts::Description StatusTexts::describeHealth(const AttentionEntry &entry)
 {
     const EntryDetails details{entry.details};
+    //: %1 and %2: numbers of instances of a service.
+    const QString count = tr("%1 of %2 healthy").arg(details.number(u"healthy"), details.number(u"instances"));
+    const QString summary = attributedText(count, details.text(u"detail")) + u'.';
+    const QString application = details.text(u"application");
+    if (application.isEmpty())
+        return {summary, tr("See the logs of these instances."), count};
+    //: %1: path of an application. It was changed just before instances became unhealthy.
+    return {summary + u' ' + tr("Just before, %1 was changed.").arg(application),
+            tr("Review that change, and undo it if it is the cause."), count};
+}
+
+std::optional<StatusTexts::Description> StatusTexts::describeService(const AttentionEntry &entry)
+{
+    const EntryDetails details{entry.details};
+    if (entry.type == "service-unhealthy" || entry.type == "instances-unhealthy")
+        return describeHealth(entry);
     if (entry.type == "service-down")
         return {{tr("No host is usable (expired: %1, out of service: %2).")
                      .arg(details.number(u"expired"), details.number(u"maintenance")),
@@ -85,11 +103,40 @@ std::optional<StatusTexts::Description> StatusTexts::describeResource(const Atte
                  //: State of a service that has no usable host.
                  tr("down")}};
     if (entry.type == "service-gone")
-        return {
-            {tr("The last instance of the service is gone."), tr("Start an instance if the service is still needed.")}};
+        return {{tr("The last instance of the service is gone."),
+                 tr("If this is not intended, see the logs of its instances and the recent changes."),
+                 //: State of a service whose last host was deleted.
+                 tr("gone")}};
     if (entry.type == "hosts-expired")
         return {{tr("%1 of %Ln host(s) expired.", nullptr, details.count(u"hosts")).arg(details.number(u"expired")),
                  tr("Restart their programs, or delete the hosts that are gone for good.")}};
+    if (entry.type == "hosts-disabled")
+        return {{tr("%1 of %Ln host(s) out of service.", nullptr, details.count(u"hosts"))
+                     .arg(details.number(u"maintenance")),
+                 tr("Put them back in service when they are ready.")}};
+    if (entry.type == "floor-holding")
+        //: The floor is the smallest share of a service's hosts that must be alive.
+        return {{tr("The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).")
+                     .arg(details.number(u"alive"), details.number(u"held")),
+                 tr("Restart their programs, or delete the hosts that are gone for good."), tr("below its floor")}};
+    if (entry.type == "token-refused")
+        //: %1: name of a token.
+        return {{tr("%Ln host(s) expired because of refused tokens, such as “%1”.", nullptr, details.count(u"count"))
+                     .arg(details.text(u"client")),
+                 tr("Extend or correct these tokens, or give the instances new ones.")}};
+    return std::nullopt;
+}
+
+std::optional<StatusTexts::Description> StatusTexts::describeResource(const AttentionEntry &entry)
+{
+    const EntryDetails details{entry.details};
+    if (entry.type == "policy-deleted")
+        return {{tr("The policy was deleted, so its rules no longer apply."),
+                 tr("If this is not intended, undo the deletion.")}};
+    if (entry.type == "secret-destroyed")
+        return {{tr("Its version of the secret “%1” was destroyed, so no new instance can start.")
+                     .arg(details.text(u"secret")),
+                 tr("Roll out another version of the secret.")}};
     if (entry.type == "web-hook-failing")
         return {{tr("%Ln delivery attempt(s) failed.", nullptr, details.count(u"attempts")),
                  tr("See its deliveries for the cause, and check the receiver.")}};
@@ -101,7 +148,7 @@ std::optional<StatusTexts::Description> StatusTexts::describeResource(const Atte
     return std::nullopt;
 }
 
-std::optional<StatusTexts::Description> StatusTexts::describeChange(const AttentionEntry &entry)
+std::optional<StatusTexts::Description> StatusTexts::describeInstances(const AttentionEntry &entry)
 {
     const EntryDetails details{entry.details};
     const int instances = details.count(u"instances");
@@ -113,6 +160,36 @@ std::optional<StatusTexts::Description> StatusTexts::describeChange(const Attent
         return {
             {tr("An outdated version runs on %1 of %Ln instance(s).", nullptr, instances).arg(details.number(u"count")),
              tr("See the logs of these instances."), tr("old version")}};
+    if (entry.type == "version-kept")
+        return {{tr("A version that the restored backup lacks runs on %1 of %Ln instance(s).", nullptr, instances)
+                     .arg(details.number(u"count")),
+                 tr("Roll that configuration out again, because new instances cannot get it.")}};
+    if (entry.type == "application-deleted")
+        return {{tr("The application was deleted, but is still used by %Ln instance(s).", nullptr, instances),
+                 tr("If this is not intended, undo the deletion.")}};
+    if (entry.type == "patch-ignored")
+        return {{tr("Patches are ignored by %Ln instance(s) with an older nesoi.", nullptr, details.count(u"count")),
+                 tr("Upgrade nesoi on these hosts.")}};
+    return std::nullopt;
+}
+
+std::optional<StatusTexts::Description> StatusTexts::describeChange(const AttentionEntry &entry)
+{
+    const EntryDetails details{entry.details};
+    if (entry.type == "version-reverted")
+        return {{tr("The last change was reverted, because most instances had refused it."),
+                 tr("Fix the cause, and roll the change out again."), tr("reverted")}};
+    if (entry.type == "revert-blocked")
+        return {{tr("The refused version cannot be reverted automatically.") + u' '
+                     + obstacleText(details.text(u"obstacle")),
+                 tr("Correct the configuration, or undo the change.")}};
+    if (entry.type == "stored-untested")
+        return {{tr("A change was stored untested, because no instance could try it."),
+                 tr("Review the change in the history."), tr("untested")}};
+    if (entry.type == "proposal-failed")
+        //: %1: English text that says why.
+        return {{tr("A proposed change could not start. %1").arg(details.text(u"detail")),
+                 tr("Fix the cause, and roll the change out again."), tr("not started")}};
     if (entry.type == "rollout-running")
         return {{tr("A rollout is in step %1 of %2.").arg(details.number(u"step"), details.number(u"steps")),
                  tr("Follow its progress, or abort it."), tr("rolling out")}};
@@ -128,9 +205,23 @@ std::optional<StatusTexts::Description> StatusTexts::describeChange(const Attent
         return {{tr("The rollout was rolled back."), tr("Fix the cause, and roll the change out again."),
                  tr("rolled back")}};
     if (entry.type == "emergency-write")
-        return {
-            {tr("An emergency write bypassed the policy."), tr("Review the change in the history."), tr("emergency")}};
+        return {{tr("An emergency write or an urgent rollout bypassed the policy."),
+                 tr("Review the change in the history."), tr("emergency")}};
     return std::nullopt;
+}
+
+QString StatusTexts::obstacleText(const QString &obstacle)
+{
+    const QHash<QString, QString> texts{
+        {u"change"_s, tr("A rollout is running, or a proposal is waiting.")},
+        {u"schema"_s, tr("The previous version violates the schema.")},
+        {u"secret"_s, tr("The previous version needs a secret that was destroyed.")},
+        {u"history"_s, tr("The history does not have the previous version.")},
+        {u"other-version"_s, tr("Most instances do not run the previous version.")},
+        {u"revert"_s, tr("The refused version is a revert itself.")},
+        {u"other-application"_s, tr("Another application was refused with it, and cannot be reverted.")},
+    };
+    return texts.value(obstacle, obstacle);
 }
 
 std::optional<StatusTexts::Description> StatusTexts::describeNodes(const AttentionEntry &entry)
@@ -162,6 +253,9 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
         return {{tr("The node's clock is wrong."), tr("Synchronize the clocks with NTP.")}};
     if (entry.type == "secrets-key-missing")
         return {{tr("The node lacks a key that secrets are encrypted with."), tr("Give all nodes the same keys.")}};
+    if (entry.type == "issuer-keys-missing")
+        return {{tr("The node has no keys of a trusted issuer, so sign-ins with its JWTs fail."),
+                 tr("See the node's log for the issuer and the cause.")}};
     if (entry.type == "certificate-expiring" || entry.type == "certificate-expired")
         //: %1: date and time.
         return {{(details.hasExpired() ? tr("The certificate expired on %1.") : tr("The certificate expires on %1."))

@@ -34,9 +34,13 @@ public:
     [[nodiscard]] static QString caveat(const AttentionReport &report);
 
 private:
+    [[nodiscard]] static std::optional<Description> describeService(const AttentionEntry &entry);
     [[nodiscard]] static std::optional<Description> describeResource(const AttentionEntry &entry);
+    [[nodiscard]] static std::optional<Description> describeInstances(const AttentionEntry &entry);
     [[nodiscard]] static std::optional<Description> describeChange(const AttentionEntry &entry);
     [[nodiscard]] static std::optional<Description> describeNodes(const AttentionEntry &entry);
+    [[nodiscard]] static Description describeHealth(const AttentionEntry &entry);
+    [[nodiscard]] static QString obstacleText(const QString &obstacle);
     [[nodiscard]] static QString gapText(const AttentionReport::Gap &gap);
 };
 

@@ -72,7 +72,10 @@ std::optional<ShownVersion> parseVersion(const QJsonObject &object)
                         object["keys"_L1].toVariant().toStringList(),
                         object.contains("keys"_L1) && !object["keys_incomplete"_L1].toBool(),
                         parseShownRollout(object["rollout"_L1]),
-                        object["emergency"_L1].toBool()};
+                        object["emergency"_L1].toBool(),
+                        object["urgent"_L1].toBool(),
+                        object["untested"_L1].toBool(),
+                        object["revert"_L1].toBool()};
 }
 
 QString changeKindText(ChangeEvent::Kind kind)
@@ -146,9 +149,12 @@ QString VersionModel::changeText(const ShownVersion &version)
 {
     if (version.rollout)
         return shownRolloutText(*version.rollout);
-    QString kind = changeKindText(version.kind);
+    //: What happened to an application: the cluster has brought its previous version back.
+    QString kind = version.isRevert ? tr("reverted automatically") : changeKindText(version.kind);
     if (version.isEmergency)
-        kind += u" (%1)"_s.arg(StatusTexts::tr("emergency"));
+        kind += u" (%1)"_s.arg(version.isUrgent ? tr("urgent rollout") : StatusTexts::tr("emergency"));
+    else if (version.isUntested)
+        kind += u" (%1)"_s.arg(StatusTexts::tr("untested"));
     if (version.isOverwritten)
         //: %1: what happened to a resource, such as "changed". Another user changed it at the same time and won.
         return tr("%1, but overwritten").arg(kind);

@@ -40,6 +40,9 @@ struct ShownVersion : ChangeEvent {
     bool hasAllKeys = false;
     std::optional<ShownRollout> rollout{}; ///< Nothing if the version is an ordinary change.
     bool isEmergency = false; ///< The write has bypassed a policy.
+    bool isUrgent = false; ///< The emergency was an urgent rollout.
+    bool isUntested = false; ///< No instance has tried the change, although a policy applies.
+    bool isRevert = false; ///< The leader has stored an earlier version again.
 
     /// Returns the ETag of the text that a user wants back: this one, or the one that was deleted.
     [[nodiscard]] const QByteArray &restorable() const { return kind == Kind::Deleted ? replaces : etag; }

@@ -94,6 +94,7 @@ private Q_SLOTS:
     void followsHosts();
     void hostsExpireAndComeBack();
     void readsALiveServiceWithOneRequest();
+    void readsManyServicesWithFewRequests();
     void trustedMasterIsTheOneThatNodesReturn();
     void readsRefreshesOfTheFocusedService();
     void readsManyNewHosts();
@@ -217,6 +218,33 @@ void CatalogTest::readsALiveServiceWithOneRequest()
     for (const HostRow &host : console.catalog.hosts().rows()) {
         QVERIFY(host.isRead);
         QCOMPARE(host.isAlive, host.name != "dead");
+    }
+}
+
+void CatalogTest::readsManyServicesWithFewRequests()
+{
+    constexpr int services = 300;
+    NodeProcess node;
+    QVERIFY(node.start());
+    QVERIFY(putMany(node.port(), services, [](int i) {
+        const QByteArray name = i % 2 ? "live" : "dead";
+        return TestResource{"/srv/s" + QByteArray::number(i) + '/' + name,
+                            hostBody(name, i % 2 ? ", \"ttl\": 1000" : ", \"ttl\": 0.01")};
+    }));
+    RestClient rest(node.port());
+    rest.put("/srv/s1/dead", hostBody("dead", ", \"ttl\": 0.01"));
+    QVERIFY(waitFor([&] { return namesIn(rest.get("/srv/s1?alive=true")).size() == 1; }));
+
+    for (const QByteArrayList &missingRoutes : {QByteArrayList(), QByteArrayList{"GET /status"}}) {
+        const RejectingProxy proxy(node.port(), missingRoutes);
+        const Console console({u"127.0.0.1"_s, proxy.port()});
+        QVERIFY(console.waitUntilComplete());
+        if (missingRoutes.isEmpty())
+            QCOMPARE_LT(proxy.requests("GET /srv").size() + proxy.requests("POST").size(), services / 20);
+        QCOMPARE(console.catalog.hosts().size(), services + 1);
+        QCOMPARE(console.catalog.counts().expiredHosts, services / 2 + 1);
+        for (const HostRow &host : console.catalog.hosts().rows())
+            QVERIFY(host.isRead && host.isAlive == (host.name == "live"));
     }
 }
 

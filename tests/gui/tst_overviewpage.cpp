@@ -7,7 +7,7 @@
 #include "editing/versionlist.h"
 #include "manyresources.h"
 #include "models/statustexts.h"
-#include "pages/overview/firststeps.h"
+#include "pages/changes/changespage.h"
 #include "pages/overview/overviewpage.h"
 #include "pages/overview/statuslist.h"
 #include "pagewindow.h"
@@ -18,12 +18,9 @@
 #include "shell/window/sidebarbutton.h"
 #include "signin.h"
 
-#include <QClipboard>
-#include <QLabel>
-#include <QProcess>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
-#include <QStandardPaths>
 #include <QTreeView>
 #include <QtTest>
 
@@ -55,7 +52,6 @@ public:
     [[nodiscard]] ClusterClient &client() { return m_client; }
     [[nodiscard]] OverviewPage &page() { return m_page; }
     [[nodiscard]] const QList<Place> &opened() const { return m_opened; }
-    [[nodiscard]] const QStringList &created() const { return m_created; }
 
     template <typename T>
     [[nodiscard]] T &part(const QString &name = {})
@@ -69,15 +65,8 @@ private:
     Drafts m_drafts;
     BannerStack m_banners;
     QList<Place> m_opened;
-    QStringList m_created;
-    OverviewPage m_page{{m_client,
-                         m_catalog,
-                         m_drafts,
-                         m_banners,
-                         [this](const Place &place) { m_opened << place; },
-                         [this](const Place &place) { m_created << place.page; },
-                         {},
-                         {}}};
+    OverviewPage m_page{
+        {m_client, m_catalog, m_drafts, m_banners, [this](const Place &place) { m_opened << place; }, {}, {}, {}}};
 };
 
 /// Returns the row of the first entry of this type, or −1.
@@ -94,7 +83,10 @@ class OverviewPageTest : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void emptyClusterShowsFirstSteps();
+    void everyDocumentedTypeHasAText();
+    void onlyWritersAcknowledgeWarnings();
+    void revertLeadsToTheRefusedChange();
+    void linksClearOldFilters();
     void warnsOfFailingBackups();
     void saysWhatTheTokenMayNotRead();
     void changesHaveTheirReasonsAndLeaveHostsOut();
@@ -107,28 +99,90 @@ private Q_SLOTS:
     void fitsIntoTheWindow();
 };
 
-void OverviewPageTest::emptyClusterShowsFirstSteps()
+void OverviewPageTest::everyDocumentedTypeHasAText()
 {
-    QVERIFY2(!QStandardPaths::findExecutable(u"curl"_s).isEmpty(), "curl is needed: scripts/packages install test");
-    NodeProcess node;
-    QVERIFY(node.start());
-    Shown shown(node.port());
-    QVERIFY(shown.isReady());
-    auto &steps = shown.part<FirstSteps>();
-    QVERIFY(steps.isVisible());
-    QTest::mouseClick(steps.findChild<QPushButton *>(u"applicationGo"_s), Qt::LeftButton);
-    QCOMPARE(shown.created(), QStringList{pageId::applications});
-    QTest::mouseClick(steps.findChild<QPushButton *>(u"serviceGo"_s), Qt::LeftButton);
-    QCOMPARE(shown.created().last(), pageId::services);
-
-    for (const QString &step : {u"application"_s, u"service"_s}) {
-        QTest::mouseClick(steps.findChild<QPushButton *>(step + u"Copy"_s), Qt::LeftButton);
-        const QString line = QGuiApplication::clipboard()->text();
-        QCOMPARE(line, steps.findChild<QLabel *>(step + u"Line"_s)->text());
-        QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, line + u" --fail --silent --output /dev/null"_s}), 0);
+    QFile manual(QStringLiteral(NESOI_RELEASE_FILES "/../../../docs/reference/status.md"));
+    QVERIFY(manual.open(QIODevice::ReadOnly));
+    const QString text = QString::fromUtf8(manual.readAll());
+    auto rows = QRegularExpression(u"`([a-z-]+)` \\| (critical|warning|info) "_s).globalMatch(text);
+    QVERIFY(rows.hasNext());
+    while (rows.hasNext()) {
+        const QByteArray type = rows.next().captured(1).toLatin1();
+        QVERIFY2(!StatusTexts::describe({.type = type}).nextStep.isEmpty(), type.constData());
     }
-    QTRY_VERIFY(!steps.isVisible());
-    QTRY_VERIFY(showsText(shown.page(), u"1 application"_s) && showsText(shown.page(), u"1 host"_s));
+}
+
+void OverviewPageTest::onlyWritersAcknowledgeWarnings()
+{
+    KeyFile key;
+    NodeProcess node;
+    QVERIFY(key.create() && node.start(key.options()));
+    RestClient rest(node.port());
+    QCOMPARE(rest.put("/policies/prod", R"({"name": "prod", "covers": "/app/*"})", adminField(key)).status, 201);
+    const QByteArray emergency = adminField(key) + "Nesoi-Emergency: true\r\nNesoi-Reason: outage\r\n";
+    for (const QByteArray name : {"a", "b", "c"}) {
+        rest.put("/app/" + name, applicationBody(name, "1"), adminField(key));
+        QCOMPARE(rest.put("/app/" + name, applicationBody(name, "2"), emergency).status, 200);
+    }
+    Shown shown(node.port());
+    const QByteArray rules = R"({"/": "read", "/app/a": "write", "/app/b": "write"})";
+    shown.client().connectTo({{u"127.0.0.1"_s, node.port()}}, {createToken(node.port(), key, "olga", rules)});
+    auto &list = shown.part<StatusList>();
+    QTRY_COMPARE(list.entries().size(), 3);
+    QTRY_VERIFY(showsText(shown.page(), u"whether other tokens expire"_s) && !showsText(shown.page(), u"incomplete"_s));
+    takePicture(shown.page(), u"overview-acknowledge"_s);
+
+    QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, list.buttonRect(list.currentIndex()).center());
+    QTRY_COMPARE(list.entries().size(), 2);
+    QTest::keyClick(&list, Qt::Key_Delete);
+    QTRY_COMPARE(list.entries().size(), 1);
+    QCOMPARE(list.entries().first().path, "/app/c");
+    QVERIFY(list.buttonRect(list.currentIndex()).isEmpty() && shown.opened().isEmpty());
+}
+
+void OverviewPageTest::revertLeadsToTheRefusedChange()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/shop/config?format=yaml", "max: 20"));
+    const RunningInstance instance(fixture.node(0).port(), u"web1"_s, {u"--verify"_s, u"grep -q 20"_s});
+    QTRY_COMPARE(instance.file(), "max: 20");
+    QVERIFY(fixture.put("/app/shop/config?format=yaml", "max: 0"));
+    QVERIFY(fixture.put("/policies/prod", R"({"name": "prod", "covers": "/app/*", "auto_revert": true})"));
+    QVERIFY(fixture.connect());
+    MainWindow &window = fixture.console().window();
+    window.resize(1280, 720);
+    const auto &list = *window.findChild<StatusList *>();
+    QTRY_VERIFY(rowOf(list, "version-reverted") >= 0);
+    window.open(placeOfEntry(list.entries().at(rowOf(list, "version-reverted"))));
+    const VersionList &versions = window.findChild<ChangesPage *>()->versions();
+    QTRY_COMPARE(versions.currentIndex().row(), 1);
+    QCOMPARE(versions.rows().index(0, VersionModel::What).data().toString(), u"reverted automatically"_s);
+    fixture.picture(u"changes-revert"_s);
+}
+
+void OverviewPageTest::linksClearOldFilters()
+{
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put("/app/shop", applicationBody("shop")));
+    QVERIFY(fixture.put("/srv/shop/web1", hostBody("web1")) && fixture.connect());
+    MainWindow &window = fixture.console().window();
+    const QList<std::pair<Place, QStringList>> links{
+        {{pageId::changes, u"/app/shop"_s}, {u"filter"_s, u"key"_s, u"author"_s}},
+        {{pageId::applications, u"/app/shop"_s}, {u"applicationFilter"_s}},
+        {{pageId::services, u"/srv/shop"_s}, {u"serviceFilter"_s, u"hostFilter"_s}},
+        {{pageId::webHooks, u"/app/shop/web-hooks"_s}, {u"hookFilter"_s}}};
+    for (const auto &[place, names] : links) {
+        window.open(place);
+        QList<QLineEdit *> fields;
+        for (const QString &name : names)
+            fields << window.findChildren<QLineEdit *>(name);
+        fields.removeIf([](const QLineEdit *field) { return !field->isVisible(); });
+        QCOMPARE(fields.size(), names.size());
+        for (QLineEdit *field : std::as_const(fields))
+            field->setText(u"sh"_s);
+        window.open(place);
+        QVERIFY(std::ranges::all_of(fields, &QString::isEmpty, &QLineEdit::text));
+    }
 }
 
 void OverviewPageTest::warnsOfFailingBackups()
@@ -161,7 +215,6 @@ void OverviewPageTest::saysWhatTheTokenMayNotRead()
     QTRY_VERIFY(showsText(shown.page(), u"The status is incomplete. Your token"_s));
     QVERIFY(!showsText(shown.page(), u"0 service"_s));
     QVERIFY(!showsText(shown.page(), u"All is well"_s));
-    QVERIFY(!shown.part<FirstSteps>().isVisible());
     const QSignalSpy signIn(&shown.client(), &ClusterClient::signInRequested);
     QVERIFY(click(shown.page(), u"Use Another Token…"_s));
     QCOMPARE(signIn.size(), 1);
@@ -184,7 +237,8 @@ void OverviewPageTest::changesHaveTheirReasonsAndLeaveHostsOut()
     QCOMPARE(cell(VersionModel::By), u"127.0.0.1"_s);
     QCOMPARE(changes.rows().rowCount(), 2);
     QTest::keyClick(&changes, Qt::Key_Return);
-    QCOMPARE(shown.opened(), (QList<Place>{{pageId::changes, u"/app/shop"_s}}));
+    QCOMPARE(shown.opened(),
+             QList<Place>{placeOfChange("/app/shop", changes.version(changes.currentIndex().row()).updatedAt)});
 }
 
 void OverviewPageTest::serviceWithoutAUsableHostIsAProblemEverywhere()
@@ -216,7 +270,8 @@ void OverviewPageTest::entriesOpenTheirPlaces()
 {
     const auto place = [](const char *type, const char *path) { return placeOfEntry({.type = type, .path = path}); };
     QCOMPARE(place("rollout-waiting", "/app/a"), (Place{pageId::applications, u"/app/a/rollout"_s}));
-    QCOMPARE(place("emergency-write", "/app/a"), (Place{pageId::changes, u"/app/a"_s}));
+    QCOMPARE(place("emergency-write", "/app/a"), placeOfChange("/app/a"));
+    QCOMPARE(place("policy-deleted", "/policies/a"), placeOfChange("/policies/a"));
     QCOMPARE(place("token-expiring", "/tokens/ci"), (Place{pageId::tokens, u"/tokens/ci"_s}));
     QCOMPARE(place("node-dead", "/cluster/members/00000000000000aa"), placeOfMember("00000000000000aa"));
     QCOMPARE(place("no-leader", "/cluster"), Place{pageId::members});
@@ -292,7 +347,7 @@ void OverviewPageTest::fitsIntoTheWindow()
     window.resize(1366, 768);
     const auto &page = *window.findChild<OverviewPage *>();
     const auto &list = *page.findChild<StatusList *>();
-    QTRY_VERIFY(page.findChild<FirstSteps *>()->isVisible());
+    QTRY_VERIFY(showsText(page, u"0 application"_s));
     fixture.picture(u"overview-empty"_s);
 
     for (const QByteArray name : {"billing", "mail", "search", "shop"}) {

@@ -28,6 +28,13 @@ namespace
 struct Fixture : PageWindow {
     SearchPage *page = nullptr;
 
+    void enter(const QString &text) const
+    {
+        auto *field = page->findChild<QLineEdit *>(u"text"_s);
+        field->setText(text);
+        QTest::keyClick(field, Qt::Key_Return);
+    }
+
     [[nodiscard]] bool begin()
     {
         if (!start())
@@ -51,7 +58,7 @@ struct Fixture : PageWindow {
     }
     [[nodiscard]] bool search(const QString &text, int count) const
     {
-        page->select(text);
+        enter(text);
         return waitForMatches(count);
     }
     [[nodiscard]] QStringList rows() const
@@ -175,9 +182,11 @@ void SearchPageTest::searchesAPart()
     Fixture fixture;
     QVERIFY(fixture.begin());
     fixture.page->findChild<QComboBox *>(u"scope"_s)->setCurrentIndex(2);
-    fixture.page->select(u"db1.example"_s);
+    fixture.enter(u"db1.example"_s);
     QVERIFY(fixture.waitForMatches(1));
     QCOMPARE(fixture.rows().first(), u"/srv/db/db1.example"_s);
+    fixture.page->select(u"db1.example"_s); // A link searches everywhere.
+    QVERIFY(fixture.waitForMatches(3));
 }
 
 void SearchPageTest::saysThatATokenReadsOnlyAPart()

@@ -177,6 +177,7 @@ private Q_SLOTS:
     void showsStatesByMoreThanColour();
     void followsChangesElsewhere();
     void hostExpiresWithoutRefresh();
+    void showsTheHostsThatAFloorHolds();
     void showsTheTrustedMaster();
     void filtersWhileTyping();
     void keyboardMovesBetweenServicesHostsAndEditor();
@@ -315,6 +316,29 @@ void ServicesPageTest::hostExpiresWithoutRefresh()
     f.rest().put("/srv/dm/h2", body("h2", ", \"ttl\": 300"));
     QVERIFY(waitFor([&] { return states() == QStringList({u"alive"_s, u"alive"_s}); }));
     QVERIFY(waitFor([&] { return f.header(u"facts"_s).contains(u"2 of 2 host(s) alive"_s); }));
+}
+
+void ServicesPageTest::showsTheHostsThatAFloorHolds()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin({{"shop/web1", R"(, "ttl": 1000)"}}) && fixture.choose(u"shop"_s, 1));
+    fixture.window.resize(1070, 690);
+    RestClient &rest = fixture.rest();
+    QCOMPARE(rest.put("/policies/floor", R"({"name": "floor", "covers": "/srv/*", "floor": "80%"})").status, 201);
+    rest.put("/srv/shop/web2", body("web2", R"(, "ttl": 0.2)"));
+    for (const QByteArray name : {"web2", "web3", "web4", "web5", "web6"})
+        rest.put("/srv/shop/" + name + "/health", R"({"detail": "HTTP status 500"})");
+    const auto states = [&] { return Fixture::column(fixture.hosts(), HostModel::Status); };
+    QTRY_COMPARE(states(), (QStringList{u"alive"_s, u"held by the floor"_s}));
+    QTRY_VERIFY(showsText(*fixture.page, u"below its floor"_s) && showsText(*fixture.page, u"1 of 6 healthy"_s));
+    Fixture::clickRow(fixture.hosts(), 1);
+    takePicture(fixture.window, u"services-floor"_s);
+    QCOMPARE_LE(fixture.page->minimumSizeHint().height(), 690);
+    QVERIFY(click(*fixture.page, u"Show Recent Changes"_s));
+    QCOMPARE(fixture.opened.last().page, pageId::changes);
+
+    rest.remove("/policies/floor");
+    QTRY_COMPARE(states(), (QStringList{u"alive"_s, u"expired"_s}));
 }
 
 void ServicesPageTest::showsTheTrustedMaster()

@@ -12,6 +12,7 @@
 #include "keyfile.h"
 #include "pages/applications/applicationlist.h"
 #include "pages/applications/rolloutview.h"
+#include "pages/changes/changespage.h"
 #include "pages/compare/comparedialog.h"
 #include "pages/overview/statuslist.h"
 #include "pages/search/hitmodel.h"
@@ -121,6 +122,7 @@ private Q_SLOTS:
     void makeAnApplicationFromAYamlFile();
     void removeADeadNode();
     void findOutWhyAWebHookFails();
+    void undoTheCauseOfAnOutage();
     void findARefusedConfigurationByKeyboard();
     void copyAnApplicationToProduction();
     void rotateASecret();
@@ -252,6 +254,64 @@ void TasksTest::findOutWhyAWebHookFails()
     takePicture(window, u"task-web-hook"_s);
 }
 
+void TasksTest::undoTheCauseOfAnOutage()
+{
+    const QByteArray file = "/app/shop/config?format=yaml";
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put(file, "max: 20\n") && fixture.put("/srv/mail/mx1", hostBody("mx1")));
+    RestClient rest(fixture.node(0).port());
+    const QStringList check{u"--check-command"_s, u"grep -q 20 shop.conf"_s, u"--ttl"_s, u"2"_s};
+    const RunningInstance first(fixture.node(0).port(), u"web1"_s, check);
+    const RunningInstance second(fixture.node(0).port(), u"web2"_s, check);
+    QVERIFY(fixture.connect());
+    MainWindow &window = fixture.console().window();
+    window.resize(1280, 720);
+    const auto &problems = *window.findChild<StatusList *>();
+    const auto &services = *window.findChild<QTreeView *>(u"serviceList"_s);
+    const auto isDown = [&] {
+        const QString state = services.model()->index(1, 0).data(Qt::AccessibleDescriptionRole).toString();
+        return state.startsWith(u"0 of 2 healthy"_s);
+    };
+    const auto isUp = [&] {
+        return namesIn(rest.get("/srv/shop?alive=true")).size() == 2
+            && !problems.entries().value(0).path.startsWith("/srv");
+    };
+    QTRY_VERIFY(isUp());
+    window.open({pageId::services});
+    QCOMPARE(rest.put(file, "max: 0\n", "Nesoi-Reason: smaller pool\r\n").status, 200);
+    QVERIFY(fixture.put("/app/shop/schema", "{}")); // A later change, which is not the cause.
+    QTRY_VERIFY(isDown());
+    fixture.picture(u"task-outage-list"_s);
+
+    User user(window);
+    user.click(*services.viewport(), services.visualRect(services.model()->index(1, 0)).center());
+    const auto &instances = *window.findChild<QTreeWidget *>(u"unhealthyInstances"_s);
+    QTRY_COMPARE(instances.topLevelItemCount(), 2);
+    QVERIFY(instances.topLevelItem(1)->text(0) == u"web2" && instances.topLevelItem(1)->text(2).contains(u"code 1"));
+    QVERIFY(!window.findChild<QAction *>(u"services.delete"_s)->isEnabled());
+    fixture.picture(u"task-outage-service"_s);
+    QVERIFY(user.click(u"Show the Change"_s) && user.click(u"undoChanges"_s));
+    QCOMPARE(window.findChild<ChangesPage *>()->versions().selectedVersions().first().reason, u"smaller pool"_s);
+    fixture.picture(u"task-outage-change"_s);
+    QVERIFY(user.click(u"send"_s));
+    QCOMPARE(user.clicks(), 4);
+    QTRY_VERIFY(isUp());
+
+    // The same from the Overview, with a policy that requires a rollout although no instance could try one.
+    QVERIFY(fixture.put(file, "max: 1\n") && fixture.put("/policies/prod", R"({"name": "prod", "covers": "/app/*"})"));
+    window.open({pageId::overview});
+    QTRY_VERIFY(isDown());
+    QCOMPARE(problems.entries().size(), 1);
+    fixture.picture(u"task-outage-overview"_s);
+    User onCall(window);
+    onCall.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
+    QVERIFY(onCall.click(u"undoChanges"_s) && PlanReview(window).canSend());
+    takePictureOfDialog(u"task-outage-protected"_s);
+    QVERIFY(onCall.click(u"send"_s));
+    QCOMPARE(onCall.clicks(), 3);
+    QTRY_VERIFY(isUp());
+}
+
 void TasksTest::findARefusedConfigurationByKeyboard()
 {
     const QByteArray good = "pool:\n  max: 20";
@@ -274,6 +334,10 @@ void TasksTest::findARefusedConfigurationByKeyboard()
     QVERIFY2(entry.contains(u"shop/web1: Its --verify command refused the change"_s), qPrintable(entry));
     takePicture(window, u"task-refused-overview"_s);
     User::pressEnter();
+    const VersionList &changes = window.findChild<ChangesPage *>()->versions();
+    QTRY_VERIFY(changes.isVisible() && changes.selectedVersions().size() == 1);
+    QCOMPARE(changes.selectedVersions().first().kind, ShownVersion::Kind::Replaced);
+    window.open({pageId::applications, u"/app/shop/rollout"_s});
     QTRY_VERIFY(showsText(window, u"0 of 1 instances use it, 1 refused"_s));
     QVERIFY(window.findChild<RolloutView *>()->isVisible());
     QCOMPARE(window.findChild<SidebarButton *>(pageId::applications)->badge(), (Badge{1, true}));

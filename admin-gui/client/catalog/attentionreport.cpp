@@ -4,6 +4,7 @@
 #include "client/catalog/attentionreport.h"
 
 #include "client/transport/timeparser.h"
+#include "resource/resourcepath.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -35,6 +36,18 @@ AttentionEntry parseAttentionEntry(const QJsonObject &object)
 
 } // namespace
 
+bool AttentionEntry::canBeAcknowledged() const
+{
+    return type == "rollout-rolled-back" || type == "version-reverted" || type == "emergency-write"
+        || type == "stored-untested" || type == "proposal-failed";
+}
+
+QByteArray AttentionEntry::service() const
+{
+    const auto parsed = ResourcePath::parse(path);
+    return parsed && parsed->kind() == ResourceKind::Service ? parsed->name().toByteArray() : QByteArray();
+}
+
 QByteArray AttentionEntry::member() const
 {
     constexpr QByteArrayView prefix("/cluster/members/");
@@ -57,12 +70,18 @@ QSet<QByteArray> AttentionReport::pathsOf(const QByteArrayList &types) const
     return paths;
 }
 
+QList<AttentionEntry> AttentionReport::distinctEntries() const
+{
+    QList<AttentionEntry> distinct = entries;
+    distinct.removeIf([explained = pathsOf({"service-unhealthy"})](const AttentionEntry &entry) {
+        return (entry.type == "service-gone" || entry.type == "service-down") && explained.contains(entry.path);
+    });
+    return distinct;
+}
+
 bool AttentionReport::coversResources() const
 {
-    const auto isAboutOthers = [this](const Gap &gap) {
-        return gap.reason == "no-leader" || gap.reason == "node-silent"
-            || (gap.reason == "permissions" && mayReadResources);
-    };
+    const auto isAboutOthers = [](const Gap &gap) { return gap.reason == "no-leader" || gap.reason == "node-silent"; };
     return phase == Phase::Read && std::ranges::all_of(gaps, isAboutOthers);
 }
 

@@ -27,6 +27,8 @@ struct AttentionEntry {
     QJsonObject details{};
 
     [[nodiscard]] bool isProblem() const { return severity != Severity::Info; }
+    [[nodiscard]] bool canBeAcknowledged() const;
+    [[nodiscard]] QByteArray service() const; ///< Returns the name of the service that the entry is about, if any.
     [[nodiscard]] QByteArray member() const; ///< Returns the id of the member that the entry is about, if any.
     bool operator==(const AttentionEntry &) const = default;
 };
@@ -68,12 +70,14 @@ struct AttentionReport {
     QList<Gap> gaps{};
     std::optional<Instances> instances{};
     QList<Unhealthy> unhealthy{}; ///< Only in the report of one service or application.
-    bool mayReadResources = false; ///< The token may read all applications and services.
+    bool lacksTokens = false; ///< The token may read all entries except those of other tokens. This is not a gap.
 
     /// Returns the most severe entry of a resource, or null.
     [[nodiscard]] const AttentionEntry *worstOf(const QByteArray &path) const;
     /// Returns the paths that have an entry of one of these types.
     [[nodiscard]] QSet<QByteArray> pathsOf(const QByteArrayList &types) const;
+    /// Returns the entries without those that only repeat that the instances of a service are unhealthy.
+    [[nodiscard]] QList<AttentionEntry> distinctEntries() const;
     /// Returns whether the report has all entries of applications and services.
     [[nodiscard]] bool coversResources() const;
 };

@@ -30,7 +30,7 @@ struct ApplicationRow {
 
 struct ServiceRow {
     QByteArray name;
-    qsizetype hosts = 0;
+    qsizetype hosts = 0; ///< 0 if only the status knows the service.
     qsizetype expired = 0; ///< Number of expired hosts, among those that have been read.
     qsizetype outOfService = 0; ///< They do not count as expired.
     qint64 updatedAt = 0; ///< Time of the latest update of a host.
@@ -66,6 +66,7 @@ struct HostRow {
     bool isAlive = true; ///< Not reliable while it is out of service.
     bool isRead = false; ///< If false, only the name is known yet.
     bool isOutOfService = false;
+    bool isHeld = false; ///< It has expired, but the floor of its service keeps it in discovery.
     QByteArray reason{}; ///< Why it is out of service.
 
     [[nodiscard]] std::pair<QByteArrayView, QByteArrayView> key() const { return {service, name}; }

@@ -3,7 +3,10 @@
 
 #include "client/catalog/servicecatalog.h"
 
+#include "client/catalog/attentionreport.h"
 #include "client/catalog/rowparser.h"
+#include "client/catalog/servicesurvey.h"
+#include "client/jobs/requestqueue.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -44,6 +47,7 @@ ServiceCatalog::ServiceCatalog(ClusterClient &client, QObject *parent)
     connect(&m_reader, &CollectionReader::pageRead, this, &ServiceCatalog::mergeServices);
     connect(&m_reader, &CollectionReader::finished, this, [this] {
         m_changedMeanwhile.clear();
+        m_survey.reset();
         m_isListed = true;
         checkComplete();
     });
@@ -101,29 +105,54 @@ void ServiceCatalog::markOutOfService(HostRow &host) const
     host.reason = host.isOutOfService ? m_outOfService.value(host.path()) : QByteArray();
 }
 
+void ServiceCatalog::setStatus(const AttentionReport &status)
+{
+    QHash<QByteArray, int> troubled;
+    for (const AttentionEntry &entry : status.entries) {
+        const bool matters
+            = entry.type == "service-unhealthy" || entry.type == "service-gone" || entry.type == "floor-holding";
+        if (const QByteArray service = matters ? entry.service() : QByteArray(); !service.isEmpty())
+            troubled[service] += entry.details["held"_L1].toInt();
+    }
+    const QHash<QByteArray, int> before = std::exchange(m_troubled, troubled);
+    QByteArrayList services = before.keys() + troubled.keys();
+    std::ranges::sort(services); // Appending rows is faster than inserting them.
+    for (const QByteArray &service : std::as_const(services)) {
+        if (before.contains(service) != troubled.contains(service))
+            updateServiceRow(service, false);
+        if (before.value(service) != troubled.value(service))
+            readLater(service);
+    }
+}
+
 void ServiceCatalog::reload()
+{
+    stopReading();
+    m_batches = std::make_unique<RequestQueue>(m_client);
+    connect(m_batches.get(), &RequestQueue::finished, this, &ServiceCatalog::checkComplete);
+    m_survey = std::make_unique<ServiceSurvey>(m_client);
+    connect(m_survey.get(), &ServiceSurvey::finished, &m_reader, &CollectionReader::start);
+}
+
+void ServiceCatalog::stopReading()
 {
     m_isListed = false;
     m_isComplete = false;
+    m_reader.stop();
+    m_survey.reset();
+    m_batches.reset();
     m_changedMeanwhile.clear();
     m_readQueue.clear();
     m_queued.clear();
     m_justListed.clear();
     m_readers.clear();
     m_singleReads.clear();
-    m_reader.start();
 }
 
 void ServiceCatalog::clear()
 {
-    m_reader.stop();
-    m_readQueue.clear();
-    m_queued.clear();
-    m_justListed.clear();
-    m_readers.clear();
-    m_singleReads.clear();
-    m_isListed = false;
-    m_isComplete = false;
+    stopReading();
+    m_troubled.clear();
     m_services.clear();
     m_hosts.clear();
 }
@@ -146,6 +175,7 @@ void ServiceCatalog::apply(const ChangeEvent &event)
     HostRow row = at >= 0 ? m_hosts.at(at) : HostRow{.service = service, .name = host};
     row.updatedAt = event.updatedAt;
     row.isAlive = event.kind != Kind::Expired;
+    row.isHeld = row.isHeld && !row.isAlive;
     markOutOfService(row);
     m_hosts.put(std::move(row));
     updateServiceRow(service, false);
@@ -169,10 +199,10 @@ void ServiceCatalog::mergeServices(const CollectionPage &page)
     const qsizetype end = page.isLast ? m_services.size() : upperBound(m_services, QByteArrayView(page.last()));
     QList<QByteArray> gone;
     for (qsizetype at = first; at < end; ++at) {
-        const QByteArray &service = m_services.at(at).name;
+        const QByteArray service = m_services.at(at).name;
         if (!listed.contains(service) && !m_changedMeanwhile.contains(service))
             gone.append(service);
-        else
+        else if (page.members.size() < minBatchedServices || !readInBatches(service))
             readLater(service);
     }
     for (const QByteArray &service : gone)
@@ -206,6 +236,26 @@ void ServiceCatalog::mergeHosts(ServiceReader &reader, const QByteArray &after, 
     const qsizetype to = last.isEmpty() ? end : upperBound(m_hosts, {service, last});
     mergeRows(m_hosts, from, to, std::move(hosts), reader.changedMeanwhile, &HostRow::name);
     updateServiceRow(service, last.isEmpty());
+}
+
+/// Reads the hosts of a service together with those of others. Returns false if it needs a request of its own.
+bool ServiceCatalog::readInBatches(const QByteArray &service)
+{
+    const auto [first, end] = rangeOf(service);
+    const ServiceSurvey::Alive alive = m_survey->aliveIn(service);
+    if (alive == ServiceSurvey::Alive::Unknown || end - first > maxBatchedHosts || !m_justListed.remove(service))
+        return false;
+    for (qsizetype at = first; at < end; ++at) {
+        HostRow host = m_hosts.at(at);
+        host.isAlive = alive == ServiceSurvey::Alive::All;
+        host.isHeld = false;
+        m_batches->add(ApiRequest::get(host.path()), [this, service, name = host.name](const ApiResponse &response) {
+            if (!mergeHost(service, name, response))
+                readLater(service);
+        });
+        m_hosts.set(at, std::move(host));
+    }
+    return true;
 }
 
 void ServiceCatalog::readLater(const QByteArray &service, bool first)
@@ -261,7 +311,7 @@ void ServiceCatalog::readerFinished(const QByteArray &service)
 
 void ServiceCatalog::checkComplete()
 {
-    if (m_isListed && m_readQueue.empty() && m_readers.empty())
+    if (m_isListed && m_readQueue.empty() && m_readers.empty() && m_batches->isIdle())
         markComplete();
 }
 
@@ -286,14 +336,24 @@ void ServiceCatalog::hostRead(const QByteArray &service, const QByteArray &host,
         if (single->second.empty())
             m_singleReads.erase(single);
     }
+    mergeHost(service, host, response); // If an event is newer than this response, it has started another request.
+}
+
+/// Returns false if the response has no host, or if an event has outdated it.
+bool ServiceCatalog::mergeHost(const QByteArray &service, const QByteArray &host, const ApiResponse &response)
+{
     const qsizetype at = m_hosts.find({service, host});
     auto row = response.ok() ? parseHostRow(service, response.body) : std::nullopt;
     if (at < 0 || !row || row->updatedAt < m_hosts.at(at).updatedAt)
-        return; // The host was deleted, or an event is newer than this response. The event has started another request.
-    row->isAlive = m_hosts.at(at).isAlive;
+        return false;
+    const HostRow &known = m_hosts.at(at);
+    row->isAlive = known.isAlive || row->ttl <= 0;
+    row->isHeld = known.isHeld;
+    row->isTrustedMaster = known.isTrustedMaster;
     markOutOfService(*row);
     m_hosts.set(at, *std::move(row));
     updateServiceRow(service, false);
+    return true;
 }
 
 void ServiceCatalog::readContestedServices()
@@ -312,7 +372,7 @@ void ServiceCatalog::readContestedServices()
 
 void ServiceCatalog::noteChange(const QByteArray &service, const QByteArray &host)
 {
-    if (m_reader.isActive())
+    if (m_survey)
         m_changedMeanwhile.insert(service);
     if (const auto read = m_readers.find(service); read != m_readers.end())
         read->second->changedMeanwhile.insert(host);
@@ -323,7 +383,7 @@ void ServiceCatalog::updateServiceRow(const QByteArray &service, bool isRead)
 {
     const auto [first, end] = rangeOf(service);
     const qsizetype at = m_services.find(service);
-    if (first == end) {
+    if (first == end && !m_troubled.contains(service)) {
         if (at >= 0)
             m_services.remove(at, at);
         return;

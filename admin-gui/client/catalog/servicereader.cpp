@@ -103,12 +103,13 @@ void ServiceReader::requestLiveHosts()
         m_pages.pop_front();
         if (members) {
             QSet<QByteArrayView> alive;
-            for (const CollectionMember &member : *members) {
-                if (!isHeldMember(member))
-                    alive.insert(member.name);
-            }
-            for (HostRow &host : first.hosts)
+            QSet<QByteArrayView> held;
+            for (const CollectionMember &member : *members)
+                (isHeldMember(member) ? held : alive).insert(member.name);
+            for (HostRow &host : first.hosts) {
                 host.isAlive = host.ttl <= 0 || alive.contains(host.name);
+                host.isHeld = held.contains(host.name);
+            }
         }
         Q_EMIT hostsRead(first.after, first.last, first.hosts);
         emitPages();

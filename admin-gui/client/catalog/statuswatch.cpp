@@ -101,7 +101,9 @@ void StatusWatch::processResponse(const ApiResponse &response)
                 m_report.worstByPath.insert(entry.path, m_report.entries.size());
             m_report.entries << entry;
         }
-        m_report.mayReadResources = m_client.readable("/") == Readable::All;
+        if (m_client.ownToken() && m_client.readable("/") == Readable::All)
+            m_report.lacksTokens
+                = m_report.gaps.removeIf([](const auto &gap) { return gap.reason == "permissions"; }) > 0;
         // A long list is read less often, because it has megabytes and changes all the time.
         m_nextRead.start(pause + std::chrono::milliseconds(m_report.entries.size() / 4));
         Q_EMIT changed();

@@ -55,6 +55,7 @@ public:
     bool select(const ResourcePath &path);
     /// Returns the nearest row that is not in paths, to select it after these have been deleted.
     [[nodiscard]] std::optional<ResourcePath> neighbourOf(const QList<ResourcePath> &paths) const;
+    void showAll(); ///< Removes the text of the filter, and any other condition.
     void focusFilter();
     void focusRows(); ///< If no row is selected, selects the first one.
     void addBelowFilter(QWidget *widget, Qt::Alignment alignment = {});
@@ -92,7 +93,6 @@ protected:
     /// changes.
     [[nodiscard]] virtual bool hasCondition() const { return false; }
     virtual void removeCondition() { } ///< Removes this condition.
-    void showAll(); ///< Removes this condition and the text of the filter.
 
     [[nodiscard]] TableModel &model() const { return m_model; }
     void retranslate();

@@ -111,6 +111,7 @@ ApplicationsPage::~ApplicationsPage()
 
 void ApplicationsPage::select(const QString &selection)
 {
+    m_browser->list().showAll();
     const auto path = ResourcePath::fromKnownRecordText(selection.section(u'/', 0, 2).toLatin1());
     if (!path || path->kind() != ResourceKind::Application)
         return;

@@ -3,6 +3,7 @@
 
 #include "pages/changes/changespage.h"
 
+#include "client/catalog/statuswatch.h"
 #include "config/formats/format.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
@@ -71,6 +72,13 @@ ApiResponse withOnlyCandidate(ApiResponse response)
     return response;
 }
 
+bool isBlamedForOutage(const ResourcePath &path, const AttentionReport &status)
+{
+    return std::ranges::any_of(status.entries, [&path](const AttentionEntry &entry) {
+        return entry.type == "service-unhealthy" && entry.details[u"application"].toString().toLatin1() == path.text();
+    });
+}
+
 /// Returns the version as GET /history describes it.
 QByteArray toJsonLine(const ShownVersion &version)
 {
@@ -82,12 +90,15 @@ QByteArray toJsonLine(const ShownVersion &version)
                        {u"replaces"_s, orNull(QString::fromLatin1(version.replaces))},
                        {u"size"_s, version.size},
                        {u"updated_at"_s, QString::fromLatin1(timeOf(version))}};
-    if (version.isOverwritten)
-        object[u"overwritten"_s] = true;
-    if (version.isEmergency)
-        object[u"emergency"_s] = true;
-    if (version.followsGap)
-        object[u"follows_gap"_s] = true;
+    for (const auto &[mark, isSet] : {std::pair{"overwritten"_L1, version.isOverwritten},
+                                      {"emergency"_L1, version.isEmergency},
+                                      {"urgent"_L1, version.isUrgent},
+                                      {"untested"_L1, version.isUntested},
+                                      {"revert"_L1, version.isRevert},
+                                      {"follows_gap"_L1, version.followsGap}}) {
+        if (isSet)
+            object[mark] = true;
+    }
     if (!version.reason.isEmpty())
         object[u"reason"_s] = version.reason;
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
@@ -97,7 +108,7 @@ QByteArray toTextLine(const ShownVersion &version)
 {
     return timeOf(version) + ' ' + eventName(version.kind).toLatin1() + ' ' + version.path.text() + " by "
         + (version.by.isEmpty() ? "?"_ba : version.by.toUtf8()) + (version.followsGap ? " (after a gap)" : "")
-        + (version.isEmergency ? " (emergency)" : "")
+        + (version.isEmergency ? " (emergency)" : "") + (version.isRevert ? " (automatic revert)" : "")
         + (version.reason.isEmpty() ? ""_ba : ": "_ba.append(version.reason.simplified().toUtf8()));
 }
 
@@ -167,11 +178,7 @@ void ChangesPage::createLayout()
 
 void ChangesPage::connectSignals()
 {
-    connect(m_path, &QLineEdit::textChanged, this, [this] {
-        m_rights->setPath(path().isEmpty() ? "/" : path());
-        m_hosts->setChecked(path().startsWith("/srv"));
-        m_versions->setPath(path());
-    });
+    connect(m_path, &QLineEdit::textChanged, this, &ChangesPage::readPath);
     connect(m_filter, &QLineEdit::textChanged, m_versions, &VersionList::setFilter);
     connect(m_search, &ChangeSearchBar::changed, m_versions, &VersionList::setSearch);
     connect(m_hosts, &QCheckBox::toggled, m_versions, &VersionList::setShowsHosts);
@@ -182,6 +189,7 @@ void ChangesPage::connectSignals()
     connect(m_compareTime, &QPushButton::clicked, this, &ChangesPage::compareWithTime);
     connect(m_versions, &VersionList::selectionRead, this, &ChangesPage::showState);
     connect(m_versions, &VersionList::summaryChanged, this, &ChangesPage::showSummary);
+    connect(m_versions, &VersionList::summaryChanged, this, &ChangesPage::selectWanted);
     connect(m_other, &QComboBox::currentIndexChanged, this, &ChangesPage::showDifference);
     connect(m_merge, &QPushButton::clicked, this, &ChangesPage::merge);
     connect(m_restore, &QPushButton::clicked, this, [this] {
@@ -193,9 +201,47 @@ void ChangesPage::connectSignals()
     connect(m_undo, &QPushButton::clicked, this, &ChangesPage::undo);
 }
 
-void ChangesPage::select(const QString &path)
+void ChangesPage::select(const QString &selection)
 {
-    m_path->setText(path);
+    m_wanted = 0;
+    m_filter->clear();
+    m_search->clear();
+    m_pause->setChecked(false);
+    m_other->setCurrentIndex(static_cast<int>(Other::Before));
+    if (const QString text = selection.section(u'@', 0, 0); text != m_path->text())
+        m_path->setText(text);
+    else
+        readPath(); // The rows may be outdated.
+    m_wanted = selection.section(u'@', 1).toLongLong();
+    if (m_wanted == 0)
+        return;
+    m_versions->readAll([this] {
+        if (m_versions->isComplete() && std::exchange(m_wanted, 0) != 0)
+            m_context.banners.post(Banner::failed(tr("The history no longer has that change"), m_path->text()));
+    });
+}
+
+void ChangesPage::readPath()
+{
+    m_wanted = 0;
+    m_rights->setPath(path().isEmpty() ? "/" : path());
+    m_hosts->setChecked(path().startsWith("/srv"));
+    m_versions->setPath(path());
+}
+
+void ChangesPage::selectWanted()
+{
+    qint64 position = latestChange; // Counts down with each stored version of the resource.
+    for (int row = 0; m_wanted != 0 && row < m_versions->rows().rowCount(); ++row) {
+        const ShownVersion &version = m_versions->version(row);
+        const bool isStored = version.path.text() == path() && !version.isOverwritten;
+        if (!version.rollout && (version.updatedAt == m_wanted || (isStored && position == m_wanted))) {
+            m_wanted = 0;
+            m_versions->selectionModel()->setCurrentIndex(
+                m_versions->rows().index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+        }
+        position -= isStored ? 1 : 0;
+    }
 }
 
 QByteArray ChangesPage::path() const
@@ -348,6 +394,11 @@ void ChangesPage::undo()
     }
     Plan plan = undoPlan(changes);
     plan.notes << notes;
+    // A policy makes the undo a rollout, which the instances of a service that is down cannot try.
+    plan.delivery.allowsUntested
+        = changes.size() == 1 && isBlamedForOutage(changes.first().path, StatusWatch::of(m_context.client).report());
+    if (plan.delivery.allowsUntested)
+        plan.notes << tr("Unhealthy instances get this change once it is stored. They cannot try it in a rollout.");
     plan.schemas = m_schemas;
     review(PlanTarget::of(m_context), std::move(plan), *this);
 }

@@ -36,7 +36,8 @@ class ChangesPage : public QWidget
 public:
     explicit ChangesPage(PageContext context, QWidget *parent = nullptr);
 
-    void select(const QString &path); ///< Shows only the versions of this resource.
+    /// Shows all versions at a path, without other filters. selection: the path, or that of placeOfChange().
+    void select(const QString &selection);
     /// Reads the whole history. Then writes the listed changes to a file, the oldest first: as lines of JSON if its
     /// name ends in ".jsonl", otherwise as text.
     void exportTo(const QString &file);
@@ -53,6 +54,8 @@ private:
     void createLayout();
     void connectSignals();
     void retranslate();
+    void readPath();
+    void selectWanted();
     void showState();
     void showSummary();
     void showDifference();
@@ -70,6 +73,7 @@ private:
     [[nodiscard]] QByteArray path() const;
 
     PageContext m_context;
+    qint64 m_wanted = 0; ///< The change to select when it has been read, as for placeOfChange(). 0: none.
     std::vector<RequestHandle> m_requests; ///< Of readTexts().
     QHash<ResourcePath, QByteArray> m_schemas; ///< Those that mask the shown difference, as for Plan::schemas.
 

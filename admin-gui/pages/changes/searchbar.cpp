@@ -55,6 +55,13 @@ ChangeSearchBar::ChangeSearchBar(QWidget *parent)
     keepTranslated(*this, [this] { retranslate(); });
 }
 
+void ChangeSearchBar::clear()
+{
+    m_key->clear();
+    m_author->clear();
+    m_period->setCurrentIndex(AnyTime);
+}
+
 void ChangeSearchBar::choosePeriod()
 {
     const int period = m_period->currentIndex();

@@ -22,6 +22,8 @@ class ChangeSearchBar : public QWidget
 public:
     explicit ChangeSearchBar(QWidget *parent);
 
+    void clear();
+
 Q_SIGNALS:
     void changed(const nesoi::VersionSearch &search);
 

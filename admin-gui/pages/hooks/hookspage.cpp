@@ -74,13 +74,13 @@ void HooksPage::select(const QString &selection)
     const auto path = ResourcePath::parse(selection.toLatin1());
     if (!path)
         return;
+    m_list->setSubject(std::nullopt);
+    m_list->showAll();
     if (path->kind() == ResourcePath::Kind::Hook) {
         m_browser->show(*path);
     } else if (path->kind() == ResourcePath::Kind::Hooks) {
         m_list->setSubject(path->subject());
         m_browser->showNothing();
-    } else if (path->kind() == ResourcePath::Kind::AllHooks) {
-        m_list->setSubject(std::nullopt);
     }
 }
 

@@ -11,7 +11,6 @@
 #include "editing/versionlist.h"
 #include "models/membertexts.h"
 #include "models/statustexts.h"
-#include "pages/overview/firststeps.h"
 #include "pages/overview/statuslist.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
@@ -20,21 +19,18 @@
 #include "shell/look/label.h"
 #include "shell/look/symbol.h"
 #include "shell/look/theme.h"
+#include "store/hybridclock.h"
 
 #include <QLocale>
 #include <QPushButton>
-#include <QScrollArea>
-#include <QStackedWidget>
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 namespace nesoi
 {
 
 using namespace Qt::StringLiterals;
-using namespace std::chrono_literals;
 
 OverviewPage::OverviewPage(PageContext context, QWidget *parent)
     : QWidget(parent)
@@ -42,14 +38,11 @@ OverviewPage::OverviewPage(PageContext context, QWidget *parent)
     , m_title(new Label(Label::Rank::Title, this))
     , m_hint(new Label(Label::Rank::Hint, this))
     , m_statusTitle(new Label(Label::Rank::Heading, this))
-    , m_status(new StatusList(this))
+    , m_statusScope(new Label(Label::Rank::Hint, this))
+    , m_status(new StatusList(m_context.client, this))
     , m_verdictIcon(new QLabel(this))
     , m_verdict(new Label(Label::Rank::Body, this))
     , m_signIn(new QPushButton(this))
-    , m_below(new QStackedWidget(this))
-    , m_firstSteps(new FirstSteps(this))
-    , m_firstStepsArea(new QScrollArea(this))
-    , m_changesPanel(new QWidget(this))
     , m_changesTitle(new Label(Label::Rank::Heading, this))
     , m_changesSummary(new Label(Label::Rank::Hint, this))
     , m_changes(named("recentChanges", new VersionList(m_context.client, this)))
@@ -67,19 +60,15 @@ void OverviewPage::createLayout()
 {
     m_changes->setSelectionMode(QAbstractItemView::SingleSelection);
     m_changesSummary->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    boxColumn(8, {boxRow(12, {m_changesTitle, {m_changesSummary, 1}}), {m_changes, 1}}, m_changesPanel);
-    m_below->addWidget(m_changesPanel);
-    m_firstStepsArea->setWidget(m_firstSteps);
-    m_firstStepsArea->setWidgetResizable(true);
-    m_firstStepsArea->setFrameShape(QFrame::NoFrame);
-    m_firstStepsArea->setFocusPolicy(Qt::NoFocus);
-    m_firstStepsArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_below->addWidget(m_firstStepsArea);
-    m_below->setContentsMargins(0, 10, 0, 0);
+    m_statusScope->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    QLayout *changes = boxColumn(8, {boxRow(12, {m_changesTitle, {m_changesSummary, 1}}), {m_changes, 1}});
+    changes->setContentsMargins(0, 10, 0, 0);
     m_hint->setContentsMargins(0, 0, 0, 10);
 
     QLayout *verdict = boxRow(10, {m_verdictIcon, {m_verdict, 1}, m_signIn});
-    boxColumn(6, {m_title, m_hint, m_statusTitle, verdict, {m_status, 3}, {m_below, 2}}, this)
+    boxColumn(6,
+              {m_title, m_hint, boxRow(12, {m_statusTitle, {m_statusScope, 1}}), verdict, {m_status, 3}, {changes, 2}},
+              this)
         ->setContentsMargins(20, 16, 20, 16);
     setFocusPolicy(Qt::ClickFocus); // After a click on the page, Tab leads to its first control.
     onEvents(*this, {QEvent::FocusIn}, [this] {
@@ -101,13 +90,10 @@ void OverviewPage::connectSignals()
 
     connect(m_status, &StatusList::chosen, this,
             [this](const AttentionEntry &entry) { m_context.open(placeOfEntry(entry)); });
+    connect(m_status, &StatusList::acknowledged, this, &OverviewPage::acknowledge);
     connect(m_signIn, &QPushButton::clicked, &client, &ClusterClient::requestSignIn);
     connect(m_changes, &VersionList::clicked, this, &OverviewPage::openChange);
     connect(m_changes, &VersionList::activated, this, &OverviewPage::openChange);
-    connect(m_firstSteps, &FirstSteps::applicationsChosen, this, [this] { m_context.create({pageId::applications}); });
-    connect(m_firstSteps, &FirstSteps::servicesChosen, this, [this] { m_context.create({pageId::services}); });
-    connect(m_firstSteps, &FirstSteps::copied, this,
-            [this] { m_context.banners.post(Banner::done(tr("Copied. Paste it into a terminal."), u"copied"_s, 4s)); });
 }
 
 void OverviewPage::showCluster()
@@ -128,9 +114,6 @@ void OverviewPage::showCluster()
     //: Title of the page that summarizes the state of the cluster.
     m_title->setText(tr("Overview"));
     m_hint->setText(facts.join(u" · "_s));
-    m_firstSteps->setNode(client.state().node);
-    m_firstSteps->setEnabled(!client.isReadOnly());
-    m_below->setCurrentWidget(knowsAll && progress.resources == 0 ? m_firstStepsArea : m_changesPanel);
 }
 
 QString OverviewPage::caveat() const
@@ -146,10 +129,12 @@ void OverviewPage::showStatus()
 {
     const AttentionReport &report = StatusWatch::of(m_context.client).report();
     const QString title = tr("Problems and rollouts");
-    const bool isEmpty = report.entries.isEmpty();
-    m_statusTitle->setText(isEmpty ? title : u"%1 (%2)"_s.arg(title, QLocale().toString(report.entries.size())));
+    const QList<AttentionEntry> entries = report.distinctEntries();
+    const bool isEmpty = entries.isEmpty();
+    m_statusTitle->setText(isEmpty ? title : u"%1 (%2)"_s.arg(title, QLocale().toString(entries.size())));
+    m_statusScope->setText(report.lacksTokens ? tr("Your token cannot see whether other tokens expire.") : QString());
     m_status->setAccessibleName(title);
-    m_status->setEntries(report.entries);
+    m_status->setEntries(entries);
     m_status->setVisible(!isEmpty);
     if (hasFocus() && !isEmpty)
         m_status->setFocus();
@@ -172,22 +157,27 @@ void OverviewPage::showChanges()
     m_changesSummary->setText(m_changes->summary());
 }
 
-/// Opens the history of the resource, which has the difference and can undo it.
-void OverviewPage::openChange(const QModelIndex &index)
+void OverviewPage::acknowledge(const AttentionEntry &entry)
 {
-    m_context.open({pageId::changes, QString::fromLatin1(m_changes->version(index.row()).path.text())});
+    const ApiRequest request{.method = ApiRequest::Method::Put,
+                             .path = entry.path + "/acknowledgement",
+                             .body
+                             = R"({"until": ")" + HybridTime::fromMicroseconds(entry.since).toUpdatedAt() + "\"}"};
+    const auto reportFailure = [this](const ApiResponse &response) {
+        if (response.ok())
+            return;
+        // Compat(0.3.0): such nodes lack the route.
+        const QString reason
+            = response.status == 404 ? tr("Upgrade all nodes to release 0.4.0 or later.") : response.reason();
+        m_context.banners.post(Banner::failed(tr("The warning could not be acknowledged"), reason));
+    };
+    m_context.client.send(request, this, reportFailure).detach();
 }
 
-Place placeOfEntry(const AttentionEntry &entry)
+void OverviewPage::openChange(const QModelIndex &index)
 {
-    if (entry.type == "cluster-open")
-        return {pageId::tokens};
-    const auto path = ResourcePath::parse(entry.path);
-    if (!path || entry.path.startsWith("/cluster"))
-        return placeOfMember(entry.member());
-    if (entry.type == "emergency-write" || entry.type == "service-gone")
-        return {pageId::changes, QString::fromLatin1(entry.path)};
-    return placeOf(path->kind() == ResourceKind::Application ? path->part(ResourceKind::Rollout) : *path);
+    const ShownVersion &change = m_changes->version(index.row());
+    m_context.open(placeOfChange(change.path.text(), change.updatedAt));
 }
 
 } // namespace nesoi

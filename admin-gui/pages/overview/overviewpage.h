@@ -9,20 +9,17 @@
 
 class QLabel;
 class QPushButton;
-class QScrollArea;
-class QStackedWidget;
 
 namespace nesoi
 {
 
 struct AttentionEntry;
-class FirstSteps;
 class Label;
 class StatusList;
 class VersionList;
 
 /// Shows what the person on call needs: problems and rollouts, and then the recent changes. Each of them links to a
-/// page with details. If the cluster is empty, FirstSteps replaces the recent changes.
+/// page with details.
 class OverviewPage : public QWidget
 {
     Q_OBJECT
@@ -37,6 +34,7 @@ private:
     void showCluster();
     void showStatus();
     void showChanges();
+    void acknowledge(const AttentionEntry &entry);
     void openChange(const QModelIndex &index);
     [[nodiscard]] QString caveat() const;
 
@@ -44,20 +42,14 @@ private:
     Label *m_title;
     Label *m_hint;
     Label *m_statusTitle;
+    Label *m_statusScope;
     StatusList *m_status;
     QLabel *m_verdictIcon;
     Label *m_verdict; ///< Says that all is well, or why the list may lack something.
     QPushButton *m_signIn;
-    QStackedWidget *m_below; ///< Shows the first steps or the recent changes.
-    FirstSteps *m_firstSteps;
-    QScrollArea *m_firstStepsArea;
-    QWidget *m_changesPanel;
     Label *m_changesTitle;
     Label *m_changesSummary;
     VersionList *m_changes;
 };
-
-/// Returns the place where the user finds the details of an entry, and can act on it.
-[[nodiscard]] Place placeOfEntry(const AttentionEntry &entry);
 
 } // namespace nesoi

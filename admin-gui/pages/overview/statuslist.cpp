@@ -3,6 +3,7 @@
 
 #include "pages/overview/statuslist.h"
 
+#include "client/transport/clusterclient.h"
 #include "editing/resource/statusdelegate.h"
 #include "models/agetext.h"
 #include "models/statustexts.h"
@@ -10,6 +11,7 @@
 #include "shell/look/theme.h"
 
 #include <QKeyEvent>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QStyledItemDelegate>
 #include <QTimer>
@@ -49,9 +51,12 @@ public:
         const StatusTexts::Description description = StatusTexts::describe(entry);
         const std::array severities{StatusList::tr("Critical"), StatusList::tr("Warning"),
                                     StatusList::tr("Information")};
-        return u"%1: %2\n%3\n%4\n%5"_s.arg(severities.at(static_cast<size_t>(entry.severity)),
-                                           StatusTexts::subject(entry), description.summary, description.nextStep,
-                                           timeText(entry.since));
+        QString text = u"%1: %2\n%3\n%4\n%5"_s.arg(severities.at(static_cast<size_t>(entry.severity)),
+                                                   StatusTexts::subject(entry), description.summary,
+                                                   description.nextStep, timeText(entry.since));
+        if (!qobject_cast<const StatusList *>(QObject::parent())->buttonRect(index).isEmpty())
+            text += u'\n' + StatusList::tr("The Delete key acknowledges this warning, which ends it for all users.");
+        return text;
     }
 
 private:
@@ -60,6 +65,12 @@ private:
 
 namespace
 {
+
+QString acknowledgeText()
+{
+    //: Button: ends a warning that the user has dealt with.
+    return StatusList::tr("Acknowledge");
+}
 
 /// Draws an entry as a card with two lines.
 class StatusCardDelegate : public QStyledItemDelegate
@@ -75,7 +86,8 @@ public:
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
         constexpr int space = 10;
-        const AttentionEntry &entry = qobject_cast<const StatusList *>(option.widget)->entries().at(index.row());
+        const auto &list = *qobject_cast<const StatusList *>(option.widget);
+        const AttentionEntry &entry = list.entries().at(index.row());
         const StatusTexts::Description description = StatusTexts::describe(entry);
         const StatusLook look = StatusLook::of(entry);
         const Theme theme = Theme::current();
@@ -96,6 +108,10 @@ public:
         QRect line(option.rect.left() + space, option.rect.top() + 8, option.rect.width() - 2 * space, height);
         look.icon.paint(painter, visual({line.topLeft(), QSize(height + 2, height + 2)}));
         line.adjust(height + space, 0, 0, 0);
+        if (const QRect button = list.buttonRect(index); !button.isEmpty()) {
+            paintButton(*painter, button);
+            line.adjust(0, 0, -button.width() - space, 0);
+        }
         painter->setPen(theme.mutedText);
         write(line.translated(0, height + 2), description.nextStep);
         line.adjust(0, 0, -write(line, ageText(entry.since, nowMicroseconds()), Qt::AlignRight), 0);
@@ -108,12 +124,23 @@ public:
         write(line, description.summary);
         painter->restore();
     }
+
+private:
+    static void paintButton(QPainter &painter, const QRect &area)
+    {
+        painter.setPen(Theme::current().mutedText);
+        painter.setBrush(Qt::NoBrush);
+        painter.drawRoundedRect(area, 6, 6);
+        painter.setPen(Theme::current().text);
+        painter.drawText(area, Qt::AlignCenter, acknowledgeText());
+    }
 };
 
 } // namespace
 
-StatusList::StatusList(QWidget *parent)
+StatusList::StatusList(const ClusterClient &client, QWidget *parent)
     : QListView(parent)
+    , m_client(client)
     , m_model(new StatusListModel(this))
 {
     setModel(m_model);
@@ -124,8 +151,12 @@ StatusList::StatusList(QWidget *parent)
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Maximum);
     setStyleSheet(u"QListView { background: transparent; border: none; }"_s);
     viewport()->setCursor(Qt::PointingHandCursor);
-    connect(this, &QListView::clicked, this,
-            [this](const QModelIndex &index) { Q_EMIT chosen(entries().at(index.row())); });
+    connect(this, &QListView::clicked, this, [this](const QModelIndex &index) {
+        if (buttonRect(index).contains(m_pressedAt))
+            Q_EMIT acknowledged(entries().at(index.row()));
+        else
+            Q_EMIT chosen(entries().at(index.row()));
+    });
     auto *ages = new QTimer(this);
     connect(ages, &QTimer::timeout, viewport(), qOverload<>(&QWidget::update));
     ages->start(TableModel::ageInterval);
@@ -153,6 +184,17 @@ void StatusList::setEntries(const QList<AttentionEntry> &entries)
     updateGeometry();
 }
 
+QRect StatusList::buttonRect(const QModelIndex &index) const
+{
+    const AttentionEntry entry = entries().value(index.row());
+    const auto path = ResourcePath::fromKnownRecordText(entry.path);
+    if (!entry.canBeAcknowledged() || !path || !m_client.mayWrite(*path))
+        return {};
+    return QStyle::alignedRect(layoutDirection(), Qt::AlignRight | Qt::AlignVCenter,
+                               fontMetrics().size(0, acknowledgeText()) + QSize(24, 12),
+                               visualRect(index).adjusted(10, 0, -10, 0));
+}
+
 QSize StatusList::sizeHint() const
 {
     constexpr qsizetype maxRows = 100; // More than any screen shows.
@@ -169,8 +211,16 @@ void StatusList::keyPressEvent(QKeyEvent *event)
     const int key = event->key();
     if (currentIndex().isValid() && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space))
         Q_EMIT chosen(entries().at(currentIndex().row()));
+    else if (key == Qt::Key_Delete && !event->isAutoRepeat() && !buttonRect(currentIndex()).isEmpty())
+        Q_EMIT acknowledged(entries().at(currentIndex().row()));
     else
         QListView::keyPressEvent(event);
+}
+
+void StatusList::mousePressEvent(QMouseEvent *event)
+{
+    m_pressedAt = event->pos();
+    QListView::mousePressEvent(event);
 }
 
 } // namespace nesoi

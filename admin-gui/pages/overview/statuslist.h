@@ -10,6 +10,7 @@
 namespace nesoi
 {
 
+class ClusterClient;
 class StatusListModel;
 
 /// Lists the entries of the status, each with its start time and its next step. It asks for the height of all entries.
@@ -18,22 +19,29 @@ class StatusList : public QListView
     Q_OBJECT
 
 public:
-    explicit StatusList(QWidget *parent = nullptr);
+    explicit StatusList(const ClusterClient &client, QWidget *parent = nullptr); ///< client: must outlive the list.
 
     void setEntries(const QList<AttentionEntry> &entries); ///< Keeps the current entry and the scroll position.
     [[nodiscard]] const QList<AttentionEntry> &entries() const;
+    /// Returns the area of an entry's button "Acknowledge". It is empty unless the user may acknowledge the entry.
+    [[nodiscard]] QRect buttonRect(const QModelIndex &index) const;
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     void chosen(const nesoi::AttentionEntry &entry); ///< Emitted after a click, Enter or Space.
+    void acknowledged(const nesoi::AttentionEntry &entry); ///< Emitted after a click on its button, or Delete.
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseDoubleClickEvent(QMouseEvent * /*event*/) override { } ///< Another entry may be there by now.
 
 private:
+    const ClusterClient &m_client;
     StatusListModel *m_model;
+    QPoint m_pressedAt;
 };
 
 } // namespace nesoi

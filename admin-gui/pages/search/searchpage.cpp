@@ -171,6 +171,9 @@ void SearchPage::select(const QString &text)
 {
     if (m_hasOpenedMatch && text == m_searched.text)
         return;
+    m_scope->setCurrentIndex(0);
+    m_matchCase->setChecked(false);
+    m_wholeWord->setChecked(false);
     m_text->setText(text);
     search();
 }

@@ -50,6 +50,7 @@ protected:
         markIf(State::Alive, HostModel::Status, u"good"_s, theme.good);
         markIf(State::Expired, HostModel::Status, u"offline"_s, theme.bad);
         markIf(State::OutOfService, HostModel::Status, u"offline"_s, theme.warning);
+        markIf(State::Held, HostModel::Status, u"warning"_s, theme.bad);
         markIf(State::Behind, HostModel::Configuration, u"warning"_s, theme.warning);
         markIf(State::Trying, HostModel::Configuration, u"changes"_s, theme.info);
     }
@@ -100,6 +101,8 @@ void HostList::setScope(const HostModel::Scope &scope)
     header.setSectionHidden(HostModel::Service, !scope.isExpired && !showsInstances);
     header.setSectionHidden(HostModel::Endpoints, showsInstances);
     header.setSectionHidden(HostModel::Updated, showsInstances); // Heartbeats are followed only in one service.
+    if (showsInstances && scope != m_model.scope())
+        showAll();
     m_model.setScope(scope);
     showUsedColumns(0, m_model.rowCount() - 1);
     setCreatable(!scope.isExpired && !showsInstances);
@@ -140,7 +143,7 @@ ResourceList::Texts HostList::texts() const
         .create = tr("New Host…"),
         .count = tr("%Ln host(s)", nullptr, m_model.rowCount()),
         .nothing = {m_hadHosts ? tr("%1 has no hosts any more").arg(service) : tr("%1 has no hosts").arg(service),
-                    tr("The service reappears as soon as a host registers for it, or you create a host.")},
+                    tr("A host appears as soon as a healthy instance registers, or you create one.")},
         .searched = tr("The filter searches names, labels and endpoints. A host must contain all the words."),
         .reading = tr("Reading hosts…"),
         .offline = tr("Hosts appear as soon as a node can be reached."),

@@ -61,7 +61,7 @@ void ServiceHeader::showService()
         setName(tr("Expired hosts"), tr("They missed their heartbeats. Clients no longer find them."));
     else
         setName(name, name.isEmpty() ? name : QString(u"/srv/"_s + name));
-    if (at < 0) {
+    if (at < 0 || m_catalog.services().at(at).hosts == 0) {
         setFacts({});
         setRemark({});
         setState(0, {});

@@ -17,12 +17,40 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
+namespace
+{
+
+/// Also shows the whole row of a service that is down in red.
+class ServiceDelegate : public StatusDelegate
+{
+public:
+    ServiceDelegate(const Drafts &drafts, const StatusWatch &status, QAbstractItemView &view)
+        : StatusDelegate(drafts, status, view)
+        , m_report(status.report())
+    {
+    }
+
+protected:
+    void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override
+    {
+        StatusDelegate::initStyleOption(option, index);
+        const AttentionEntry *entry = m_report.worstOf(index.data(TableModel::PathRole).toByteArray());
+        if (entry && entry->severity == AttentionEntry::Severity::Critical)
+            option->palette.setColor(QPalette::Text, StatusLook::of(*entry).colour);
+    }
+
+private:
+    const AttentionReport &m_report;
+};
+
+} // namespace
+
 ServiceList::ServiceList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent)
     : ResourceList(client, catalog, *new ServiceModel(catalog.services(), &StatusWatch::of(client).report()),
                    symbol(u"services"_s), u"service"_s, parent)
     , m_model(static_cast<ServiceModel &>(model()))
 {
-    view().setItemDelegate(new StatusDelegate(drafts, StatusWatch::of(client), view()));
+    view().setItemDelegate(new ServiceDelegate(drafts, StatusWatch::of(client), view()));
     setWidths(ServiceModel::Name, {ServiceModel::Hosts, ServiceModel::Alive});
     view().setColumnHidden(ServiceModel::Updated, true); // ServiceHeader shows it for the selected service.
     view().header()->setSectionResizeMode(ServiceModel::Master, QHeaderView::Stretch); // Names may be long.

@@ -4,6 +4,7 @@
 #include "pages/services/servicespage.h"
 
 #include "client/catalog/catalog.h"
+#include "client/catalog/statuswatch.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/fileexchange.h"
@@ -15,6 +16,7 @@
 #include "pages/services/hostlist.h"
 #include "pages/services/serviceheader.h"
 #include "pages/services/servicelist.h"
+#include "pages/services/serviceproblems.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
@@ -32,6 +34,7 @@
 #include <QTreeView>
 #include <QUrl>
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi
@@ -57,6 +60,12 @@ ResourceBrowser::Texts hostBrowserTexts(int selected)
     };
 }
 
+bool serviceHasHosts(const Catalog &catalog, QByteArrayView name)
+{
+    const qsizetype row = catalog.services().find(name);
+    return row >= 0 && catalog.services().at(row).hosts > 0;
+}
+
 bool isOutOfService(const Catalog &catalog, const ResourcePath &host)
 {
     const qsizetype row = catalog.hosts().find({host.collection().name(), host.name()});
@@ -76,6 +85,7 @@ ServicesPage::ServicesPage(PageContext context, QWidget *parent)
     , m_right(new QStackedWidget(this))
     , m_nothing(named("noService", new EmptyState(symbol(pageId::services), this)))
     , m_header(named("serviceHeader", new ServiceHeader(m_context.catalog, this)))
+    , m_problems(new ServiceProblems(m_context.client, this))
     , m_hosts(new HostList(m_context.client, m_context.catalog, m_context.drafts, u"host"_s, this))
     , m_browser(new ResourceBrowser(m_context, m_hosts, hostBrowserTexts, u"hosts"_s, this))
 {
@@ -126,7 +136,7 @@ void ServicesPage::makeActions()
 void ServicesPage::createLayout()
 {
     auto *hosts = new QWidget(this);
-    boxColumn(10, {m_header, {m_browser, 1}}, hosts);
+    boxColumn(10, {m_header, m_problems, {m_browser, 1}}, hosts);
     m_expired->setDefaultAction(action(Action::ShowExpired));
     m_deleteExpired->setDefaultAction(action(Action::DeleteExpired));
     for (QToolButton *button : {m_expired, m_deleteExpired}) {
@@ -150,7 +160,7 @@ void ServicesPage::createLayout()
     m_splitter->addWidget(m_right);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setStretchFactor(1, 1);
-    m_splitter->setSizes({320, 720});
+    m_splitter->setSizes({360, 680});
     m_browser->setEditorBelow();
     m_browser->setParentList(m_services);
     boxColumn(0, {m_splitter}, this)->setContentsMargins(16, 14, 8, 12);
@@ -167,11 +177,14 @@ void ServicesPage::connectSignals()
     connect(m_hosts, &ResourceList::selectionChanged, this, &ServicesPage::enableActions);
     connect(&m_browser->editor(), &ResourceEditor::read, this, &ServicesPage::enableActions);
     connect(&m_browser->editor(), &ResourceEditor::pathChanged, this, &ServicesPage::showEditor);
-    for (const auto signal : {&TableSignals::inserted, &TableSignals::removed})
+    for (const auto signal : {&TableSignals::inserted, &TableSignals::removed, &TableSignals::changed})
         connect(&m_context.catalog.services(), signal, this, &ServicesPage::showEditor);
+    const StatusWatch &status = StatusWatch::of(m_context.client);
+    connect(&status, &StatusWatch::changed, this, [this, &status] { m_context.catalog.setStatus(status.report()); });
+    connect(m_problems, &ServiceProblems::placeChosen, this, m_context.open);
     connect(&m_context.catalog.hosts(), &TableSignals::changed, this, &ServicesPage::hostsChanged);
     connect(&m_context.catalog.hosts(), &TableSignals::changed, this, &ServicesPage::enableSwitches);
-    connect(&m_context.catalog, &Catalog::progressChanged, this, &ServicesPage::enableSwitches);
+    connect(&m_context.catalog, &Catalog::progressChanged, this, &ServicesPage::enableActions);
     connect(&m_context.client, &ClusterClient::clusterLeft, this, [this] { showHosts({}); });
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &ServicesPage::enableActions);
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &ServicesPage::updateExpired);
@@ -196,6 +209,8 @@ QList<PageEntry> ServicesPage::entries() const
 
 void ServicesPage::select(const QString &selection)
 {
+    m_services->showAll();
+    m_hosts->showAll();
     if (selection == placeOfExpiredHosts().selection) {
         showExpired();
         return;
@@ -258,7 +273,13 @@ void ServicesPage::showHosts(const HostModel::Scope &scope)
     showEditor();
     updateExpired();
     if (isVisible())
-        m_context.catalog.setFocus(scope.service);
+        follow(scope.service);
+}
+
+void ServicesPage::follow(const QByteArray &service)
+{
+    m_context.catalog.setFocus(service);
+    m_problems->follow(service);
 }
 
 void ServicesPage::showExpired()
@@ -294,8 +315,8 @@ void ServicesPage::updateExpired()
 /// Hides the editor if the service has no hosts and none is open.
 void ServicesPage::showEditor()
 {
-    const bool hasHosts = !m_scope.service.isEmpty() && m_context.catalog.services().find(m_scope.service) >= 0;
-    m_browser->splitter().widget(1)->setVisible(hasHosts || m_browser->editor().path());
+    m_browser->splitter().widget(1)->setVisible(serviceHasHosts(m_context.catalog, m_scope.service)
+                                                || m_browser->editor().path());
 }
 
 /// Reads the shown host again if its row has changed. The editor follows events, but there is no event when a host is
@@ -319,10 +340,12 @@ void ServicesPage::showHint()
 
 void ServicesPage::enableActions()
 {
-    const qsizetype services = m_services->selected().size();
-    action(Action::Export)->setEnabled(services > 0);
+    const bool hasHosts = std::ranges::any_of(m_services->selected(), [this](const ResourcePath &service) {
+        return serviceHasHosts(m_context.catalog, service.name());
+    });
+    action(Action::Export)->setEnabled(hasHosts);
     action(Action::New)->setEnabled(!m_context.client.isReadOnly());
-    action(Action::Delete)->setEnabled(services > 0 && !m_context.client.isReadOnly());
+    action(Action::Delete)->setEnabled(hasHosts && !m_context.client.isReadOnly());
     action(Action::OpenInBrowser)->setEnabled(!webAddress().isEmpty());
     enableSwitches();
 }
@@ -336,13 +359,13 @@ void ServicesPage::enableSwitches()
 void ServicesPage::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    m_context.catalog.setFocus(m_scope.service);
+    follow(m_scope.service);
 }
 
 void ServicesPage::hideEvent(QHideEvent *event)
 {
     QWidget::hideEvent(event);
-    m_context.catalog.setFocus({});
+    follow({});
 }
 
 // ---- Actions

@@ -25,12 +25,14 @@ class HostList;
 class ResourceBrowser;
 class ServiceHeader;
 class ServiceList;
+class ServiceProblems;
 
 /// Lists all services, the hosts of the selected service, and the JSON of the selected host. Instead of the hosts of
 /// one service, it can show the expired hosts of all services.
 ///
 /// A service exists only while it has hosts: it is created with its first host and deleted with its last one. If the
-/// shown service loses its last host, the page still shows it until the user selects another one.
+/// shown service loses its last host, the page still shows it until the user selects another one. The list also has
+/// the services that are down and have no host left.
 class ServicesPage : public QWidget
 {
     Q_OBJECT
@@ -69,6 +71,7 @@ private:
     void serviceSelected();
     void servicesAdded();
     void showHosts(const HostModel::Scope &scope);
+    void follow(const QByteArray &service);
     void showExpired();
     void toggleExpired();
     void updateExpired();
@@ -98,6 +101,7 @@ private:
     QStackedWidget *m_right;
     EmptyState *m_nothing; ///< Shown if no service or several services are selected.
     ServiceHeader *m_header;
+    ServiceProblems *m_problems;
     HostList *m_hosts;
     ResourceBrowser *m_browser;
 };
