@@ -296,7 +296,8 @@ struct Mix {
 };
 
 constexpr std::array mixes{Mix{"100,000 applications", 100'000, 0, 0},
-                           Mix{"60,000 applications, 1,000 services of 40 hosts", 60'000, 1'000, 40}};
+                           Mix{"60,000 applications, 1,000 services of 40 hosts", 60'000, 1'000, 40},
+                           Mix{"10,000 applications, 10,000 services of 3 hosts", 10'000, 10'000, 3}};
 
 void fill(NodeProcess &node, const Mix &mix)
 {
@@ -372,9 +373,12 @@ Numbers measureRounds(int rounds, const std::function<Numbers()> &measureOne)
 using Column = std::pair<const char *, Numbers>;
 
 /// Returns whether all limits are met.
-bool printTable(const std::vector<Row> &rows, const std::array<Column, 2> &columns)
+bool printTable(const std::vector<Row> &rows, const std::vector<Column> &columns)
 {
-    std::printf("| | at most | %s | %s |\n|---|---|---|---|\n", columns[0].first, columns[1].first);
+    std::printf("| | at most |");
+    for (const Column &column : columns)
+        std::printf(" %s |", column.first);
+    std::printf("\n|%s\n", "---|"_ba.repeated(std::ssize(columns) + 2).constData());
     bool isMet = true;
     for (const Row &row : rows) {
         std::printf("| %s | %s |", row.title, row.bound);
@@ -416,7 +420,9 @@ try {
     }
     const int rounds = argc > 1 ? std::max(1, std::atoi(argv[1])) : 3;
     const bool isOnlyImport = argc > 2 && qstrcmp(argv[2], "import") == 0;
-    const bool isFast = isOnlyImport || printTable(table, {measureMix(mixes[0], rounds), measureMix(mixes[1], rounds)});
+    const bool isFast = isOnlyImport
+        || printTable(table,
+                      {measureMix(mixes[0], rounds), measureMix(mixes[1], rounds), measureMix(mixes[2], rounds)});
     const Column created{"10,000 new applications", measureRounds(rounds, [] { return measureImport(false); })};
     const Column replaced{"10,000 replaced", measureRounds(rounds, [] { return measureImport(true); })};
     return printTable(importTable, {created, replaced}) && isFast ? 0 : 1;
