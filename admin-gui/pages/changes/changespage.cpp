@@ -4,13 +4,11 @@
 #include "pages/changes/changespage.h"
 
 #include "client/catalog/statuswatch.h"
-#include "config/formats/format.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/fileexchange.h"
 #include "editing/resource/mergedialog.h"
 #include "editing/rightsnotice.h"
-#include "editor/diffview.h"
 #include "models/agetext.h"
 #include "pages/changes/searchbar.h"
 #include "pages/compare/comparedialog.h"
@@ -33,7 +31,6 @@
 #include <QSplitter>
 
 #include <algorithm>
-#include <memory>
 #include <utility>
 
 namespace nesoi
@@ -45,31 +42,9 @@ using namespace std::chrono_literals;
 namespace
 {
 
-// These stand for versions, beside ETags. An empty one is a version that is not known.
-constexpr auto currentVersion = "current";
-constexpr auto absentVersion = "absent"; ///< The resource did not exist.
-
-QByteArray versionAfter(const ShownVersion &change)
-{
-    return change.kind == ShownVersion::Kind::Deleted ? QByteArray(absentVersion) : change.etag;
-}
-
-QByteArray versionBefore(const ShownVersion &change)
-{
-    return change.kind == ShownVersion::Kind::Created ? QByteArray(absentVersion) : change.replaces;
-}
-
 QByteArray timeOf(const ShownVersion &version)
 {
     return HybridTime::fromMicroseconds(version.updatedAt).toUpdatedAt();
-}
-
-/// Returns a response with a rollout or a proposal as if it had only the application in it.
-ApiResponse withOnlyCandidate(ApiResponse response)
-{
-    const auto record = parseStrictJson(asStd(response.body));
-    response.body = record ? toByteArray(printIndented(record->at("application"))) : QByteArray();
-    return response;
 }
 
 bool isBlamedForOutage(const ResourcePath &path, const AttentionReport &status)
@@ -137,8 +112,7 @@ ChangesPage::ChangesPage(PageContext context, QWidget *parent)
     , m_merge(named("merge", new QPushButton(this)))
     , m_restore(named("restore", new QPushButton(this)))
     , m_undo(named("undoChanges", new QPushButton(this)))
-    , m_problem(named("problem", new Label(Label::Rank::Warning, this)))
-    , m_diff(new DiffView(this))
+    , m_diff(new VersionDiff(m_context.client, this))
 {
     createLayout();
     connectSignals();
@@ -157,13 +131,10 @@ void ChangesPage::createLayout()
     m_versions->showRollouts();
     m_other->addItems({{}, {}}); // In the order of Other.
 
-    m_problem->setAlignment(Qt::AlignCenter);
-
     auto *list = new QWidget(this);
     boxColumn(4, {boxRow(12, {{m_summary, 1}, m_loadAll, m_hosts}), {m_versions, 1}}, list);
     auto *detail = new QWidget(this);
-    boxColumn(8, {boxRow(6, {m_other, {m_outcome, 1}, m_merge, m_restore, m_undo}), {m_problem, 1}, {m_diff, 1}},
-              detail);
+    boxColumn(8, {boxRow(6, {m_other, {m_outcome, 1}, m_merge, m_restore, m_undo}), {m_diff, 1}}, detail);
     auto *splitter = named("changes", new QSplitter(Qt::Vertical, this));
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(list);
@@ -195,7 +166,7 @@ void ChangesPage::connectSignals()
     connect(m_restore, &QPushButton::clicked, this, [this] {
         const ShownVersion version = selectedChanges().first();
         Plan plan = restorePlan(version.path, version.restorable());
-        plan.schemas = m_schemas;
+        plan.schemas = m_diff->schemas();
         review(PlanTarget::of(m_context), std::move(plan), *this);
     });
     connect(m_undo, &QPushButton::clicked, this, &ChangesPage::undo);
@@ -283,91 +254,24 @@ void ChangesPage::showState()
 void ChangesPage::showDifference()
 {
     const QList<ShownVersion> selected = selectedChanges();
-    m_schemas.clear();
     const QList<ShownVersion> rows = m_versions->selectedVersions();
     const ShownVersion *rollout = rows.size() == 1 && selected.isEmpty() ? &rows.first() : nullptr;
     m_other->setVisible(!rollout);
     m_outcome->setText(rollout ? VersionModel::causeText(*rollout) : QString());
     if (rollout) {
-        compare(rollout->path.subject(), {rollout->rollout->base, rollout->etag}, {}, rollout);
+        m_diff->showChange(*rollout);
     } else if (selected.size() == 2 && selected.first().path == selected.last().path) {
-        compare(selected.first().path, {versionAfter(selected.last()), versionAfter(selected.first())},
-                {timeText(selected.last().updatedAt), timeText(selected.first().updatedAt)});
+        m_diff->compare(selected.first().path,
+                        {VersionDiff::versionAfter(selected.last()), VersionDiff::versionAfter(selected.first())},
+                        {timeText(selected.last().updatedAt), timeText(selected.first().updatedAt)});
     } else if (selected.size() != 1) {
-        m_requests.clear();
-        showProblem({});
+        m_diff->clear();
     } else if (m_other->currentIndex() == static_cast<int>(Other::Before)) {
-        compare(selected.first().path, {versionBefore(selected.first()), versionAfter(selected.first())}, {});
+        m_diff->showChange(selected.first());
     } else {
-        compare(selected.first().path, {selected.first().restorable(), currentVersion}, {tr("Then"), tr("Now")});
+        m_diff->compare(selected.first().path, {selected.first().restorable(), VersionDiff::currentVersion},
+                        {tr("Then"), tr("Now")});
     }
-}
-
-void ChangesPage::compare(const ResourcePath &path, const QByteArrayList &versions, const QStringList &titles,
-                          const ShownVersion *rollout)
-{
-    const auto showTexts = [this, path, titles](const QList<ResourceSnapshot> &texts) {
-        m_diff->setTitles(titles.value(0), titles.value(1));
-        QByteArrayList schemas{texts[2].text, texts[3].text};
-        schemas.removeAll(QByteArray());
-        m_schemas = {{path, '[' + schemas.join(',') + ']'}};
-        m_diff->setDocuments(path, texts[0].text, texts[1].text, m_schemas.value(path));
-        m_problem->hide();
-        m_diff->show();
-    };
-    readTexts(path, versions, showTexts, rollout);
-}
-
-/// Shows this text instead of a difference.
-void ChangesPage::showProblem(const QString &problem)
-{
-    m_diff->setDocuments(ResourcePath::applications(), {}, {});
-    m_diff->hide();
-    m_problem->setText(problem);
-    m_problem->show();
-}
-
-/// Reads versions of a resource, and ends an earlier call. If one cannot be read, shows why and does not call done.
-/// rollout: if it is not null, its ETag stands for its candidate.
-void ChangesPage::readTexts(const ResourcePath &path, const QByteArrayList &versions, const TextsRead &done,
-                            const ShownVersion *rollout)
-{
-    m_requests.clear();
-    if (versions.contains(QByteArray())) {
-        showProblem(tr("The difference is not known: the history does not have the earlier version."));
-        return;
-    }
-    const auto texts = std::make_shared<QList<ResourceSnapshot>>(versions.size() + 2);
-    const auto read = [&](qsizetype index, const ResourcePath &of, const QByteArray &version) {
-        const bool isCurrent = version == currentVersion;
-        const bool isCandidate = rollout && version == rollout->etag;
-        const auto processResponse = [=, this](const ApiResponse &response) {
-            const bool isMissing
-                = isCurrent ? response.status == 404 || (of != path && response.status == 403) : of != path;
-            const auto text = response.ok() ? parseSnapshot(of, isCandidate ? withOnlyCandidate(response) : response)
-                                            : std::nullopt;
-            (*texts)[index] = text.value_or(ResourceSnapshot());
-            if (!text && !isMissing) {
-                showProblem(tr("The difference is not known. %1").arg(response.reason()));
-                m_requests.clear();
-            } else if (std::ranges::none_of(m_requests, &RequestHandle::isActive)) {
-                done(*texts);
-            }
-        };
-        const ApiRequest request
-            = isCurrent ? ApiRequest::get(of) : ApiRequest::earlier(isCandidate ? rollout->path : of, version);
-        m_requests.push_back(m_context.client.send(request, this, processResponse));
-    };
-    for (qsizetype i = 0; i < versions.size(); ++i) {
-        if (versions[i] != absentVersion)
-            read(i, path, versions[i]);
-    }
-    if (path.kind() == ResourceKind::Application) { // After a rename, only the history has its schema.
-        read(versions.size(), path.part(ResourceKind::Schema), currentVersion);
-        read(versions.size() + 1, path.part(ResourceKind::Schema), "previous");
-    }
-    if (m_requests.empty())
-        done(*texts);
 }
 
 // ---- Going back
@@ -399,7 +303,7 @@ void ChangesPage::undo()
         = changes.size() == 1 && isBlamedForOutage(changes.first().path, StatusWatch::of(m_context.client).report());
     if (plan.delivery.allowsUntested)
         plan.notes << tr("Unhealthy instances get this change once it is stored. They cannot try it in a rollout.");
-    plan.schemas = m_schemas;
+    plan.schemas = m_diff->schemas();
     review(PlanTarget::of(m_context), std::move(plan), *this);
 }
 
@@ -408,16 +312,18 @@ void ChangesPage::merge()
 {
     const ShownVersion version = selectedChanges().first();
     const ResourcePath path = version.path;
-    readTexts(path, {version.replaces, version.etag, currentVersion}, [=, this](const QList<ResourceSnapshot> &texts) {
-        const auto check = [=](const QByteArray &json) { return findProblem(path, json, &texts[2]); };
-        auto *dialog = new MergeDialog({texts[0].text, texts[1].text, texts[2].text, m_schemas.value(path)},
-                                       QString::fromLatin1(path.text()), check, this);
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        connect(dialog, &QDialog::accepted, this, [=, this] {
-            review(PlanTarget::of(m_context), writePlan(path, dialog->mergedText(), texts[2]), *this);
-        });
-        dialog->open();
-    });
+    m_diff->readTexts(path, {version.replaces, version.etag, VersionDiff::currentVersion},
+                      [=, this](const QList<ResourceSnapshot> &texts) {
+                          const auto check = [=](const QByteArray &json) { return findProblem(path, json, &texts[2]); };
+                          auto *dialog = new MergeDialog(
+                              {texts[0].text, texts[1].text, texts[2].text, m_diff->schemas().value(path)},
+                              QString::fromLatin1(path.text()), check, this);
+                          dialog->setAttribute(Qt::WA_DeleteOnClose);
+                          connect(dialog, &QDialog::accepted, this, [=, this] {
+                              review(PlanTarget::of(m_context), writePlan(path, dialog->mergedText(), texts[2]), *this);
+                          });
+                          dialog->open();
+                      });
 }
 
 /// Shows the differences between an earlier time and now, of all resources at the path.

@@ -4,14 +4,10 @@
 #pragma once
 
 #include "editing/pagecontext.h"
-#include "editing/resource/snapshot.h"
+#include "editing/versiondiff.h"
 #include "editing/versionlist.h"
 
-#include <QHash>
 #include <QWidget>
-
-#include <functional>
-#include <vector>
 
 class QCheckBox;
 class QComboBox;
@@ -43,13 +39,11 @@ public:
     void exportTo(const QString &file);
 
     [[nodiscard]] VersionList &versions() const { return *m_versions; }
-    [[nodiscard]] DiffView &diff() const { return *m_diff; }
+    [[nodiscard]] DiffView &diff() const { return m_diff->view(); }
 
 private:
     /// What is compared with the selected version.
     enum class Other : quint8 { Before, Now };
-    /// Gets the texts in the order of the versions, and then the present and the previous schema.
-    using TextsRead = std::function<void(const QList<ResourceSnapshot> &texts)>;
 
     void createLayout();
     void connectSignals();
@@ -59,11 +53,6 @@ private:
     void showState();
     void showSummary();
     void showDifference();
-    void compare(const ResourcePath &path, const QByteArrayList &versions, const QStringList &titles,
-                 const ShownVersion *rollout = nullptr);
-    void showProblem(const QString &problem);
-    void readTexts(const ResourcePath &path, const QByteArrayList &versions, const TextsRead &done,
-                   const ShownVersion *rollout = nullptr);
     void undo();
     void merge();
     void compareWithTime();
@@ -74,8 +63,6 @@ private:
 
     PageContext m_context;
     qint64 m_wanted = 0; ///< The change to select when it has been read, as for placeOfChange(). 0: none.
-    std::vector<RequestHandle> m_requests; ///< Of readTexts().
-    QHash<ResourcePath, QByteArray> m_schemas; ///< Those that mask the shown difference, as for Plan::schemas.
 
     Label *m_title;
     Label *m_hint;
@@ -97,8 +84,7 @@ private:
     QPushButton *m_merge;
     QPushButton *m_restore;
     QPushButton *m_undo;
-    Label *m_problem; ///< Why the difference is not shown.
-    DiffView *m_diff;
+    VersionDiff *m_diff;
 };
 
 } // namespace nesoi
