@@ -54,8 +54,6 @@ VersionList::VersionList(ClusterClient &client, QWidget *parent)
     header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     header()->setSectionResizeMode(VersionModel::Keys, QHeaderView::Stretch);
     header()->setSectionResizeMode(VersionModel::Reason, QHeaderView::Stretch);
-    header()->setSectionResizeMode(VersionModel::Cause, QHeaderView::Stretch);
-    hideColumn(VersionModel::Cause);
     setSearch({});
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(500ms);

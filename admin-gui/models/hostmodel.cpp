@@ -138,7 +138,7 @@ void HostModel::addColumns()
     //: Title of a column: which versions of which applications a host uses, such as "shop: current".
     addColumn({.title = QT_TR_NOOP("Configuration"),
                .text = [this](const Row &row) { return versionsText(row); },
-               .toolTip = [this](const Row &row) { return usedVersionsToolTip(shownUses(row)); },
+               .toolTip = [](const Row &row) { return usedVersionsToolTip(row.uses); },
                .isAge = true});
     //: Title of a column: when the host was last changed or sent its last heartbeat.
     addAgeColumn(QT_TR_NOOP("Updated"), &Row::updatedAt);
@@ -162,8 +162,6 @@ void HostModel::setScope(const Scope &scope)
 
 bool HostModel::isShown(const HostRow &row) const
 {
-    if (!m_scope.application.isEmpty())
-        return row.useOf(m_scope.application) != nullptr;
     return m_scope.isExpired ? row.isExpired() : row.service == m_scope.service;
 }
 
@@ -189,12 +187,6 @@ QVariant HostModel::data(const QModelIndex &index, int role) const
     return RowModel::data(index, role);
 }
 
-QList<ApplicationUse> HostModel::shownUses(const HostRow &row) const
-{
-    const ApplicationUse *use = row.useOf(m_scope.application);
-    return use ? QList{*use} : row.uses;
-}
-
 qint64 HostModel::currentVersion(const ApplicationUse &use) const
 {
     const qsizetype row = m_applications.find(use.application);
@@ -204,7 +196,7 @@ qint64 HostModel::currentVersion(const ApplicationUse &use) const
 HostModel::State HostModel::versionStateOf(const HostRow &row) const
 {
     State state = State::Alive;
-    for (const ApplicationUse &use : shownUses(row)) {
+    for (const ApplicationUse &use : row.uses) {
         const qint64 current = currentVersion(use);
         if (use.version < current)
             return State::Behind;
@@ -235,8 +227,6 @@ QString HostModel::versionText(const ApplicationUse &use) const
 
 QString HostModel::versionsText(const HostRow &row) const
 {
-    if (const ApplicationUse *use = row.useOf(m_scope.application))
-        return versionText(*use);
     QStringList texts;
     for (const ApplicationUse &use : row.uses)
         texts << QString::fromLatin1(use.application) + u": "_s + versionText(use);

@@ -9,8 +9,8 @@
 namespace nesoi
 {
 
-/// The hosts of one service, the expired hosts of all services, or the instances of an application. The model has its
-/// own copy of these rows and updates it when the table changes.
+/// The hosts of one service, or the expired hosts of all services. The model has its own copy of these rows and updates
+/// it when the table changes.
 class HostModel : public RowModel<HostRow>
 {
     Q_OBJECT
@@ -25,7 +25,6 @@ public:
     /// Which hosts the model has. At most one member is set; with none, it has no rows.
     struct Scope {
         QByteArray service{};
-        QByteArray application{};
         bool isExpired = false;
 
         bool operator==(const Scope &) const = default;
@@ -46,7 +45,6 @@ private:
     void updateRows(qsizetype first, qsizetype last); ///< Copies rows of the table that are new or have changed.
     void removeHosts(qsizetype first, qsizetype last);
     [[nodiscard]] bool isShown(const HostRow &row) const;
-    [[nodiscard]] QList<ApplicationUse> shownUses(const HostRow &row) const;
     [[nodiscard]] qint64 currentVersion(const ApplicationUse &use) const; ///< 0: the application is not known.
     [[nodiscard]] State versionStateOf(const HostRow &row) const;
     [[nodiscard]] QString versionText(const ApplicationUse &use) const;

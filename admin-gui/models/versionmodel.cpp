@@ -131,8 +131,6 @@ VersionModel::VersionModel(QObject *parent)
     addColumn({QT_TR_NOOP("Changed keys"), versionKeysText});
     //: Title of a column: why a change was made.
     addColumn({QT_TR_NOOP("Reason"), &ShownVersion::reason});
-    //: Title of a column: why a rollout has failed.
-    addColumn({QT_TR_NOOP("Cause"), causeText});
     setRole(PathRole, [](const ShownVersion &row) { return row.path.text(); });
 }
 

@@ -72,7 +72,7 @@ public:
     /// If more versions than these are new at once, all older ones are removed instead of reading what is between.
     static constexpr int maxNewRows = 10'000;
 
-    enum Column : quint8 { Time, Resource, What, By, Keys, Reason, Cause, ColumnCount };
+    enum Column : quint8 { Time, Resource, What, By, Keys, Reason, ColumnCount };
 
     explicit VersionModel(QObject *parent = nullptr);
 

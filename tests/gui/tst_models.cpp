@@ -204,7 +204,7 @@ void ModelsTest::hostModelShowsLabelsAndVersions()
     SortedTable<HostRow> table;
     HostModel model(table, applications);
     const QAbstractItemModelTester tester(&model, fatal);
-    model.setScope({.application = "shop"});
+    model.setScope({.service = "web"});
     const auto put = [&](const QByteArray &name, char used, const QByteArray &more = {}) {
         const QByteArray uses = R"("using": {"java": "17", "/app/shop": ")" + time(used) + "\"}";
         table.put(*parseHostRow("web", R"({"name": ")" + name + "\", " + uses + more + '}'));
@@ -220,7 +220,12 @@ void ModelsTest::hostModelShowsLabelsAndVersions()
 
     QCOMPARE(std::ranges::count_if(table.rows(), [](const HostRow &row) { return row.useOf("shop") != nullptr; }), 5);
     QCOMPARE(column(model, HostModel::Configuration),
-             (QStringList{u"current"_s, u"old"_s, u"trying"_s, u"current, refused the change"_s, u"refused"_s}));
+             (QStringList{u"shop: current"_s,
+                          u"shop: old"_s,
+                          u"shop: trying"_s,
+                          u"shop: current, refused the change"_s,
+                          u"shop: refused"_s,
+                          {}}));
     const auto stateOf = [&model](int row) {
         return HostModel::State(model.index(row, HostModel::Configuration).data(TableModel::StateRole).toInt());
     };

@@ -58,10 +58,9 @@ protected:
 
 } // namespace
 
-HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, const QString &prefix,
-                   QWidget *parent)
+HostList::HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent)
     : ResourceList(client, catalog, *new HostModel(catalog.hosts(), catalog.applications()), symbol(u"services"_s),
-                   prefix, parent)
+                   u"host"_s, parent)
     , m_catalog(catalog)
     , m_model(static_cast<HostModel &>(model()))
 {
@@ -97,15 +96,10 @@ void HostList::setScope(const HostModel::Scope &scope)
     header.setStretchLastSection(true);
     for (const int column : {HostModel::Labels, HostModel::Master, HostModel::Configuration})
         header.hideSection(column);
-    const bool showsInstances = !scope.application.isEmpty();
-    header.setSectionHidden(HostModel::Service, !scope.isExpired && !showsInstances);
-    header.setSectionHidden(HostModel::Endpoints, showsInstances);
-    header.setSectionHidden(HostModel::Updated, showsInstances); // Heartbeats are followed only in one service.
-    if (showsInstances && scope != m_model.scope())
-        showAll();
+    header.setSectionHidden(HostModel::Service, !scope.isExpired);
     m_model.setScope(scope);
     showUsedColumns(0, m_model.rowCount() - 1);
-    setCreatable(!scope.isExpired && !showsInstances);
+    setCreatable(!scope.isExpired);
     retranslate();
 }
 
@@ -158,15 +152,6 @@ ResourceList::Texts HostList::texts() const
         texts.name = tr("Expired hosts");
         texts.count = tr("%Ln expired host(s)", nullptr, m_model.rowCount());
         texts.nothing = {tr("No host has expired"), tr("No host has missed its heartbeats."), false};
-    } else if (const QString application = QString::fromLatin1(m_model.scope().application); !application.isEmpty()) {
-        //: The hosts that use an application.
-        texts.name = tr("Instances");
-        texts.count = tr("%Ln instance(s)", nullptr, m_model.rowCount());
-        texts.nothing = {tr("No instance is registered"),
-                         //: A command follows.
-                         tr("A rollout needs instances. Start them with:")
-                             + u"\nnesoi run --app %1=FILE --srv SERVICE …"_s.arg(application),
-                         false};
     }
     return texts;
 }

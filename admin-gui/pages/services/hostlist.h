@@ -11,16 +11,14 @@ namespace nesoi
 
 class Drafts;
 
-/// Lists the hosts of one service, the expired hosts of all services, or the instances of an application.
+/// Lists the hosts of one service, or the expired hosts of all services.
 class HostList : public ResourceList
 {
     Q_OBJECT
 
 public:
     /// client, catalog and drafts must outlive this object. Hosts in drafts are marked as edited.
-    /// prefix: for object names.
-    HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, const QString &prefix,
-             QWidget *parent = nullptr);
+    HostList(ClusterClient &client, const Catalog &catalog, Drafts &drafts, QWidget *parent = nullptr);
 
     void setScope(const HostModel::Scope &scope);
 

@@ -86,7 +86,7 @@ ServicesPage::ServicesPage(PageContext context, QWidget *parent)
     , m_nothing(named("noService", new EmptyState(symbol(pageId::services), this)))
     , m_header(named("serviceHeader", new ServiceHeader(m_context.catalog, this)))
     , m_problems(new ServiceProblems(m_context.client, this))
-    , m_hosts(new HostList(m_context.client, m_context.catalog, m_context.drafts, u"host"_s, this))
+    , m_hosts(new HostList(m_context.client, m_context.catalog, m_context.drafts, this))
     , m_browser(new ResourceBrowser(m_context, m_hosts, hostBrowserTexts, u"hosts"_s, this))
 {
     m_browser->setForm([](JsonEditor &json) { return new HostForm(json); });
