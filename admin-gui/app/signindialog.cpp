@@ -144,8 +144,7 @@ void SignInDialog::showOutcome(const ConnectionState &state)
 /// Also ends the check of a token, and a login. problem: empty if there is none.
 void SignInDialog::showProblem(const QString &problem)
 {
-    m_problem->setText(problem);
-    m_problem->setVisible(!problem.isEmpty());
+    m_problem->showText(problem);
     m_token->setAccessibleDescription(problem);
     m_signIn->setText(tr("Sign In"));
     m_signIn->setEnabled(!(usesProvider() ? m_provider->provider().issuer : m_token->text().trimmed()).isEmpty());

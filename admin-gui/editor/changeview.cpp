@@ -230,8 +230,7 @@ void ChangeView::showResult()
     m_count->setText(tr("%L1 of %L2 changes are chosen.").arg(changes().chosenCount()).arg(changes().changes().size()));
     // The list may show only the first changes.
     m_count->setVisible(changes().changes().size() > 1 && m_model->titles.isEmpty());
-    m_problem->setText(preview.problem);
-    m_problem->setVisible(!preview.problem.isEmpty());
+    m_problem->showText(preview.problem);
     m_diff->setDocuments(changes().path(), changes().before(), preview.text, changes().schemaText());
     showCurrent();
 }

@@ -6,6 +6,7 @@
 #include "client/transport/clusterparser.h"
 #include "client/transport/openidlogin.h"
 #include "resource/canonicaljson.h"
+#include "resource/policy.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -482,6 +483,12 @@ bool ClusterClient::isUser(const QString &author) const
     return m_ownToken
         && (m_ownToken->subject.isEmpty() ? author.toLatin1() == m_ownToken->name
                                           : author.section(u'/', 1).toLatin1() == m_ownToken->subject);
+}
+
+bool ClusterClient::mayBypass(const Policy &policy) const
+{
+    return !m_ownToken || m_ownToken->rules.areOfAdministrator()
+        || namesClient(policy.emergency, m_ownToken->client(), m_ownToken->person);
 }
 
 Readable ClusterClient::readable(QByteArrayView path) const

@@ -26,6 +26,8 @@
 namespace nesoi
 {
 
+struct Policy;
+
 /// The state of the connection to the cluster.
 struct ConnectionState {
     enum class Phase : quint8 {
@@ -123,6 +125,7 @@ public:
     /// known yet. They are known before reloadNeeded().
     [[nodiscard]] const std::optional<Token> &ownToken() const { return m_ownToken; }
     [[nodiscard]] bool isUser(const QString &author) const; ///< Returns whether ownToken() has this identity.
+    [[nodiscard]] bool mayBypass(const Policy &policy) const; ///< In an emergency, or with an urgent rollout.
     /// Returns whether the user may change this resource or the members of this collection, as far as is known. Both
     /// isReadOnly() and the token can prevent it.
     [[nodiscard]] bool mayWrite(const ResourcePath &path) const;

@@ -57,6 +57,12 @@ struct ClusterStatus {
 
     [[nodiscard]] bool mayBeOutdated() const { return isCutOff || isStale; }
 
+    /// Compat(0.3.0): returns whether a live node lacks waves, urgent rollouts and the reports of health checks.
+    [[nodiscard]] bool hasOldNodes() const
+    {
+        return std::ranges::any_of(members, [](const MemberStatus &node) { return node.isLive() && node.level < 3; });
+    }
+
     /// Returns whether there is nothing to compare with.
     [[nodiscard]] bool hasSingleMember() const { return std::ranges::count_if(members, &MemberStatus::isLive) <= 1; }
 

@@ -60,8 +60,7 @@ void RequestDialog::hideReason()
 
 void RequestDialog::showProblem(const QString &problem)
 {
-    m_problem->setText(problem);
-    m_problem->setVisible(!problem.isEmpty());
+    m_problem->showText(problem);
     resize(width(), std::max(height(), heightForWidth(width())));
 }
 

@@ -19,8 +19,7 @@ namespace nesoi
 
 DeliveryFields::DeliveryFields(const PlanDelivery &delivery, const ClusterStatus &cluster, QWidget *parent)
     : QWidget(parent)
-    , m_isUpgraded(std::ranges::none_of(cluster.members,
-                                        [](const MemberStatus &node) { return node.isLive() && node.level < 3; }))
+    , m_isUpgraded(!cluster.hasOldNodes())
     , m_rollsOut(named("rollsOut", new QCheckBox(tr("Roll out step by step"), this)))
     , m_untested(named("untested", new QCheckBox(tr("Allow an untested change"), this)))
     , m_urgent(named("urgent", new QCheckBox(tr("Urgent rollout"), this)))

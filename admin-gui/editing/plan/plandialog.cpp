@@ -397,8 +397,7 @@ void PlanDialog::showNotices()
               << PlanRollout::notesOf(item, m_run.delivery());
     }
     notes.removeAll(QString());
-    m_notes->setText(notes.join(u'\n'));
-    m_notes->setVisible(!notes.isEmpty());
+    m_notes->showText(notes.join(u'\n'));
 }
 
 QString PlanDialog::summary() const

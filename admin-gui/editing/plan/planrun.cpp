@@ -190,10 +190,7 @@ void PlanRun::readPolicy(qsizetype index)
             return decided(index, State::Failed, response.reason());
         if (const auto policy = response.ok() ? Policy::parse(response.body) : std::nullopt)
             item.policy = std::make_shared<Policy>(*policy);
-        const std::optional<Token> &token = m_client.ownToken();
-        item.mayBypass = item.policy && m_client.mayWrite(item.path)
-            && (!token || token->rules.areOfAdministrator()
-                || namesClient(item.policy->emergency, token->client(), token->person));
+        item.mayBypass = item.policy && m_client.mayWrite(item.path) && m_client.mayBypass(*item.policy);
         endStep();
     });
 }

@@ -232,15 +232,13 @@ void CreateDialog::finished(const ResourcePath &path, const SendOutcome &outcome
 
 void CreateDialog::showWarning(const QString &warning)
 {
-    m_warning->setText(warning);
-    m_warning->setVisible(!warning.isEmpty());
+    m_warning->showText(warning);
     m_create->setAccessibleDescription(warning);
 }
 
 void CreateDialog::showProblem(const QString &problem)
 {
-    m_problem->setText(problem);
-    m_problem->setVisible(!problem.isEmpty());
+    m_problem->showText(problem);
 }
 
 void CreateDialog::showState()

@@ -55,8 +55,7 @@ void ResourceHeader::setState(qint64 updatedAt, const QString &author)
 
 void ResourceHeader::setRemark(const QString &remark)
 {
-    m_remark->setText(remark);
-    m_remark->setVisible(!remark.isEmpty());
+    m_remark->showText(remark);
 }
 
 void ResourceHeader::setFacts(const QString &facts)

@@ -164,10 +164,8 @@ void RolloutView::showState()
     if (isOnPresentVersion && std::exchange(m_clearedEtag, m_now.etag) != m_now.etag)
         withdrawUndo(PlanTarget::of(m_context), *m_editor.path());
     m_state->setText(texts.state);
-    m_failure->setText(texts.failure);
-    m_failure->setVisible(!texts.failure.isEmpty());
-    m_risks->setText(texts.risks.join(u'\n'));
-    m_risks->setVisible(!texts.risks.isEmpty());
+    m_failure->showText(texts.failure);
+    m_risks->showText(texts.risks.join(u'\n'));
     m_details->setText(texts.details.join(u'\n'));
     m_editor.views().showTitles();
     showHint(reading.isRunning() || reading.isWaiting() ? texts.state : QString());
@@ -245,8 +243,7 @@ void RolloutView::offerVerdicts()
     const bool needsApproval = isOpen && reading.proposal->approvedBy.size() < reading.proposal->approvals;
     const QString obstacle
         = needsApproval ? ProposalReview::obstacle(m_context.client, *reading.proposal, *reading.policy) : QString();
-    m_obstacle->setText(obstacle);
-    m_obstacle->setVisible(!obstacle.isEmpty());
+    m_obstacle->showText(obstacle);
     offer(m_approve, needsApproval && obstacle.isEmpty());
     offer(m_reject, isOpen && ProposalReview::mayReject(m_context.client, *reading.proposal, *reading.policy));
 }
@@ -263,10 +260,7 @@ void RolloutView::offer(QPushButton *button, bool isOffered)
 bool RolloutView::policyAllowsPromotion() const
 {
     const std::optional<Policy> &policy = m_watch.reading().policy;
-    const std::optional<Token> &token = m_context.client.ownToken();
-    if (!token || token->rules.areOfAdministrator())
-        return true;
-    return policy && (policy->name.isEmpty() || namesClient(policy->emergency, token->client(), token->person));
+    return (policy && policy->name.isEmpty()) || m_context.client.mayBypass(policy.value_or(Policy()));
 }
 
 void RolloutView::judge(bool approves)

@@ -33,17 +33,6 @@ namespace nesoi
 
 using namespace Qt::StringLiterals;
 
-namespace
-{
-
-void showUnlessEmpty(Label &label, const QString &text)
-{
-    label.setText(text);
-    label.setVisible(!text.isEmpty());
-}
-
-} // namespace
-
 StatusView::StatusView(PageContext &context, ResourceEditor &editor, InstanceModel &instances)
     : m_context(context)
     , m_editor(editor)
@@ -106,7 +95,7 @@ void StatusView::connectSignals()
     connect(&m_instances, &InstanceModel::changed, this, &StatusView::refresh);
     connect(m_timeline, &VersionList::summaryChanged, this, [this] {
         const bool isWhole = m_timeline->isComplete() && m_timeline->caveats().isEmpty();
-        showUnlessEmpty(*m_gaps, isWhole && m_timeline->rows().rowCount() > 0 ? QString() : m_timeline->summary());
+        m_gaps->showText(isWhole && m_timeline->rows().rowCount() > 0 ? QString() : m_timeline->summary());
         selectLatest();
     });
     connect(m_timeline, &VersionList::pressed, this, [this] { m_hasUserChosen = true; });
@@ -134,7 +123,7 @@ void StatusView::refresh()
         || !m_instances.status().pathsOf({"version-refused"}).isEmpty();
     m_editor.views().setTabIcon(m_editor.views().indexOf(this),
                                 warns ? symbol(u"warning"_s, Theme::current().warning) : QIcon());
-    showUnlessEmpty(*m_problems, joinFirst(lines, u"\n"_s, 3));
+    m_problems->showText(joinFirst(lines, u"\n"_s, 3));
     showInstances();
     selectLatest();
     showSelection();
@@ -164,9 +153,7 @@ QString StatusView::caveat() const
 {
     if (QString rights = RightsNotice::text(m_context.client, "/srv"); !rights.isEmpty())
         return rights;
-    // Compat(0.3.0): A cluster with such a node refuses the reports of health checks.
-    const auto isOld = [](const MemberStatus &member) { return member.isLive() && member.level < 3; };
-    if (std::ranges::any_of(m_context.client.status().members, isOld))
+    if (m_context.client.status().hasOldNodes())
         return tr("Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.");
     if (!m_context.catalog.progress().isComplete)
         return tr("Reading hosts…");
@@ -180,7 +167,7 @@ QString StatusView::caveat() const
 void StatusView::showInstances()
 {
     const auto hasLabels = [](const InstanceRow &row) { return !row.labels.isEmpty(); };
-    showUnlessEmpty(*m_caveat, caveat());
+    m_caveat->showText(caveat());
     m_list->setVisible(m_instances.rowCount() > 0);
     m_list->setColumnHidden(InstanceModel::Labels, std::ranges::none_of(m_instances.rows(), hasLabels));
     m_list->setColumnHidden(InstanceModel::Patches, !m_instances.hasPatches());
@@ -237,8 +224,8 @@ void StatusView::showSelection()
     const ShownVersion &change = selected.first();
     QStringList origin{shortTimeText(change.updatedAt), change.by, change.reason.simplified()};
     origin.removeAll(QString());
-    showUnlessEmpty(*m_author, origin.join(u" · "_s));
-    showUnlessEmpty(*m_failure, failureOf(change));
+    m_author->showText(origin.join(u" · "_s));
+    m_failure->showText(failureOf(change));
     const bool hasTarget
         = isStored(change) ? change.kind == ShownVersion::Kind::Replaced : !change.restorable().isEmpty();
     m_goBack->setText(isStored(change) ? tr("Undo…") : tr("Restore…"));

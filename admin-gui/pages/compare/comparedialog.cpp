@@ -273,8 +273,7 @@ void CompareDialog::showGaps()
     if (!hidden.isEmpty())
         //: %1: a list of paths.
         gaps << tr("Not compared, because you may read them on only one side: %1").arg(ImportPlan::shortList(hidden));
-    m_problem->setText(gaps.join(u'\n'));
-    m_problem->setVisible(!gaps.isEmpty());
+    m_problem->showText(gaps.join(u'\n'));
 }
 
 QString CompareDialog::keysSummary() const

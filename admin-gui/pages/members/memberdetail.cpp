@@ -92,8 +92,7 @@ void MemberDetail::showNone()
 
 void MemberDetail::setHints(const QStringList &hints)
 {
-    m_hints->setText(hints.join(u'\n'));
-    m_hints->setVisible(!hints.isEmpty());
+    m_hints->showText(hints.join(u'\n'));
 }
 
 void MemberDetail::focusFirst()

@@ -20,6 +20,12 @@ Label::Label(Rank rank, QWidget *parent)
     applyStyle();
 }
 
+void Label::showText(const QString &text)
+{
+    setText(text);
+    setVisible(!text.isEmpty());
+}
+
 bool Label::event(QEvent *event)
 {
     const bool result = QLabel::event(event);

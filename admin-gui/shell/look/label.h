@@ -19,6 +19,8 @@ public:
 
     explicit Label(Rank rank, QWidget *parent = nullptr);
 
+    void showText(const QString &text); ///< An empty text hides the label.
+
 protected:
     bool event(QEvent *event) override;
 
