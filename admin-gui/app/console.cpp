@@ -148,10 +148,10 @@ void Console::countProblems()
 {
     const AttentionReport &report = StatusWatch::of(m_client).report();
     m_problems.clear();
-    for (const qsizetype index : report.worstByPath) {
+    for (const auto &[path, index] : report.worstByPath.asKeyValueRange()) {
         // Without its type, an entry leads to the page that lists its resource.
-        if (const AttentionEntry &entry = report.entries.at(index); entry.isProblem())
-            ++m_problems[placeOfEntry({.path = entry.path}).page];
+        if (report.entries.at(index).isProblem())
+            ++m_problems[placeOfEntry({.path = path}).page];
     }
     const auto needsApproval = [](const AttentionEntry &entry) {
         return entry.type == "rollout-waiting"

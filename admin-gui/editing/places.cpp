@@ -80,6 +80,8 @@ Place placeOfEntry(const AttentionEntry &entry)
         return placeOfChange(entry.path);
     if (entry.type == "version-reverted")
         return placeOfChange(entry.path, changeBeforeLatest);
+    if (entry.type == "version-outdated" || entry.type == "version-kept" || entry.type == "patch-ignored")
+        return {pageId::applications, QString::fromLatin1(entry.path) + QLatin1StringView("/status")};
     if (entry.type == "service-gone")
         return {pageId::changes, QString::fromLatin1(entry.path)};
     if (const auto secret = ResourcePath::secrets().member(detail(u"secret")))

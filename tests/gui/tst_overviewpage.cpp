@@ -270,6 +270,7 @@ void OverviewPageTest::entriesOpenTheirPlaces()
 {
     const auto place = [](const char *type, const char *path) { return placeOfEntry({.type = type, .path = path}); };
     QCOMPARE(place("rollout-waiting", "/app/a"), (Place{pageId::applications, u"/app/a/rollout"_s}));
+    QCOMPARE(place("version-outdated", "/app/a"), (Place{pageId::applications, u"/app/a/status"_s}));
     QCOMPARE(place("emergency-write", "/app/a"), placeOfChange("/app/a"));
     QCOMPARE(place("policy-deleted", "/policies/a"), placeOfChange("/policies/a"));
     QCOMPARE(place("token-expiring", "/tokens/ci"), (Place{pageId::tokens, u"/tokens/ci"_s}));

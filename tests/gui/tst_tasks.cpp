@@ -281,6 +281,7 @@ void TasksTest::undoTheCauseOfAnOutage()
     QCOMPARE(rest.put(file, "max: 0\n", "Nesoi-Reason: smaller pool\r\n").status, 200);
     QVERIFY(fixture.put("/app/shop/schema", "{}")); // A later change, which is not the cause.
     QTRY_VERIFY(isDown());
+    QCOMPARE(window.findChild<SidebarButton *>(pageId::applications)->badge(), (Badge{1, true}));
     fixture.picture(u"task-outage-list"_s);
 
     User user(window);

@@ -97,8 +97,12 @@ std::optional<AttentionReport> parseAttentionReport(const QByteArray &json)
     AttentionReport report{.phase = AttentionReport::Phase::Read};
     for (const auto &value : entries)
         report.entries << parseAttentionEntry(value.toObject());
-    for (qsizetype i = report.entries.size() - 1; i >= 0; --i)
-        report.worstByPath.insert(report.entries.at(i).path, i);
+    for (qsizetype i = report.entries.size() - 1; i >= 0; --i) {
+        const AttentionEntry &entry = report.entries.at(i);
+        report.worstByPath.insert(entry.path, i);
+        if (const QJsonValue suspect = entry.details[u"application"]; suspect.isString())
+            report.worstByPath.insert(suspect.toString().toLatin1(), i);
+    }
     for (qsizetype i = 0; i < std::min(gaps.size(), maxGaps); ++i)
         report.gaps.append({gaps[i]["reason"_L1].toString().toLatin1(), gaps[i]["summary"_L1].toString()});
     if (const QJsonValue instances = object["instances"_L1]; instances.isObject()) {

@@ -66,7 +66,8 @@ struct AttentionReport {
     Phase phase = Phase::Unread;
     QString failure{}; ///< If the phase is Failed: why, as a sentence for the user.
     QList<AttentionEntry> entries{}; ///< The most severe first.
-    QMap<QByteArray, qsizetype> worstByPath{}; ///< The index of the first entry of each path.
+    /// The index of the first entry of each path. An outage also counts for the application that it suspects.
+    QMap<QByteArray, qsizetype> worstByPath{};
     QList<Gap> gaps{};
     std::optional<Instances> instances{};
     QList<Unhealthy> unhealthy{}; ///< Only in the report of one service or application.

@@ -87,7 +87,11 @@ InstanceModel::Rows InstanceModel::registeredInstances() const
         const ApplicationUse *use = host.useOf(m_application);
         if (!use)
             continue;
-        InstanceRow row{.state = host.isAlive ? Healthy : Expired, .use = *use, .labels = host.labels, .hasHost = true};
+        InstanceRow row{.state = host.isAlive ? Healthy : Expired,
+                        .use = *use,
+                        .labels = host.labels,
+                        .hasHost = true,
+                        .isHeld = host.isHeld};
         if (host.isOutOfService)
             row.state = OutOfService;
         else if (host.isAlive && use->version < stored)
@@ -175,7 +179,7 @@ QString InstanceModel::stateText(const InstanceRow &row)
         //: State of an instance. %1: a sentence that says why.
         return tr("refused the current version: %1").arg(instanceFailureText(row.use.refusal));
     case Expired:
-        return HostModel::tr("expired");
+        return row.isHeld ? HostModel::tr("held by the floor") : HostModel::tr("expired");
     case OutOfService:
         return HostModel::tr("out of service");
     case Outdated:

@@ -28,6 +28,7 @@ struct InstanceRow {
     ApplicationUse use{};
     QByteArrayList labels{};
     bool hasHost = false; ///< Otherwise, the labels are not known.
+    bool isHeld = false; ///< By a floor.
     QString detail{}; ///< Why its health check fails.
 
     [[nodiscard]] std::pair<State, QStringView> key() const { return {state, name}; }
