@@ -74,6 +74,7 @@ private Q_SLOTS:
     void pastingIntoTheListOpensTheDialog();
     void opensAFile();
     void droppedFileKeepsItsEncoding();
+    void refusesAContextFile();
     void unknownExtensionKeepsTheFormatIfItFits();
     void syntaxErrorIsMarkedAtItsLine();
     void creationCanBeUndone();
@@ -170,6 +171,17 @@ void NewApplicationTest::droppedFileKeepsItsEncoding()
     QVERIFY(file.dropOn(*dialog));
     QCOMPARE(dialog->name().text(), u"till"_s);
     QCOMPARE(f.create(*dialog), latin1);
+}
+
+void NewApplicationTest::refusesAContextFile()
+{
+    Fixture f;
+    QVERIFY(f.begin());
+    CreateDialog *dialog = f.openEmptyDialog();
+    const DroppedFile file(u"admin.context"_s, R"({"nesoi_context": 1, "nodes": ["http://a"], "token": "hunter2"})");
+    QVERIFY(dialog && file.dropOn(*dialog));
+    QVERIFY(showsText(*dialog, u"This is a context file"_s));
+    QVERIFY(!editorOf(*dialog).text().contains("hunter2"));
 }
 
 void NewApplicationTest::unknownExtensionKeepsTheFormatIfItFits()

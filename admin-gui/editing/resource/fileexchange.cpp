@@ -7,6 +7,7 @@
 #include "client/jobs/exportjob.h"
 #include "client/jobs/exportparser.h"
 #include "client/transport/clusterclient.h"
+#include "config/signin/contextfile.h"
 #include "editing/resource/importplan.h"
 #include "shell/banner/bannerstack.h"
 
@@ -61,7 +62,10 @@ Result<QByteArray, QString> readFile(const QString &file)
         return read.errorString();
     if (read.size() > maxUncheckedBytes && !read.peek(exportHeadBytes).contains("\"nesoi_export\""))
         return FileExchange::tr("The file is too large to be a Nesoi export.");
-    return read.readAll();
+    QByteArray content = read.readAll();
+    if (asStd(content).size() <= ContextFile::maxBytes && ContextFile::parse(asStd(content))) // It may have a token.
+        return FileExchange::tr("This is a context file. Import it in the list of connections.");
+    return content;
 }
 
 std::optional<QString> writePrivateFile(const QString &file, const QByteArray &content)
