@@ -3,12 +3,12 @@
 
 #include "consolefixture.h"
 
+#include "pagewindow.h"
 #include "patientclients.h"
 #include "shell/banner/bannerstack.h"
 #include "waitfor.h"
 
 #include <QDialog>
-#include <QDir>
 #include <QLabel>
 #include <QtTest>
 
@@ -126,12 +126,7 @@ bool ConsoleFixture::isBannerShown(const QString &part) const
 
 void ConsoleFixture::picture(const QString &name)
 {
-    const QString folder = qEnvironmentVariable("CONSOLE_PICTURES");
-    if (folder.isEmpty())
-        return;
-    QTest::qWait(100); // Time for layouts and for changes after a new language.
-    QCoreApplication::processEvents(); // A new theme can use up all that time.
-    m_console->window().grab().save(QDir(folder).filePath(name + u".png"_s));
+    takePicture(m_console->window(), name);
 }
 
 } // namespace nesoi

@@ -50,9 +50,7 @@ public:
     /// Returns whether a banner is shown whose text contains this part.
     [[nodiscard]] bool isBannerShown(const QString &part) const;
 
-    /// Saves a picture of the window if the environment variable CONSOLE_PICTURES contains a folder. Developers can
-    /// check the look there.
-    void picture(const QString &name);
+    void picture(const QString &name); ///< Calls takePicture() for the window.
 
 private:
     QTemporaryDir m_folder;

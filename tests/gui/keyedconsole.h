@@ -52,14 +52,13 @@ struct KeyedConsole : ConsoleFixture {
         return texts;
     }
 
-    /// Saves a light picture, and then a dark one in German.
+    /// Saves pictures in English and German.
     void pictures(const QString &name)
     {
         picture(name);
-        appearance().choose(Appearance::Choice::Dark);
         language().choose(QStringLiteral("de"));
         QCoreApplication::processEvents();
-        picture(name + QStringLiteral("-de-dark"));
+        picture(name + QStringLiteral("-de"));
         language().choose(QStringLiteral("en"));
     }
 };

@@ -7,8 +7,10 @@
 #include "patientclients.h"
 #include "rejectingproxy.h"
 #include "shell/banner/bannerstack.h"
+#include "shell/look/theme.h"
 
 #include <QAbstractButton>
+#include <QApplication>
 #include <QDir>
 #include <QLabel>
 
@@ -124,8 +126,22 @@ void takePicture(QWidget &widget, const QString &name)
     const QString folder = qEnvironmentVariable("CONSOLE_PICTURES");
     if (folder.isEmpty() || !QDir().mkpath(folder))
         return;
-    QTest::qWait(100); // Gives layouts time to settle.
-    widget.grab().save(folder + u'/' + name + QStringLiteral(".png"));
+    const auto save = [&](const QString &suffix) {
+        QTest::qWait(100); // Gives layouts time to settle.
+        QCoreApplication::processEvents(); // A new theme can use up all that time.
+        widget.grab().save(folder + u'/' + name + suffix);
+    };
+    const auto setLook = [](const QPalette &palette, const QString &styleSheet) {
+        QApplication::setPalette(palette);
+        qApp->setStyleSheet(styleSheet);
+    };
+    const QPalette palette = QApplication::palette();
+    const QString styleSheet = qApp->styleSheet();
+    for (const Theme &theme : {Theme::light(), Theme::dark()}) {
+        setLook(theme.palette(), theme.styleSheet());
+        save(theme.isDark ? QStringLiteral(".dark.png") : QStringLiteral(".light.png"));
+    }
+    setLook(palette, styleSheet);
 }
 
 } // namespace nesoi

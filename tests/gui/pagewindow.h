@@ -88,8 +88,7 @@ Dialog *openDialog(const QWidget &within)
 /// Clicks this button with the mouse. Returns false if it is disabled or not visible.
 [[nodiscard]] bool click(const QWidget &within, const QString &text);
 
-/// Saves a picture of the widget to the folder in the environment variable CONSOLE_PICTURES, if it is set. People can
-/// look at it.
+/// Saves a light and a dark picture of the widget if the environment variable CONSOLE_PICTURES names a folder.
 void takePicture(QWidget &widget, const QString &name);
 
 } // namespace nesoi
