@@ -186,6 +186,7 @@ void ServiceCatalog::apply(const ChangeEvent &event)
 /// Merges a page of services, and schedules reading the hosts of each service on it.
 void ServiceCatalog::mergeServices(const CollectionPage &page)
 {
+    insertNewServices(page);
     QSet<QByteArray> listed;
     for (const CollectionMember &member : page.members) {
         const QByteArray service = member.name.toByteArray();
@@ -207,6 +208,22 @@ void ServiceCatalog::mergeServices(const CollectionPage &page)
     }
     for (const QByteArray &service : gone)
         mergeNames(service, {});
+}
+
+/// Adds adjacent new services of a page in one step, because each insertion makes views visit all rows.
+void ServiceCatalog::insertNewServices(const CollectionPage &page)
+{
+    QList<ServiceRow> rows;
+    for (const CollectionMember &member : page.members) {
+        const QByteArray service = member.name.toByteArray();
+        if (m_services.find(service) < 0 && !m_changedMeanwhile.contains(service))
+            rows.append({.name = service});
+    }
+    if (rows.isEmpty())
+        return;
+    const qsizetype at = m_services.lowerBound(rows.first().name);
+    if (at == m_services.lowerBound(rows.last().name))
+        m_services.replace(at, at, std::move(rows));
 }
 
 void ServiceCatalog::mergeNames(const QByteArray &service, const QList<QByteArray> &names)
@@ -245,13 +262,16 @@ bool ServiceCatalog::readInBatches(const QByteArray &service)
     const ServiceSurvey::Alive alive = m_survey->aliveIn(service);
     if (alive == ServiceSurvey::Alive::Unknown || end - first > maxBatchedHosts || !m_justListed.remove(service))
         return false;
+    const auto unread = std::make_shared<qsizetype>(end - first);
     for (qsizetype at = first; at < end; ++at) {
         HostRow host = m_hosts.at(at);
         host.isAlive = alive == ServiceSurvey::Alive::All;
         host.isHeld = false;
-        m_batches->add(ApiRequest::get(host.path()), [this, service, name = host.name](const ApiResponse &response) {
+        m_batches->add(ApiRequest::get(host.path()), [=, this, name = host.name](const ApiResponse &response) {
             if (!mergeHost(service, name, response))
                 readLater(service);
+            else if (--*unread == 0)
+                updateServiceRow(service, false);
         });
         m_hosts.set(at, std::move(host));
     }
@@ -336,7 +356,8 @@ void ServiceCatalog::hostRead(const QByteArray &service, const QByteArray &host,
         if (single->second.empty())
             m_singleReads.erase(single);
     }
-    mergeHost(service, host, response); // If an event is newer than this response, it has started another request.
+    if (mergeHost(service, host, response)) // If an event is newer than this response, it has started another request.
+        updateServiceRow(service, false);
 }
 
 /// Returns false if the response has no host, or if an event has outdated it.
@@ -352,7 +373,6 @@ bool ServiceCatalog::mergeHost(const QByteArray &service, const QByteArray &host
     row->isTrustedMaster = known.isTrustedMaster;
     markOutOfService(*row);
     m_hosts.set(at, *std::move(row));
-    updateServiceRow(service, false);
     return true;
 }
 

@@ -67,6 +67,7 @@ public:
 private:
     void stopReading();
     void mergeServices(const CollectionPage &page);
+    void insertNewServices(const CollectionPage &page);
     void mergeNames(const QByteArray &service, const QList<QByteArray> &names);
     void mergeHosts(ServiceReader &reader, const QByteArray &after, const QByteArray &last, QList<HostRow> hosts);
     bool mergeHost(const QByteArray &service, const QByteArray &host, const ApiResponse &response);
