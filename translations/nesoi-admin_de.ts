@@ -413,38 +413,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AccessCheck</name>
-    <message>
-        <source>Enter a path, such as /app/shop.</source>
-        <translation>Geben Sie einen Pfad ein, etwa /app/shop.</translation>
-    </message>
-    <message>
-        <source>The token has read and write permission on this path.</source>
-        <translation>Das Token hat Lese- und Schreibberechtigung für diesen Pfad.</translation>
-    </message>
-    <message>
-        <source>The token has read permission on this path, but no write permission.</source>
-        <translation>Das Token hat Leseberechtigung für diesen Pfad, aber keine Schreibberechtigung.</translation>
-    </message>
-    <message>
-        <source>The token can read only some of the resources below this path.</source>
-        <translation>Das Token darf nur einige der Ressourcen unter diesem Pfad lesen.</translation>
-    </message>
-    <message>
-        <source>The token has no permission on this path.</source>
-        <translation>Das Token hat keine Berechtigung für diesen Pfad.</translation>
-    </message>
-    <message>
-        <source>&amp;What can this token do at this path?</source>
-        <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>&amp;Was darf das Token bei diesem Pfad?</translation>
-    </message>
-    <message>
-        <source>The token can store secrets at this path, but cannot read their values.</source>
-        <translation>Das Token kann unter diesem Pfad Secrets speichern, ihre Werte aber nicht lesen.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::Age</name>
     <message>
         <source>just now</source>
@@ -634,6 +602,14 @@
         <source>Dismiss</source>
         <translation>Ausblenden</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more message(s)</source>
+        <extracomment>Button in a message: shows the next of the hidden ones.</extracomment>
+        <translation>
+            <numerusform>%Ln weitere Meldung</numerusform>
+            <numerusform>%Ln weitere Meldungen</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeSearchBar</name>
@@ -687,11 +663,6 @@
     <message>
         <source>The whole resource</source>
         <translation>Die ganze Ressource</translation>
-    </message>
-    <message>
-        <source>%1 (document)</source>
-        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
-        <translation>%1 (Dokument)</translation>
     </message>
     <message>
         <source>Encoding of the file</source>
@@ -763,6 +734,38 @@
         <source>Create the resource</source>
         <translation>Ressource anlegen</translation>
     </message>
+    <message>
+        <source>All patches</source>
+        <translation>Alle Patches</translation>
+    </message>
+    <message>
+        <source>Patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Patch für %1</translation>
+    </message>
+    <message>
+        <source>%1 (patch for %2)</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. %2: name of a host or a label.</extracomment>
+        <translation>%1 (Patch für %2)</translation>
+    </message>
+    <message>
+        <source>Versions of secrets</source>
+        <translation>Versionen der Secrets</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret.</extracomment>
+        <translation>Version des Secrets %1</translation>
+    </message>
+    <message>
+        <source>Encoding of the secret %1</source>
+        <translation>Kodierung des Secrets %1</translation>
+    </message>
+    <message>
+        <source>%1 (not in the configuration)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (nicht in der Konfiguration)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -791,6 +794,16 @@
     <message>
         <source>%L1 of %L2 changes are chosen.</source>
         <translation>%L1 von %L2 Änderungen ausgewählt.</translation>
+    </message>
+    <message>
+        <source>left out before</source>
+        <extracomment>A note on a change: the user has cleared its checkbox in an earlier review.</extracomment>
+        <translation>zuvor ausgelassen</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <extracomment>Title of a column with the keys of a configuration.</extracomment>
+        <translation>Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -910,14 +923,6 @@
         <translation>E&amp;xportieren…</translation>
     </message>
     <message>
-        <source>The difference is not known: the history does not have the earlier version.</source>
-        <translation>Der Unterschied ist nicht bekannt: Die frühere Version fehlt im Verlauf.</translation>
-    </message>
-    <message>
-        <source>The difference is not known. %1</source>
-        <translation>Der Unterschied ist nicht bekannt. %1</translation>
-    </message>
-    <message>
         <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>Einige ausgewählte Änderungen werden nicht rückgängig gemacht, weil spätere Änderungen derselben Ressource nicht ausgewählt sind.</translation>
     </message>
@@ -946,6 +951,14 @@
         <source>State at</source>
         <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
         <translation>Stand vom</translation>
+    </message>
+    <message>
+        <source>The history no longer has that change</source>
+        <translation>Diese Änderung ist nicht mehr im Verlauf</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>Gestörte Instanzen erhalten die Änderung, sobald sie gespeichert ist. In einem Rollout können sie sie nicht testen.</translation>
     </message>
 </context>
 <context>
@@ -1153,10 +1166,6 @@
         <translation>Die Datei ist unvollständig: Ihr Feld „gaps“ nennt, was fehlt.</translation>
     </message>
     <message>
-        <source>A comparison needs a token with read permission on everything.</source>
-        <translation>Für einen Vergleich ist ein Token nötig, das alles lesen darf.</translation>
-    </message>
-    <message>
         <source>%1 could not be read. %2</source>
         <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
         <translation>%1 konnte nicht gelesen werden. %2</translation>
@@ -1191,6 +1200,25 @@
         <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
         <translation>&amp;Wiederherstellen…</translation>
     </message>
+    <message>
+        <source>Not compared, because you may read them on only one side: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Nicht verglichen, weil Sie sie nur auf einer Seite lesen dürfen: %1</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>%1 existiert nicht.</translation>
+    </message>
+    <message>
+        <source>Differences: %L1. Schemas and web-hooks are not compared.</source>
+        <translation>Unterschiede: %L1. Schemas und Web-Hooks werden nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>The chosen keys were copied to %1</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>Die gewählten Schlüssel wurden nach %1 kopiert</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1209,7 +1237,7 @@
     </message>
     <message>
         <source>Compare %1 With</source>
-        <extracomment>Title of a dialog. %1: name of a cluster. The user then chooses another one.</extracomment>
+        <extracomment>Title of a dialog. %1: name of a cluster or an application. The user then chooses another one.</extracomment>
         <translation>%1 vergleichen mit</translation>
     </message>
     <message>
@@ -1228,6 +1256,10 @@
     <message>
         <source>&amp;Compare</source>
         <translation>&amp;Vergleichen</translation>
+    </message>
+    <message>
+        <source>&amp;Application</source>
+        <translation>A&amp;nwendung</translation>
     </message>
 </context>
 <context>
@@ -1349,6 +1381,11 @@
         <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
         <translation>Sein Datenträger nimmt keine Schreibzugriffe an, oder er holt gerade den Stand der anderen Knoten nach.</translation>
     </message>
+    <message>
+        <source>%1 could not be imported</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>%1 konnte nicht importiert werden</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1452,6 +1489,11 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>Eine genügt: Die Konsole speichert die Adressen der anderen Knoten und verwendet sie, solange dieser nicht erreichbar ist.</translation>
     </message>
+    <message>
+        <source>I&amp;mport a Context File…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>Konte&amp;xtdatei importieren…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1516,6 +1558,61 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>Lese den Inhalt des Clusters: bisher %Ln Ressource…</numerusform>
             <numerusform>Lese den Inhalt des Clusters: bisher %Ln Ressourcen…</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Zu %1 gehen</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ContextImport</name>
+    <message>
+        <source>Import a Context File</source>
+        <translation>Kontextdatei importieren</translation>
+    </message>
+    <message>
+        <source>The file is too large to be a context file.</source>
+        <translation>Die Datei ist zu groß für eine Kontextdatei.</translation>
+    </message>
+    <message>
+        <source>This is not a valid context file: %1. Choose the admin.context from nesoid --init, or ask your administrator for a new file.</source>
+        <extracomment>%1 is an English phrase, such as &quot;it is empty&quot;. The command and the file name stay as they are.</extracomment>
+        <translation>Dies ist keine gültige Kontextdatei: %1. Wählen Sie admin.context von nesoid --init, oder bitten Sie Ihren Administrator um eine neue Datei.</translation>
+    </message>
+    <message>
+        <source>The certificate in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>Das Zertifikat in der Datei ist beschädigt. Bitten Sie Ihren Administrator um eine neue Datei.</translation>
+    </message>
+    <message>
+        <source>The token in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>Das Token in der Datei ist beschädigt. Bitten Sie Ihren Administrator um eine neue Datei.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file names %Ln node(s):</source>
+        <extracomment>The addresses follow.</extracomment>
+        <translation>
+            <numerusform>Die Datei nennt %Ln Knoten:</numerusform>
+            <numerusform>Die Datei nennt %Ln Knoten:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This replaces the token and the CA of the connection “%1”.</source>
+        <translation>Dies ersetzt das Token und die CA der Verbindung „%1“.</translation>
+    </message>
+    <message>
+        <source>The file has no token, so you may have to sign in.</source>
+        <translation>Die Datei enthält kein Token. Sie müssen sich eventuell anmelden.</translation>
+    </message>
+    <message>
+        <source>Import and Connect</source>
+        <translation>Importieren und verbinden</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyPlan</name>
+    <message>
+        <source>Tick the keys that you want to copy. All others stay as they are.</source>
+        <translation>Wählen Sie die Schlüssel, die Sie kopieren möchten. Alle anderen bleiben unverändert.</translation>
     </message>
 </context>
 <context>
@@ -1685,42 +1782,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Nur für Administratoren und für die in der Richtlinie Genannten.</translation>
     </message>
     <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>beliebig</translation>
+        <source>Urgent rollout</source>
+        <translation>Dringender Rollout</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>Schritte</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>Wie viele Instanzen die Änderung nach jedem Schritt haben: aufsteigende Zahlen oder Prozentwerte.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Canary-Label</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>Die Instanzen mit diesem Label erhalten die Änderung zuerst.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Beobachtungszeit in Sekunden</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>Wie lange die Instanzen eines Schritts fehlerfrei laufen müssen.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Timeout in Sekunden</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>Wie lange eine Instanz brauchen darf, bis sie mit der Änderung betriebsbereit ist.</translation>
+        <source>Needs no approval, but keeps the canary and the rollback.</source>
+        <translation>Braucht keine Genehmigung, behält aber Canary und Rollback.</translation>
     </message>
 </context>
 <context>
@@ -2191,17 +2258,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln Ressourcen aus %1 importiert</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::FilterModel</name>
     <message>
-        <source>Group %1, open</source>
-        <extracomment>Read out by screen readers for a group of names in a list. %1: such as &quot;shop (12)&quot;.</extracomment>
-        <translation>Gruppe %1, geöffnet</translation>
-    </message>
-    <message>
-        <source>Group %1, closed</source>
-        <translation>Gruppe %1, geschlossen</translation>
+        <source>This is a context file. Import it in the list of connections.</source>
+        <translation>Dies ist eine Kontextdatei. Importieren Sie sie in der Liste der Verbindungen.</translation>
     </message>
 </context>
 <context>
@@ -2278,42 +2337,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln ersetzt</numerusform>
             <numerusform>%Ln ersetzt</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::FirstSteps</name>
-    <message>
-        <source>Nothing is here yet</source>
-        <translation>Hier ist noch nichts</translation>
-    </message>
-    <message>
-        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
-        <translation>Was auf einem Knoten angelegt wird, ist bald auf allen und wird hier sofort angezeigt. Beginnen Sie mit einer dieser Möglichkeiten, hier oder mit dem Befehl.</translation>
-    </message>
-    <message>
-        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
-        <translation>Eine Anwendung enthält eine Konfiguration, die Programme lesen und über deren Änderungen sie benachrichtigt werden.</translation>
-    </message>
-    <message>
-        <source>Create an Application…</source>
-        <translation>Anwendung anlegen…</translation>
-    </message>
-    <message>
-        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
-        <translation>Ein Dienst führt die Hosts auf, die ihn anbieten, samt ihren Adressen. Hosts registrieren sich selbst.</translation>
-    </message>
-    <message>
-        <source>Register a Host…</source>
-        <translation>Host registrieren…</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <extracomment>Button: copies the command beside it to the clipboard.</extracomment>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
-        <source>The equivalent shell command</source>
-        <translation>Dasselbe als Befehl für eine Shell</translation>
     </message>
 </context>
 <context>
@@ -2662,10 +2685,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 hat keine Hosts</translation>
     </message>
     <message>
-        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
-        <translation>Der Dienst ist wieder da, sobald sich ein Host für ihn registriert oder Sie einen anlegen.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Hosts werden gelesen…</translation>
     </message>
@@ -2709,25 +2728,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dienste, Namen, Labels und Endpunkte werden durchsucht; jeder Host muss alle Wörter enthalten.</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <extracomment>The hosts that use an application.</extracomment>
-        <translation>Instanzen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln instance(s)</source>
-        <translation>
-            <numerusform>%Ln Instanz</numerusform>
-            <numerusform>%Ln Instanzen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No instance is registered</source>
-        <translation>Keine Instanz registriert</translation>
-    </message>
-    <message>
-        <source>A rollout needs instances. Start them with:</source>
-        <extracomment>A command follows.</extracomment>
-        <translation>Ein Rollout braucht Instanzen. Starten Sie sie mit:</translation>
+        <source>A host appears as soon as a healthy instance registers, or you create one.</source>
+        <translation>Ein Host erscheint, sobald sich eine intakte Instanz registriert oder Sie einen anlegen.</translation>
     </message>
 </context>
 <context>
@@ -2910,6 +2912,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Its patches cannot be applied together.</source>
         <translation>Ihre Patches lassen sich nicht zusammen anwenden.</translation>
     </message>
+    <message>
+        <source>held by the floor</source>
+        <extracomment>State of a host: it has expired, but clients still get it, because its service has too few live hosts.</extracomment>
+        <translation>von Untergrenze gehalten</translation>
+    </message>
+    <message>
+        <source>A site was lost: %1</source>
+        <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
+        <translation>Ein Standort ist nicht erreichbar: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2960,11 +2972,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::InstancesLine</name>
+    <name>nesoi::InstanceModel</name>
     <message>
-        <source>No instance reports that it uses this application.</source>
-        <translation>Keine Instanz meldet, dass sie diese Anwendung verwendet.</translation>
+        <source>Instance</source>
+        <translation>Instanz</translation>
     </message>
+    <message>
+        <source>Version</source>
+        <extracomment>Title of a column: the version of a configuration that an instance runs.</extracomment>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Labels</translation>
+    </message>
+    <message>
+        <source>Patches</source>
+        <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
+        <translation>Patches</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>health check failing (%1)</source>
+        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
+        <translation>Health-Check schlägt fehl (%1)</translation>
+    </message>
+    <message>
+        <source>not registered, may be restarting</source>
+        <extracomment>State of an instance during a rollout.</extracomment>
+        <translation>nicht registriert, startet eventuell neu</translation>
+    </message>
+    <message>
+        <source>refused the current version: %1</source>
+        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
+        <translation>hat die aktuelle Version abgelehnt: %1</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <translation>(unbekannt)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesLine</name>
     <message>
         <source>Saved version: %1 of %2 instances use it</source>
         <translation>Gespeicherte Version: auf %1 von %2 Instanzen in Gebrauch</translation>
@@ -2984,6 +3036,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln in einem Rollout</numerusform>
             <numerusform>%1, %Ln in einem Rollout</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No live instance uses this application.</source>
+        <translation>Keine aktive Instanz nutzt diese Anwendung.</translation>
+    </message>
+    <message numerus="yes">
+        <source>0 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>0 von %Ln Instanz in Ordnung</numerusform>
+            <numerusform>0 von %Ln Instanzen in Ordnung</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unhealthy</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln gestört</numerusform>
+            <numerusform>%1, %Ln gestört</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln expired</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln abgelaufen</numerusform>
+            <numerusform>%1, %Ln abgelaufen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (your token may not see all unhealthy ones)</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>%1 (Ihr Token sieht eventuell nicht alle gestörten)</translation>
     </message>
 </context>
 <context>
@@ -3293,10 +3377,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
-        <translation>Wie verdächtig das Ausbleiben der Gossip-Heartbeats ist: 8 heißt so gut wie sicher ausgefallen.</translation>
-    </message>
-    <message>
         <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>Wie weit die Uhr dieses Knotens gegenüber der des Knotens vorgeht, mit dem die Konsole verbunden ist.</translation>
     </message>
@@ -3326,23 +3406,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Version</translation>
     </message>
     <message>
-        <source>Id</source>
-        <extracomment>Title of a column: a member&apos;s identity, 16 hexadecimal digits.</extracomment>
-        <translation>Id</translation>
+        <source>Lag</source>
+        <extracomment>Title of a column: whether a member has all changes.</extracomment>
+        <translation>Rückstand</translation>
     </message>
     <message>
-        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
-        <translation>Wann der letzte fertige Abgleich mit einem anderen Knoten begann. Ist das mehr als eine Minute her, liegt der Knoten zurück.</translation>
+        <source>A node lags if it has not compared its data with another node for a minute.</source>
+        <translation>Ein Knoten ist im Rückstand, wenn er seine Daten eine Minute lang mit keinem anderen verglichen hat.</translation>
     </message>
     <message>
-        <source>Compared</source>
-        <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
-        <translation>Abgleich</translation>
+        <source>Memory</source>
+        <extracomment>Title of a column: how much memory a member uses.</extracomment>
+        <translation>Arbeitsspeicher</translation>
     </message>
     <message>
-        <source>Suspicion</source>
-        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
-        <translation>Verdacht</translation>
+        <source>Data size</source>
+        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
+        <translation>Datengröße</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <extracomment>Of the memory or the data size of a member.</extracomment>
+        <translation>unbekannt</translation>
     </message>
 </context>
 <context>
@@ -3496,14 +3581,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Wählen Sie einen Knoten auf der Karte oder in der Tabelle.</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Cluster</translation>
+        <source>&amp;Remove from Cluster…</source>
+        <translation>Aus dem Cluster ent&amp;fernen…</translation>
     </message>
     <message>
-        <source>Selected node</source>
+        <source>Table</source>
+        <extracomment>Title of a tab with a table of the nodes.</extracomment>
+        <translation>Tabelle</translation>
+    </message>
+    <message>
+        <source>Map</source>
+        <extracomment>Title of a tab with a map of the nodes.</extracomment>
+        <translation>Karte</translation>
+    </message>
+    <message>
+        <source>Cluster plots</source>
+        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
+        <translation>Cluster-Diagramme</translation>
+    </message>
+    <message>
+        <source>Node plots</source>
         <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Ausgewählter Knoten</translation>
+        <translation>Knoten-Diagramme</translation>
     </message>
 </context>
 <context>
@@ -3748,10 +3847,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>Copied. Paste it into a terminal.</source>
-        <translation>Kopiert. Fügen Sie es in ein Terminal ein.</translation>
-    </message>
-    <message>
         <source>Overview</source>
         <extracomment>Title of the page that summarizes the state of the cluster.</extracomment>
         <translation>Übersicht</translation>
@@ -3797,6 +3892,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Problems and rollouts</source>
         <translation>Probleme und Rollouts</translation>
+    </message>
+    <message>
+        <source>Your token cannot see whether other tokens expire.</source>
+        <translation>Ihr Token sieht nicht, ob andere Token ablaufen.</translation>
+    </message>
+    <message>
+        <source>Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Aktualisieren Sie alle Knoten auf Release 0.4.0 oder neuer.</translation>
+    </message>
+    <message>
+        <source>The warning could not be acknowledged</source>
+        <translation>Die Warnung konnte nicht quittiert werden</translation>
     </message>
 </context>
 <context>
@@ -4012,6 +4119,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Start Rollout</source>
         <translation>Rollout starten</translation>
     </message>
+    <message>
+        <source>A change of %1 will be proposed on %2.</source>
+        <translation>Eine Änderung von %1 wird auf %2 vorgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Propose</source>
+        <extracomment>Button: asks other people to approve a change.</extracomment>
+        <translation>Vorschlagen</translation>
+    </message>
+    <message>
+        <source>The rollout skips the approvals, the metric and the minimum bake time. The history marks it as an emergency.</source>
+        <translation>Der Rollout übergeht Genehmigungen, Metrik und Mindestbeobachtungszeit. Der Verlauf vermerkt ihn als Notfall.</translation>
+    </message>
+    <message>
+        <source>Propose a change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Änderung von %1 vorschlagen</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4111,6 +4236,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of hosts.</extracomment>
         <translation>Betroffen, aber nicht in Betrieb: %1</translation>
     </message>
+    <message>
+        <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
+        <translation>Dies ersetzt den wartenden Vorschlag. Seine Genehmigungen verfallen.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4192,6 +4321,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Rollout proposed, but not started yet: %1</source>
         <extracomment>%1: paths of applications.</extracomment>
         <translation>Rollout vorgeschlagen, aber noch nicht gestartet: %1</translation>
+    </message>
+    <message>
+        <source>Your token may not bypass the policy “%1”. Ask an administrator.</source>
+        <translation>Ihr Token darf die Richtlinie „%1“ nicht umgehen. Fragen Sie einen Administrator.</translation>
+    </message>
+    <message>
+        <source>Another rollout of this application is running. Wait for its end, or abort it.</source>
+        <translation>Ein anderer Rollout dieser Anwendung läuft. Warten Sie sein Ende ab, oder brechen Sie ihn ab.</translation>
+    </message>
+    <message>
+        <source>The proposal of another user is waiting. It must be approved or rejected first.</source>
+        <translation>Der Vorschlag eines anderen Benutzers wartet. Er muss erst genehmigt oder abgelehnt werden.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
+        <translation>Die Richtlinie „%1“ verbietet ungetestete Änderungen. Starten Sie eine Instanz, die die Änderung testen kann.</translation>
     </message>
 </context>
 <context>
@@ -4455,10 +4600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Delete the policy %1?</source>
         <translation>Die Richtlinie %1 löschen?</translation>
     </message>
-    <message>
-        <source>Its applications lose their protection, unless a more general policy covers them.</source>
-        <translation>Ihre Anwendungen verlieren den Schutz, sofern keine allgemeinere Richtlinie sie abdeckt.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4467,24 +4608,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Richtlinien</translation>
     </message>
     <message>
-        <source>If several policies cover an application, only the most specific one applies.</source>
-        <translation>Wenn mehrere Richtlinien eine Anwendung abdecken, gilt nur die spezifischste.</translation>
-    </message>
-    <message>
         <source>&amp;New Policy…</source>
         <translation>&amp;Neue Richtlinie…</translation>
     </message>
     <message>
         <source>Name</source>
+        <extracomment>Titles of columns: the name of a policy, the paths that it covers, and its main rule.</extracomment>
         <translation>Name</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Anwendungen</translation>
-    </message>
-    <message>
-        <source>Approvals</source>
-        <translation>Genehmigungen</translation>
     </message>
     <message>
         <source>There are no policies yet</source>
@@ -4494,20 +4624,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
         <translation>Eine Richtlinie schützt Anwendungen: Jede Änderung braucht einen Rollout und gegebenenfalls Genehmigungen.</translation>
     </message>
+    <message>
+        <source>If several policies cover an application or a service, only the most specific one applies.</source>
+        <translation>Gelten mehrere Richtlinien für eine Anwendung oder einen Dienst, zählt nur die spezifischste.</translation>
+    </message>
+    <message>
+        <source>Covers</source>
+        <translation>Gilt für</translation>
+    </message>
+    <message>
+        <source>Requires</source>
+        <translation>Verlangt</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyForm</name>
     <message>
         <source>A number of instances, or a percentage such as 25%.</source>
         <translation>Eine Anzahl von Instanzen oder ein Anteil wie 25%.</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Anwendungen</translation>
-    </message>
-    <message>
-        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
-        <translation>Eine Anwendung wie /app/shop oder ein Präfix wie /app/prod-*. Alle anderen Felder sind optional.</translation>
     </message>
     <message>
         <source>Approvals that a change needs</source>
@@ -4552,6 +4686,260 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the metric</source>
         <translation>Name der Metrik</translation>
+    </message>
+    <message>
+        <source>Applications or services</source>
+        <translation>Anwendungen oder Dienste</translation>
+    </message>
+    <message>
+        <source>A path such as /app/shop, or a prefix such as /app/prod-* or /srv/prod-*. The policy inherits nothing from a wider one.</source>
+        <translation>Ein Pfad wie /app/shop oder ein Präfix wie /app/prod-* oder /srv/prod-*. Die Richtlinie erbt nichts von einer allgemeineren.</translation>
+    </message>
+    <message>
+        <source>Floor</source>
+        <translation>Untergrenze</translation>
+    </message>
+    <message>
+        <source>A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those that have expired.</source>
+        <translation>Ein Prozentsatz wie 50%. Sind weniger Hosts eines Dienstes aktiv, bleiben die abgelaufenen in der Discovery.</translation>
+    </message>
+    <message>
+        <source>They may also start urgent rollouts, which need no approval.</source>
+        <translation>Sie dürfen auch dringende Rollouts starten, die keine Genehmigung brauchen.</translation>
+    </message>
+    <message>
+        <source>Revert a version that most instances refuse</source>
+        <translation>Version zurücknehmen, die die meisten Instanzen ablehnen</translation>
+    </message>
+    <message>
+        <source>Forbid changes that no instance can try</source>
+        <translation>Änderungen verbieten, die keine Instanz testen kann</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Wellen</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>Die Labels der Standorte in der Reihenfolge ihrer Änderung, etwa „eu,us“ oder „pilot,shop-*“.</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Standorte nach jeder Welle</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Steigende Anzahlen oder Prozentsätze, etwa „1,10%,100%“. Standardmäßig ist jeder Standort eine Welle.</translation>
+    </message>
+    <message>
+        <source>Apply the Production Preset</source>
+        <translation>Vorlage für Produktion anwenden</translation>
+    </message>
+    <message>
+        <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
+        <translation>Verschärft schwächere Regeln. Nutzen Sie sie einmal für Ihre Anwendungen und in einer zweiten Richtlinie für deren Dienste.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyTexts</name>
+    <message>
+        <source>Each change needs a rollout.</source>
+        <translation>Jede Änderung braucht einen Rollout.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Each change needs %Ln approval(s).</source>
+        <translation>
+            <numerusform>Jede Änderung braucht %Ln Genehmigung.</numerusform>
+            <numerusform>Jede Änderung braucht %Ln Genehmigungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only %1 may approve.</source>
+        <extracomment>%1: names of tokens or people.</extracomment>
+        <translation>Genehmigen dürfen nur: %1.</translation>
+    </message>
+    <message>
+        <source>The bake time is at least %L1 s.</source>
+        <translation>Die Beobachtungszeit beträgt mindestens %L1 s.</translation>
+    </message>
+    <message>
+        <source>The first step is limited to %1.</source>
+        <extracomment>Here and in the next two texts, %1 is a number of instances or a percentage.</extracomment>
+        <translation>Der erste Schritt ist auf %1 begrenzt.</translation>
+    </message>
+    <message>
+        <source>Unavailable instances are limited to %1.</source>
+        <translation>Nicht verfügbare Instanzen sind auf %1 begrenzt.</translation>
+    </message>
+    <message>
+        <source>Tolerated failures are limited to %1.</source>
+        <translation>Tolerierte Fehlschläge sind auf %1 begrenzt.</translation>
+    </message>
+    <message>
+        <source>Rollouts have the waves %1.</source>
+        <extracomment>%1: labels of sites, such as &quot;eu,us&quot;.</extracomment>
+        <translation>Rollouts haben die Wellen %1.</translation>
+    </message>
+    <message>
+        <source>The metric “%1” must not exceed %2.</source>
+        <translation>Die Metrik „%1“ darf %2 nicht überschreiten.</translation>
+    </message>
+    <message>
+        <source>Untested changes are forbidden.</source>
+        <translation>Ungetestete Änderungen sind verboten.</translation>
+    </message>
+    <message>
+        <source>A version that most instances refuse is reverted.</source>
+        <translation>Eine Version, die die meisten Instanzen ablehnen, wird zurückgenommen.</translation>
+    </message>
+    <message>
+        <source>The floor is %1 percent.</source>
+        <extracomment>The floor is the share of a service&apos;s hosts that discovery keeps listing, even if they have expired.</extracomment>
+        <translation>Die Untergrenze liegt bei %1 Prozent.</translation>
+    </message>
+    <message>
+        <source>Only administrators may bypass the policy.</source>
+        <translation>Nur Administratoren dürfen die Richtlinie umgehen.</translation>
+    </message>
+    <message>
+        <source>Only administrators and %1 may bypass the policy.</source>
+        <translation>Nur Administratoren und %1 dürfen die Richtlinie umgehen.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” protects this application.</source>
+        <translation>Die Richtlinie „%1“ schützt diese Anwendung.</translation>
+    </message>
+    <message>
+        <source>%1% floor</source>
+        <extracomment>Here and in the next two texts: what a policy requires, in very few words.</extracomment>
+        <translation>Untergrenze %1 %</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln approval(s)</source>
+        <translation>
+            <numerusform>%Ln Genehmigung</numerusform>
+            <numerusform>%Ln Genehmigungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollouts</source>
+        <translation>Rollouts</translation>
+    </message>
+    <message>
+        <source>The other policies have not been read, so it is not known whether protection is lost.</source>
+        <translation>Die anderen Richtlinien wurden nicht gelesen. Daher ist unbekannt, ob Schutz verloren geht.</translation>
+    </message>
+    <message>
+        <source>%1 loses these rules of the policy “%2”: %3</source>
+        <extracomment>%1: a path such as /app/prod-*. %3: sentences such as &quot;Each change needs 2 approvals.&quot;</extracomment>
+        <translation>%1 verliert diese Regeln der Richtlinie „%2“: %3</translation>
+    </message>
+    <message>
+        <source>%1 may no longer change %2 in an emergency.</source>
+        <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
+        <translation>Für %1 entfällt das Recht, %2 im Notfall zu ändern.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProposalReview</name>
+    <message>
+        <source>Steps: %1 of the instances. Bake time: %2.</source>
+        <extracomment>%1: such as &quot;1 → 25% → 100%&quot;; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Schritte: %1 der Instanzen. Beobachtungszeit: %2.</translation>
+    </message>
+    <message>
+        <source>An instance has %1 to become healthy.</source>
+        <extracomment>%1: a duration, such as &quot;60 s&quot;.</extracomment>
+        <translation>Eine Instanz muss nach %1 in Ordnung sein.</translation>
+    </message>
+    <message>
+        <source>The sites take these steps in waves: %1.</source>
+        <extracomment>%1: names of sites, such as &quot;eu → us&quot;.</extracomment>
+        <translation>Die Standorte durchlaufen diese Schritte in Wellen: %1.</translation>
+    </message>
+    <message>
+        <source>The waves reach %1 of the sites.</source>
+        <extracomment>%1: such as &quot;1 → 10% → 100%&quot;.</extracomment>
+        <translation>Die Wellen erreichen %1 der Standorte.</translation>
+    </message>
+    <message>
+        <source>This metric must not exceed %L1: %2</source>
+        <extracomment>%1: a number; %2: a query for Prometheus.</extracomment>
+        <translation>Diese Metrik darf %L1 nicht überschreiten: %2</translation>
+    </message>
+    <message>
+        <source>Instances that have refused this version try it again.</source>
+        <translation>Instanzen, die diese Version abgelehnt haben, versuchen sie erneut.</translation>
+    </message>
+    <message>
+        <source>The first step changes all instances with the label %1, instead of one canary.</source>
+        <translation>Der erste Schritt ändert alle Instanzen mit dem Label %1 statt eines Canarys.</translation>
+    </message>
+    <message>
+        <source>All instances get the change in one step, without a canary.</source>
+        <translation>Alle Instanzen erhalten die Änderung in einem Schritt, ohne Canary.</translation>
+    </message>
+    <message>
+        <source>The first step changes %1 of the instances, instead of one canary.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Der erste Schritt ändert %1 der Instanzen statt eines Canarys.</translation>
+    </message>
+    <message>
+        <source>There is no bake time, so a failure that takes a moment is not rolled back.</source>
+        <translation>Ohne Beobachtungszeit führt ein verzögerter Fehler zu keinem Rollback.</translation>
+    </message>
+    <message>
+        <source>Each step is watched for only %1.</source>
+        <extracomment>%1: a duration, such as &quot;5 s&quot;.</extracomment>
+        <translation>Jeder Schritt wird nur %1 lang beobachtet.</translation>
+    </message>
+    <message>
+        <source>In each service, %1 of the instances may be unavailable at the same time.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>In jedem Dienst dürfen %1 der Instanzen gleichzeitig ausfallen.</translation>
+    </message>
+    <message>
+        <source>After the first step, %1 of the instances may fail without a rollback.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Nach dem ersten Schritt dürfen %1 der Instanzen ohne Rollback fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>The rollout may leave out %1 of the sites if they cannot be reached.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Der Rollout darf %1 der Standorte auslassen, wenn sie nicht erreichbar sind.</translation>
+    </message>
+    <message>
+        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
+        <translation>Kann keine Instanz die Änderung testen, wird sie ungetestet gespeichert und erreicht alle zugleich.</translation>
+    </message>
+    <message>
+        <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
+        <translation>Dringender Rollout: Er übergeht Genehmigungen, Metrik und Mindestbeobachtungszeit der Richtlinie.</translation>
+    </message>
+    <message>
+        <source>You cannot approve on a read-only connection.</source>
+        <translation>Über eine schreibgeschützte Verbindung können Sie nicht genehmigen.</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>Eine andere Person muss Ihre Änderung genehmigen.</translation>
+    </message>
+    <message>
+        <source>You have approved this change.</source>
+        <translation>Sie haben diese Änderung genehmigt.</translation>
+    </message>
+    <message>
+        <source>Sign in to approve this change.</source>
+        <translation>Melden Sie sich an, um diese Änderung zu genehmigen.</translation>
+    </message>
+    <message>
+        <source>You are not an approver. Ask one of these: %1</source>
+        <extracomment>%1: names of tokens or persons.</extracomment>
+        <translation>Sie dürfen nicht genehmigen. Wenden Sie sich an: %1</translation>
+    </message>
+    <message>
+        <source>To approve, you need write permission on the application.</source>
+        <translation>Zum Genehmigen brauchen Sie die Schreibberechtigung für die Anwendung.</translation>
     </message>
 </context>
 <context>
@@ -4600,6 +4988,47 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>only to choose among several tokens</source>
         <translation>nur zur Wahl zwischen mehreren Tokens</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RemoveNodeDialog</name>
+    <message>
+        <source>Remove the node %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Knoten %1 entfernen?</translation>
+    </message>
+    <message>
+        <source>Never remove a node that is still running behind a network partition, or both sides will have a majority.</source>
+        <translation>Entfernen Sie nie einen Knoten, der hinter einer Netzwerkpartition noch läuft. Sonst haben beide Seiten eine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>The node will no longer count towards the majority, unless it returns.</source>
+        <translation>Der Knoten zählt nicht mehr zur Mehrheit, außer er kehrt zurück.</translation>
+    </message>
+    <message>
+        <source>You are connected to a node that is cut off, so the nodes that seem dead may be running.</source>
+        <translation>Sie sind mit einem abgeschnittenen Knoten verbunden. Scheinbar tote Knoten laufen eventuell noch.</translation>
+    </message>
+    <message>
+        <source>&amp;Remove Node</source>
+        <translation>Knoten &amp;entfernen</translation>
+    </message>
+    <message>
+        <source>The node %1 was removed.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Der Knoten %1 wurde entfernt.</translation>
+    </message>
+    <message>
+        <source>You cannot remove the node, because this connection is read-only.</source>
+        <translation>Sie können den Knoten nicht entfernen, weil diese Verbindung schreibgeschützt ist.</translation>
+    </message>
+    <message>
+        <source>Only an administrator can remove the node.</source>
+        <translation>Nur ein Administrator kann den Knoten entfernen.</translation>
+    </message>
+    <message>
+        <source>To remove the node, connect to a node of release 0.2.0 or later.</source>
+        <translation>Verbinden Sie sich zum Entfernen mit einem Knoten ab Release 0.2.0.</translation>
     </message>
 </context>
 <context>
@@ -4681,6 +5110,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cop&amp;y to Another Cluster…</source>
         <extracomment>Copies a resource, after the user has chosen the cluster and seen the difference.</extracomment>
         <translation>In anderen Cluster ko&amp;pieren…</translation>
+    </message>
+    <message>
+        <source>Compare These Applications</source>
+        <translation>Diese Anwendungen vergleichen</translation>
+    </message>
+    <message>
+        <source>Compare With Another Application…</source>
+        <translation>Mit anderer Anwendung vergleichen…</translation>
     </message>
 </context>
 <context>
@@ -4826,6 +5263,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Schema</source>
         <extracomment>Tab: the JSON Schema of an application.</extracomment>
         <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Propose…</source>
+        <extracomment>Button: shows a change, and then asks other people to approve it.</extracomment>
+        <translation>Vorschlagen…</translation>
     </message>
 </context>
 <context>
@@ -4995,6 +5437,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutFields</name>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>Wie viele Instanzen die Änderung nach jedem Schritt haben: aufsteigende Zahlen oder Prozentwerte.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Canary-Label</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>Die Instanzen mit diesem Label erhalten die Änderung zuerst.</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Wellen</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>Die Labels der Standorte in der Reihenfolge ihrer Änderung, etwa „eu,us“ oder „pilot,shop-*“.</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Standorte nach jeder Welle</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Steigende Anzahlen oder Prozentsätze, etwa „1,10%,100%“. Standardmäßig ist jeder Standort eine Welle.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Beobachtungszeit in Sekunden</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Wie lange die Instanzen eines Schritts fehlerfrei laufen müssen.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Timeout in Sekunden</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Wie lange eine Instanz brauchen darf, bis sie mit der Änderung betriebsbereit ist.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>beliebig</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <extracomment>In the empty field for a timeout: the cluster chooses it.</extracomment>
+        <translation>automatisch</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>In the empty field for the waves of a rollout.</extracomment>
+        <translation>keine</translation>
+    </message>
+    <message>
+        <source>The policy requires a bake time of at least %L1 s.</source>
+        <translation>Die Richtlinie verlangt eine Beobachtungszeit von mindestens %L1 s.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutMetrics</name>
     <message>
         <source>at least %L1</source>
@@ -5088,6 +5601,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Bake time left: about %1.</source>
         <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
         <translation>Verbleibende Beobachtungszeit: etwa %1.</translation>
+    </message>
+    <message>
+        <source>%1 (lost)</source>
+        <extracomment>%1: name of a site, such as a data centre, that cannot be reached.</extracomment>
+        <translation>%1 (unerreichbar)</translation>
+    </message>
+    <message>
+        <source>no site</source>
+        <extracomment>Caption of the step of a rollout whose instances belong to no site, such as a data centre.</extracomment>
+        <translation>ohne Standort</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln instance(s)</source>
+        <extracomment>Caption of a step of a rollout. %1: names of sites.</extracomment>
+        <translation>
+            <numerusform>%1: %Ln Instanz</numerusform>
+            <numerusform>%1: %Ln Instanzen</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5325,10 +5856,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Vorgeschlagen von %1, %2.</translation>
     </message>
     <message>
-        <source>Options: %1</source>
-        <translation>Optionen: %1</translation>
-    </message>
-    <message>
         <source>Approve…</source>
         <translation>Genehmigen…</translation>
     </message>
@@ -5337,24 +5864,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Ablehnen…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <translation>Unterschied</translation>
+        <source>Skipped because the site cannot be reached: %1</source>
+        <translation>Übersprungen, weil der Standort nicht erreichbar ist: %1</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <translation>Instanzen</translation>
+        <source>The site %1 could not be reached in time. Check its connection, and roll out again.</source>
+        <extracomment>%1: name of a site, such as a data centre.</extracomment>
+        <translation>Der Standort %1 war nicht rechtzeitig erreichbar. Prüfen Sie seine Verbindung, und rollen Sie erneut aus.</translation>
     </message>
     <message>
-        <source>All Rollouts</source>
-        <translation>Alle Rollouts</translation>
+        <source>Lost sites: %1</source>
+        <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
+        <translation>Unerreichbare Standorte: %1</translation>
     </message>
     <message>
-        <source>The configuration was refused</source>
-        <translation>Die Konfiguration wurde abgelehnt</translation>
-    </message>
-    <message>
-        <source>Another person must approve your change.</source>
-        <translation>Eine andere Person muss Ihre Änderung genehmigen.</translation>
+        <source>The application has changed since. The tab “Status” shows its latest change.</source>
+        <translation>Die Anwendung wurde seitdem geändert. Der Tab „Status“ zeigt die letzte Änderung.</translation>
     </message>
 </context>
 <context>
@@ -5896,6 +6421,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceProblems</name>
+    <message>
+        <source>Show the Change</source>
+        <translation>Änderung zeigen</translation>
+    </message>
+    <message>
+        <source>Show Recent Changes</source>
+        <translation>Letzte Änderungen zeigen</translation>
+    </message>
+    <message>
+        <source>Unhealthy instance</source>
+        <extracomment>Titles of columns: an instance, since when its health check has been failing, and why.</extracomment>
+        <translation>Gestörte Instanz</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Seit</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Ursache</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances</source>
+        <translation>Gestörte Instanzen</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServicesPage</name>
     <message>
         <source>Hosts</source>
@@ -6066,6 +6619,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, %Ln change(s) waiting for approval</source>
+        <extracomment>%1 is the name of a page.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln Änderung wartet auf Genehmigung</numerusform>
+            <numerusform>%1, %Ln Änderungen warten auf Genehmigung</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SignInDialog</name>
@@ -6146,6 +6707,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Information</source>
         <translation>Information</translation>
     </message>
+    <message>
+        <source>The Delete key acknowledges this warning, which ends it for all users.</source>
+        <translation>Die Entf-Taste quittiert diese Warnung und beendet sie für alle Benutzer.</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
+        <translation>Quittieren</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusTexts</name>
@@ -6169,10 +6739,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The last instance of the service is gone.</source>
         <translation>Die letzte Instanz des Dienstes ist verschwunden.</translation>
-    </message>
-    <message>
-        <source>Start an instance if the service is still needed.</source>
-        <translation>Starten Sie eine Instanz, wenn der Dienst noch gebraucht wird.</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln host(s) expired.</source>
@@ -6282,10 +6848,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>rolled back</source>
         <translation>zurückgerollt</translation>
-    </message>
-    <message>
-        <source>An emergency write bypassed the policy.</source>
-        <translation>Eine Notfalländerung hat die Richtlinie umgangen.</translation>
     </message>
     <message>
         <source>Review the change in the history.</source>
@@ -6435,6 +6997,227 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Start it again if it is still needed.</source>
         <translation>Starten Sie ihn wieder, wenn er noch gebraucht wird.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <extracomment>%1 and %2: numbers of instances of a service.</extracomment>
+        <translation>%1 von %2 in Ordnung</translation>
+    </message>
+    <message>
+        <source>Just before, %1 was changed.</source>
+        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <translation>Kurz zuvor wurde %1 geändert.</translation>
+    </message>
+    <message>
+        <source>Review that change, and undo it if it is the cause.</source>
+        <translation>Prüfen Sie diese Änderung, und machen Sie sie rückgängig, falls sie die Ursache ist.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, see the logs of its instances and the recent changes.</source>
+        <translation>Falls das nicht gewollt ist, prüfen Sie die Logs der Instanzen und die letzten Änderungen.</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <extracomment>State of a service whose last host was deleted.</extracomment>
+        <translation>verschwunden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) out of service.</source>
+        <translation>
+            <numerusform>%1 von %Ln Host außer Betrieb.</numerusform>
+            <numerusform>%1 von %Ln Hosts außer Betrieb.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Put them back in service when they are ready.</source>
+        <translation>Nehmen Sie sie wieder in Betrieb, wenn sie bereit sind.</translation>
+    </message>
+    <message>
+        <source>The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).</source>
+        <extracomment>The floor is the smallest share of a service&apos;s hosts that must be alive.</extracomment>
+        <translation>Der Dienst liegt unter seiner Untergrenze. Clients erhalten daher auch abgelaufene Hosts (aktiv: %1, gehalten: %2).</translation>
+    </message>
+    <message>
+        <source>below its floor</source>
+        <translation>unter der Untergrenze</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) expired because of refused tokens, such as “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
+        <translation>
+            <numerusform>%Ln Host ist abgelaufen, weil sein Token „%1“ abgelehnt wird.</numerusform>
+            <numerusform>%Ln Hosts sind wegen abgelehnter Token wie „%1“ abgelaufen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Extend or correct these tokens, or give the instances new ones.</source>
+        <translation>Verlängern oder korrigieren Sie diese Token, oder geben Sie den Instanzen neue.</translation>
+    </message>
+    <message>
+        <source>The policy was deleted, so its rules no longer apply.</source>
+        <translation>Die Richtlinie wurde gelöscht. Ihre Regeln gelten nicht mehr.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, undo the deletion.</source>
+        <translation>Falls das nicht gewollt ist, machen Sie das Löschen rückgängig.</translation>
+    </message>
+    <message>
+        <source>Its version of the secret “%1” was destroyed, so no new instance can start.</source>
+        <translation>Ihre Version des Secrets „%1“ wurde vernichtet. Keine neue Instanz kann starten.</translation>
+    </message>
+    <message>
+        <source>Roll out another version of the secret.</source>
+        <translation>Rollen Sie eine andere Version des Secrets aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A version that the restored backup lacks runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>Auf %1 von %Ln Instanz läuft eine Version, die im wiederhergestellten Backup fehlt.</numerusform>
+            <numerusform>Auf %1 von %Ln Instanzen läuft eine Version, die im wiederhergestellten Backup fehlt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Roll that configuration out again, because new instances cannot get it.</source>
+        <translation>Rollen Sie diese Konfiguration erneut aus, denn neue Instanzen können sie nicht erhalten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The application was deleted, but is still used by %Ln instance(s).</source>
+        <translation>
+            <numerusform>Die Anwendung wurde gelöscht, wird aber noch von %Ln Instanz genutzt.</numerusform>
+            <numerusform>Die Anwendung wurde gelöscht, wird aber noch von %Ln Instanzen genutzt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patches are ignored by %Ln instance(s) with an older nesoi.</source>
+        <translation>
+            <numerusform>%Ln Instanz mit älterem nesoi ignoriert Patches.</numerusform>
+            <numerusform>%Ln Instanzen mit älterem nesoi ignorieren Patches.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Upgrade nesoi on these hosts.</source>
+        <translation>Aktualisieren Sie nesoi auf diesen Hosts.</translation>
+    </message>
+    <message>
+        <source>The last change was reverted, because most instances had refused it.</source>
+        <translation>Die letzte Änderung wurde zurückgenommen, weil die meisten Instanzen sie abgelehnt hatten.</translation>
+    </message>
+    <message>
+        <source>reverted</source>
+        <translation>zurückgenommen</translation>
+    </message>
+    <message>
+        <source>The refused version cannot be reverted automatically.</source>
+        <translation>Die abgelehnte Version kann nicht automatisch zurückgenommen werden.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested, because no instance could try it.</source>
+        <translation>Eine Änderung wurde ungetestet gespeichert, weil keine Instanz sie testen konnte.</translation>
+    </message>
+    <message>
+        <source>untested</source>
+        <translation>ungetestet</translation>
+    </message>
+    <message>
+        <source>A proposed change could not start. %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>Eine vorgeschlagene Änderung konnte nicht starten. %1</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Your proposal was rejected.</source>
+        <translation>Ihr Vorschlag wurde abgelehnt.</translation>
+    </message>
+    <message>
+        <source>Edit the change, and propose it again.</source>
+        <translation>Bearbeiten Sie die Änderung, und schlagen Sie sie erneut vor.</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>abgelehnt</translation>
+    </message>
+    <message>
+        <source>An emergency write or an urgent rollout bypassed the policy.</source>
+        <translation>Eine Notfalländerung oder ein dringender Rollout hat die Richtlinie umgangen.</translation>
+    </message>
+    <message>
+        <source>A rollout is running, or a proposal is waiting.</source>
+        <translation>Ein Rollout läuft, oder ein Vorschlag wartet.</translation>
+    </message>
+    <message>
+        <source>The previous version violates the schema.</source>
+        <translation>Die vorige Version verletzt das Schema.</translation>
+    </message>
+    <message>
+        <source>The previous version needs a secret that was destroyed.</source>
+        <translation>Die vorige Version braucht ein Secret, das vernichtet wurde.</translation>
+    </message>
+    <message>
+        <source>The history does not have the previous version.</source>
+        <translation>Die vorige Version fehlt im Verlauf.</translation>
+    </message>
+    <message>
+        <source>Most instances do not run the previous version.</source>
+        <translation>Die meisten Instanzen nutzen nicht die vorige Version.</translation>
+    </message>
+    <message>
+        <source>The refused version is a revert itself.</source>
+        <translation>Die abgelehnte Version ist selbst eine Rücknahme.</translation>
+    </message>
+    <message>
+        <source>Another application was refused with it, and cannot be reverted.</source>
+        <translation>Zugleich wurde eine andere Anwendung abgelehnt, die nicht zurückgenommen werden kann.</translation>
+    </message>
+    <message>
+        <source>The node has no keys of a trusted issuer, so sign-ins with its JWTs fail.</source>
+        <translation>Dem Knoten fehlen die Schlüssel eines vertrauten Ausstellers. Anmeldungen mit dessen JWTs schlagen fehl.</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s log for the issuer and the cause.</source>
+        <translation>Aussteller und Ursache stehen im Log des Knotens.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusView</name>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Gestörte Instanzen fehlen hier eventuell. Aktualisieren Sie alle Knoten auf Release 0.4.0 oder neuer.</translation>
+    </message>
+    <message>
+        <source>Reading hosts…</source>
+        <translation>Hosts werden gelesen…</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Keine Instanz ist registriert. Starten Sie eine mit: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <translation>
+            <numerusform>Diese Version läuft auf %Ln gestörten Instanz.</numerusform>
+            <numerusform>Diese Version läuft auf %Ln gestörten Instanzen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Rückgängig machen…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
     </message>
 </context>
 <context>
@@ -6625,6 +7408,55 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TokenPresetFields</name>
+    <message>
+        <source>Enter the full name of an existing application.</source>
+        <translation>Geben Sie den vollständigen Namen einer vorhandenen Anwendung ein.</translation>
+    </message>
+    <message>
+        <source>No secrets were added. %1</source>
+        <extracomment>%1: a sentence.</extracomment>
+        <translation>Es wurden keine Secrets hinzugefügt. %1</translation>
+    </message>
+    <message>
+        <source>Instance: runs an application</source>
+        <translation>Instanz: führt eine Anwendung aus</translation>
+    </message>
+    <message>
+        <source>CI: changes an application</source>
+        <translation>CI: ändert eine Anwendung</translation>
+    </message>
+    <message>
+        <source>Reader: changes nothing</source>
+        <translation>Leser: ändert nichts</translation>
+    </message>
+    <message>
+        <source>On call: changes all applications and services</source>
+        <translation>Bereitschaft: ändert alle Anwendungen und Dienste</translation>
+    </message>
+    <message>
+        <source>Prometheus: reads metrics and hosts</source>
+        <translation>Prometheus: liest Metriken und Hosts</translation>
+    </message>
+    <message>
+        <source>Preset</source>
+        <extracomment>A ready-made set of permissions for a token.</extracomment>
+        <translation>Vorlage</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Anwendung</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Dienst</translation>
+    </message>
+    <message>
+        <source>May read the &amp;secrets that the application uses now</source>
+        <translation>Darf die &amp;Secrets lesen, die die Anwendung jetzt nutzt</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TokensPage</name>
     <message>
         <source>never</source>
@@ -6664,10 +7496,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Läuft ab</translation>
     </message>
     <message>
-        <source>For the &amp;application</source>
-        <translation>Für die Anwen&amp;dung</translation>
-    </message>
-    <message>
         <source>secret revoked</source>
         <extracomment>State of a token, in place of the time at which it expires.</extracomment>
         <translation>Secret widerrufen</translation>
@@ -6675,14 +7503,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Niemand kann dieses Token benutzen. Löschen Sie es, oder speichern Sie eine Änderung, um ein neues Secret zu erhalten.</translation>
-    </message>
-    <message>
-        <source>The console knows no application with this name. Check the spelling.</source>
-        <translation>Die Konsole kennt keine Anwendung mit diesem Namen. Prüfen Sie die Schreibweise.</translation>
-    </message>
-    <message>
-        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
-        <translation>Trägt den Namen ein, dazu eine Regel für diese Anwendung samt Verlauf, Schema, Rollout und Web-Hooks. Lassen Sie das Feld leer, um andere Regeln zu wählen.</translation>
     </message>
     <message>
         <source>Rotate…</source>
@@ -6727,6 +7547,17 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Discard Changes</source>
         <extracomment>Button: discards the unsaved changes.</extracomment>
         <translation>Änderungen &amp;verwerfen</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionDiff</name>
+    <message>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>Der Unterschied ist nicht bekannt: Die frühere Version fehlt im Verlauf.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>Der Unterschied ist nicht bekannt. %1</translation>
     </message>
 </context>
 <context>
@@ -6793,10 +7624,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>Dieser Knoten ist zu alt, um geänderte Schlüssel und Rollouts aufzulisten.</translation>
-    </message>
-    <message>
-        <source>The history has no rollouts here.</source>
-        <translation>Der Verlauf enthält hier keine Rollouts.</translation>
     </message>
     <message>
         <source>Changes of hosts are left out.</source>
@@ -6894,11 +7721,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Geänderte Schlüssel</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <extracomment>Title of a column: why a rollout has failed.</extracomment>
-        <translation>Ursache</translation>
-    </message>
-    <message>
         <source>created</source>
         <extracomment>What happened to a resource.</extracomment>
         <translation>angelegt</translation>
@@ -6922,6 +7744,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>came back</source>
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>wieder da</translation>
+    </message>
+    <message>
+        <source>reverted automatically</source>
+        <extracomment>What happened to an application: the cluster has brought its previous version back.</extracomment>
+        <translation>automatisch zurückgenommen</translation>
+    </message>
+    <message>
+        <source>urgent rollout</source>
+        <translation>dringender Rollout</translation>
     </message>
 </context>
 <context>
@@ -6968,6 +7799,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>C&amp;opy</source>
         <extracomment>Button: copies a command to the clipboard.</extracomment>
         <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Import a context file…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>Konte&amp;xtdatei importieren…</translation>
     </message>
 </context>
 <context>

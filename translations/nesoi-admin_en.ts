@@ -413,38 +413,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AccessCheck</name>
-    <message>
-        <source>Enter a path, such as /app/shop.</source>
-        <translation>Enter a path, such as /app/shop.</translation>
-    </message>
-    <message>
-        <source>The token has read and write permission on this path.</source>
-        <translation>The token has read and write permission on this path.</translation>
-    </message>
-    <message>
-        <source>The token has read permission on this path, but no write permission.</source>
-        <translation>The token has read permission on this path, but no write permission.</translation>
-    </message>
-    <message>
-        <source>The token can read only some of the resources below this path.</source>
-        <translation>The token can read only some of the resources below this path.</translation>
-    </message>
-    <message>
-        <source>The token has no permission on this path.</source>
-        <translation>The token has no permission on this path.</translation>
-    </message>
-    <message>
-        <source>&amp;What can this token do at this path?</source>
-        <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>&amp;What can this token do at this path?</translation>
-    </message>
-    <message>
-        <source>The token can store secrets at this path, but cannot read their values.</source>
-        <translation>The token can store secrets at this path, but cannot read their values.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::Age</name>
     <message>
         <source>just now</source>
@@ -634,6 +602,14 @@
         <source>Dismiss</source>
         <translation>Dismiss</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more message(s)</source>
+        <extracomment>Button in a message: shows the next of the hidden ones.</extracomment>
+        <translation>
+            <numerusform>%Ln more message</numerusform>
+            <numerusform>%Ln more messages</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeSearchBar</name>
@@ -687,11 +663,6 @@
     <message>
         <source>The whole resource</source>
         <translation>The whole resource</translation>
-    </message>
-    <message>
-        <source>%1 (document)</source>
-        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
-        <translation>%1 (document)</translation>
     </message>
     <message>
         <source>Encoding of the file</source>
@@ -763,6 +734,38 @@
         <source>Create the resource</source>
         <translation>Create the resource</translation>
     </message>
+    <message>
+        <source>All patches</source>
+        <translation>All patches</translation>
+    </message>
+    <message>
+        <source>Patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Patch for %1</translation>
+    </message>
+    <message>
+        <source>%1 (patch for %2)</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. %2: name of a host or a label.</extracomment>
+        <translation>%1 (patch for %2)</translation>
+    </message>
+    <message>
+        <source>Versions of secrets</source>
+        <translation>Versions of secrets</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret.</extracomment>
+        <translation>Version of the secret %1</translation>
+    </message>
+    <message>
+        <source>Encoding of the secret %1</source>
+        <translation>Encoding of the secret %1</translation>
+    </message>
+    <message>
+        <source>%1 (not in the configuration)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (not in the configuration)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -791,6 +794,16 @@
     <message>
         <source>%L1 of %L2 changes are chosen.</source>
         <translation>%L1 of %L2 changes are chosen.</translation>
+    </message>
+    <message>
+        <source>left out before</source>
+        <extracomment>A note on a change: the user has cleared its checkbox in an earlier review.</extracomment>
+        <translation>left out before</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <extracomment>Title of a column with the keys of a configuration.</extracomment>
+        <translation>Key</translation>
     </message>
 </context>
 <context>
@@ -910,14 +923,6 @@
         <translation>E&amp;xport…</translation>
     </message>
     <message>
-        <source>The difference is not known: the history does not have the earlier version.</source>
-        <translation>The difference is not known: the history does not have the earlier version.</translation>
-    </message>
-    <message>
-        <source>The difference is not known. %1</source>
-        <translation>The difference is not known. %1</translation>
-    </message>
-    <message>
         <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>Some selected changes will not be undone, because later changes to the same resource are not selected.</translation>
     </message>
@@ -946,6 +951,14 @@
         <source>State at</source>
         <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
         <translation>State at</translation>
+    </message>
+    <message>
+        <source>The history no longer has that change</source>
+        <translation>The history no longer has that change</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</translation>
     </message>
 </context>
 <context>
@@ -1153,10 +1166,6 @@
         <translation>The file is incomplete: its field “gaps” lists what is missing.</translation>
     </message>
     <message>
-        <source>A comparison needs a token with read permission on everything.</source>
-        <translation>A comparison needs a token with read permission on everything.</translation>
-    </message>
-    <message>
         <source>%1 could not be read. %2</source>
         <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
         <translation>%1 could not be read. %2</translation>
@@ -1191,6 +1200,25 @@
         <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
         <translation>&amp;Restore…</translation>
     </message>
+    <message>
+        <source>Not compared, because you may read them on only one side: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Not compared, because you may read them on only one side: %1</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>%1 does not exist.</translation>
+    </message>
+    <message>
+        <source>Differences: %L1. Schemas and web-hooks are not compared.</source>
+        <translation>Differences: %L1. Schemas and web-hooks are not compared.</translation>
+    </message>
+    <message>
+        <source>The chosen keys were copied to %1</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>The chosen keys were copied to %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1209,7 +1237,7 @@
     </message>
     <message>
         <source>Compare %1 With</source>
-        <extracomment>Title of a dialog. %1: name of a cluster. The user then chooses another one.</extracomment>
+        <extracomment>Title of a dialog. %1: name of a cluster or an application. The user then chooses another one.</extracomment>
         <translation>Compare %1 With</translation>
     </message>
     <message>
@@ -1228,6 +1256,10 @@
     <message>
         <source>&amp;Compare</source>
         <translation>&amp;Compare</translation>
+    </message>
+    <message>
+        <source>&amp;Application</source>
+        <translation>&amp;Application</translation>
     </message>
 </context>
 <context>
@@ -1349,6 +1381,11 @@
         <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
         <translation>Its disk refuses writes, or it is catching up with the other nodes.</translation>
     </message>
+    <message>
+        <source>%1 could not be imported</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>%1 could not be imported</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1452,6 +1489,11 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</translation>
     </message>
+    <message>
+        <source>I&amp;mport a Context File…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>I&amp;mport a Context File…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1516,6 +1558,61 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>Reading the cluster&apos;s data: %Ln resource so far…</numerusform>
             <numerusform>Reading the cluster&apos;s data: %Ln resources so far…</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Go to %1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ContextImport</name>
+    <message>
+        <source>Import a Context File</source>
+        <translation>Import a Context File</translation>
+    </message>
+    <message>
+        <source>The file is too large to be a context file.</source>
+        <translation>The file is too large to be a context file.</translation>
+    </message>
+    <message>
+        <source>This is not a valid context file: %1. Choose the admin.context from nesoid --init, or ask your administrator for a new file.</source>
+        <extracomment>%1 is an English phrase, such as &quot;it is empty&quot;. The command and the file name stay as they are.</extracomment>
+        <translation>This is not a valid context file: %1. Choose the admin.context from nesoid --init, or ask your administrator for a new file.</translation>
+    </message>
+    <message>
+        <source>The certificate in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>The certificate in the file is damaged. Ask your administrator for a new file.</translation>
+    </message>
+    <message>
+        <source>The token in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>The token in the file is damaged. Ask your administrator for a new file.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file names %Ln node(s):</source>
+        <extracomment>The addresses follow.</extracomment>
+        <translation>
+            <numerusform>The file names %Ln node:</numerusform>
+            <numerusform>The file names %Ln nodes:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This replaces the token and the CA of the connection “%1”.</source>
+        <translation>This replaces the token and the CA of the connection “%1”.</translation>
+    </message>
+    <message>
+        <source>The file has no token, so you may have to sign in.</source>
+        <translation>The file has no token, so you may have to sign in.</translation>
+    </message>
+    <message>
+        <source>Import and Connect</source>
+        <translation>Import and Connect</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyPlan</name>
+    <message>
+        <source>Tick the keys that you want to copy. All others stay as they are.</source>
+        <translation>Tick the keys that you want to copy. All others stay as they are.</translation>
     </message>
 </context>
 <context>
@@ -1685,42 +1782,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Only for administrators, and for those that the policy names.</translation>
     </message>
     <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>any</translation>
+        <source>Urgent rollout</source>
+        <translation>Urgent rollout</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>Steps</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>How many instances have the change after each step, as increasing counts or percentages.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Canary label</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>The instances with this label get the change first.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Bake time in seconds</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>How long the instances of a step must stay healthy.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Timeout in seconds</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>How long an instance may take to become healthy with the change.</translation>
+        <source>Needs no approval, but keeps the canary and the rollback.</source>
+        <translation>Needs no approval, but keeps the canary and the rollback.</translation>
     </message>
 </context>
 <context>
@@ -2191,17 +2258,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln resources imported from %1</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::FilterModel</name>
     <message>
-        <source>Group %1, open</source>
-        <extracomment>Read out by screen readers for a group of names in a list. %1: such as &quot;shop (12)&quot;.</extracomment>
-        <translation>Group %1, open</translation>
-    </message>
-    <message>
-        <source>Group %1, closed</source>
-        <translation>Group %1, closed</translation>
+        <source>This is a context file. Import it in the list of connections.</source>
+        <translation>This is a context file. Import it in the list of connections.</translation>
     </message>
 </context>
 <context>
@@ -2278,42 +2337,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln replaced</numerusform>
             <numerusform>%Ln replaced</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::FirstSteps</name>
-    <message>
-        <source>Nothing is here yet</source>
-        <translation>Nothing is here yet</translation>
-    </message>
-    <message>
-        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
-        <translation>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</translation>
-    </message>
-    <message>
-        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
-        <translation>An application holds a configuration. Programs read it, and are notified when it changes.</translation>
-    </message>
-    <message>
-        <source>Create an Application…</source>
-        <translation>Create an Application…</translation>
-    </message>
-    <message>
-        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
-        <translation>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</translation>
-    </message>
-    <message>
-        <source>Register a Host…</source>
-        <translation>Register a Host…</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <extracomment>Button: copies the command beside it to the clipboard.</extracomment>
-        <translation>Copy</translation>
-    </message>
-    <message>
-        <source>The equivalent shell command</source>
-        <translation>The equivalent shell command</translation>
     </message>
 </context>
 <context>
@@ -2662,10 +2685,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 has no hosts</translation>
     </message>
     <message>
-        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
-        <translation>The service reappears as soon as a host registers for it, or you create a host.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Reading hosts…</translation>
     </message>
@@ -2709,25 +2728,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>The filter searches services, names, labels and endpoints. A host must contain all the words.</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <extracomment>The hosts that use an application.</extracomment>
-        <translation>Instances</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln instance(s)</source>
-        <translation>
-            <numerusform>%Ln instance</numerusform>
-            <numerusform>%Ln instances</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No instance is registered</source>
-        <translation>No instance is registered</translation>
-    </message>
-    <message>
-        <source>A rollout needs instances. Start them with:</source>
-        <extracomment>A command follows.</extracomment>
-        <translation>A rollout needs instances. Start them with:</translation>
+        <source>A host appears as soon as a healthy instance registers, or you create one.</source>
+        <translation>A host appears as soon as a healthy instance registers, or you create one.</translation>
     </message>
 </context>
 <context>
@@ -2910,6 +2912,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Its patches cannot be applied together.</source>
         <translation>Its patches cannot be applied together.</translation>
     </message>
+    <message>
+        <source>held by the floor</source>
+        <extracomment>State of a host: it has expired, but clients still get it, because its service has too few live hosts.</extracomment>
+        <translation>held by the floor</translation>
+    </message>
+    <message>
+        <source>A site was lost: %1</source>
+        <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
+        <translation>A site was lost: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2960,11 +2972,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::InstancesLine</name>
+    <name>nesoi::InstanceModel</name>
     <message>
-        <source>No instance reports that it uses this application.</source>
-        <translation>No instance reports that it uses this application.</translation>
+        <source>Instance</source>
+        <translation>Instance</translation>
     </message>
+    <message>
+        <source>Version</source>
+        <extracomment>Title of a column: the version of a configuration that an instance runs.</extracomment>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Labels</translation>
+    </message>
+    <message>
+        <source>Patches</source>
+        <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
+        <translation>Patches</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>State</translation>
+    </message>
+    <message>
+        <source>health check failing (%1)</source>
+        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
+        <translation>health check failing (%1)</translation>
+    </message>
+    <message>
+        <source>not registered, may be restarting</source>
+        <extracomment>State of an instance during a rollout.</extracomment>
+        <translation>not registered, may be restarting</translation>
+    </message>
+    <message>
+        <source>refused the current version: %1</source>
+        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
+        <translation>refused the current version: %1</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <translation>(not known)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesLine</name>
     <message>
         <source>Saved version: %1 of %2 instances use it</source>
         <translation>Saved version: %1 of %2 instances use it</translation>
@@ -2984,6 +3036,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln in a rollout</numerusform>
             <numerusform>%1, %Ln in a rollout</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No live instance uses this application.</source>
+        <translation>No live instance uses this application.</translation>
+    </message>
+    <message numerus="yes">
+        <source>0 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>0 of %Ln instance healthy</numerusform>
+            <numerusform>0 of %Ln instances healthy</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unhealthy</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln unhealthy</numerusform>
+            <numerusform>%1, %Ln unhealthy</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln expired</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln expired</numerusform>
+            <numerusform>%1, %Ln expired</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (your token may not see all unhealthy ones)</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>%1 (your token may not see all unhealthy ones)</translation>
     </message>
 </context>
 <context>
@@ -3293,10 +3377,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
-        <translation>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</translation>
-    </message>
-    <message>
         <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</translation>
     </message>
@@ -3326,23 +3406,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Release</translation>
     </message>
     <message>
-        <source>Id</source>
-        <extracomment>Title of a column: a member&apos;s identity, 16 hexadecimal digits.</extracomment>
-        <translation>Id</translation>
+        <source>Lag</source>
+        <extracomment>Title of a column: whether a member has all changes.</extracomment>
+        <translation>Lag</translation>
     </message>
     <message>
-        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
-        <translation>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</translation>
+        <source>A node lags if it has not compared its data with another node for a minute.</source>
+        <translation>A node lags if it has not compared its data with another node for a minute.</translation>
     </message>
     <message>
-        <source>Compared</source>
-        <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
-        <translation>Compared</translation>
+        <source>Memory</source>
+        <extracomment>Title of a column: how much memory a member uses.</extracomment>
+        <translation>Memory</translation>
     </message>
     <message>
-        <source>Suspicion</source>
-        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
-        <translation>Suspicion</translation>
+        <source>Data size</source>
+        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
+        <translation>Data size</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <extracomment>Of the memory or the data size of a member.</extracomment>
+        <translation>unknown</translation>
     </message>
 </context>
 <context>
@@ -3496,14 +3581,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Choose a node on the map or in the table.</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Cluster</translation>
+        <source>&amp;Remove from Cluster…</source>
+        <translation>&amp;Remove from Cluster…</translation>
     </message>
     <message>
-        <source>Selected node</source>
+        <source>Table</source>
+        <extracomment>Title of a tab with a table of the nodes.</extracomment>
+        <translation>Table</translation>
+    </message>
+    <message>
+        <source>Map</source>
+        <extracomment>Title of a tab with a map of the nodes.</extracomment>
+        <translation>Map</translation>
+    </message>
+    <message>
+        <source>Cluster plots</source>
+        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
+        <translation>Cluster plots</translation>
+    </message>
+    <message>
+        <source>Node plots</source>
         <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Selected node</translation>
+        <translation>Node plots</translation>
     </message>
 </context>
 <context>
@@ -3748,10 +3847,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>Copied. Paste it into a terminal.</source>
-        <translation>Copied. Paste it into a terminal.</translation>
-    </message>
-    <message>
         <source>Overview</source>
         <extracomment>Title of the page that summarizes the state of the cluster.</extracomment>
         <translation>Overview</translation>
@@ -3797,6 +3892,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Problems and rollouts</source>
         <translation>Problems and rollouts</translation>
+    </message>
+    <message>
+        <source>Your token cannot see whether other tokens expire.</source>
+        <translation>Your token cannot see whether other tokens expire.</translation>
+    </message>
+    <message>
+        <source>Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Upgrade all nodes to release 0.4.0 or later.</translation>
+    </message>
+    <message>
+        <source>The warning could not be acknowledged</source>
+        <translation>The warning could not be acknowledged</translation>
     </message>
 </context>
 <context>
@@ -4012,6 +4119,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Start Rollout</source>
         <translation>Start Rollout</translation>
     </message>
+    <message>
+        <source>A change of %1 will be proposed on %2.</source>
+        <translation>A change of %1 will be proposed on %2.</translation>
+    </message>
+    <message>
+        <source>Propose</source>
+        <extracomment>Button: asks other people to approve a change.</extracomment>
+        <translation>Propose</translation>
+    </message>
+    <message>
+        <source>The rollout skips the approvals, the metric and the minimum bake time. The history marks it as an emergency.</source>
+        <translation>The rollout skips the approvals, the metric and the minimum bake time. The history marks it as an emergency.</translation>
+    </message>
+    <message>
+        <source>Propose a change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Propose a change of %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4111,6 +4236,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of hosts.</extracomment>
         <translation>Affected, but not in service: %1</translation>
     </message>
+    <message>
+        <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
+        <translation>This replaces the proposal that is waiting. Its approvals no longer count.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4192,6 +4321,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Rollout proposed, but not started yet: %1</source>
         <extracomment>%1: paths of applications.</extracomment>
         <translation>Rollout proposed, but not started yet: %1</translation>
+    </message>
+    <message>
+        <source>Your token may not bypass the policy “%1”. Ask an administrator.</source>
+        <translation>Your token may not bypass the policy “%1”. Ask an administrator.</translation>
+    </message>
+    <message>
+        <source>Another rollout of this application is running. Wait for its end, or abort it.</source>
+        <translation>Another rollout of this application is running. Wait for its end, or abort it.</translation>
+    </message>
+    <message>
+        <source>The proposal of another user is waiting. It must be approved or rejected first.</source>
+        <translation>The proposal of another user is waiting. It must be approved or rejected first.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
+        <translation>The policy “%1” forbids untested changes. Start an instance that can try the change.</translation>
     </message>
 </context>
 <context>
@@ -4455,10 +4600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Delete the policy %1?</source>
         <translation>Delete the policy %1?</translation>
     </message>
-    <message>
-        <source>Its applications lose their protection, unless a more general policy covers them.</source>
-        <translation>Its applications lose their protection, unless a more general policy covers them.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4467,24 +4608,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Policies</translation>
     </message>
     <message>
-        <source>If several policies cover an application, only the most specific one applies.</source>
-        <translation>If several policies cover an application, only the most specific one applies.</translation>
-    </message>
-    <message>
         <source>&amp;New Policy…</source>
         <translation>&amp;New Policy…</translation>
     </message>
     <message>
         <source>Name</source>
+        <extracomment>Titles of columns: the name of a policy, the paths that it covers, and its main rule.</extracomment>
         <translation>Name</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Applications</translation>
-    </message>
-    <message>
-        <source>Approvals</source>
-        <translation>Approvals</translation>
     </message>
     <message>
         <source>There are no policies yet</source>
@@ -4494,20 +4624,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
         <translation>A policy protects applications: each change needs a rollout, and perhaps approvals.</translation>
     </message>
+    <message>
+        <source>If several policies cover an application or a service, only the most specific one applies.</source>
+        <translation>If several policies cover an application or a service, only the most specific one applies.</translation>
+    </message>
+    <message>
+        <source>Covers</source>
+        <translation>Covers</translation>
+    </message>
+    <message>
+        <source>Requires</source>
+        <translation>Requires</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyForm</name>
     <message>
         <source>A number of instances, or a percentage such as 25%.</source>
         <translation>A number of instances, or a percentage such as 25%.</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Applications</translation>
-    </message>
-    <message>
-        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
-        <translation>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</translation>
     </message>
     <message>
         <source>Approvals that a change needs</source>
@@ -4552,6 +4686,260 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the metric</source>
         <translation>Name of the metric</translation>
+    </message>
+    <message>
+        <source>Applications or services</source>
+        <translation>Applications or services</translation>
+    </message>
+    <message>
+        <source>A path such as /app/shop, or a prefix such as /app/prod-* or /srv/prod-*. The policy inherits nothing from a wider one.</source>
+        <translation>A path such as /app/shop, or a prefix such as /app/prod-* or /srv/prod-*. The policy inherits nothing from a wider one.</translation>
+    </message>
+    <message>
+        <source>Floor</source>
+        <translation>Floor</translation>
+    </message>
+    <message>
+        <source>A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those that have expired.</source>
+        <translation>A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those that have expired.</translation>
+    </message>
+    <message>
+        <source>They may also start urgent rollouts, which need no approval.</source>
+        <translation>They may also start urgent rollouts, which need no approval.</translation>
+    </message>
+    <message>
+        <source>Revert a version that most instances refuse</source>
+        <translation>Revert a version that most instances refuse</translation>
+    </message>
+    <message>
+        <source>Forbid changes that no instance can try</source>
+        <translation>Forbid changes that no instance can try</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Waves</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Sites after each wave</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</translation>
+    </message>
+    <message>
+        <source>Apply the Production Preset</source>
+        <translation>Apply the Production Preset</translation>
+    </message>
+    <message>
+        <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
+        <translation>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyTexts</name>
+    <message>
+        <source>Each change needs a rollout.</source>
+        <translation>Each change needs a rollout.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Each change needs %Ln approval(s).</source>
+        <translation>
+            <numerusform>Each change needs %Ln approval.</numerusform>
+            <numerusform>Each change needs %Ln approvals.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only %1 may approve.</source>
+        <extracomment>%1: names of tokens or people.</extracomment>
+        <translation>Only %1 may approve.</translation>
+    </message>
+    <message>
+        <source>The bake time is at least %L1 s.</source>
+        <translation>The bake time is at least %L1 s.</translation>
+    </message>
+    <message>
+        <source>The first step is limited to %1.</source>
+        <extracomment>Here and in the next two texts, %1 is a number of instances or a percentage.</extracomment>
+        <translation>The first step is limited to %1.</translation>
+    </message>
+    <message>
+        <source>Unavailable instances are limited to %1.</source>
+        <translation>Unavailable instances are limited to %1.</translation>
+    </message>
+    <message>
+        <source>Tolerated failures are limited to %1.</source>
+        <translation>Tolerated failures are limited to %1.</translation>
+    </message>
+    <message>
+        <source>Rollouts have the waves %1.</source>
+        <extracomment>%1: labels of sites, such as &quot;eu,us&quot;.</extracomment>
+        <translation>Rollouts have the waves %1.</translation>
+    </message>
+    <message>
+        <source>The metric “%1” must not exceed %2.</source>
+        <translation>The metric “%1” must not exceed %2.</translation>
+    </message>
+    <message>
+        <source>Untested changes are forbidden.</source>
+        <translation>Untested changes are forbidden.</translation>
+    </message>
+    <message>
+        <source>A version that most instances refuse is reverted.</source>
+        <translation>A version that most instances refuse is reverted.</translation>
+    </message>
+    <message>
+        <source>The floor is %1 percent.</source>
+        <extracomment>The floor is the share of a service&apos;s hosts that discovery keeps listing, even if they have expired.</extracomment>
+        <translation>The floor is %1 percent.</translation>
+    </message>
+    <message>
+        <source>Only administrators may bypass the policy.</source>
+        <translation>Only administrators may bypass the policy.</translation>
+    </message>
+    <message>
+        <source>Only administrators and %1 may bypass the policy.</source>
+        <translation>Only administrators and %1 may bypass the policy.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” protects this application.</source>
+        <translation>The policy “%1” protects this application.</translation>
+    </message>
+    <message>
+        <source>%1% floor</source>
+        <extracomment>Here and in the next two texts: what a policy requires, in very few words.</extracomment>
+        <translation>%1% floor</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln approval(s)</source>
+        <translation>
+            <numerusform>%Ln approval</numerusform>
+            <numerusform>%Ln approvals</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollouts</source>
+        <translation>Rollouts</translation>
+    </message>
+    <message>
+        <source>The other policies have not been read, so it is not known whether protection is lost.</source>
+        <translation>The other policies have not been read, so it is not known whether protection is lost.</translation>
+    </message>
+    <message>
+        <source>%1 loses these rules of the policy “%2”: %3</source>
+        <extracomment>%1: a path such as /app/prod-*. %3: sentences such as &quot;Each change needs 2 approvals.&quot;</extracomment>
+        <translation>%1 loses these rules of the policy “%2”: %3</translation>
+    </message>
+    <message>
+        <source>%1 may no longer change %2 in an emergency.</source>
+        <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
+        <translation>%1 may no longer change %2 in an emergency.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProposalReview</name>
+    <message>
+        <source>Steps: %1 of the instances. Bake time: %2.</source>
+        <extracomment>%1: such as &quot;1 → 25% → 100%&quot;; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Steps: %1 of the instances. Bake time: %2.</translation>
+    </message>
+    <message>
+        <source>An instance has %1 to become healthy.</source>
+        <extracomment>%1: a duration, such as &quot;60 s&quot;.</extracomment>
+        <translation>An instance has %1 to become healthy.</translation>
+    </message>
+    <message>
+        <source>The sites take these steps in waves: %1.</source>
+        <extracomment>%1: names of sites, such as &quot;eu → us&quot;.</extracomment>
+        <translation>The sites take these steps in waves: %1.</translation>
+    </message>
+    <message>
+        <source>The waves reach %1 of the sites.</source>
+        <extracomment>%1: such as &quot;1 → 10% → 100%&quot;.</extracomment>
+        <translation>The waves reach %1 of the sites.</translation>
+    </message>
+    <message>
+        <source>This metric must not exceed %L1: %2</source>
+        <extracomment>%1: a number; %2: a query for Prometheus.</extracomment>
+        <translation>This metric must not exceed %L1: %2</translation>
+    </message>
+    <message>
+        <source>Instances that have refused this version try it again.</source>
+        <translation>Instances that have refused this version try it again.</translation>
+    </message>
+    <message>
+        <source>The first step changes all instances with the label %1, instead of one canary.</source>
+        <translation>The first step changes all instances with the label %1, instead of one canary.</translation>
+    </message>
+    <message>
+        <source>All instances get the change in one step, without a canary.</source>
+        <translation>All instances get the change in one step, without a canary.</translation>
+    </message>
+    <message>
+        <source>The first step changes %1 of the instances, instead of one canary.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>The first step changes %1 of the instances, instead of one canary.</translation>
+    </message>
+    <message>
+        <source>There is no bake time, so a failure that takes a moment is not rolled back.</source>
+        <translation>There is no bake time, so a failure that takes a moment is not rolled back.</translation>
+    </message>
+    <message>
+        <source>Each step is watched for only %1.</source>
+        <extracomment>%1: a duration, such as &quot;5 s&quot;.</extracomment>
+        <translation>Each step is watched for only %1.</translation>
+    </message>
+    <message>
+        <source>In each service, %1 of the instances may be unavailable at the same time.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>In each service, %1 of the instances may be unavailable at the same time.</translation>
+    </message>
+    <message>
+        <source>After the first step, %1 of the instances may fail without a rollback.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>After the first step, %1 of the instances may fail without a rollback.</translation>
+    </message>
+    <message>
+        <source>The rollout may leave out %1 of the sites if they cannot be reached.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>The rollout may leave out %1 of the sites if they cannot be reached.</translation>
+    </message>
+    <message>
+        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
+        <translation>If no instance can try the change, it is stored untested, and reaches all at once.</translation>
+    </message>
+    <message>
+        <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
+        <translation>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</translation>
+    </message>
+    <message>
+        <source>You cannot approve on a read-only connection.</source>
+        <translation>You cannot approve on a read-only connection.</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>Another person must approve your change.</translation>
+    </message>
+    <message>
+        <source>You have approved this change.</source>
+        <translation>You have approved this change.</translation>
+    </message>
+    <message>
+        <source>Sign in to approve this change.</source>
+        <translation>Sign in to approve this change.</translation>
+    </message>
+    <message>
+        <source>You are not an approver. Ask one of these: %1</source>
+        <extracomment>%1: names of tokens or persons.</extracomment>
+        <translation>You are not an approver. Ask one of these: %1</translation>
+    </message>
+    <message>
+        <source>To approve, you need write permission on the application.</source>
+        <translation>To approve, you need write permission on the application.</translation>
     </message>
 </context>
 <context>
@@ -4600,6 +4988,47 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>only to choose among several tokens</source>
         <translation>only to choose among several tokens</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RemoveNodeDialog</name>
+    <message>
+        <source>Remove the node %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Remove the node %1?</translation>
+    </message>
+    <message>
+        <source>Never remove a node that is still running behind a network partition, or both sides will have a majority.</source>
+        <translation>Never remove a node that is still running behind a network partition, or both sides will have a majority.</translation>
+    </message>
+    <message>
+        <source>The node will no longer count towards the majority, unless it returns.</source>
+        <translation>The node will no longer count towards the majority, unless it returns.</translation>
+    </message>
+    <message>
+        <source>You are connected to a node that is cut off, so the nodes that seem dead may be running.</source>
+        <translation>You are connected to a node that is cut off, so the nodes that seem dead may be running.</translation>
+    </message>
+    <message>
+        <source>&amp;Remove Node</source>
+        <translation>&amp;Remove Node</translation>
+    </message>
+    <message>
+        <source>The node %1 was removed.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>The node %1 was removed.</translation>
+    </message>
+    <message>
+        <source>You cannot remove the node, because this connection is read-only.</source>
+        <translation>You cannot remove the node, because this connection is read-only.</translation>
+    </message>
+    <message>
+        <source>Only an administrator can remove the node.</source>
+        <translation>Only an administrator can remove the node.</translation>
+    </message>
+    <message>
+        <source>To remove the node, connect to a node of release 0.2.0 or later.</source>
+        <translation>To remove the node, connect to a node of release 0.2.0 or later.</translation>
     </message>
 </context>
 <context>
@@ -4681,6 +5110,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cop&amp;y to Another Cluster…</source>
         <extracomment>Copies a resource, after the user has chosen the cluster and seen the difference.</extracomment>
         <translation>Cop&amp;y to Another Cluster…</translation>
+    </message>
+    <message>
+        <source>Compare These Applications</source>
+        <translation>Compare These Applications</translation>
+    </message>
+    <message>
+        <source>Compare With Another Application…</source>
+        <translation>Compare With Another Application…</translation>
     </message>
 </context>
 <context>
@@ -4826,6 +5263,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Schema</source>
         <extracomment>Tab: the JSON Schema of an application.</extracomment>
         <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Propose…</source>
+        <extracomment>Button: shows a change, and then asks other people to approve it.</extracomment>
+        <translation>Propose…</translation>
     </message>
 </context>
 <context>
@@ -4995,6 +5437,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutFields</name>
+    <message>
+        <source>Steps</source>
+        <translation>Steps</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>How many instances have the change after each step, as increasing counts or percentages.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Canary label</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>The instances with this label get the change first.</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Waves</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Sites after each wave</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Bake time in seconds</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>How long the instances of a step must stay healthy.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Timeout in seconds</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>How long an instance may take to become healthy with the change.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>any</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <extracomment>In the empty field for a timeout: the cluster chooses it.</extracomment>
+        <translation>automatic</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>In the empty field for the waves of a rollout.</extracomment>
+        <translation>none</translation>
+    </message>
+    <message>
+        <source>The policy requires a bake time of at least %L1 s.</source>
+        <translation>The policy requires a bake time of at least %L1 s.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutMetrics</name>
     <message>
         <source>at least %L1</source>
@@ -5088,6 +5601,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Bake time left: about %1.</source>
         <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
         <translation>Bake time left: about %1.</translation>
+    </message>
+    <message>
+        <source>%1 (lost)</source>
+        <extracomment>%1: name of a site, such as a data centre, that cannot be reached.</extracomment>
+        <translation>%1 (lost)</translation>
+    </message>
+    <message>
+        <source>no site</source>
+        <extracomment>Caption of the step of a rollout whose instances belong to no site, such as a data centre.</extracomment>
+        <translation>no site</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln instance(s)</source>
+        <extracomment>Caption of a step of a rollout. %1: names of sites.</extracomment>
+        <translation>
+            <numerusform>%1: %Ln instance</numerusform>
+            <numerusform>%1: %Ln instances</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5325,10 +5856,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Proposed by %1, %2.</translation>
     </message>
     <message>
-        <source>Options: %1</source>
-        <translation>Options: %1</translation>
-    </message>
-    <message>
         <source>Approve…</source>
         <translation>Approve…</translation>
     </message>
@@ -5337,24 +5864,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Reject…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <translation>Difference</translation>
+        <source>Skipped because the site cannot be reached: %1</source>
+        <translation>Skipped because the site cannot be reached: %1</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <translation>Instances</translation>
+        <source>The site %1 could not be reached in time. Check its connection, and roll out again.</source>
+        <extracomment>%1: name of a site, such as a data centre.</extracomment>
+        <translation>The site %1 could not be reached in time. Check its connection, and roll out again.</translation>
     </message>
     <message>
-        <source>All Rollouts</source>
-        <translation>All Rollouts</translation>
+        <source>Lost sites: %1</source>
+        <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
+        <translation>Lost sites: %1</translation>
     </message>
     <message>
-        <source>The configuration was refused</source>
-        <translation>The configuration was refused</translation>
-    </message>
-    <message>
-        <source>Another person must approve your change.</source>
-        <translation>Another person must approve your change.</translation>
+        <source>The application has changed since. The tab “Status” shows its latest change.</source>
+        <translation>The application has changed since. The tab “Status” shows its latest change.</translation>
     </message>
 </context>
 <context>
@@ -5896,6 +6421,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceProblems</name>
+    <message>
+        <source>Show the Change</source>
+        <translation>Show the Change</translation>
+    </message>
+    <message>
+        <source>Show Recent Changes</source>
+        <translation>Show Recent Changes</translation>
+    </message>
+    <message>
+        <source>Unhealthy instance</source>
+        <extracomment>Titles of columns: an instance, since when its health check has been failing, and why.</extracomment>
+        <translation>Unhealthy instance</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Since</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Cause</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances</source>
+        <translation>Unhealthy instances</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServicesPage</name>
     <message>
         <source>Hosts</source>
@@ -6066,6 +6619,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, %Ln change(s) waiting for approval</source>
+        <extracomment>%1 is the name of a page.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln change waiting for approval</numerusform>
+            <numerusform>%1, %Ln changes waiting for approval</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SignInDialog</name>
@@ -6146,6 +6707,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Information</source>
         <translation>Information</translation>
     </message>
+    <message>
+        <source>The Delete key acknowledges this warning, which ends it for all users.</source>
+        <translation>The Delete key acknowledges this warning, which ends it for all users.</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
+        <translation>Acknowledge</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusTexts</name>
@@ -6169,10 +6739,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The last instance of the service is gone.</source>
         <translation>The last instance of the service is gone.</translation>
-    </message>
-    <message>
-        <source>Start an instance if the service is still needed.</source>
-        <translation>Start an instance if the service is still needed.</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln host(s) expired.</source>
@@ -6282,10 +6848,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>rolled back</source>
         <translation>rolled back</translation>
-    </message>
-    <message>
-        <source>An emergency write bypassed the policy.</source>
-        <translation>An emergency write bypassed the policy.</translation>
     </message>
     <message>
         <source>Review the change in the history.</source>
@@ -6435,6 +6997,227 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Start it again if it is still needed.</source>
         <translation>Start it again if it is still needed.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <extracomment>%1 and %2: numbers of instances of a service.</extracomment>
+        <translation>%1 of %2 healthy</translation>
+    </message>
+    <message>
+        <source>Just before, %1 was changed.</source>
+        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <translation>Just before, %1 was changed.</translation>
+    </message>
+    <message>
+        <source>Review that change, and undo it if it is the cause.</source>
+        <translation>Review that change, and undo it if it is the cause.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, see the logs of its instances and the recent changes.</source>
+        <translation>If this is not intended, see the logs of its instances and the recent changes.</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <extracomment>State of a service whose last host was deleted.</extracomment>
+        <translation>gone</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) out of service.</source>
+        <translation>
+            <numerusform>%1 of %Ln host out of service.</numerusform>
+            <numerusform>%1 of %Ln hosts out of service.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Put them back in service when they are ready.</source>
+        <translation>Put them back in service when they are ready.</translation>
+    </message>
+    <message>
+        <source>The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).</source>
+        <extracomment>The floor is the smallest share of a service&apos;s hosts that must be alive.</extracomment>
+        <translation>The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).</translation>
+    </message>
+    <message>
+        <source>below its floor</source>
+        <translation>below its floor</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) expired because of refused tokens, such as “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
+        <translation>
+            <numerusform>%Ln host expired because its token “%1” is refused.</numerusform>
+            <numerusform>%Ln hosts expired because of refused tokens, such as “%1”.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Extend or correct these tokens, or give the instances new ones.</source>
+        <translation>Extend or correct these tokens, or give the instances new ones.</translation>
+    </message>
+    <message>
+        <source>The policy was deleted, so its rules no longer apply.</source>
+        <translation>The policy was deleted, so its rules no longer apply.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, undo the deletion.</source>
+        <translation>If this is not intended, undo the deletion.</translation>
+    </message>
+    <message>
+        <source>Its version of the secret “%1” was destroyed, so no new instance can start.</source>
+        <translation>Its version of the secret “%1” was destroyed, so no new instance can start.</translation>
+    </message>
+    <message>
+        <source>Roll out another version of the secret.</source>
+        <translation>Roll out another version of the secret.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A version that the restored backup lacks runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>A version that the restored backup lacks runs on %1 of %Ln instance.</numerusform>
+            <numerusform>A version that the restored backup lacks runs on %1 of %Ln instances.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Roll that configuration out again, because new instances cannot get it.</source>
+        <translation>Roll that configuration out again, because new instances cannot get it.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The application was deleted, but is still used by %Ln instance(s).</source>
+        <translation>
+            <numerusform>The application was deleted, but is still used by %Ln instance.</numerusform>
+            <numerusform>The application was deleted, but is still used by %Ln instances.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patches are ignored by %Ln instance(s) with an older nesoi.</source>
+        <translation>
+            <numerusform>Patches are ignored by %Ln instance with an older nesoi.</numerusform>
+            <numerusform>Patches are ignored by %Ln instances with an older nesoi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Upgrade nesoi on these hosts.</source>
+        <translation>Upgrade nesoi on these hosts.</translation>
+    </message>
+    <message>
+        <source>The last change was reverted, because most instances had refused it.</source>
+        <translation>The last change was reverted, because most instances had refused it.</translation>
+    </message>
+    <message>
+        <source>reverted</source>
+        <translation>reverted</translation>
+    </message>
+    <message>
+        <source>The refused version cannot be reverted automatically.</source>
+        <translation>The refused version cannot be reverted automatically.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested, because no instance could try it.</source>
+        <translation>A change was stored untested, because no instance could try it.</translation>
+    </message>
+    <message>
+        <source>untested</source>
+        <translation>untested</translation>
+    </message>
+    <message>
+        <source>A proposed change could not start. %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>A proposed change could not start. %1</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>not started</translation>
+    </message>
+    <message>
+        <source>Your proposal was rejected.</source>
+        <translation>Your proposal was rejected.</translation>
+    </message>
+    <message>
+        <source>Edit the change, and propose it again.</source>
+        <translation>Edit the change, and propose it again.</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>rejected</translation>
+    </message>
+    <message>
+        <source>An emergency write or an urgent rollout bypassed the policy.</source>
+        <translation>An emergency write or an urgent rollout bypassed the policy.</translation>
+    </message>
+    <message>
+        <source>A rollout is running, or a proposal is waiting.</source>
+        <translation>A rollout is running, or a proposal is waiting.</translation>
+    </message>
+    <message>
+        <source>The previous version violates the schema.</source>
+        <translation>The previous version violates the schema.</translation>
+    </message>
+    <message>
+        <source>The previous version needs a secret that was destroyed.</source>
+        <translation>The previous version needs a secret that was destroyed.</translation>
+    </message>
+    <message>
+        <source>The history does not have the previous version.</source>
+        <translation>The history does not have the previous version.</translation>
+    </message>
+    <message>
+        <source>Most instances do not run the previous version.</source>
+        <translation>Most instances do not run the previous version.</translation>
+    </message>
+    <message>
+        <source>The refused version is a revert itself.</source>
+        <translation>The refused version is a revert itself.</translation>
+    </message>
+    <message>
+        <source>Another application was refused with it, and cannot be reverted.</source>
+        <translation>Another application was refused with it, and cannot be reverted.</translation>
+    </message>
+    <message>
+        <source>The node has no keys of a trusted issuer, so sign-ins with its JWTs fail.</source>
+        <translation>The node has no keys of a trusted issuer, so sign-ins with its JWTs fail.</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s log for the issuer and the cause.</source>
+        <translation>See the node&apos;s log for the issuer and the cause.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusView</name>
+    <message>
+        <source>Instances</source>
+        <translation>Instances</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</translation>
+    </message>
+    <message>
+        <source>Reading hosts…</source>
+        <translation>Reading hosts…</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>No instance is registered. Start one with: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <translation>
+            <numerusform>This version runs on %Ln unhealthy instance.</numerusform>
+            <numerusform>This version runs on %Ln unhealthy instances.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Undo…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Restore…</translation>
     </message>
 </context>
 <context>
@@ -6625,6 +7408,55 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TokenPresetFields</name>
+    <message>
+        <source>Enter the full name of an existing application.</source>
+        <translation>Enter the full name of an existing application.</translation>
+    </message>
+    <message>
+        <source>No secrets were added. %1</source>
+        <extracomment>%1: a sentence.</extracomment>
+        <translation>No secrets were added. %1</translation>
+    </message>
+    <message>
+        <source>Instance: runs an application</source>
+        <translation>Instance: runs an application</translation>
+    </message>
+    <message>
+        <source>CI: changes an application</source>
+        <translation>CI: changes an application</translation>
+    </message>
+    <message>
+        <source>Reader: changes nothing</source>
+        <translation>Reader: changes nothing</translation>
+    </message>
+    <message>
+        <source>On call: changes all applications and services</source>
+        <translation>On call: changes all applications and services</translation>
+    </message>
+    <message>
+        <source>Prometheus: reads metrics and hosts</source>
+        <translation>Prometheus: reads metrics and hosts</translation>
+    </message>
+    <message>
+        <source>Preset</source>
+        <extracomment>A ready-made set of permissions for a token.</extracomment>
+        <translation>Preset</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Application</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Service</translation>
+    </message>
+    <message>
+        <source>May read the &amp;secrets that the application uses now</source>
+        <translation>May read the &amp;secrets that the application uses now</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TokensPage</name>
     <message>
         <source>never</source>
@@ -6664,10 +7496,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Expires</translation>
     </message>
     <message>
-        <source>For the &amp;application</source>
-        <translation>For the &amp;application</translation>
-    </message>
-    <message>
         <source>secret revoked</source>
         <extracomment>State of a token, in place of the time at which it expires.</extracomment>
         <translation>secret revoked</translation>
@@ -6675,14 +7503,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>This token cannot be used. Delete it, or save a change to get a new secret.</translation>
-    </message>
-    <message>
-        <source>The console knows no application with this name. Check the spelling.</source>
-        <translation>The console knows no application with this name. Check the spelling.</translation>
-    </message>
-    <message>
-        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
-        <translation>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</translation>
     </message>
     <message>
         <source>Rotate…</source>
@@ -6727,6 +7547,17 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Discard Changes</source>
         <extracomment>Button: discards the unsaved changes.</extracomment>
         <translation>&amp;Discard Changes</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionDiff</name>
+    <message>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>The difference is not known: the history does not have the earlier version.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>The difference is not known. %1</translation>
     </message>
 </context>
 <context>
@@ -6793,10 +7624,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>This node is too old to list changed keys and rollouts.</translation>
-    </message>
-    <message>
-        <source>The history has no rollouts here.</source>
-        <translation>The history has no rollouts here.</translation>
     </message>
     <message>
         <source>Changes of hosts are left out.</source>
@@ -6894,11 +7721,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Changed keys</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <extracomment>Title of a column: why a rollout has failed.</extracomment>
-        <translation>Cause</translation>
-    </message>
-    <message>
         <source>created</source>
         <extracomment>What happened to a resource.</extracomment>
         <translation>created</translation>
@@ -6922,6 +7744,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>came back</source>
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>came back</translation>
+    </message>
+    <message>
+        <source>reverted automatically</source>
+        <extracomment>What happened to an application: the cluster has brought its previous version back.</extracomment>
+        <translation>reverted automatically</translation>
+    </message>
+    <message>
+        <source>urgent rollout</source>
+        <translation>urgent rollout</translation>
     </message>
 </context>
 <context>
@@ -6968,6 +7799,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>C&amp;opy</source>
         <extracomment>Button: copies a command to the clipboard.</extracomment>
         <translation>C&amp;opy</translation>
+    </message>
+    <message>
+        <source>&amp;Import a context file…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>&amp;Import a context file…</translation>
     </message>
 </context>
 <context>

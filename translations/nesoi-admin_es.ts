@@ -413,38 +413,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AccessCheck</name>
-    <message>
-        <source>Enter a path, such as /app/shop.</source>
-        <translation>Escriba una ruta, por ejemplo /app/shop.</translation>
-    </message>
-    <message>
-        <source>The token has read and write permission on this path.</source>
-        <translation>El token tiene permiso de lectura y escritura en esta ruta.</translation>
-    </message>
-    <message>
-        <source>The token has read permission on this path, but no write permission.</source>
-        <translation>El token tiene permiso de lectura en esta ruta, pero no de escritura.</translation>
-    </message>
-    <message>
-        <source>The token can read only some of the resources below this path.</source>
-        <translation>El token solo permite leer algunos de los recursos bajo esta ruta.</translation>
-    </message>
-    <message>
-        <source>The token has no permission on this path.</source>
-        <translation>El token no tiene ningún permiso en esta ruta.</translation>
-    </message>
-    <message>
-        <source>&amp;What can this token do at this path?</source>
-        <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>¿&amp;Qué permite el token en esta ruta?</translation>
-    </message>
-    <message>
-        <source>The token can store secrets at this path, but cannot read their values.</source>
-        <translation>El token puede guardar secretos en esta ruta, pero no puede leer sus valores.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::Age</name>
     <message>
         <source>just now</source>
@@ -634,6 +602,14 @@
         <source>Dismiss</source>
         <translation>Descartar</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more message(s)</source>
+        <extracomment>Button in a message: shows the next of the hidden ones.</extracomment>
+        <translation>
+            <numerusform>%Ln mensaje más</numerusform>
+            <numerusform>%Ln mensajes más</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeSearchBar</name>
@@ -687,11 +663,6 @@
     <message>
         <source>The whole resource</source>
         <translation>Todo el recurso</translation>
-    </message>
-    <message>
-        <source>%1 (document)</source>
-        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
-        <translation>%1 (documento)</translation>
     </message>
     <message>
         <source>Encoding of the file</source>
@@ -763,6 +734,38 @@
         <source>Create the resource</source>
         <translation>Crear el recurso</translation>
     </message>
+    <message>
+        <source>All patches</source>
+        <translation>Todos los parches</translation>
+    </message>
+    <message>
+        <source>Patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Parche para %1</translation>
+    </message>
+    <message>
+        <source>%1 (patch for %2)</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. %2: name of a host or a label.</extracomment>
+        <translation>%1 (parche para %2)</translation>
+    </message>
+    <message>
+        <source>Versions of secrets</source>
+        <translation>Versiones de los secretos</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret.</extracomment>
+        <translation>Versión del secreto %1</translation>
+    </message>
+    <message>
+        <source>Encoding of the secret %1</source>
+        <translation>Codificación del secreto %1</translation>
+    </message>
+    <message>
+        <source>%1 (not in the configuration)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (fuera de la configuración)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -791,6 +794,16 @@
     <message>
         <source>%L1 of %L2 changes are chosen.</source>
         <translation>Cambios elegidos: %L1 de %L2.</translation>
+    </message>
+    <message>
+        <source>left out before</source>
+        <extracomment>A note on a change: the user has cleared its checkbox in an earlier review.</extracomment>
+        <translation>omitido antes</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <extracomment>Title of a column with the keys of a configuration.</extracomment>
+        <translation>Clave</translation>
     </message>
 </context>
 <context>
@@ -910,14 +923,6 @@
         <translation>E&amp;xportar…</translation>
     </message>
     <message>
-        <source>The difference is not known: the history does not have the earlier version.</source>
-        <translation>No se conoce la diferencia: el historial no tiene la versión anterior.</translation>
-    </message>
-    <message>
-        <source>The difference is not known. %1</source>
-        <translation>No se conoce la diferencia. %1</translation>
-    </message>
-    <message>
         <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>Algunos cambios seleccionados no se deshacen, porque no se han seleccionado otros posteriores del mismo recurso.</translation>
     </message>
@@ -946,6 +951,14 @@
         <source>State at</source>
         <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
         <translation>Estado del</translation>
+    </message>
+    <message>
+        <source>The history no longer has that change</source>
+        <translation>Ese cambio ya no está en el historial</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>Las instancias con fallos reciben este cambio cuando se guarda. No pueden probarlo en un despliegue.</translation>
     </message>
 </context>
 <context>
@@ -1153,10 +1166,6 @@
         <translation>El archivo está incompleto: su campo «gaps» indica lo que falta.</translation>
     </message>
     <message>
-        <source>A comparison needs a token with read permission on everything.</source>
-        <translation>Para comparar se necesita un token que permita leerlo todo.</translation>
-    </message>
-    <message>
         <source>%1 could not be read. %2</source>
         <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
         <translation>No se pudo leer %1. %2</translation>
@@ -1191,6 +1200,25 @@
         <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
         <translation>&amp;Restaurar…</translation>
     </message>
+    <message>
+        <source>Not compared, because you may read them on only one side: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Sin comparar, porque solo puede leerlos en un lado: %1</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>%1 no existe.</translation>
+    </message>
+    <message>
+        <source>Differences: %L1. Schemas and web-hooks are not compared.</source>
+        <translation>Diferencias: %L1. No se comparan esquemas ni web-hooks.</translation>
+    </message>
+    <message>
+        <source>The chosen keys were copied to %1</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>Las claves elegidas se copiaron a %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1209,7 +1237,7 @@
     </message>
     <message>
         <source>Compare %1 With</source>
-        <extracomment>Title of a dialog. %1: name of a cluster. The user then chooses another one.</extracomment>
+        <extracomment>Title of a dialog. %1: name of a cluster or an application. The user then chooses another one.</extracomment>
         <translation>Comparar %1 con</translation>
     </message>
     <message>
@@ -1228,6 +1256,10 @@
     <message>
         <source>&amp;Compare</source>
         <translation>&amp;Comparar</translation>
+    </message>
+    <message>
+        <source>&amp;Application</source>
+        <translation>A&amp;plicación</translation>
     </message>
 </context>
 <context>
@@ -1349,6 +1381,11 @@
         <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
         <translation>Su disco rechaza las escrituras, o se está poniendo al día con los demás nodos.</translation>
     </message>
+    <message>
+        <source>%1 could not be imported</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>No se pudo importar %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1452,6 +1489,11 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>Basta con una: la consola guarda las direcciones de los demás nodos y las usa mientras este esté caído.</translation>
     </message>
+    <message>
+        <source>I&amp;mport a Context File…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>Importar un conte&amp;xto…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1516,6 +1558,61 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>Leyendo lo que hay en el clúster: %Ln recurso hasta ahora…</numerusform>
             <numerusform>Leyendo lo que hay en el clúster: %Ln recursos hasta ahora…</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Ir a %1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ContextImport</name>
+    <message>
+        <source>Import a Context File</source>
+        <translation>Importar un archivo de contexto</translation>
+    </message>
+    <message>
+        <source>The file is too large to be a context file.</source>
+        <translation>El archivo es demasiado grande para ser un archivo de contexto.</translation>
+    </message>
+    <message>
+        <source>This is not a valid context file: %1. Choose the admin.context from nesoid --init, or ask your administrator for a new file.</source>
+        <extracomment>%1 is an English phrase, such as &quot;it is empty&quot;. The command and the file name stay as they are.</extracomment>
+        <translation>No es un archivo de contexto válido: %1. Elija el admin.context de nesoid --init o pida otro archivo a su administrador.</translation>
+    </message>
+    <message>
+        <source>The certificate in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>El certificado del archivo está dañado. Pida otro archivo a su administrador.</translation>
+    </message>
+    <message>
+        <source>The token in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>El token del archivo está dañado. Pida otro archivo a su administrador.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file names %Ln node(s):</source>
+        <extracomment>The addresses follow.</extracomment>
+        <translation>
+            <numerusform>El archivo indica %Ln nodo:</numerusform>
+            <numerusform>El archivo indica %Ln nodos:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This replaces the token and the CA of the connection “%1”.</source>
+        <translation>Esto sustituye el token y la CA de la conexión «%1».</translation>
+    </message>
+    <message>
+        <source>The file has no token, so you may have to sign in.</source>
+        <translation>El archivo no tiene token, así que quizá deba iniciar sesión.</translation>
+    </message>
+    <message>
+        <source>Import and Connect</source>
+        <translation>Importar y conectar</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyPlan</name>
+    <message>
+        <source>Tick the keys that you want to copy. All others stay as they are.</source>
+        <translation>Marque las claves que desea copiar. Las demás no cambian.</translation>
     </message>
 </context>
 <context>
@@ -1685,42 +1782,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Solo para administradores y para quienes nombre la política.</translation>
     </message>
     <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>cualquiera</translation>
+        <source>Urgent rollout</source>
+        <translation>Despliegue urgente</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>Pasos</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>Cuántas instancias tienen el cambio tras cada paso: cantidades o porcentajes crecientes.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Etiqueta canary</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>Las instancias con esta etiqueta reciben el cambio primero.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Observación en segundos</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>Cuánto tiempo deben seguir sanas las instancias de un paso.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Tiempo límite en segundos</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>Cuánto puede tardar una instancia en estar sana con el cambio.</translation>
+        <source>Needs no approval, but keeps the canary and the rollback.</source>
+        <translation>No requiere aprobación, pero mantiene el canary y la reversión.</translation>
     </message>
 </context>
 <context>
@@ -2191,17 +2258,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln recursos importados de %1</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::FilterModel</name>
     <message>
-        <source>Group %1, open</source>
-        <extracomment>Read out by screen readers for a group of names in a list. %1: such as &quot;shop (12)&quot;.</extracomment>
-        <translation>Grupo %1, abierto</translation>
-    </message>
-    <message>
-        <source>Group %1, closed</source>
-        <translation>Grupo %1, cerrado</translation>
+        <source>This is a context file. Import it in the list of connections.</source>
+        <translation>Es un archivo de contexto. Impórtelo en la lista de conexiones.</translation>
     </message>
 </context>
 <context>
@@ -2278,42 +2337,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln reemplazo</numerusform>
             <numerusform>%Ln reemplazos</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::FirstSteps</name>
-    <message>
-        <source>Nothing is here yet</source>
-        <translation>Aquí todavía no hay nada</translation>
-    </message>
-    <message>
-        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
-        <translation>Lo que se crea en un nodo está enseguida en todos y se muestra aquí al momento. Empiece con uno de estos, aquí o con la orden.</translation>
-    </message>
-    <message>
-        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
-        <translation>Una aplicación contiene una configuración que los programas leen; cuando cambia, reciben el aviso.</translation>
-    </message>
-    <message>
-        <source>Create an Application…</source>
-        <translation>Crear una aplicación…</translation>
-    </message>
-    <message>
-        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
-        <translation>Un servicio enumera los hosts que lo ofrecen, con sus direcciones. Los hosts se registran solos.</translation>
-    </message>
-    <message>
-        <source>Register a Host…</source>
-        <translation>Registrar un host…</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <extracomment>Button: copies the command beside it to the clipboard.</extracomment>
-        <translation>Copiar</translation>
-    </message>
-    <message>
-        <source>The equivalent shell command</source>
-        <translation>Lo mismo, como orden para una terminal</translation>
     </message>
 </context>
 <context>
@@ -2662,10 +2685,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 no tiene hosts</translation>
     </message>
     <message>
-        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
-        <translation>El servicio vuelve en cuanto un host se registra en él o usted crea uno.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Leyendo hosts…</translation>
     </message>
@@ -2709,25 +2728,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Se busca en los servicios, los nombres, las etiquetas y los puntos de acceso; cada host debe contener todas las palabras.</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <extracomment>The hosts that use an application.</extracomment>
-        <translation>Instancias</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln instance(s)</source>
-        <translation>
-            <numerusform>%Ln instancia</numerusform>
-            <numerusform>%Ln instancias</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No instance is registered</source>
-        <translation>No hay ninguna instancia registrada</translation>
-    </message>
-    <message>
-        <source>A rollout needs instances. Start them with:</source>
-        <extracomment>A command follows.</extracomment>
-        <translation>Un despliegue necesita instancias. Inícielas con:</translation>
+        <source>A host appears as soon as a healthy instance registers, or you create one.</source>
+        <translation>Un host aparece cuando se registra una instancia sana o usted crea uno.</translation>
     </message>
 </context>
 <context>
@@ -2910,6 +2912,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Its patches cannot be applied together.</source>
         <translation>Sus parches no se pueden aplicar juntos.</translation>
     </message>
+    <message>
+        <source>held by the floor</source>
+        <extracomment>State of a host: it has expired, but clients still get it, because its service has too few live hosts.</extracomment>
+        <translation>retenido por el mínimo</translation>
+    </message>
+    <message>
+        <source>A site was lost: %1</source>
+        <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
+        <translation>Se perdió un sitio: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2960,11 +2972,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::InstancesLine</name>
+    <name>nesoi::InstanceModel</name>
     <message>
-        <source>No instance reports that it uses this application.</source>
-        <translation>Ninguna instancia informa de que usa esta aplicación.</translation>
+        <source>Instance</source>
+        <translation>Instancia</translation>
     </message>
+    <message>
+        <source>Version</source>
+        <extracomment>Title of a column: the version of a configuration that an instance runs.</extracomment>
+        <translation>Versión</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Etiquetas</translation>
+    </message>
+    <message>
+        <source>Patches</source>
+        <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
+        <translation>Parches</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>health check failing (%1)</source>
+        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
+        <translation>falla la comprobación de estado (%1)</translation>
+    </message>
+    <message>
+        <source>not registered, may be restarting</source>
+        <extracomment>State of an instance during a rollout.</extracomment>
+        <translation>sin registrar, quizá reiniciándose</translation>
+    </message>
+    <message>
+        <source>refused the current version: %1</source>
+        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
+        <translation>rechazó la versión actual: %1</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <translation>(desconocidas)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesLine</name>
     <message>
         <source>Saved version: %1 of %2 instances use it</source>
         <translation>Versión guardada: en uso en %1 de %2 instancias</translation>
@@ -2984,6 +3036,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln en un despliegue</numerusform>
             <numerusform>%1, %Ln en un despliegue</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No live instance uses this application.</source>
+        <translation>Ninguna instancia activa usa esta aplicación.</translation>
+    </message>
+    <message numerus="yes">
+        <source>0 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>0 de %Ln instancia sana</numerusform>
+            <numerusform>0 de %Ln instancias sanas</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unhealthy</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln con fallos</numerusform>
+            <numerusform>%1, %Ln con fallos</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln expired</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln caducada</numerusform>
+            <numerusform>%1, %Ln caducadas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (your token may not see all unhealthy ones)</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>%1 (quizá su token no vea todas las que fallan)</translation>
     </message>
 </context>
 <context>
@@ -3293,10 +3377,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
-        <translation>Lo sospechoso que es su silencio: 8 es casi con certeza muerto.</translation>
-    </message>
-    <message>
         <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>Cuánto adelanta su reloj al del nodo con el que habla la consola.</translation>
     </message>
@@ -3326,23 +3406,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Versión</translation>
     </message>
     <message>
-        <source>Id</source>
-        <extracomment>Title of a column: a member&apos;s identity, 16 hexadecimal digits.</extracomment>
-        <translation>Id</translation>
+        <source>Lag</source>
+        <extracomment>Title of a column: whether a member has all changes.</extracomment>
+        <translation>Retraso</translation>
     </message>
     <message>
-        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
-        <translation>Cuándo empezó su última comparación terminada con otro nodo. Si fue hace más de un minuto, va con retraso.</translation>
+        <source>A node lags if it has not compared its data with another node for a minute.</source>
+        <translation>Un nodo va con retraso si lleva un minuto sin comparar sus datos con otro.</translation>
     </message>
     <message>
-        <source>Compared</source>
-        <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
-        <translation>Comparado</translation>
+        <source>Memory</source>
+        <extracomment>Title of a column: how much memory a member uses.</extracomment>
+        <translation>Memoria</translation>
     </message>
     <message>
-        <source>Suspicion</source>
-        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
-        <translation>Sospecha</translation>
+        <source>Data size</source>
+        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
+        <translation>Datos</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <extracomment>Of the memory or the data size of a member.</extracomment>
+        <translation>desconocido</translation>
     </message>
 </context>
 <context>
@@ -3496,14 +3581,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Elija un nodo en el mapa o en la tabla.</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Clúster</translation>
+        <source>&amp;Remove from Cluster…</source>
+        <translation>&amp;Quitar del clúster…</translation>
     </message>
     <message>
-        <source>Selected node</source>
+        <source>Table</source>
+        <extracomment>Title of a tab with a table of the nodes.</extracomment>
+        <translation>Tabla</translation>
+    </message>
+    <message>
+        <source>Map</source>
+        <extracomment>Title of a tab with a map of the nodes.</extracomment>
+        <translation>Mapa</translation>
+    </message>
+    <message>
+        <source>Cluster plots</source>
+        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
+        <translation>Gráficos del clúster</translation>
+    </message>
+    <message>
+        <source>Node plots</source>
         <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Nodo seleccionado</translation>
+        <translation>Gráficos del nodo</translation>
     </message>
 </context>
 <context>
@@ -3748,10 +3847,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>Copied. Paste it into a terminal.</source>
-        <translation>Copiado. Péguelo en una terminal.</translation>
-    </message>
-    <message>
         <source>Overview</source>
         <extracomment>Title of the page that summarizes the state of the cluster.</extracomment>
         <translation>Resumen</translation>
@@ -3797,6 +3892,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Problems and rollouts</source>
         <translation>Problemas y despliegues</translation>
+    </message>
+    <message>
+        <source>Your token cannot see whether other tokens expire.</source>
+        <translation>Su token no puede ver si caducan otros tokens.</translation>
+    </message>
+    <message>
+        <source>Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Actualice todos los nodos a la versión 0.4.0 o posterior.</translation>
+    </message>
+    <message>
+        <source>The warning could not be acknowledged</source>
+        <translation>No se pudo confirmar la advertencia</translation>
     </message>
 </context>
 <context>
@@ -4012,6 +4119,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Start Rollout</source>
         <translation>Iniciar despliegue</translation>
     </message>
+    <message>
+        <source>A change of %1 will be proposed on %2.</source>
+        <translation>Se propondrá un cambio de %1 en %2.</translation>
+    </message>
+    <message>
+        <source>Propose</source>
+        <extracomment>Button: asks other people to approve a change.</extracomment>
+        <translation>Proponer</translation>
+    </message>
+    <message>
+        <source>The rollout skips the approvals, the metric and the minimum bake time. The history marks it as an emergency.</source>
+        <translation>El despliegue omite las aprobaciones, la métrica y la observación mínima. El historial lo marca como emergencia.</translation>
+    </message>
+    <message>
+        <source>Propose a change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Proponer un cambio de %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4111,6 +4236,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of hosts.</extracomment>
         <translation>Afectadas, pero no en servicio: %1</translation>
     </message>
+    <message>
+        <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
+        <translation>Esto sustituye la propuesta pendiente. Sus aprobaciones dejan de contar.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4192,6 +4321,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Rollout proposed, but not started yet: %1</source>
         <extracomment>%1: paths of applications.</extracomment>
         <translation>Despliegue propuesto, pero aún no iniciado: %1</translation>
+    </message>
+    <message>
+        <source>Your token may not bypass the policy “%1”. Ask an administrator.</source>
+        <translation>Su token no puede omitir la política «%1». Consulte a un administrador.</translation>
+    </message>
+    <message>
+        <source>Another rollout of this application is running. Wait for its end, or abort it.</source>
+        <translation>Hay otro despliegue de esta aplicación en curso. Espere a que termine o cancélelo.</translation>
+    </message>
+    <message>
+        <source>The proposal of another user is waiting. It must be approved or rejected first.</source>
+        <translation>Hay una propuesta pendiente de otro usuario. Antes debe aprobarse o rechazarse.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
+        <translation>La política «%1» prohíbe los cambios sin probar. Inicie una instancia que pueda probar el cambio.</translation>
     </message>
 </context>
 <context>
@@ -4455,10 +4600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Delete the policy %1?</source>
         <translation>¿Eliminar la política %1?</translation>
     </message>
-    <message>
-        <source>Its applications lose their protection, unless a more general policy covers them.</source>
-        <translation>Sus aplicaciones pierden la protección, salvo que las cubra una política más general.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4467,24 +4608,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Políticas</translation>
     </message>
     <message>
-        <source>If several policies cover an application, only the most specific one applies.</source>
-        <translation>Si varias políticas cubren una aplicación, solo se aplica la más específica.</translation>
-    </message>
-    <message>
         <source>&amp;New Policy…</source>
         <translation>&amp;Nueva política…</translation>
     </message>
     <message>
         <source>Name</source>
+        <extracomment>Titles of columns: the name of a policy, the paths that it covers, and its main rule.</extracomment>
         <translation>Nombre</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Aplicaciones</translation>
-    </message>
-    <message>
-        <source>Approvals</source>
-        <translation>Aprobaciones</translation>
     </message>
     <message>
         <source>There are no policies yet</source>
@@ -4494,20 +4624,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
         <translation>Una política protege aplicaciones: cada cambio requiere un despliegue y, en su caso, aprobaciones.</translation>
     </message>
+    <message>
+        <source>If several policies cover an application or a service, only the most specific one applies.</source>
+        <translation>Si varias políticas cubren una aplicación o un servicio, solo se aplica la más específica.</translation>
+    </message>
+    <message>
+        <source>Covers</source>
+        <translation>Cubre</translation>
+    </message>
+    <message>
+        <source>Requires</source>
+        <translation>Exige</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyForm</name>
     <message>
         <source>A number of instances, or a percentage such as 25%.</source>
         <translation>Un número de instancias o un porcentaje, como 25%.</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Aplicaciones</translation>
-    </message>
-    <message>
-        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
-        <translation>Una aplicación, como /app/shop, o un prefijo, como /app/prod-*. Los demás campos son opcionales.</translation>
     </message>
     <message>
         <source>Approvals that a change needs</source>
@@ -4552,6 +4686,260 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the metric</source>
         <translation>Nombre de la métrica</translation>
+    </message>
+    <message>
+        <source>Applications or services</source>
+        <translation>Aplicaciones o servicios</translation>
+    </message>
+    <message>
+        <source>A path such as /app/shop, or a prefix such as /app/prod-* or /srv/prod-*. The policy inherits nothing from a wider one.</source>
+        <translation>Una ruta como /app/shop o un prefijo como /app/prod-* o /srv/prod-*. La política no hereda nada de otra más amplia.</translation>
+    </message>
+    <message>
+        <source>Floor</source>
+        <translation>Mínimo</translation>
+    </message>
+    <message>
+        <source>A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those that have expired.</source>
+        <translation>Un porcentaje como 50%. Si hay menos hosts activos en un servicio, el descubrimiento sigue incluyendo los caducados.</translation>
+    </message>
+    <message>
+        <source>They may also start urgent rollouts, which need no approval.</source>
+        <translation>También pueden iniciar despliegues urgentes, que no requieren aprobación.</translation>
+    </message>
+    <message>
+        <source>Revert a version that most instances refuse</source>
+        <translation>Revertir una versión que rechace la mayoría de instancias</translation>
+    </message>
+    <message>
+        <source>Forbid changes that no instance can try</source>
+        <translation>Prohibir cambios que ninguna instancia pueda probar</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Oleadas</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>Las etiquetas de los sitios en el orden en que cambian, como «eu,us» o «pilot,shop-*».</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Sitios tras cada oleada</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Cantidades o porcentajes crecientes, como «1,10%,100%». Por defecto, cada sitio es una oleada.</translation>
+    </message>
+    <message>
+        <source>Apply the Production Preset</source>
+        <translation>Aplicar el perfil de producción</translation>
+    </message>
+    <message>
+        <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
+        <translation>Refuerza las reglas más débiles. Úselo una vez para sus aplicaciones y en otra política para sus servicios.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyTexts</name>
+    <message>
+        <source>Each change needs a rollout.</source>
+        <translation>Cada cambio requiere un despliegue.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Each change needs %Ln approval(s).</source>
+        <translation>
+            <numerusform>Cada cambio requiere %Ln aprobación.</numerusform>
+            <numerusform>Cada cambio requiere %Ln aprobaciones.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only %1 may approve.</source>
+        <extracomment>%1: names of tokens or people.</extracomment>
+        <translation>Solo pueden aprobar: %1.</translation>
+    </message>
+    <message>
+        <source>The bake time is at least %L1 s.</source>
+        <translation>La observación dura al menos %L1 s.</translation>
+    </message>
+    <message>
+        <source>The first step is limited to %1.</source>
+        <extracomment>Here and in the next two texts, %1 is a number of instances or a percentage.</extracomment>
+        <translation>El primer paso se limita a %1.</translation>
+    </message>
+    <message>
+        <source>Unavailable instances are limited to %1.</source>
+        <translation>Las instancias no disponibles se limitan a %1.</translation>
+    </message>
+    <message>
+        <source>Tolerated failures are limited to %1.</source>
+        <translation>Los fallos tolerados se limitan a %1.</translation>
+    </message>
+    <message>
+        <source>Rollouts have the waves %1.</source>
+        <extracomment>%1: labels of sites, such as &quot;eu,us&quot;.</extracomment>
+        <translation>Los despliegues tienen las oleadas %1.</translation>
+    </message>
+    <message>
+        <source>The metric “%1” must not exceed %2.</source>
+        <translation>La métrica «%1» no debe superar %2.</translation>
+    </message>
+    <message>
+        <source>Untested changes are forbidden.</source>
+        <translation>Se prohíben los cambios sin probar.</translation>
+    </message>
+    <message>
+        <source>A version that most instances refuse is reverted.</source>
+        <translation>Se revierte una versión que rechace la mayoría de las instancias.</translation>
+    </message>
+    <message>
+        <source>The floor is %1 percent.</source>
+        <extracomment>The floor is the share of a service&apos;s hosts that discovery keeps listing, even if they have expired.</extracomment>
+        <translation>El mínimo es del %1 por ciento.</translation>
+    </message>
+    <message>
+        <source>Only administrators may bypass the policy.</source>
+        <translation>Solo los administradores pueden omitir la política.</translation>
+    </message>
+    <message>
+        <source>Only administrators and %1 may bypass the policy.</source>
+        <translation>Solo los administradores y %1 pueden omitir la política.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” protects this application.</source>
+        <translation>La política «%1» protege esta aplicación.</translation>
+    </message>
+    <message>
+        <source>%1% floor</source>
+        <extracomment>Here and in the next two texts: what a policy requires, in very few words.</extracomment>
+        <translation>Mínimo del %1 %</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln approval(s)</source>
+        <translation>
+            <numerusform>%Ln aprobación</numerusform>
+            <numerusform>%Ln aprobaciones</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollouts</source>
+        <translation>Despliegues</translation>
+    </message>
+    <message>
+        <source>The other policies have not been read, so it is not known whether protection is lost.</source>
+        <translation>No se han leído las demás políticas, así que no se sabe si se pierde protección.</translation>
+    </message>
+    <message>
+        <source>%1 loses these rules of the policy “%2”: %3</source>
+        <extracomment>%1: a path such as /app/prod-*. %3: sentences such as &quot;Each change needs 2 approvals.&quot;</extracomment>
+        <translation>%1 pierde estas reglas de la política «%2»: %3</translation>
+    </message>
+    <message>
+        <source>%1 may no longer change %2 in an emergency.</source>
+        <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
+        <translation>Se retira a %1 el permiso de cambiar %2 en una emergencia.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProposalReview</name>
+    <message>
+        <source>Steps: %1 of the instances. Bake time: %2.</source>
+        <extracomment>%1: such as &quot;1 → 25% → 100%&quot;; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Pasos: %1 de las instancias. Observación: %2.</translation>
+    </message>
+    <message>
+        <source>An instance has %1 to become healthy.</source>
+        <extracomment>%1: a duration, such as &quot;60 s&quot;.</extracomment>
+        <translation>Una instancia tiene %1 para estar sana.</translation>
+    </message>
+    <message>
+        <source>The sites take these steps in waves: %1.</source>
+        <extracomment>%1: names of sites, such as &quot;eu → us&quot;.</extracomment>
+        <translation>Los sitios siguen estos pasos en oleadas: %1.</translation>
+    </message>
+    <message>
+        <source>The waves reach %1 of the sites.</source>
+        <extracomment>%1: such as &quot;1 → 10% → 100%&quot;.</extracomment>
+        <translation>Las oleadas llegan a %1 de los sitios.</translation>
+    </message>
+    <message>
+        <source>This metric must not exceed %L1: %2</source>
+        <extracomment>%1: a number; %2: a query for Prometheus.</extracomment>
+        <translation>Esta métrica no debe superar %L1: %2</translation>
+    </message>
+    <message>
+        <source>Instances that have refused this version try it again.</source>
+        <translation>Las instancias que rechazaron esta versión la prueban de nuevo.</translation>
+    </message>
+    <message>
+        <source>The first step changes all instances with the label %1, instead of one canary.</source>
+        <translation>El primer paso cambia todas las instancias con la etiqueta %1, en vez de un solo canary.</translation>
+    </message>
+    <message>
+        <source>All instances get the change in one step, without a canary.</source>
+        <translation>Todas las instancias reciben el cambio en un paso, sin canary.</translation>
+    </message>
+    <message>
+        <source>The first step changes %1 of the instances, instead of one canary.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>El primer paso cambia %1 de las instancias, en vez de un solo canary.</translation>
+    </message>
+    <message>
+        <source>There is no bake time, so a failure that takes a moment is not rolled back.</source>
+        <translation>No hay observación, así que un fallo que tarde un poco no se revierte.</translation>
+    </message>
+    <message>
+        <source>Each step is watched for only %1.</source>
+        <extracomment>%1: a duration, such as &quot;5 s&quot;.</extracomment>
+        <translation>Cada paso se observa solo durante %1.</translation>
+    </message>
+    <message>
+        <source>In each service, %1 of the instances may be unavailable at the same time.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>En cada servicio, %1 de las instancias pueden no estar disponibles a la vez.</translation>
+    </message>
+    <message>
+        <source>After the first step, %1 of the instances may fail without a rollback.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Tras el primer paso, %1 de las instancias pueden fallar sin reversión.</translation>
+    </message>
+    <message>
+        <source>The rollout may leave out %1 of the sites if they cannot be reached.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>El despliegue puede omitir %1 de los sitios si no son accesibles.</translation>
+    </message>
+    <message>
+        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
+        <translation>Si ninguna instancia puede probar el cambio, se guarda sin probar y llega a todas a la vez.</translation>
+    </message>
+    <message>
+        <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
+        <translation>Despliegue urgente: omite las aprobaciones, la métrica y la observación mínima de la política.</translation>
+    </message>
+    <message>
+        <source>You cannot approve on a read-only connection.</source>
+        <translation>No puede aprobar con una conexión de solo lectura.</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>Otra persona debe aprobar su cambio.</translation>
+    </message>
+    <message>
+        <source>You have approved this change.</source>
+        <translation>Ha aprobado este cambio.</translation>
+    </message>
+    <message>
+        <source>Sign in to approve this change.</source>
+        <translation>Inicie sesión para aprobar este cambio.</translation>
+    </message>
+    <message>
+        <source>You are not an approver. Ask one of these: %1</source>
+        <extracomment>%1: names of tokens or persons.</extracomment>
+        <translation>Usted no puede aprobar. Pídaselo a: %1</translation>
+    </message>
+    <message>
+        <source>To approve, you need write permission on the application.</source>
+        <translation>Para aprobar, necesita permiso de escritura en la aplicación.</translation>
     </message>
 </context>
 <context>
@@ -4600,6 +4988,47 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>only to choose among several tokens</source>
         <translation>solo para elegir entre varios tokens</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RemoveNodeDialog</name>
+    <message>
+        <source>Remove the node %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>¿Quitar el nodo %1?</translation>
+    </message>
+    <message>
+        <source>Never remove a node that is still running behind a network partition, or both sides will have a majority.</source>
+        <translation>Nunca quite un nodo que siga funcionando tras una partición de red, o ambos lados tendrán mayoría.</translation>
+    </message>
+    <message>
+        <source>The node will no longer count towards the majority, unless it returns.</source>
+        <translation>El nodo dejará de contar para la mayoría, salvo que vuelva.</translation>
+    </message>
+    <message>
+        <source>You are connected to a node that is cut off, so the nodes that seem dead may be running.</source>
+        <translation>Está conectado a un nodo aislado, así que los nodos que parecen caídos quizá funcionen.</translation>
+    </message>
+    <message>
+        <source>&amp;Remove Node</source>
+        <translation>&amp;Quitar nodo</translation>
+    </message>
+    <message>
+        <source>The node %1 was removed.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Se quitó el nodo %1.</translation>
+    </message>
+    <message>
+        <source>You cannot remove the node, because this connection is read-only.</source>
+        <translation>No puede quitar el nodo porque esta conexión es de solo lectura.</translation>
+    </message>
+    <message>
+        <source>Only an administrator can remove the node.</source>
+        <translation>Solo un administrador puede quitar el nodo.</translation>
+    </message>
+    <message>
+        <source>To remove the node, connect to a node of release 0.2.0 or later.</source>
+        <translation>Para quitar el nodo, conéctese a uno de la versión 0.2.0 o posterior.</translation>
     </message>
 </context>
 <context>
@@ -4681,6 +5110,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cop&amp;y to Another Cluster…</source>
         <extracomment>Copies a resource, after the user has chosen the cluster and seen the difference.</extracomment>
         <translation>Copiar a otro clús&amp;ter…</translation>
+    </message>
+    <message>
+        <source>Compare These Applications</source>
+        <translation>Comparar estas aplicaciones</translation>
+    </message>
+    <message>
+        <source>Compare With Another Application…</source>
+        <translation>Comparar con otra aplicación…</translation>
     </message>
 </context>
 <context>
@@ -4826,6 +5263,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Schema</source>
         <extracomment>Tab: the JSON Schema of an application.</extracomment>
         <translation>Esquema</translation>
+    </message>
+    <message>
+        <source>Propose…</source>
+        <extracomment>Button: shows a change, and then asks other people to approve it.</extracomment>
+        <translation>Proponer…</translation>
     </message>
 </context>
 <context>
@@ -4995,6 +5437,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutFields</name>
+    <message>
+        <source>Steps</source>
+        <translation>Pasos</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>Cuántas instancias tienen el cambio tras cada paso: cantidades o porcentajes crecientes.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Etiqueta canary</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>Las instancias con esta etiqueta reciben el cambio primero.</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Oleadas</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>Las etiquetas de los sitios en el orden en que cambian, como «eu,us» o «pilot,shop-*».</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Sitios tras cada oleada</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Cantidades o porcentajes crecientes, como «1,10%,100%». Por defecto, cada sitio es una oleada.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Observación en segundos</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Cuánto tiempo deben seguir sanas las instancias de un paso.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Tiempo límite en segundos</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Cuánto puede tardar una instancia en estar sana con el cambio.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>cualquiera</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <extracomment>In the empty field for a timeout: the cluster chooses it.</extracomment>
+        <translation>automático</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>In the empty field for the waves of a rollout.</extracomment>
+        <translation>ninguna</translation>
+    </message>
+    <message>
+        <source>The policy requires a bake time of at least %L1 s.</source>
+        <translation>La política exige una observación de al menos %L1 s.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutMetrics</name>
     <message>
         <source>at least %L1</source>
@@ -5088,6 +5601,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Bake time left: about %1.</source>
         <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
         <translation>Tiempo de observación restante: aprox. %1.</translation>
+    </message>
+    <message>
+        <source>%1 (lost)</source>
+        <extracomment>%1: name of a site, such as a data centre, that cannot be reached.</extracomment>
+        <translation>%1 (perdido)</translation>
+    </message>
+    <message>
+        <source>no site</source>
+        <extracomment>Caption of the step of a rollout whose instances belong to no site, such as a data centre.</extracomment>
+        <translation>sin sitio</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln instance(s)</source>
+        <extracomment>Caption of a step of a rollout. %1: names of sites.</extracomment>
+        <translation>
+            <numerusform>%1: %Ln instancia</numerusform>
+            <numerusform>%1: %Ln instancias</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5325,10 +5856,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Propuesto por %1, %2.</translation>
     </message>
     <message>
-        <source>Options: %1</source>
-        <translation>Opciones: %1</translation>
-    </message>
-    <message>
         <source>Approve…</source>
         <translation>Aprobar…</translation>
     </message>
@@ -5337,24 +5864,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rechazar…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <translation>Diferencia</translation>
+        <source>Skipped because the site cannot be reached: %1</source>
+        <translation>Omitidos porque el sitio no es accesible: %1</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <translation>Instancias</translation>
+        <source>The site %1 could not be reached in time. Check its connection, and roll out again.</source>
+        <extracomment>%1: name of a site, such as a data centre.</extracomment>
+        <translation>No se pudo acceder a tiempo al sitio %1. Compruebe su conexión y despliegue de nuevo.</translation>
     </message>
     <message>
-        <source>All Rollouts</source>
-        <translation>Todos los despliegues</translation>
+        <source>Lost sites: %1</source>
+        <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
+        <translation>Sitios perdidos: %1</translation>
     </message>
     <message>
-        <source>The configuration was refused</source>
-        <translation>La configuración fue rechazada</translation>
-    </message>
-    <message>
-        <source>Another person must approve your change.</source>
-        <translation>Otra persona debe aprobar su cambio.</translation>
+        <source>The application has changed since. The tab “Status” shows its latest change.</source>
+        <translation>La aplicación ha cambiado desde entonces. La pestaña «Estado» muestra su último cambio.</translation>
     </message>
 </context>
 <context>
@@ -5896,6 +6421,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceProblems</name>
+    <message>
+        <source>Show the Change</source>
+        <translation>Mostrar el cambio</translation>
+    </message>
+    <message>
+        <source>Show Recent Changes</source>
+        <translation>Mostrar cambios recientes</translation>
+    </message>
+    <message>
+        <source>Unhealthy instance</source>
+        <extracomment>Titles of columns: an instance, since when its health check has been failing, and why.</extracomment>
+        <translation>Instancia con fallos</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Desde</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Causa</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances</source>
+        <translation>Instancias con fallos</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServicesPage</name>
     <message>
         <source>Hosts</source>
@@ -6066,6 +6619,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, %Ln change(s) waiting for approval</source>
+        <extracomment>%1 is the name of a page.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln cambio pendiente de aprobación</numerusform>
+            <numerusform>%1, %Ln cambios pendientes de aprobación</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SignInDialog</name>
@@ -6146,6 +6707,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Information</source>
         <translation>Información</translation>
     </message>
+    <message>
+        <source>The Delete key acknowledges this warning, which ends it for all users.</source>
+        <translation>La tecla Supr confirma esta advertencia y la cierra para todos los usuarios.</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
+        <translation>Confirmar</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusTexts</name>
@@ -6169,10 +6739,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The last instance of the service is gone.</source>
         <translation>La última instancia del servicio ha desaparecido.</translation>
-    </message>
-    <message>
-        <source>Start an instance if the service is still needed.</source>
-        <translation>Inicie una instancia si el servicio aún es necesario.</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln host(s) expired.</source>
@@ -6282,10 +6848,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>rolled back</source>
         <translation>revertido</translation>
-    </message>
-    <message>
-        <source>An emergency write bypassed the policy.</source>
-        <translation>Una escritura de emergencia omitió la política.</translation>
     </message>
     <message>
         <source>Review the change in the history.</source>
@@ -6435,6 +6997,227 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Start it again if it is still needed.</source>
         <translation>Vuelva a iniciarlo si todavía se necesita.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <extracomment>%1 and %2: numbers of instances of a service.</extracomment>
+        <translation>%1 de %2 sanas</translation>
+    </message>
+    <message>
+        <source>Just before, %1 was changed.</source>
+        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <translation>Justo antes se cambió %1.</translation>
+    </message>
+    <message>
+        <source>Review that change, and undo it if it is the cause.</source>
+        <translation>Revise ese cambio y deshágalo si es la causa.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, see the logs of its instances and the recent changes.</source>
+        <translation>Si no es intencionado, vea los registros de sus instancias y los cambios recientes.</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <extracomment>State of a service whose last host was deleted.</extracomment>
+        <translation>desaparecido</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) out of service.</source>
+        <translation>
+            <numerusform>%1 de %Ln host fuera de servicio.</numerusform>
+            <numerusform>%1 de %Ln hosts fuera de servicio.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Put them back in service when they are ready.</source>
+        <translation>Vuelva a ponerlos en servicio cuando estén listos.</translation>
+    </message>
+    <message>
+        <source>The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).</source>
+        <extracomment>The floor is the smallest share of a service&apos;s hosts that must be alive.</extracomment>
+        <translation>El servicio está bajo su mínimo, así que los clientes también reciben hosts caducados (activos: %1, retenidos: %2).</translation>
+    </message>
+    <message>
+        <source>below its floor</source>
+        <translation>bajo su mínimo</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) expired because of refused tokens, such as “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
+        <translation>
+            <numerusform>%Ln host caducó porque se rechaza su token «%1».</numerusform>
+            <numerusform>%Ln hosts caducaron por tokens rechazados, como «%1».</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Extend or correct these tokens, or give the instances new ones.</source>
+        <translation>Prolongue o corrija estos tokens, o dé otros nuevos a las instancias.</translation>
+    </message>
+    <message>
+        <source>The policy was deleted, so its rules no longer apply.</source>
+        <translation>La política se eliminó, así que sus reglas ya no se aplican.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, undo the deletion.</source>
+        <translation>Si no es intencionado, deshaga la eliminación.</translation>
+    </message>
+    <message>
+        <source>Its version of the secret “%1” was destroyed, so no new instance can start.</source>
+        <translation>Su versión del secreto «%1» se destruyó, así que no puede iniciarse ninguna instancia nueva.</translation>
+    </message>
+    <message>
+        <source>Roll out another version of the secret.</source>
+        <translation>Despliegue otra versión del secreto.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A version that the restored backup lacks runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>Una versión que falta en la copia restaurada se ejecuta en %1 de %Ln instancia.</numerusform>
+            <numerusform>Una versión que falta en la copia restaurada se ejecuta en %1 de %Ln instancias.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Roll that configuration out again, because new instances cannot get it.</source>
+        <translation>Despliegue de nuevo esa configuración, porque las instancias nuevas no pueden obtenerla.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The application was deleted, but is still used by %Ln instance(s).</source>
+        <translation>
+            <numerusform>La aplicación se eliminó, pero aún la usa %Ln instancia.</numerusform>
+            <numerusform>La aplicación se eliminó, pero aún la usan %Ln instancias.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patches are ignored by %Ln instance(s) with an older nesoi.</source>
+        <translation>
+            <numerusform>%Ln instancia con un nesoi antiguo ignora los parches.</numerusform>
+            <numerusform>%Ln instancias con un nesoi antiguo ignoran los parches.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Upgrade nesoi on these hosts.</source>
+        <translation>Actualice nesoi en estos hosts.</translation>
+    </message>
+    <message>
+        <source>The last change was reverted, because most instances had refused it.</source>
+        <translation>El último cambio se revirtió porque la mayoría de las instancias lo rechazó.</translation>
+    </message>
+    <message>
+        <source>reverted</source>
+        <translation>revertida</translation>
+    </message>
+    <message>
+        <source>The refused version cannot be reverted automatically.</source>
+        <translation>La versión rechazada no se puede revertir automáticamente.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested, because no instance could try it.</source>
+        <translation>Se guardó un cambio sin probar porque ninguna instancia podía probarlo.</translation>
+    </message>
+    <message>
+        <source>untested</source>
+        <translation>sin probar</translation>
+    </message>
+    <message>
+        <source>A proposed change could not start. %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>Un cambio propuesto no pudo iniciarse. %1</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>sin iniciar</translation>
+    </message>
+    <message>
+        <source>Your proposal was rejected.</source>
+        <translation>Su propuesta fue rechazada.</translation>
+    </message>
+    <message>
+        <source>Edit the change, and propose it again.</source>
+        <translation>Edite el cambio y propóngalo de nuevo.</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>rechazada</translation>
+    </message>
+    <message>
+        <source>An emergency write or an urgent rollout bypassed the policy.</source>
+        <translation>Una escritura de emergencia o un despliegue urgente omitió la política.</translation>
+    </message>
+    <message>
+        <source>A rollout is running, or a proposal is waiting.</source>
+        <translation>Hay un despliegue en curso o una propuesta pendiente.</translation>
+    </message>
+    <message>
+        <source>The previous version violates the schema.</source>
+        <translation>La versión anterior incumple el esquema.</translation>
+    </message>
+    <message>
+        <source>The previous version needs a secret that was destroyed.</source>
+        <translation>La versión anterior necesita un secreto que se destruyó.</translation>
+    </message>
+    <message>
+        <source>The history does not have the previous version.</source>
+        <translation>El historial no tiene la versión anterior.</translation>
+    </message>
+    <message>
+        <source>Most instances do not run the previous version.</source>
+        <translation>La mayoría de las instancias no ejecuta la versión anterior.</translation>
+    </message>
+    <message>
+        <source>The refused version is a revert itself.</source>
+        <translation>La versión rechazada ya es una reversión.</translation>
+    </message>
+    <message>
+        <source>Another application was refused with it, and cannot be reverted.</source>
+        <translation>Con ella se rechazó otra aplicación, que no se puede revertir.</translation>
+    </message>
+    <message>
+        <source>The node has no keys of a trusted issuer, so sign-ins with its JWTs fail.</source>
+        <translation>El nodo no tiene las claves de un emisor de confianza, así que fallan los inicios de sesión con sus JWT.</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s log for the issuer and the cause.</source>
+        <translation>Vea el emisor y la causa en el registro del nodo.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusView</name>
+    <message>
+        <source>Instances</source>
+        <translation>Instancias</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
+        <translation>Estado</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Aquí pueden faltar instancias con fallos. Actualice todos los nodos a la versión 0.4.0 o posterior.</translation>
+    </message>
+    <message>
+        <source>Reading hosts…</source>
+        <translation>Leyendo hosts…</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>No hay instancias registradas. Inicie una con: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <translation>
+            <numerusform>Esta versión se ejecuta en %Ln instancia con fallos.</numerusform>
+            <numerusform>Esta versión se ejecuta en %Ln instancias con fallos.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Deshacer…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Restaurar…</translation>
     </message>
 </context>
 <context>
@@ -6625,6 +7408,55 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TokenPresetFields</name>
+    <message>
+        <source>Enter the full name of an existing application.</source>
+        <translation>Introduzca el nombre completo de una aplicación existente.</translation>
+    </message>
+    <message>
+        <source>No secrets were added. %1</source>
+        <extracomment>%1: a sentence.</extracomment>
+        <translation>No se añadieron secretos. %1</translation>
+    </message>
+    <message>
+        <source>Instance: runs an application</source>
+        <translation>Instancia: ejecuta una aplicación</translation>
+    </message>
+    <message>
+        <source>CI: changes an application</source>
+        <translation>CI: cambia una aplicación</translation>
+    </message>
+    <message>
+        <source>Reader: changes nothing</source>
+        <translation>Lector: no cambia nada</translation>
+    </message>
+    <message>
+        <source>On call: changes all applications and services</source>
+        <translation>Guardia: cambia toda aplicación y servicio</translation>
+    </message>
+    <message>
+        <source>Prometheus: reads metrics and hosts</source>
+        <translation>Prometheus: lee métricas y hosts</translation>
+    </message>
+    <message>
+        <source>Preset</source>
+        <extracomment>A ready-made set of permissions for a token.</extracomment>
+        <translation>Perfil</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Aplicación</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Servicio</translation>
+    </message>
+    <message>
+        <source>May read the &amp;secrets that the application uses now</source>
+        <translation>Puede leer los &amp;secretos que la aplicación usa ahora</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TokensPage</name>
     <message>
         <source>never</source>
@@ -6664,10 +7496,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Caduca</translation>
     </message>
     <message>
-        <source>For the &amp;application</source>
-        <translation>Para la &amp;aplicación</translation>
-    </message>
-    <message>
         <source>secret revoked</source>
         <extracomment>State of a token, in place of the time at which it expires.</extracomment>
         <translation>secreto revocado</translation>
@@ -6675,14 +7503,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Nadie puede usar este token. Elimínelo o guarde un cambio para obtener un secreto nuevo.</translation>
-    </message>
-    <message>
-        <source>The console knows no application with this name. Check the spelling.</source>
-        <translation>La consola no conoce ninguna aplicación con este nombre. Compruebe cómo está escrito.</translation>
-    </message>
-    <message>
-        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
-        <translation>Rellena el nombre y una regla para esta aplicación con su historial, esquema, despliegue y webhooks. Déjelo vacío para elegir otras reglas.</translation>
     </message>
     <message>
         <source>Rotate…</source>
@@ -6727,6 +7547,17 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Discard Changes</source>
         <extracomment>Button: discards the unsaved changes.</extracomment>
         <translation>&amp;Descartar los cambios</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionDiff</name>
+    <message>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>No se conoce la diferencia: el historial no tiene la versión anterior.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>No se conoce la diferencia. %1</translation>
     </message>
 </context>
 <context>
@@ -6793,10 +7624,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>Este nodo es demasiado antiguo para listar claves cambiadas y despliegues.</translation>
-    </message>
-    <message>
-        <source>The history has no rollouts here.</source>
-        <translation>El historial no tiene despliegues aquí.</translation>
     </message>
     <message>
         <source>Changes of hosts are left out.</source>
@@ -6894,11 +7721,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Claves cambiadas</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <extracomment>Title of a column: why a rollout has failed.</extracomment>
-        <translation>Causa</translation>
-    </message>
-    <message>
         <source>created</source>
         <extracomment>What happened to a resource.</extracomment>
         <translation>creado</translation>
@@ -6922,6 +7744,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>came back</source>
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>volvió</translation>
+    </message>
+    <message>
+        <source>reverted automatically</source>
+        <extracomment>What happened to an application: the cluster has brought its previous version back.</extracomment>
+        <translation>revertida automáticamente</translation>
+    </message>
+    <message>
+        <source>urgent rollout</source>
+        <translation>despliegue urgente</translation>
     </message>
 </context>
 <context>
@@ -6968,6 +7799,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>C&amp;opy</source>
         <extracomment>Button: copies a command to the clipboard.</extracomment>
         <translation>C&amp;opiar</translation>
+    </message>
+    <message>
+        <source>&amp;Import a context file…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>Importar un conte&amp;xto…</translation>
     </message>
 </context>
 <context>

@@ -413,38 +413,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AccessCheck</name>
-    <message>
-        <source>Enter a path, such as /app/shop.</source>
-        <translation>Saisissez un chemin, par exemple /app/shop.</translation>
-    </message>
-    <message>
-        <source>The token has read and write permission on this path.</source>
-        <translation>Le jeton a l’autorisation de lire et d’écrire sur ce chemin.</translation>
-    </message>
-    <message>
-        <source>The token has read permission on this path, but no write permission.</source>
-        <translation>Le jeton a l’autorisation de lire ce chemin, mais pas d’y écrire.</translation>
-    </message>
-    <message>
-        <source>The token can read only some of the resources below this path.</source>
-        <translation>Le jeton ne permet de lire que certaines ressources sous ce chemin.</translation>
-    </message>
-    <message>
-        <source>The token has no permission on this path.</source>
-        <translation>Le jeton n’a aucune autorisation sur ce chemin.</translation>
-    </message>
-    <message>
-        <source>&amp;What can this token do at this path?</source>
-        <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>&amp;Que permet le jeton sur ce chemin&#xa0;?</translation>
-    </message>
-    <message>
-        <source>The token can store secrets at this path, but cannot read their values.</source>
-        <translation>Le jeton peut enregistrer des secrets sous ce chemin, mais pas lire leurs valeurs.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::Age</name>
     <message>
         <source>just now</source>
@@ -634,6 +602,14 @@
         <source>Dismiss</source>
         <translation>Masquer</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more message(s)</source>
+        <extracomment>Button in a message: shows the next of the hidden ones.</extracomment>
+        <translation>
+            <numerusform>%Ln autre message</numerusform>
+            <numerusform>%Ln autres messages</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeSearchBar</name>
@@ -687,11 +663,6 @@
     <message>
         <source>The whole resource</source>
         <translation>Toute la ressource</translation>
-    </message>
-    <message>
-        <source>%1 (document)</source>
-        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
-        <translation>%1 (document)</translation>
     </message>
     <message>
         <source>Encoding of the file</source>
@@ -763,6 +734,38 @@
         <source>Create the resource</source>
         <translation>Créer la ressource</translation>
     </message>
+    <message>
+        <source>All patches</source>
+        <translation>Tous les patchs</translation>
+    </message>
+    <message>
+        <source>Patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Patch pour %1</translation>
+    </message>
+    <message>
+        <source>%1 (patch for %2)</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. %2: name of a host or a label.</extracomment>
+        <translation>%1 (patch pour %2)</translation>
+    </message>
+    <message>
+        <source>Versions of secrets</source>
+        <translation>Versions des secrets</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret.</extracomment>
+        <translation>Version du secret %1</translation>
+    </message>
+    <message>
+        <source>Encoding of the secret %1</source>
+        <translation>Encodage du secret %1</translation>
+    </message>
+    <message>
+        <source>%1 (not in the configuration)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (hors configuration)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -791,6 +794,16 @@
     <message>
         <source>%L1 of %L2 changes are chosen.</source>
         <translation>Modifications choisies : %L1 sur %L2.</translation>
+    </message>
+    <message>
+        <source>left out before</source>
+        <extracomment>A note on a change: the user has cleared its checkbox in an earlier review.</extracomment>
+        <translation>déjà écartée</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <extracomment>Title of a column with the keys of a configuration.</extracomment>
+        <translation>Clé</translation>
     </message>
 </context>
 <context>
@@ -910,14 +923,6 @@
         <translation>E&amp;xporter…</translation>
     </message>
     <message>
-        <source>The difference is not known: the history does not have the earlier version.</source>
-        <translation>La différence est inconnue&#xa0;: l’historique ne contient pas la version précédente.</translation>
-    </message>
-    <message>
-        <source>The difference is not known. %1</source>
-        <translation>La différence est inconnue. %1</translation>
-    </message>
-    <message>
         <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>Certaines modifications sélectionnées ne sont pas annulées, car des modifications ultérieures de la même ressource ne sont pas sélectionnées.</translation>
     </message>
@@ -946,6 +951,14 @@
         <source>State at</source>
         <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
         <translation>État au</translation>
+    </message>
+    <message>
+        <source>The history no longer has that change</source>
+        <translation>Cette modification n’est plus dans l’historique</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>Les instances défaillantes reçoivent la modification une fois enregistrée. Elles ne peuvent pas l’essayer dans un déploiement.</translation>
     </message>
 </context>
 <context>
@@ -1153,10 +1166,6 @@
         <translation>Le fichier est incomplet&#xa0;: son champ «&#xa0;gaps&#xa0;» indique ce qui manque.</translation>
     </message>
     <message>
-        <source>A comparison needs a token with read permission on everything.</source>
-        <translation>Une comparaison nécessite un jeton qui permet de tout lire.</translation>
-    </message>
-    <message>
         <source>%1 could not be read. %2</source>
         <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
         <translation>Impossible de lire %1. %2</translation>
@@ -1191,6 +1200,25 @@
         <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
         <translation>&amp;Restaurer…</translation>
     </message>
+    <message>
+        <source>Not compared, because you may read them on only one side: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Non comparées, car vous ne pouvez les lire que d’un côté&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>%1 n’existe pas.</translation>
+    </message>
+    <message>
+        <source>Differences: %L1. Schemas and web-hooks are not compared.</source>
+        <translation>Différences&#xa0;: %L1. Les schémas et les web-hooks ne sont pas comparés.</translation>
+    </message>
+    <message>
+        <source>The chosen keys were copied to %1</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>Les clés choisies ont été copiées vers %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1209,7 +1237,7 @@
     </message>
     <message>
         <source>Compare %1 With</source>
-        <extracomment>Title of a dialog. %1: name of a cluster. The user then chooses another one.</extracomment>
+        <extracomment>Title of a dialog. %1: name of a cluster or an application. The user then chooses another one.</extracomment>
         <translation>Comparer %1 à</translation>
     </message>
     <message>
@@ -1228,6 +1256,10 @@
     <message>
         <source>&amp;Compare</source>
         <translation>&amp;Comparer</translation>
+    </message>
+    <message>
+        <source>&amp;Application</source>
+        <translation>A&amp;pplication</translation>
     </message>
 </context>
 <context>
@@ -1349,6 +1381,11 @@
         <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
         <translation>Son disque refuse les écritures, ou il rattrape son retard sur les autres nœuds.</translation>
     </message>
+    <message>
+        <source>%1 could not be imported</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>Impossible d’importer %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1452,6 +1489,11 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>Une seule suffit&#xa0;: la console enregistre les adresses des autres nœuds et les utilise tant que celui-ci est en panne.</translation>
     </message>
+    <message>
+        <source>I&amp;mport a Context File…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>Importer un conte&amp;xte…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1516,6 +1558,61 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>Lecture du contenu du cluster&#xa0;: %Ln ressource jusqu’ici…</numerusform>
             <numerusform>Lecture du contenu du cluster&#xa0;: %Ln ressources jusqu’ici…</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Aller à %1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ContextImport</name>
+    <message>
+        <source>Import a Context File</source>
+        <translation>Importer un fichier de contexte</translation>
+    </message>
+    <message>
+        <source>The file is too large to be a context file.</source>
+        <translation>Le fichier est trop grand pour être un fichier de contexte.</translation>
+    </message>
+    <message>
+        <source>This is not a valid context file: %1. Choose the admin.context from nesoid --init, or ask your administrator for a new file.</source>
+        <extracomment>%1 is an English phrase, such as &quot;it is empty&quot;. The command and the file name stay as they are.</extracomment>
+        <translation>Ce fichier de contexte n’est pas valide&#xa0;: %1. Choisissez le fichier admin.context de nesoid --init, ou demandez-en un autre à votre administrateur.</translation>
+    </message>
+    <message>
+        <source>The certificate in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>Le certificat du fichier est endommagé. Demandez un autre fichier à votre administrateur.</translation>
+    </message>
+    <message>
+        <source>The token in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>Le jeton du fichier est endommagé. Demandez un autre fichier à votre administrateur.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file names %Ln node(s):</source>
+        <extracomment>The addresses follow.</extracomment>
+        <translation>
+            <numerusform>Le fichier indique %Ln nœud&#xa0;:</numerusform>
+            <numerusform>Le fichier indique %Ln nœuds&#xa0;:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This replaces the token and the CA of the connection “%1”.</source>
+        <translation>Cela remplace le jeton et l’autorité de certification de la connexion «&#xa0;%1&#xa0;».</translation>
+    </message>
+    <message>
+        <source>The file has no token, so you may have to sign in.</source>
+        <translation>Le fichier n’a pas de jeton. Vous devrez peut-être vous identifier.</translation>
+    </message>
+    <message>
+        <source>Import and Connect</source>
+        <translation>Importer et se connecter</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyPlan</name>
+    <message>
+        <source>Tick the keys that you want to copy. All others stay as they are.</source>
+        <translation>Cochez les clés à copier. Les autres restent inchangées.</translation>
     </message>
 </context>
 <context>
@@ -1685,42 +1782,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Réservé aux administrateurs et aux personnes désignées par la politique.</translation>
     </message>
     <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>indifférente</translation>
+        <source>Urgent rollout</source>
+        <translation>Déploiement urgent</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>Étapes</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>Combien d’instances ont la modification après chaque étape&#xa0;: nombres ou pourcentages croissants.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Étiquette canari</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>Les instances portant cette étiquette reçoivent la modification en premier.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Observation en secondes</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>Durée pendant laquelle les instances d’une étape doivent rester en bonne santé.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Délai en secondes</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>Temps dont dispose une instance pour être en bonne santé avec la modification.</translation>
+        <source>Needs no approval, but keeps the canary and the rollback.</source>
+        <translation>Sans approbation, mais conserve le canari et le retour arrière.</translation>
     </message>
 </context>
 <context>
@@ -2191,17 +2258,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln ressources importées depuis %1</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::FilterModel</name>
     <message>
-        <source>Group %1, open</source>
-        <extracomment>Read out by screen readers for a group of names in a list. %1: such as &quot;shop (12)&quot;.</extracomment>
-        <translation>Groupe %1, ouvert</translation>
-    </message>
-    <message>
-        <source>Group %1, closed</source>
-        <translation>Groupe %1, fermé</translation>
+        <source>This is a context file. Import it in the list of connections.</source>
+        <translation>C’est un fichier de contexte. Importez-le dans la liste des connexions.</translation>
     </message>
 </context>
 <context>
@@ -2278,42 +2337,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln remplacement</numerusform>
             <numerusform>%Ln remplacements</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::FirstSteps</name>
-    <message>
-        <source>Nothing is here yet</source>
-        <translation>Il n’y a encore rien ici</translation>
-    </message>
-    <message>
-        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
-        <translation>Ce qui est créé sur un nœud se retrouve bientôt sur tous, et s’affiche ici aussitôt. Commencez par l’une de ces possibilités, ici ou avec la commande.</translation>
-    </message>
-    <message>
-        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
-        <translation>Une application contient une configuration, que des programmes lisent et dont ils apprennent les modifications.</translation>
-    </message>
-    <message>
-        <source>Create an Application…</source>
-        <translation>Créer une application…</translation>
-    </message>
-    <message>
-        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
-        <translation>Un service recense les hôtes qui le fournissent, avec leurs adresses. Les hôtes s’inscrivent eux-mêmes.</translation>
-    </message>
-    <message>
-        <source>Register a Host…</source>
-        <translation>Inscrire un hôte…</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <extracomment>Button: copies the command beside it to the clipboard.</extracomment>
-        <translation>Copier</translation>
-    </message>
-    <message>
-        <source>The equivalent shell command</source>
-        <translation>La même chose sous forme de commande shell</translation>
     </message>
 </context>
 <context>
@@ -2662,10 +2685,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 n’a pas d’hôtes</translation>
     </message>
     <message>
-        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
-        <translation>Le service sera de retour dès qu’un hôte s’y inscrira ou que vous en créerez un.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Lecture des hôtes…</translation>
     </message>
@@ -2709,25 +2728,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>La recherche porte sur les services, les noms, les étiquettes et les points d’accès&#xa0;; chaque hôte doit contenir tous les mots.</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <extracomment>The hosts that use an application.</extracomment>
-        <translation>Instances</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln instance(s)</source>
-        <translation>
-            <numerusform>%Ln instance</numerusform>
-            <numerusform>%Ln instances</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No instance is registered</source>
-        <translation>Aucune instance n’est inscrite</translation>
-    </message>
-    <message>
-        <source>A rollout needs instances. Start them with:</source>
-        <extracomment>A command follows.</extracomment>
-        <translation>Un déploiement nécessite des instances. Démarrez-les avec&#xa0;:</translation>
+        <source>A host appears as soon as a healthy instance registers, or you create one.</source>
+        <translation>Un hôte apparaît dès qu’une instance saine s’enregistre ou que vous en créez un.</translation>
     </message>
 </context>
 <context>
@@ -2910,6 +2912,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Its patches cannot be applied together.</source>
         <translation>Ses patchs ne peuvent pas être appliqués ensemble.</translation>
     </message>
+    <message>
+        <source>held by the floor</source>
+        <extracomment>State of a host: it has expired, but clients still get it, because its service has too few live hosts.</extracomment>
+        <translation>retenu par le plancher</translation>
+    </message>
+    <message>
+        <source>A site was lost: %1</source>
+        <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
+        <translation>Un site a été perdu&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2960,11 +2972,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::InstancesLine</name>
+    <name>nesoi::InstanceModel</name>
     <message>
-        <source>No instance reports that it uses this application.</source>
-        <translation>Aucune instance ne signale utiliser cette application.</translation>
+        <source>Instance</source>
+        <translation>Instance</translation>
     </message>
+    <message>
+        <source>Version</source>
+        <extracomment>Title of a column: the version of a configuration that an instance runs.</extracomment>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Étiquettes</translation>
+    </message>
+    <message>
+        <source>Patches</source>
+        <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
+        <translation>Patchs</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>État</translation>
+    </message>
+    <message>
+        <source>health check failing (%1)</source>
+        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
+        <translation>contrôle de santé en échec (%1)</translation>
+    </message>
+    <message>
+        <source>not registered, may be restarting</source>
+        <extracomment>State of an instance during a rollout.</extracomment>
+        <translation>non enregistrée, peut-être en redémarrage</translation>
+    </message>
+    <message>
+        <source>refused the current version: %1</source>
+        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
+        <translation>a refusé la version actuelle&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <translation>(inconnues)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesLine</name>
     <message>
         <source>Saved version: %1 of %2 instances use it</source>
         <translation>Instances utilisant la version enregistrée : %1 sur %2</translation>
@@ -2984,6 +3036,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln en déploiement</numerusform>
             <numerusform>%1, %Ln en déploiement</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No live instance uses this application.</source>
+        <translation>Aucune instance active n’utilise cette application.</translation>
+    </message>
+    <message numerus="yes">
+        <source>0 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>0 instance saine sur %Ln</numerusform>
+            <numerusform>0 instance saine sur %Ln</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unhealthy</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln défaillante</numerusform>
+            <numerusform>%1, %Ln défaillantes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln expired</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln expirée</numerusform>
+            <numerusform>%1, %Ln expirées</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (your token may not see all unhealthy ones)</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>%1 (votre jeton ne voit peut-être pas toutes les défaillantes)</translation>
     </message>
 </context>
 <context>
@@ -3293,10 +3377,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
-        <translation>À quel point son silence est suspect&#xa0;: à 8, il est presque sûrement mort.</translation>
-    </message>
-    <message>
         <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>De combien son horloge avance sur celle du nœud auquel la console parle.</translation>
     </message>
@@ -3326,23 +3406,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Version</translation>
     </message>
     <message>
-        <source>Id</source>
-        <extracomment>Title of a column: a member&apos;s identity, 16 hexadecimal digits.</extracomment>
-        <translation>Id</translation>
+        <source>Lag</source>
+        <extracomment>Title of a column: whether a member has all changes.</extracomment>
+        <translation>Retard</translation>
     </message>
     <message>
-        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
-        <translation>Quand a commencé sa dernière comparaison terminée avec un autre nœud. Si c’était il y a plus d’une minute, il est en retard.</translation>
+        <source>A node lags if it has not compared its data with another node for a minute.</source>
+        <translation>Un nœud est en retard s’il n’a pas comparé ses données avec un autre depuis une minute.</translation>
     </message>
     <message>
-        <source>Compared</source>
-        <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
-        <translation>Comparé</translation>
+        <source>Memory</source>
+        <extracomment>Title of a column: how much memory a member uses.</extracomment>
+        <translation>Mémoire</translation>
     </message>
     <message>
-        <source>Suspicion</source>
-        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
-        <translation>Suspicion</translation>
+        <source>Data size</source>
+        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
+        <translation>Données</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <extracomment>Of the memory or the data size of a member.</extracomment>
+        <translation>inconnu</translation>
     </message>
 </context>
 <context>
@@ -3496,14 +3581,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Choisissez un nœud sur la carte ou dans le tableau.</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Cluster</translation>
+        <source>&amp;Remove from Cluster…</source>
+        <translation>&amp;Retirer du cluster…</translation>
     </message>
     <message>
-        <source>Selected node</source>
+        <source>Table</source>
+        <extracomment>Title of a tab with a table of the nodes.</extracomment>
+        <translation>Tableau</translation>
+    </message>
+    <message>
+        <source>Map</source>
+        <extracomment>Title of a tab with a map of the nodes.</extracomment>
+        <translation>Carte</translation>
+    </message>
+    <message>
+        <source>Cluster plots</source>
+        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
+        <translation>Courbes du cluster</translation>
+    </message>
+    <message>
+        <source>Node plots</source>
         <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Nœud sélectionné</translation>
+        <translation>Courbes du nœud</translation>
     </message>
 </context>
 <context>
@@ -3748,10 +3847,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>Copied. Paste it into a terminal.</source>
-        <translation>Copié. Collez-le dans un terminal.</translation>
-    </message>
-    <message>
         <source>Overview</source>
         <extracomment>Title of the page that summarizes the state of the cluster.</extracomment>
         <translation>Vue d’ensemble</translation>
@@ -3797,6 +3892,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Problems and rollouts</source>
         <translation>Problèmes et déploiements</translation>
+    </message>
+    <message>
+        <source>Your token cannot see whether other tokens expire.</source>
+        <translation>Votre jeton ne voit pas si d’autres jetons expirent.</translation>
+    </message>
+    <message>
+        <source>Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Mettez tous les nœuds à jour vers la version 0.4.0 ou ultérieure.</translation>
+    </message>
+    <message>
+        <source>The warning could not be acknowledged</source>
+        <translation>Impossible d’acquitter l’avertissement</translation>
     </message>
 </context>
 <context>
@@ -4012,6 +4119,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Start Rollout</source>
         <translation>Lancer le déploiement</translation>
     </message>
+    <message>
+        <source>A change of %1 will be proposed on %2.</source>
+        <translation>Une modification de %1 sera proposée sur %2.</translation>
+    </message>
+    <message>
+        <source>Propose</source>
+        <extracomment>Button: asks other people to approve a change.</extracomment>
+        <translation>Proposer</translation>
+    </message>
+    <message>
+        <source>The rollout skips the approvals, the metric and the minimum bake time. The history marks it as an emergency.</source>
+        <translation>Le déploiement ignore les approbations, la métrique et l’observation minimale. L’historique le signale comme une urgence.</translation>
+    </message>
+    <message>
+        <source>Propose a change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Proposer une modification de %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4111,6 +4236,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of hosts.</extracomment>
         <translation>Concernées, mais pas en service&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
+        <translation>Cela remplace la proposition en attente. Ses approbations ne comptent plus.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4192,6 +4321,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Rollout proposed, but not started yet: %1</source>
         <extracomment>%1: paths of applications.</extracomment>
         <translation>Déploiement proposé, mais pas encore lancé&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Your token may not bypass the policy “%1”. Ask an administrator.</source>
+        <translation>Votre jeton ne peut pas contourner la politique «&#xa0;%1&#xa0;». Adressez-vous à un administrateur.</translation>
+    </message>
+    <message>
+        <source>Another rollout of this application is running. Wait for its end, or abort it.</source>
+        <translation>Un autre déploiement de cette application est en cours. Attendez sa fin ou interrompez-le.</translation>
+    </message>
+    <message>
+        <source>The proposal of another user is waiting. It must be approved or rejected first.</source>
+        <translation>La proposition d’un autre utilisateur est en attente. Elle doit d’abord être approuvée ou rejetée.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
+        <translation>La politique «&#xa0;%1&#xa0;» interdit les modifications sans essai. Démarrez une instance qui puisse l’essayer.</translation>
     </message>
 </context>
 <context>
@@ -4455,10 +4600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Delete the policy %1?</source>
         <translation>Supprimer la politique %1 ?</translation>
     </message>
-    <message>
-        <source>Its applications lose their protection, unless a more general policy covers them.</source>
-        <translation>Ses applications perdent leur protection, sauf si une politique plus générale les couvre.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4467,24 +4608,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Politiques</translation>
     </message>
     <message>
-        <source>If several policies cover an application, only the most specific one applies.</source>
-        <translation>Si plusieurs politiques couvrent une application, seule la plus précise s’applique.</translation>
-    </message>
-    <message>
         <source>&amp;New Policy…</source>
         <translation>&amp;Nouvelle politique…</translation>
     </message>
     <message>
         <source>Name</source>
+        <extracomment>Titles of columns: the name of a policy, the paths that it covers, and its main rule.</extracomment>
         <translation>Nom</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Applications</translation>
-    </message>
-    <message>
-        <source>Approvals</source>
-        <translation>Approbations</translation>
     </message>
     <message>
         <source>There are no policies yet</source>
@@ -4494,20 +4624,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
         <translation>Une politique protège des applications : chaque modification exige un déploiement, voire des approbations.</translation>
     </message>
+    <message>
+        <source>If several policies cover an application or a service, only the most specific one applies.</source>
+        <translation>Si plusieurs politiques couvrent une application ou un service, seule la plus précise s’applique.</translation>
+    </message>
+    <message>
+        <source>Covers</source>
+        <translation>Couvre</translation>
+    </message>
+    <message>
+        <source>Requires</source>
+        <translation>Exige</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyForm</name>
     <message>
         <source>A number of instances, or a percentage such as 25%.</source>
         <translation>Un nombre d’instances, ou un pourcentage tel que 25%.</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Applications</translation>
-    </message>
-    <message>
-        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
-        <translation>Une application telle que /app/shop, ou un préfixe tel que /app/prod-*. Les autres champs sont facultatifs.</translation>
     </message>
     <message>
         <source>Approvals that a change needs</source>
@@ -4552,6 +4686,260 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the metric</source>
         <translation>Nom de la métrique</translation>
+    </message>
+    <message>
+        <source>Applications or services</source>
+        <translation>Applications ou services</translation>
+    </message>
+    <message>
+        <source>A path such as /app/shop, or a prefix such as /app/prod-* or /srv/prod-*. The policy inherits nothing from a wider one.</source>
+        <translation>Un chemin comme /app/shop, ou un préfixe comme /app/prod-* ou /srv/prod-*. La politique n’hérite pas d’une politique plus large.</translation>
+    </message>
+    <message>
+        <source>Floor</source>
+        <translation>Plancher</translation>
+    </message>
+    <message>
+        <source>A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those that have expired.</source>
+        <translation>Un pourcentage comme 50%. Si moins d’hôtes d’un service sont actifs, la découverte continue de lister ceux qui ont expiré.</translation>
+    </message>
+    <message>
+        <source>They may also start urgent rollouts, which need no approval.</source>
+        <translation>Ils peuvent aussi lancer des déploiements urgents, sans approbation.</translation>
+    </message>
+    <message>
+        <source>Revert a version that most instances refuse</source>
+        <translation>Annuler une version refusée par la plupart des instances</translation>
+    </message>
+    <message>
+        <source>Forbid changes that no instance can try</source>
+        <translation>Interdire les modifications qu’aucune instance ne peut essayer</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Vagues</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>Les étiquettes des sites dans l’ordre du déploiement, comme «&#xa0;eu,us&#xa0;» ou «&#xa0;pilot,shop-*&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Sites après chaque vague</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Nombres ou pourcentages croissants, comme «&#xa0;1,10%,100%&#xa0;». Par défaut, chaque site est une vague.</translation>
+    </message>
+    <message>
+        <source>Apply the Production Preset</source>
+        <translation>Appliquer le préréglage de production</translation>
+    </message>
+    <message>
+        <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
+        <translation>Renforce les règles plus faibles. Utilisez-le pour vos applications, puis dans une seconde politique pour leurs services.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyTexts</name>
+    <message>
+        <source>Each change needs a rollout.</source>
+        <translation>Chaque modification exige un déploiement.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Each change needs %Ln approval(s).</source>
+        <translation>
+            <numerusform>Chaque modification exige %Ln approbation.</numerusform>
+            <numerusform>Chaque modification exige %Ln approbations.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only %1 may approve.</source>
+        <extracomment>%1: names of tokens or people.</extracomment>
+        <translation>L’approbation est réservée à %1.</translation>
+    </message>
+    <message>
+        <source>The bake time is at least %L1 s.</source>
+        <translation>L’observation dure au moins %L1 s.</translation>
+    </message>
+    <message>
+        <source>The first step is limited to %1.</source>
+        <extracomment>Here and in the next two texts, %1 is a number of instances or a percentage.</extracomment>
+        <translation>La première étape est limitée à %1.</translation>
+    </message>
+    <message>
+        <source>Unavailable instances are limited to %1.</source>
+        <translation>Les instances indisponibles sont limitées à %1.</translation>
+    </message>
+    <message>
+        <source>Tolerated failures are limited to %1.</source>
+        <translation>Les échecs tolérés sont limités à %1.</translation>
+    </message>
+    <message>
+        <source>Rollouts have the waves %1.</source>
+        <extracomment>%1: labels of sites, such as &quot;eu,us&quot;.</extracomment>
+        <translation>Les déploiements suivent les vagues %1.</translation>
+    </message>
+    <message>
+        <source>The metric “%1” must not exceed %2.</source>
+        <translation>La métrique «&#xa0;%1&#xa0;» ne doit pas dépasser %2.</translation>
+    </message>
+    <message>
+        <source>Untested changes are forbidden.</source>
+        <translation>Les modifications sans essai sont interdites.</translation>
+    </message>
+    <message>
+        <source>A version that most instances refuse is reverted.</source>
+        <translation>Une version refusée par la plupart des instances est annulée.</translation>
+    </message>
+    <message>
+        <source>The floor is %1 percent.</source>
+        <extracomment>The floor is the share of a service&apos;s hosts that discovery keeps listing, even if they have expired.</extracomment>
+        <translation>Le plancher est de %1 pour cent.</translation>
+    </message>
+    <message>
+        <source>Only administrators may bypass the policy.</source>
+        <translation>Seuls les administrateurs peuvent contourner la politique.</translation>
+    </message>
+    <message>
+        <source>Only administrators and %1 may bypass the policy.</source>
+        <translation>Seuls les administrateurs et %1 peuvent contourner la politique.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” protects this application.</source>
+        <translation>La politique «&#xa0;%1&#xa0;» protège cette application.</translation>
+    </message>
+    <message>
+        <source>%1% floor</source>
+        <extracomment>Here and in the next two texts: what a policy requires, in very few words.</extracomment>
+        <translation>Plancher de %1 %</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln approval(s)</source>
+        <translation>
+            <numerusform>%Ln approbation</numerusform>
+            <numerusform>%Ln approbations</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollouts</source>
+        <translation>Déploiements</translation>
+    </message>
+    <message>
+        <source>The other policies have not been read, so it is not known whether protection is lost.</source>
+        <translation>Les autres politiques n’ont pas été lues. On ne sait donc pas si une protection est perdue.</translation>
+    </message>
+    <message>
+        <source>%1 loses these rules of the policy “%2”: %3</source>
+        <extracomment>%1: a path such as /app/prod-*. %3: sentences such as &quot;Each change needs 2 approvals.&quot;</extracomment>
+        <translation>%1 perd ces règles de la politique «&#xa0;%2&#xa0;»&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>%1 may no longer change %2 in an emergency.</source>
+        <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
+        <translation>Le droit de modifier %2 en urgence est retiré à %1.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProposalReview</name>
+    <message>
+        <source>Steps: %1 of the instances. Bake time: %2.</source>
+        <extracomment>%1: such as &quot;1 → 25% → 100%&quot;; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Étapes&#xa0;: %1 des instances. Observation&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>An instance has %1 to become healthy.</source>
+        <extracomment>%1: a duration, such as &quot;60 s&quot;.</extracomment>
+        <translation>Une instance a %1 pour devenir saine.</translation>
+    </message>
+    <message>
+        <source>The sites take these steps in waves: %1.</source>
+        <extracomment>%1: names of sites, such as &quot;eu → us&quot;.</extracomment>
+        <translation>Les sites suivent ces étapes par vagues&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>The waves reach %1 of the sites.</source>
+        <extracomment>%1: such as &quot;1 → 10% → 100%&quot;.</extracomment>
+        <translation>Les vagues atteignent %1 des sites.</translation>
+    </message>
+    <message>
+        <source>This metric must not exceed %L1: %2</source>
+        <extracomment>%1: a number; %2: a query for Prometheus.</extracomment>
+        <translation>Cette métrique ne doit pas dépasser %L1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Instances that have refused this version try it again.</source>
+        <translation>Les instances qui ont refusé cette version la réessaient.</translation>
+    </message>
+    <message>
+        <source>The first step changes all instances with the label %1, instead of one canary.</source>
+        <translation>La première étape modifie toutes les instances d’étiquette %1, au lieu d’un seul canari.</translation>
+    </message>
+    <message>
+        <source>All instances get the change in one step, without a canary.</source>
+        <translation>Toutes les instances reçoivent la modification en une étape, sans canari.</translation>
+    </message>
+    <message>
+        <source>The first step changes %1 of the instances, instead of one canary.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>La première étape modifie %1 des instances, au lieu d’un seul canari.</translation>
+    </message>
+    <message>
+        <source>There is no bake time, so a failure that takes a moment is not rolled back.</source>
+        <translation>Sans observation, un échec un peu tardif ne déclenche aucun retour arrière.</translation>
+    </message>
+    <message>
+        <source>Each step is watched for only %1.</source>
+        <extracomment>%1: a duration, such as &quot;5 s&quot;.</extracomment>
+        <translation>Chaque étape n’est observée que pendant %1.</translation>
+    </message>
+    <message>
+        <source>In each service, %1 of the instances may be unavailable at the same time.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Dans chaque service, %1 des instances peuvent être indisponibles en même temps.</translation>
+    </message>
+    <message>
+        <source>After the first step, %1 of the instances may fail without a rollback.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Après la première étape, %1 des instances peuvent échouer sans retour arrière.</translation>
+    </message>
+    <message>
+        <source>The rollout may leave out %1 of the sites if they cannot be reached.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Le déploiement peut ignorer %1 des sites s’ils sont injoignables.</translation>
+    </message>
+    <message>
+        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
+        <translation>Si aucune instance ne peut l’essayer, la modification est enregistrée sans essai et les atteint toutes à la fois.</translation>
+    </message>
+    <message>
+        <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
+        <translation>Déploiement urgent&#xa0;: il ignore les approbations, la métrique et l’observation minimale de la politique.</translation>
+    </message>
+    <message>
+        <source>You cannot approve on a read-only connection.</source>
+        <translation>Vous ne pouvez pas approuver avec une connexion en lecture seule.</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>Une autre personne doit approuver votre modification.</translation>
+    </message>
+    <message>
+        <source>You have approved this change.</source>
+        <translation>Vous avez approuvé cette modification.</translation>
+    </message>
+    <message>
+        <source>Sign in to approve this change.</source>
+        <translation>Identifiez-vous pour approuver cette modification.</translation>
+    </message>
+    <message>
+        <source>You are not an approver. Ask one of these: %1</source>
+        <extracomment>%1: names of tokens or persons.</extracomment>
+        <translation>Vous n’êtes pas approbateur. Adressez-vous à&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>To approve, you need write permission on the application.</source>
+        <translation>Pour approuver, il faut l’autorisation d’écriture sur l’application.</translation>
     </message>
 </context>
 <context>
@@ -4600,6 +4988,47 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>only to choose among several tokens</source>
         <translation>seulement pour choisir entre plusieurs jetons</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RemoveNodeDialog</name>
+    <message>
+        <source>Remove the node %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Retirer le nœud %1&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Never remove a node that is still running behind a network partition, or both sides will have a majority.</source>
+        <translation>Ne retirez jamais un nœud qui tourne encore derrière une partition réseau, sinon les deux côtés auront une majorité.</translation>
+    </message>
+    <message>
+        <source>The node will no longer count towards the majority, unless it returns.</source>
+        <translation>Le nœud ne comptera plus pour la majorité, sauf s’il revient.</translation>
+    </message>
+    <message>
+        <source>You are connected to a node that is cut off, so the nodes that seem dead may be running.</source>
+        <translation>Vous êtes connecté à un nœud isolé. Les nœuds qui semblent morts tournent peut-être encore.</translation>
+    </message>
+    <message>
+        <source>&amp;Remove Node</source>
+        <translation>&amp;Retirer le nœud</translation>
+    </message>
+    <message>
+        <source>The node %1 was removed.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Le nœud %1 a été retiré.</translation>
+    </message>
+    <message>
+        <source>You cannot remove the node, because this connection is read-only.</source>
+        <translation>Vous ne pouvez pas retirer le nœud, car cette connexion est en lecture seule.</translation>
+    </message>
+    <message>
+        <source>Only an administrator can remove the node.</source>
+        <translation>Seul un administrateur peut retirer le nœud.</translation>
+    </message>
+    <message>
+        <source>To remove the node, connect to a node of release 0.2.0 or later.</source>
+        <translation>Pour retirer le nœud, connectez-vous à un nœud de version 0.2.0 ou ultérieure.</translation>
     </message>
 </context>
 <context>
@@ -4681,6 +5110,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cop&amp;y to Another Cluster…</source>
         <extracomment>Copies a resource, after the user has chosen the cluster and seen the difference.</extracomment>
         <translation>Copier &amp;vers un autre cluster…</translation>
+    </message>
+    <message>
+        <source>Compare These Applications</source>
+        <translation>Comparer ces applications</translation>
+    </message>
+    <message>
+        <source>Compare With Another Application…</source>
+        <translation>Comparer à une autre application…</translation>
     </message>
 </context>
 <context>
@@ -4826,6 +5263,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Schema</source>
         <extracomment>Tab: the JSON Schema of an application.</extracomment>
         <translation>Schéma</translation>
+    </message>
+    <message>
+        <source>Propose…</source>
+        <extracomment>Button: shows a change, and then asks other people to approve it.</extracomment>
+        <translation>Proposer…</translation>
     </message>
 </context>
 <context>
@@ -4995,6 +5437,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutFields</name>
+    <message>
+        <source>Steps</source>
+        <translation>Étapes</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>Combien d’instances ont la modification après chaque étape&#xa0;: nombres ou pourcentages croissants.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Étiquette canari</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>Les instances portant cette étiquette reçoivent la modification en premier.</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Vagues</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>Les étiquettes des sites dans l’ordre du déploiement, comme «&#xa0;eu,us&#xa0;» ou «&#xa0;pilot,shop-*&#xa0;».</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Sites après chaque vague</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Nombres ou pourcentages croissants, comme «&#xa0;1,10%,100%&#xa0;». Par défaut, chaque site est une vague.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Observation en secondes</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Durée pendant laquelle les instances d’une étape doivent rester en bonne santé.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Délai en secondes</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Temps dont dispose une instance pour être en bonne santé avec la modification.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>indifférente</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <extracomment>In the empty field for a timeout: the cluster chooses it.</extracomment>
+        <translation>automatique</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>In the empty field for the waves of a rollout.</extracomment>
+        <translation>aucune</translation>
+    </message>
+    <message>
+        <source>The policy requires a bake time of at least %L1 s.</source>
+        <translation>La politique exige une observation d’au moins %L1 s.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutMetrics</name>
     <message>
         <source>at least %L1</source>
@@ -5088,6 +5601,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Bake time left: about %1.</source>
         <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
         <translation>Durée d’observation restante&#xa0;: environ %1.</translation>
+    </message>
+    <message>
+        <source>%1 (lost)</source>
+        <extracomment>%1: name of a site, such as a data centre, that cannot be reached.</extracomment>
+        <translation>%1 (perdu)</translation>
+    </message>
+    <message>
+        <source>no site</source>
+        <extracomment>Caption of the step of a rollout whose instances belong to no site, such as a data centre.</extracomment>
+        <translation>sans site</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln instance(s)</source>
+        <extracomment>Caption of a step of a rollout. %1: names of sites.</extracomment>
+        <translation>
+            <numerusform>%1&#xa0;: %Ln instance</numerusform>
+            <numerusform>%1&#xa0;: %Ln instances</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5325,10 +5856,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Proposé par %1, %2.</translation>
     </message>
     <message>
-        <source>Options: %1</source>
-        <translation>Options&#xa0;: %1</translation>
-    </message>
-    <message>
         <source>Approve…</source>
         <translation>Approuver…</translation>
     </message>
@@ -5337,24 +5864,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Rejeter…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <translation>Différence</translation>
+        <source>Skipped because the site cannot be reached: %1</source>
+        <translation>Ignorés, car le site est injoignable&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <translation>Instances</translation>
+        <source>The site %1 could not be reached in time. Check its connection, and roll out again.</source>
+        <extracomment>%1: name of a site, such as a data centre.</extracomment>
+        <translation>Le site %1 n’a pas pu être joint à temps. Vérifiez sa connexion, puis redéployez.</translation>
     </message>
     <message>
-        <source>All Rollouts</source>
-        <translation>Tous les déploiements</translation>
+        <source>Lost sites: %1</source>
+        <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
+        <translation>Sites perdus&#xa0;: %1</translation>
     </message>
     <message>
-        <source>The configuration was refused</source>
-        <translation>La configuration a été refusée</translation>
-    </message>
-    <message>
-        <source>Another person must approve your change.</source>
-        <translation>Une autre personne doit approuver votre modification.</translation>
+        <source>The application has changed since. The tab “Status” shows its latest change.</source>
+        <translation>L’application a changé depuis. L’onglet «&#xa0;Statut&#xa0;» montre sa dernière modification.</translation>
     </message>
 </context>
 <context>
@@ -5896,6 +6421,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceProblems</name>
+    <message>
+        <source>Show the Change</source>
+        <translation>Voir la modification</translation>
+    </message>
+    <message>
+        <source>Show Recent Changes</source>
+        <translation>Voir les modifications récentes</translation>
+    </message>
+    <message>
+        <source>Unhealthy instance</source>
+        <extracomment>Titles of columns: an instance, since when its health check has been failing, and why.</extracomment>
+        <translation>Instance défaillante</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Depuis</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Cause</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances</source>
+        <translation>Instances défaillantes</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServicesPage</name>
     <message>
         <source>Hosts</source>
@@ -6066,6 +6619,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, %Ln change(s) waiting for approval</source>
+        <extracomment>%1 is the name of a page.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln modification à approuver</numerusform>
+            <numerusform>%1, %Ln modifications à approuver</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SignInDialog</name>
@@ -6146,6 +6707,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Information</source>
         <translation>Information</translation>
     </message>
+    <message>
+        <source>The Delete key acknowledges this warning, which ends it for all users.</source>
+        <translation>La touche Suppr acquitte cet avertissement, pour tous les utilisateurs.</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
+        <translation>Acquitter</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusTexts</name>
@@ -6169,10 +6739,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The last instance of the service is gone.</source>
         <translation>La dernière instance du service a disparu.</translation>
-    </message>
-    <message>
-        <source>Start an instance if the service is still needed.</source>
-        <translation>Démarrez une instance si le service est encore nécessaire.</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln host(s) expired.</source>
@@ -6282,10 +6848,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>rolled back</source>
         <translation>retour arrière</translation>
-    </message>
-    <message>
-        <source>An emergency write bypassed the policy.</source>
-        <translation>Une écriture d’urgence a contourné la politique.</translation>
     </message>
     <message>
         <source>Review the change in the history.</source>
@@ -6435,6 +6997,227 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Start it again if it is still needed.</source>
         <translation>Redémarrez-le s’il est encore nécessaire.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <extracomment>%1 and %2: numbers of instances of a service.</extracomment>
+        <translation>%1 sur %2 en bonne santé</translation>
+    </message>
+    <message>
+        <source>Just before, %1 was changed.</source>
+        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <translation>Juste avant, %1 a été modifiée.</translation>
+    </message>
+    <message>
+        <source>Review that change, and undo it if it is the cause.</source>
+        <translation>Vérifiez cette modification, et annulez-la si elle est en cause.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, see the logs of its instances and the recent changes.</source>
+        <translation>Si ce n’est pas voulu, consultez les journaux de ses instances et les modifications récentes.</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <extracomment>State of a service whose last host was deleted.</extracomment>
+        <translation>disparu</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) out of service.</source>
+        <translation>
+            <numerusform>Hôtes hors service&#xa0;: %1 sur %Ln.</numerusform>
+            <numerusform>Hôtes hors service&#xa0;: %1 sur %Ln.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Put them back in service when they are ready.</source>
+        <translation>Remettez-les en service quand ils seront prêts.</translation>
+    </message>
+    <message>
+        <source>The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).</source>
+        <extracomment>The floor is the smallest share of a service&apos;s hosts that must be alive.</extracomment>
+        <translation>Le service est sous son plancher. Les clients reçoivent donc aussi des hôtes expirés (actifs&#xa0;: %1, retenus&#xa0;: %2).</translation>
+    </message>
+    <message>
+        <source>below its floor</source>
+        <translation>sous son plancher</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) expired because of refused tokens, such as “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
+        <translation>
+            <numerusform>%Ln hôte a expiré, car son jeton «&#xa0;%1&#xa0;» est refusé.</numerusform>
+            <numerusform>%Ln hôtes ont expiré à cause de jetons refusés, comme «&#xa0;%1&#xa0;».</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Extend or correct these tokens, or give the instances new ones.</source>
+        <translation>Prolongez ou corrigez ces jetons, ou donnez-en de nouveaux aux instances.</translation>
+    </message>
+    <message>
+        <source>The policy was deleted, so its rules no longer apply.</source>
+        <translation>La politique a été supprimée. Ses règles ne s’appliquent plus.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, undo the deletion.</source>
+        <translation>Si ce n’est pas voulu, annulez la suppression.</translation>
+    </message>
+    <message>
+        <source>Its version of the secret “%1” was destroyed, so no new instance can start.</source>
+        <translation>Sa version du secret «&#xa0;%1&#xa0;» a été détruite. Aucune nouvelle instance ne peut démarrer.</translation>
+    </message>
+    <message>
+        <source>Roll out another version of the secret.</source>
+        <translation>Déployez une autre version du secret.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A version that the restored backup lacks runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>Instances dont la version manque dans la sauvegarde restaurée&#xa0;: %1 sur %Ln.</numerusform>
+            <numerusform>Instances dont la version manque dans la sauvegarde restaurée&#xa0;: %1 sur %Ln.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Roll that configuration out again, because new instances cannot get it.</source>
+        <translation>Redéployez cette configuration, car les nouvelles instances ne peuvent pas l’obtenir.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The application was deleted, but is still used by %Ln instance(s).</source>
+        <translation>
+            <numerusform>L’application a été supprimée, mais %Ln instance l’utilise encore.</numerusform>
+            <numerusform>L’application a été supprimée, mais %Ln instances l’utilisent encore.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patches are ignored by %Ln instance(s) with an older nesoi.</source>
+        <translation>
+            <numerusform>%Ln instance avec un ancien nesoi ignore les patchs.</numerusform>
+            <numerusform>%Ln instances avec un ancien nesoi ignorent les patchs.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Upgrade nesoi on these hosts.</source>
+        <translation>Mettez nesoi à jour sur ces hôtes.</translation>
+    </message>
+    <message>
+        <source>The last change was reverted, because most instances had refused it.</source>
+        <translation>La dernière modification a été annulée, car la plupart des instances l’avaient refusée.</translation>
+    </message>
+    <message>
+        <source>reverted</source>
+        <translation>annulée</translation>
+    </message>
+    <message>
+        <source>The refused version cannot be reverted automatically.</source>
+        <translation>La version refusée ne peut pas être annulée automatiquement.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested, because no instance could try it.</source>
+        <translation>Une modification a été enregistrée sans essai, faute d’instance pour l’essayer.</translation>
+    </message>
+    <message>
+        <source>untested</source>
+        <translation>sans essai</translation>
+    </message>
+    <message>
+        <source>A proposed change could not start. %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>Une modification proposée n’a pas pu démarrer. %1</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>non démarrée</translation>
+    </message>
+    <message>
+        <source>Your proposal was rejected.</source>
+        <translation>Votre proposition a été rejetée.</translation>
+    </message>
+    <message>
+        <source>Edit the change, and propose it again.</source>
+        <translation>Corrigez la modification et proposez-la de nouveau.</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>rejetée</translation>
+    </message>
+    <message>
+        <source>An emergency write or an urgent rollout bypassed the policy.</source>
+        <translation>Une écriture d’urgence ou un déploiement urgent a contourné la politique.</translation>
+    </message>
+    <message>
+        <source>A rollout is running, or a proposal is waiting.</source>
+        <translation>Un déploiement est en cours, ou une proposition est en attente.</translation>
+    </message>
+    <message>
+        <source>The previous version violates the schema.</source>
+        <translation>La version précédente ne respecte pas le schéma.</translation>
+    </message>
+    <message>
+        <source>The previous version needs a secret that was destroyed.</source>
+        <translation>La version précédente a besoin d’un secret qui a été détruit.</translation>
+    </message>
+    <message>
+        <source>The history does not have the previous version.</source>
+        <translation>L’historique n’a pas la version précédente.</translation>
+    </message>
+    <message>
+        <source>Most instances do not run the previous version.</source>
+        <translation>La plupart des instances n’utilisent pas la version précédente.</translation>
+    </message>
+    <message>
+        <source>The refused version is a revert itself.</source>
+        <translation>La version refusée est elle-même une annulation.</translation>
+    </message>
+    <message>
+        <source>Another application was refused with it, and cannot be reverted.</source>
+        <translation>Une autre application a été refusée avec elle, et ne peut pas être rétablie.</translation>
+    </message>
+    <message>
+        <source>The node has no keys of a trusted issuer, so sign-ins with its JWTs fail.</source>
+        <translation>Le nœud n’a pas les clés d’un émetteur approuvé. Les connexions avec ses JWT échouent.</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s log for the issuer and the cause.</source>
+        <translation>Le journal du nœud indique l’émetteur et la cause.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusView</name>
+    <message>
+        <source>Instances</source>
+        <translation>Instances</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
+        <translation>Statut</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Des instances défaillantes peuvent manquer ici. Mettez tous les nœuds à jour vers la version 0.4.0 ou ultérieure.</translation>
+    </message>
+    <message>
+        <source>Reading hosts…</source>
+        <translation>Lecture des hôtes…</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Aucune instance n’est enregistrée. Démarrez-en une avec&#xa0;: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <translation>
+            <numerusform>Cette version tourne sur %Ln instance défaillante.</numerusform>
+            <numerusform>Cette version tourne sur %Ln instances défaillantes.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Annuler…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Restaurer…</translation>
     </message>
 </context>
 <context>
@@ -6625,6 +7408,55 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TokenPresetFields</name>
+    <message>
+        <source>Enter the full name of an existing application.</source>
+        <translation>Saisissez le nom complet d’une application existante.</translation>
+    </message>
+    <message>
+        <source>No secrets were added. %1</source>
+        <extracomment>%1: a sentence.</extracomment>
+        <translation>Aucun secret n’a été ajouté. %1</translation>
+    </message>
+    <message>
+        <source>Instance: runs an application</source>
+        <translation>Instance&#xa0;: exécute une application</translation>
+    </message>
+    <message>
+        <source>CI: changes an application</source>
+        <translation>CI&#xa0;: modifie une application</translation>
+    </message>
+    <message>
+        <source>Reader: changes nothing</source>
+        <translation>Lecteur&#xa0;: ne modifie rien</translation>
+    </message>
+    <message>
+        <source>On call: changes all applications and services</source>
+        <translation>Astreinte&#xa0;: modifie toute application et tout service</translation>
+    </message>
+    <message>
+        <source>Prometheus: reads metrics and hosts</source>
+        <translation>Prometheus&#xa0;: lit les métriques et les hôtes</translation>
+    </message>
+    <message>
+        <source>Preset</source>
+        <extracomment>A ready-made set of permissions for a token.</extracomment>
+        <translation>Préréglage</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Application</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Service</translation>
+    </message>
+    <message>
+        <source>May read the &amp;secrets that the application uses now</source>
+        <translation>Peut lire les &amp;secrets que l’application utilise actuellement</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TokensPage</name>
     <message>
         <source>never</source>
@@ -6664,10 +7496,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Expire</translation>
     </message>
     <message>
-        <source>For the &amp;application</source>
-        <translation>Pour l’&amp;application</translation>
-    </message>
-    <message>
         <source>secret revoked</source>
         <extracomment>State of a token, in place of the time at which it expires.</extracomment>
         <translation>secret révoqué</translation>
@@ -6675,14 +7503,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Personne ne peut utiliser ce jeton. Supprimez-le, ou enregistrez une modification pour obtenir un nouveau secret.</translation>
-    </message>
-    <message>
-        <source>The console knows no application with this name. Check the spelling.</source>
-        <translation>La console ne connaît aucune application de ce nom. Vérifiez l’orthographe.</translation>
-    </message>
-    <message>
-        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
-        <translation>Renseigne le nom et une règle pour cette application avec son historique, son schéma, son déploiement et ses webhooks. Laissez vide pour choisir d’autres règles.</translation>
     </message>
     <message>
         <source>Rotate…</source>
@@ -6727,6 +7547,17 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Discard Changes</source>
         <extracomment>Button: discards the unsaved changes.</extracomment>
         <translation>&amp;Abandonner les modifications</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionDiff</name>
+    <message>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>La différence est inconnue&#xa0;: l’historique ne contient pas la version précédente.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>La différence est inconnue. %1</translation>
     </message>
 </context>
 <context>
@@ -6793,10 +7624,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>Ce nœud est trop ancien pour lister les clés modifiées et les déploiements.</translation>
-    </message>
-    <message>
-        <source>The history has no rollouts here.</source>
-        <translation>L’historique ne contient aucun déploiement ici.</translation>
     </message>
     <message>
         <source>Changes of hosts are left out.</source>
@@ -6894,11 +7721,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Clés modifiées</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <extracomment>Title of a column: why a rollout has failed.</extracomment>
-        <translation>Cause</translation>
-    </message>
-    <message>
         <source>created</source>
         <extracomment>What happened to a resource.</extracomment>
         <translation>créée</translation>
@@ -6922,6 +7744,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>came back</source>
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>de retour</translation>
+    </message>
+    <message>
+        <source>reverted automatically</source>
+        <extracomment>What happened to an application: the cluster has brought its previous version back.</extracomment>
+        <translation>annulée automatiquement</translation>
+    </message>
+    <message>
+        <source>urgent rollout</source>
+        <translation>déploiement urgent</translation>
     </message>
 </context>
 <context>
@@ -6968,6 +7799,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>C&amp;opy</source>
         <extracomment>Button: copies a command to the clipboard.</extracomment>
         <translation>C&amp;opier</translation>
+    </message>
+    <message>
+        <source>&amp;Import a context file…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>Importer un conte&amp;xte…</translation>
     </message>
 </context>
 <context>

@@ -412,38 +412,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AccessCheck</name>
-    <message>
-        <source>Enter a path, such as /app/shop.</source>
-        <translation>/app/shop のようなパスを入力してください。</translation>
-    </message>
-    <message>
-        <source>The token has read and write permission on this path.</source>
-        <translation>このトークンには、このパスの読み取り権限と書き込み権限があります。</translation>
-    </message>
-    <message>
-        <source>The token has read permission on this path, but no write permission.</source>
-        <translation>このトークンには、このパスの読み取り権限はありますが、書き込み権限はありません。</translation>
-    </message>
-    <message>
-        <source>The token can read only some of the resources below this path.</source>
-        <translation>このトークンでは、このパスの下の一部のリソースしか読み取れません。</translation>
-    </message>
-    <message>
-        <source>The token has no permission on this path.</source>
-        <translation>このトークンには、このパスの権限がありません。</translation>
-    </message>
-    <message>
-        <source>&amp;What can this token do at this path?</source>
-        <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>このパスでトークンにできること(&amp;W)</translation>
-    </message>
-    <message>
-        <source>The token can store secrets at this path, but cannot read their values.</source>
-        <translation>このトークンは、このパスにシークレットを保存できますが、その値は読み取れません。</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::Age</name>
     <message>
         <source>just now</source>
@@ -627,6 +595,13 @@
         <source>Dismiss</source>
         <translation>閉じる</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more message(s)</source>
+        <extracomment>Button in a message: shows the next of the hidden ones.</extracomment>
+        <translation>
+            <numerusform>ほか %Ln 件のメッセージ</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeSearchBar</name>
@@ -680,11 +655,6 @@
     <message>
         <source>The whole resource</source>
         <translation>リソース全体</translation>
-    </message>
-    <message>
-        <source>%1 (document)</source>
-        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
-        <translation>%1 (ドキュメント)</translation>
     </message>
     <message>
         <source>Encoding of the file</source>
@@ -756,6 +726,38 @@
         <source>Create the resource</source>
         <translation>リソースを作成</translation>
     </message>
+    <message>
+        <source>All patches</source>
+        <translation>すべてのパッチ</translation>
+    </message>
+    <message>
+        <source>Patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>%1 向けのパッチ</translation>
+    </message>
+    <message>
+        <source>%1 (patch for %2)</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. %2: name of a host or a label.</extracomment>
+        <translation>%1 (%2 向けのパッチ)</translation>
+    </message>
+    <message>
+        <source>Versions of secrets</source>
+        <translation>シークレットのバージョン</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret.</extracomment>
+        <translation>シークレット %1 のバージョン</translation>
+    </message>
+    <message>
+        <source>Encoding of the secret %1</source>
+        <translation>シークレット %1 のエンコーディング</translation>
+    </message>
+    <message>
+        <source>%1 (not in the configuration)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (設定の外)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -784,6 +786,16 @@
     <message>
         <source>%L1 of %L2 changes are chosen.</source>
         <translation>%L2 件中 %L1 件の変更を選択しています。</translation>
+    </message>
+    <message>
+        <source>left out before</source>
+        <extracomment>A note on a change: the user has cleared its checkbox in an earlier review.</extracomment>
+        <translation>前回は除外</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <extracomment>Title of a column with the keys of a configuration.</extracomment>
+        <translation>キー</translation>
     </message>
 </context>
 <context>
@@ -902,14 +914,6 @@
         <translation>エクスポート(&amp;X)…</translation>
     </message>
     <message>
-        <source>The difference is not known: the history does not have the earlier version.</source>
-        <translation>差分は不明です: 履歴に前のバージョンがありません。</translation>
-    </message>
-    <message>
-        <source>The difference is not known. %1</source>
-        <translation>差分は不明です。%1</translation>
-    </message>
-    <message>
         <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>同じリソースのより新しい変更が選択されていないため、選択した変更の一部は元に戻されません。</translation>
     </message>
@@ -938,6 +942,14 @@
         <source>State at</source>
         <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
         <translation>比較する時点</translation>
+    </message>
+    <message>
+        <source>The history no longer has that change</source>
+        <translation>その変更は履歴に残っていません</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>異常なインスタンスには、保存後にこの変更が届きます。ロールアウトで試すことはできません。</translation>
     </message>
 </context>
 <context>
@@ -1144,10 +1156,6 @@
         <translation>ファイルは不完全です: 欠けているものはフィールド「gaps」に記載されています。</translation>
     </message>
     <message>
-        <source>A comparison needs a token with read permission on everything.</source>
-        <translation>比較には、すべてを読み取れるトークンが必要です。</translation>
-    </message>
-    <message>
         <source>%1 could not be read. %2</source>
         <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
         <translation>%1 を読み込めませんでした。%2</translation>
@@ -1180,6 +1188,25 @@
         <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
         <translation>復元(&amp;R)…</translation>
     </message>
+    <message>
+        <source>Not compared, because you may read them on only one side: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>片側でしか読み取れないため比較していません: %1</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>%1 は存在しません。</translation>
+    </message>
+    <message>
+        <source>Differences: %L1. Schemas and web-hooks are not compared.</source>
+        <translation>差分: %L1 件。スキーマと Web フックは比較されません。</translation>
+    </message>
+    <message>
+        <source>The chosen keys were copied to %1</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>選択したキーを %1 にコピーしました</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1198,7 +1225,7 @@
     </message>
     <message>
         <source>Compare %1 With</source>
-        <extracomment>Title of a dialog. %1: name of a cluster. The user then chooses another one.</extracomment>
+        <extracomment>Title of a dialog. %1: name of a cluster or an application. The user then chooses another one.</extracomment>
         <translation>%1 と比較する相手</translation>
     </message>
     <message>
@@ -1217,6 +1244,10 @@
     <message>
         <source>&amp;Compare</source>
         <translation>比較(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Application</source>
+        <translation>アプリケーション(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -1338,6 +1369,11 @@
         <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
         <translation>ディスクに書き込めないか、他のノードの変更を取り込んでいる途中です。</translation>
     </message>
+    <message>
+        <source>%1 could not be imported</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>%1 をインポートできませんでした</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1441,6 +1477,11 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>1 つで十分です: コンソールはほかのノードのアドレスを保存し、このノードの停止中はそれらを使います。</translation>
     </message>
+    <message>
+        <source>I&amp;mport a Context File…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>コンテキストをインポート(&amp;M)…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1504,6 +1545,60 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>クラスターの内容を読み込み中: これまでにリソース %Ln 件…</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>%1 へ移動</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ContextImport</name>
+    <message>
+        <source>Import a Context File</source>
+        <translation>コンテキストファイルのインポート</translation>
+    </message>
+    <message>
+        <source>The file is too large to be a context file.</source>
+        <translation>コンテキストファイルとしては大きすぎます。</translation>
+    </message>
+    <message>
+        <source>This is not a valid context file: %1. Choose the admin.context from nesoid --init, or ask your administrator for a new file.</source>
+        <extracomment>%1 is an English phrase, such as &quot;it is empty&quot;. The command and the file name stay as they are.</extracomment>
+        <translation>有効なコンテキストファイルではありません: %1。nesoid --init が作成した admin.context を選ぶか、管理者に新しいファイルを依頼してください。</translation>
+    </message>
+    <message>
+        <source>The certificate in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>ファイル内の証明書が破損しています。管理者に新しいファイルを依頼してください。</translation>
+    </message>
+    <message>
+        <source>The token in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>ファイル内のトークンが破損しています。管理者に新しいファイルを依頼してください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file names %Ln node(s):</source>
+        <extracomment>The addresses follow.</extracomment>
+        <translation>
+            <numerusform>ファイルには %Ln 個のノードがあります:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This replaces the token and the CA of the connection “%1”.</source>
+        <translation>接続「%1」のトークンと CA が置き換えられます。</translation>
+    </message>
+    <message>
+        <source>The file has no token, so you may have to sign in.</source>
+        <translation>ファイルにトークンがないため、サインインが必要な場合があります。</translation>
+    </message>
+    <message>
+        <source>Import and Connect</source>
+        <translation>インポートして接続</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyPlan</name>
+    <message>
+        <source>Tick the keys that you want to copy. All others stay as they are.</source>
+        <translation>コピーするキーを選択してください。それ以外は変更されません。</translation>
     </message>
 </context>
 <context>
@@ -1672,42 +1767,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>管理者と、ポリシーで指定された人だけが使用できます。</translation>
     </message>
     <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>指定なし</translation>
+        <source>Urgent rollout</source>
+        <translation>至急のロールアウト</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>ステップ</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>各ステップの後に変更が適用されているインスタンスの数です: 個数または割合を昇順で指定します。</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>カナリアのラベル</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>このラベルのインスタンスに最初に変更が適用されます。</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>観察時間 (秒)</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>各ステップのインスタンスが正常であり続ける必要のある時間です。</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>タイムアウト (秒)</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>変更後、インスタンスが正常になるまで待つ時間です。</translation>
+        <source>Needs no approval, but keeps the canary and the rollback.</source>
+        <translation>承認は不要ですが、カナリアとロールバックは維持されます。</translation>
     </message>
 </context>
 <context>
@@ -2173,17 +2238,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1 からリソース %Ln 件をインポートしました</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::FilterModel</name>
     <message>
-        <source>Group %1, open</source>
-        <extracomment>Read out by screen readers for a group of names in a list. %1: such as &quot;shop (12)&quot;.</extracomment>
-        <translation>グループ %1、展開</translation>
-    </message>
-    <message>
-        <source>Group %1, closed</source>
-        <translation>グループ %1、折りたたみ</translation>
+        <source>This is a context file. Import it in the list of connections.</source>
+        <translation>これはコンテキストファイルです。接続の一覧でインポートしてください。</translation>
     </message>
 </context>
 <context>
@@ -2259,42 +2316,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%Ln 件を置き換えました</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::FirstSteps</name>
-    <message>
-        <source>Nothing is here yet</source>
-        <translation>ここにはまだ何もありません</translation>
-    </message>
-    <message>
-        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
-        <translation>1 つのノードで作成したものは、まもなくすべてのノードに行き渡り、ここにもすぐに表示されます。ここで、またはコマンドで、次のいずれかから始めてください。</translation>
-    </message>
-    <message>
-        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
-        <translation>アプリケーションは設定を保持します。プログラムはそれを読み取り、変更されると通知を受けます。</translation>
-    </message>
-    <message>
-        <source>Create an Application…</source>
-        <translation>アプリケーションを作成…</translation>
-    </message>
-    <message>
-        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
-        <translation>サービスは、それを提供するホストとそのアドレスの一覧です。ホストは自分で登録します。</translation>
-    </message>
-    <message>
-        <source>Register a Host…</source>
-        <translation>ホストを登録…</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <extracomment>Button: copies the command beside it to the clipboard.</extracomment>
-        <translation>コピー</translation>
-    </message>
-    <message>
-        <source>The equivalent shell command</source>
-        <translation>同じ操作をするシェルのコマンド</translation>
     </message>
 </context>
 <context>
@@ -2640,10 +2661,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 にはホストがありません</translation>
     </message>
     <message>
-        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
-        <translation>ホストが自分で登録するか、ホストを作成すると、サービスは復帰します。</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>ホストを読み込み中…</translation>
     </message>
@@ -2686,24 +2703,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>サービス、名前、ラベル、エンドポイントを検索します。すべての語を含むホストが見つかります。</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <extracomment>The hosts that use an application.</extracomment>
-        <translation>インスタンス</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln instance(s)</source>
-        <translation>
-            <numerusform>インスタンス %Ln 件</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No instance is registered</source>
-        <translation>登録されているインスタンスはありません</translation>
-    </message>
-    <message>
-        <source>A rollout needs instances. Start them with:</source>
-        <extracomment>A command follows.</extracomment>
-        <translation>ロールアウトにはインスタンスが必要です。次のコマンドで起動してください:</translation>
+        <source>A host appears as soon as a healthy instance registers, or you create one.</source>
+        <translation>正常なインスタンスが登録されるか、ホストを作成すると表示されます。</translation>
     </message>
 </context>
 <context>
@@ -2886,6 +2887,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Its patches cannot be applied together.</source>
         <translation>パッチを組み合わせて適用できません。</translation>
     </message>
+    <message>
+        <source>held by the floor</source>
+        <extracomment>State of a host: it has expired, but clients still get it, because its service has too few live hosts.</extracomment>
+        <translation>下限により保持</translation>
+    </message>
+    <message>
+        <source>A site was lost: %1</source>
+        <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
+        <translation>サイトに到達できなくなりました: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2936,11 +2947,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::InstancesLine</name>
+    <name>nesoi::InstanceModel</name>
     <message>
-        <source>No instance reports that it uses this application.</source>
-        <translation>このアプリケーションの使用を報告しているインスタンスはありません。</translation>
+        <source>Instance</source>
+        <translation>インスタンス</translation>
     </message>
+    <message>
+        <source>Version</source>
+        <extracomment>Title of a column: the version of a configuration that an instance runs.</extracomment>
+        <translation>バージョン</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>ラベル</translation>
+    </message>
+    <message>
+        <source>Patches</source>
+        <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
+        <translation>パッチ</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状態</translation>
+    </message>
+    <message>
+        <source>health check failing (%1)</source>
+        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
+        <translation>ヘルスチェック失敗 (%1)</translation>
+    </message>
+    <message>
+        <source>not registered, may be restarting</source>
+        <extracomment>State of an instance during a rollout.</extracomment>
+        <translation>未登録 (再起動中の可能性あり)</translation>
+    </message>
+    <message>
+        <source>refused the current version: %1</source>
+        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
+        <translation>現在のバージョンを拒否: %1</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <translation>（不明）</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesLine</name>
     <message>
         <source>Saved version: %1 of %2 instances use it</source>
         <translation>保存済みのバージョン: インスタンス %2 件中 %1 件が使用中</translation>
@@ -2958,6 +3009,35 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%1、%Ln 件がロールアウト中</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No live instance uses this application.</source>
+        <translation>このアプリケーションを使用している稼働中のインスタンスはありません。</translation>
+    </message>
+    <message numerus="yes">
+        <source>0 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>正常なインスタンスは %Ln 個中 0 個</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unhealthy</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1、異常 %Ln 個</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln expired</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1、期限切れ %Ln 個</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (your token may not see all unhealthy ones)</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>%1 (このトークンでは異常なものをすべて確認できない場合があります)</translation>
     </message>
 </context>
 <context>
@@ -3265,10 +3345,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ミリ秒</translation>
     </message>
     <message>
-        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
-        <translation>沈黙がどれほど疑わしいか: 8 ならほぼ確実に停止しています。</translation>
-    </message>
-    <message>
         <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>コンソールの接続先ノードの時計より、どれだけ進んでいるかです。</translation>
     </message>
@@ -3298,23 +3374,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>バージョン</translation>
     </message>
     <message>
-        <source>Id</source>
-        <extracomment>Title of a column: a member&apos;s identity, 16 hexadecimal digits.</extracomment>
-        <translation>ID</translation>
+        <source>Lag</source>
+        <extracomment>Title of a column: whether a member has all changes.</extracomment>
+        <translation>遅れ</translation>
     </message>
     <message>
-        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
-        <translation>他のノードとの最後に完了した比較が始まった時点です。1 分以上前なら遅れています。</translation>
+        <source>A node lags if it has not compared its data with another node for a minute.</source>
+        <translation>1 分間ほかのノードとデータを比較していないノードは、遅れているとみなされます。</translation>
     </message>
     <message>
-        <source>Compared</source>
-        <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
-        <translation>比較</translation>
+        <source>Memory</source>
+        <extracomment>Title of a column: how much memory a member uses.</extracomment>
+        <translation>メモリ</translation>
     </message>
     <message>
-        <source>Suspicion</source>
-        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
-        <translation>疑わしさ</translation>
+        <source>Data size</source>
+        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
+        <translation>データサイズ</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <extracomment>Of the memory or the data size of a member.</extracomment>
+        <translation>不明</translation>
     </message>
 </context>
 <context>
@@ -3460,14 +3541,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>地図か表からノードを選んでください。</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>クラスター</translation>
+        <source>&amp;Remove from Cluster…</source>
+        <translation>クラスターから削除(&amp;R)…</translation>
     </message>
     <message>
-        <source>Selected node</source>
+        <source>Table</source>
+        <extracomment>Title of a tab with a table of the nodes.</extracomment>
+        <translation>表</translation>
+    </message>
+    <message>
+        <source>Map</source>
+        <extracomment>Title of a tab with a map of the nodes.</extracomment>
+        <translation>マップ</translation>
+    </message>
+    <message>
+        <source>Cluster plots</source>
+        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
+        <translation>クラスターのグラフ</translation>
+    </message>
+    <message>
+        <source>Node plots</source>
         <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>選択したノード</translation>
+        <translation>ノードのグラフ</translation>
     </message>
 </context>
 <context>
@@ -3706,10 +3801,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>Copied. Paste it into a terminal.</source>
-        <translation>コピーしました。端末に貼り付けてください。</translation>
-    </message>
-    <message>
         <source>Overview</source>
         <extracomment>Title of the page that summarizes the state of the cluster.</extracomment>
         <translation>概要</translation>
@@ -3752,6 +3843,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Problems and rollouts</source>
         <translation>問題とロールアウト</translation>
+    </message>
+    <message>
+        <source>Your token cannot see whether other tokens expire.</source>
+        <translation>このトークンでは、ほかのトークンの期限を確認できません。</translation>
+    </message>
+    <message>
+        <source>Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>すべてのノードをリリース 0.4.0 以降にアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>The warning could not be acknowledged</source>
+        <translation>警告を確認済みにできませんでした</translation>
     </message>
 </context>
 <context>
@@ -3955,6 +4058,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Start Rollout</source>
         <translation>ロールアウトを開始</translation>
     </message>
+    <message>
+        <source>A change of %1 will be proposed on %2.</source>
+        <translation>%2 で %1 の変更を提案します。</translation>
+    </message>
+    <message>
+        <source>Propose</source>
+        <extracomment>Button: asks other people to approve a change.</extracomment>
+        <translation>提案</translation>
+    </message>
+    <message>
+        <source>The rollout skips the approvals, the metric and the minimum bake time. The history marks it as an emergency.</source>
+        <translation>このロールアウトは承認、メトリクス、最短観察時間を省略します。履歴には緊急として記録されます。</translation>
+    </message>
+    <message>
+        <source>Propose a change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>%1 の変更を提案</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4051,6 +4172,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of hosts.</extracomment>
         <translation>影響を受けますが、運用中ではありません: %1</translation>
     </message>
+    <message>
+        <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
+        <translation>待機中の提案を置き換えます。その承認は無効になります。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4131,6 +4256,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Rollout proposed, but not started yet: %1</source>
         <extracomment>%1: paths of applications.</extracomment>
         <translation>ロールアウトを提案しました (未開始): %1</translation>
+    </message>
+    <message>
+        <source>Your token may not bypass the policy “%1”. Ask an administrator.</source>
+        <translation>このトークンではポリシー「%1」を回避できません。管理者に依頼してください。</translation>
+    </message>
+    <message>
+        <source>Another rollout of this application is running. Wait for its end, or abort it.</source>
+        <translation>このアプリケーションの別のロールアウトが実行中です。終了を待つか、中止してください。</translation>
+    </message>
+    <message>
+        <source>The proposal of another user is waiting. It must be approved or rejected first.</source>
+        <translation>ほかのユーザーの提案が待機中です。先に承認または却下する必要があります。</translation>
+    </message>
+    <message>
+        <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
+        <translation>ポリシー「%1」は未検証の変更を禁止しています。変更を試せるインスタンスを起動してください。</translation>
     </message>
 </context>
 <context>
@@ -4382,10 +4523,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Delete the policy %1?</source>
         <translation>ポリシー %1 を削除しますか?</translation>
     </message>
-    <message>
-        <source>Its applications lose their protection, unless a more general policy covers them.</source>
-        <translation>より広いポリシーに該当しない限り、対象のアプリケーションは保護されなくなります。</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4394,24 +4531,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>ポリシー</translation>
     </message>
     <message>
-        <source>If several policies cover an application, only the most specific one applies.</source>
-        <translation>複数のポリシーがアプリケーションに該当する場合、最も限定的なものだけが適用されます。</translation>
-    </message>
-    <message>
         <source>&amp;New Policy…</source>
         <translation>新しいポリシー(&amp;N)…</translation>
     </message>
     <message>
         <source>Name</source>
+        <extracomment>Titles of columns: the name of a policy, the paths that it covers, and its main rule.</extracomment>
         <translation>名前</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>アプリケーション</translation>
-    </message>
-    <message>
-        <source>Approvals</source>
-        <translation>承認数</translation>
     </message>
     <message>
         <source>There are no policies yet</source>
@@ -4421,20 +4547,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
         <translation>ポリシーはアプリケーションを保護します。変更にはロールアウトが必要になり、承認も必須にできます。</translation>
     </message>
+    <message>
+        <source>If several policies cover an application or a service, only the most specific one applies.</source>
+        <translation>アプリケーションやサービスに複数のポリシーが該当する場合、最も具体的なものだけが適用されます。</translation>
+    </message>
+    <message>
+        <source>Covers</source>
+        <translation>対象</translation>
+    </message>
+    <message>
+        <source>Requires</source>
+        <translation>要件</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyForm</name>
     <message>
         <source>A number of instances, or a percentage such as 25%.</source>
         <translation>インスタンス数、または 25% のような割合。</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>アプリケーション</translation>
-    </message>
-    <message>
-        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
-        <translation>/app/shop のようなアプリケーション、または /app/prod-* のような接頭辞。他の項目は省略できます。</translation>
     </message>
     <message>
         <source>Approvals that a change needs</source>
@@ -4479,6 +4609,258 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the metric</source>
         <translation>メトリクスの名前</translation>
+    </message>
+    <message>
+        <source>Applications or services</source>
+        <translation>アプリケーションまたはサービス</translation>
+    </message>
+    <message>
+        <source>A path such as /app/shop, or a prefix such as /app/prod-* or /srv/prod-*. The policy inherits nothing from a wider one.</source>
+        <translation>/app/shop などのパス、または /app/prod-* や /srv/prod-* などのプレフィックス。より広いポリシーからは何も継承しません。</translation>
+    </message>
+    <message>
+        <source>Floor</source>
+        <translation>下限</translation>
+    </message>
+    <message>
+        <source>A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those that have expired.</source>
+        <translation>50% などの割合。稼働中のホストがこれを下回ると、期限切れのホストもディスカバリーに残ります。</translation>
+    </message>
+    <message>
+        <source>They may also start urgent rollouts, which need no approval.</source>
+        <translation>承認の不要な至急のロールアウトも開始できます。</translation>
+    </message>
+    <message>
+        <source>Revert a version that most instances refuse</source>
+        <translation>過半数のインスタンスが拒否したバージョンを元に戻す</translation>
+    </message>
+    <message>
+        <source>Forbid changes that no instance can try</source>
+        <translation>どのインスタンスも試せない変更を禁止する</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>ウェーブ</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>変更する順に並べたサイトのラベル。例: 「eu,us」、「pilot,shop-*」。</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>各ウェーブ後のサイト数</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>「1,10%,100%」のように増えていく数または割合。既定では 1 サイトが 1 ウェーブです。</translation>
+    </message>
+    <message>
+        <source>Apply the Production Preset</source>
+        <translation>本番用プリセットを適用</translation>
+    </message>
+    <message>
+        <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
+        <translation>緩いルールを強化します。アプリケーション用のポリシーと、そのサービス用のポリシーにそれぞれ使用してください。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyTexts</name>
+    <message>
+        <source>Each change needs a rollout.</source>
+        <translation>変更にはロールアウトが必要です。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Each change needs %Ln approval(s).</source>
+        <translation>
+            <numerusform>変更には %Ln 件の承認が必要です。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only %1 may approve.</source>
+        <extracomment>%1: names of tokens or people.</extracomment>
+        <translation>承認できるのは %1 だけです。</translation>
+    </message>
+    <message>
+        <source>The bake time is at least %L1 s.</source>
+        <translation>観察時間は %L1 秒以上です。</translation>
+    </message>
+    <message>
+        <source>The first step is limited to %1.</source>
+        <extracomment>Here and in the next two texts, %1 is a number of instances or a percentage.</extracomment>
+        <translation>最初のステップは %1 までです。</translation>
+    </message>
+    <message>
+        <source>Unavailable instances are limited to %1.</source>
+        <translation>利用できないインスタンスは %1 までです。</translation>
+    </message>
+    <message>
+        <source>Tolerated failures are limited to %1.</source>
+        <translation>許容する失敗は %1 までです。</translation>
+    </message>
+    <message>
+        <source>Rollouts have the waves %1.</source>
+        <extracomment>%1: labels of sites, such as &quot;eu,us&quot;.</extracomment>
+        <translation>ロールアウトのウェーブは %1 です。</translation>
+    </message>
+    <message>
+        <source>The metric “%1” must not exceed %2.</source>
+        <translation>メトリクス「%1」は %2 以下である必要があります。</translation>
+    </message>
+    <message>
+        <source>Untested changes are forbidden.</source>
+        <translation>未検証の変更は禁止されています。</translation>
+    </message>
+    <message>
+        <source>A version that most instances refuse is reverted.</source>
+        <translation>過半数のインスタンスが拒否したバージョンは元に戻されます。</translation>
+    </message>
+    <message>
+        <source>The floor is %1 percent.</source>
+        <extracomment>The floor is the share of a service&apos;s hosts that discovery keeps listing, even if they have expired.</extracomment>
+        <translation>下限は %1 パーセントです。</translation>
+    </message>
+    <message>
+        <source>Only administrators may bypass the policy.</source>
+        <translation>ポリシーを回避できるのは管理者だけです。</translation>
+    </message>
+    <message>
+        <source>Only administrators and %1 may bypass the policy.</source>
+        <translation>ポリシーを回避できるのは管理者と %1 だけです。</translation>
+    </message>
+    <message>
+        <source>The policy “%1” protects this application.</source>
+        <translation>ポリシー「%1」がこのアプリケーションを保護しています。</translation>
+    </message>
+    <message>
+        <source>%1% floor</source>
+        <extracomment>Here and in the next two texts: what a policy requires, in very few words.</extracomment>
+        <translation>下限 %1%</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln approval(s)</source>
+        <translation>
+            <numerusform>承認 %Ln 件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollouts</source>
+        <translation>ロールアウト</translation>
+    </message>
+    <message>
+        <source>The other policies have not been read, so it is not known whether protection is lost.</source>
+        <translation>ほかのポリシーを読み取れていないため、保護が失われるかどうかは不明です。</translation>
+    </message>
+    <message>
+        <source>%1 loses these rules of the policy “%2”: %3</source>
+        <extracomment>%1: a path such as /app/prod-*. %3: sentences such as &quot;Each change needs 2 approvals.&quot;</extracomment>
+        <translation>%1 はポリシー「%2」の次のルールを失います: %3</translation>
+    </message>
+    <message>
+        <source>%1 may no longer change %2 in an emergency.</source>
+        <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
+        <translation>%1 は緊急時に %2 を変更できなくなります。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProposalReview</name>
+    <message>
+        <source>Steps: %1 of the instances. Bake time: %2.</source>
+        <extracomment>%1: such as &quot;1 → 25% → 100%&quot;; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>ステップ: インスタンスの %1。観察時間: %2。</translation>
+    </message>
+    <message>
+        <source>An instance has %1 to become healthy.</source>
+        <extracomment>%1: a duration, such as &quot;60 s&quot;.</extracomment>
+        <translation>インスタンスは %1 以内に正常になる必要があります。</translation>
+    </message>
+    <message>
+        <source>The sites take these steps in waves: %1.</source>
+        <extracomment>%1: names of sites, such as &quot;eu → us&quot;.</extracomment>
+        <translation>各サイトはウェーブごとにこれらのステップを進めます: %1。</translation>
+    </message>
+    <message>
+        <source>The waves reach %1 of the sites.</source>
+        <extracomment>%1: such as &quot;1 → 10% → 100%&quot;.</extracomment>
+        <translation>ウェーブはサイトの %1 に届きます。</translation>
+    </message>
+    <message>
+        <source>This metric must not exceed %L1: %2</source>
+        <extracomment>%1: a number; %2: a query for Prometheus.</extracomment>
+        <translation>次のメトリクスは %L1 以下である必要があります: %2</translation>
+    </message>
+    <message>
+        <source>Instances that have refused this version try it again.</source>
+        <translation>このバージョンを拒否したインスタンスが再試行します。</translation>
+    </message>
+    <message>
+        <source>The first step changes all instances with the label %1, instead of one canary.</source>
+        <translation>最初のステップで、カナリア 1 個ではなくラベル %1 の全インスタンスが変更されます。</translation>
+    </message>
+    <message>
+        <source>All instances get the change in one step, without a canary.</source>
+        <translation>カナリアなしで、全インスタンスが 1 ステップで変更されます。</translation>
+    </message>
+    <message>
+        <source>The first step changes %1 of the instances, instead of one canary.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>最初のステップで、カナリア 1 個ではなくインスタンスのうち %1 が変更されます。</translation>
+    </message>
+    <message>
+        <source>There is no bake time, so a failure that takes a moment is not rolled back.</source>
+        <translation>観察時間がないため、少し遅れて起きる障害はロールバックされません。</translation>
+    </message>
+    <message>
+        <source>Each step is watched for only %1.</source>
+        <extracomment>%1: a duration, such as &quot;5 s&quot;.</extracomment>
+        <translation>各ステップの観察は %1 だけです。</translation>
+    </message>
+    <message>
+        <source>In each service, %1 of the instances may be unavailable at the same time.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>各サービスで、インスタンスのうち %1 が同時に利用できなくなる可能性があります。</translation>
+    </message>
+    <message>
+        <source>After the first step, %1 of the instances may fail without a rollback.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>最初のステップの後は、インスタンスのうち %1 が失敗してもロールバックされません。</translation>
+    </message>
+    <message>
+        <source>The rollout may leave out %1 of the sites if they cannot be reached.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>到達できないサイトは %1 まで除外できます。</translation>
+    </message>
+    <message>
+        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
+        <translation>変更を試せるインスタンスがない場合は未検証のまま保存され、すべてに同時に届きます。</translation>
+    </message>
+    <message>
+        <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
+        <translation>至急のロールアウト: ポリシーの承認、メトリクス、最短観察時間を省略します。</translation>
+    </message>
+    <message>
+        <source>You cannot approve on a read-only connection.</source>
+        <translation>読み取り専用の接続では承認できません。</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>自分の変更は別の人が承認する必要があります。</translation>
+    </message>
+    <message>
+        <source>You have approved this change.</source>
+        <translation>この変更は承認済みです。</translation>
+    </message>
+    <message>
+        <source>Sign in to approve this change.</source>
+        <translation>この変更を承認するにはサインインしてください。</translation>
+    </message>
+    <message>
+        <source>You are not an approver. Ask one of these: %1</source>
+        <extracomment>%1: names of tokens or persons.</extracomment>
+        <translation>承認者ではありません。次のいずれかに依頼してください: %1</translation>
+    </message>
+    <message>
+        <source>To approve, you need write permission on the application.</source>
+        <translation>承認するには、アプリケーションの書き込み権限が必要です。</translation>
     </message>
 </context>
 <context>
@@ -4527,6 +4909,47 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>only to choose among several tokens</source>
         <translation>複数のトークンから選ぶ場合のみ</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RemoveNodeDialog</name>
+    <message>
+        <source>Remove the node %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>ノード %1 を削除しますか?</translation>
+    </message>
+    <message>
+        <source>Never remove a node that is still running behind a network partition, or both sides will have a majority.</source>
+        <translation>ネットワーク分断の向こうで稼働中のノードは削除しないでください。両側が過半数を持つことになります。</translation>
+    </message>
+    <message>
+        <source>The node will no longer count towards the majority, unless it returns.</source>
+        <translation>復帰しない限り、このノードは過半数の計算に含まれなくなります。</translation>
+    </message>
+    <message>
+        <source>You are connected to a node that is cut off, so the nodes that seem dead may be running.</source>
+        <translation>孤立したノードに接続しているため、停止して見えるノードが稼働している可能性があります。</translation>
+    </message>
+    <message>
+        <source>&amp;Remove Node</source>
+        <translation>ノードを削除(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The node %1 was removed.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>ノード %1 を削除しました。</translation>
+    </message>
+    <message>
+        <source>You cannot remove the node, because this connection is read-only.</source>
+        <translation>この接続は読み取り専用のため、ノードを削除できません。</translation>
+    </message>
+    <message>
+        <source>Only an administrator can remove the node.</source>
+        <translation>ノードを削除できるのは管理者だけです。</translation>
+    </message>
+    <message>
+        <source>To remove the node, connect to a node of release 0.2.0 or later.</source>
+        <translation>ノードを削除するには、リリース 0.2.0 以降のノードに接続してください。</translation>
     </message>
 </context>
 <context>
@@ -4608,6 +5031,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cop&amp;y to Another Cluster…</source>
         <extracomment>Copies a resource, after the user has chosen the cluster and seen the difference.</extracomment>
         <translation>別のクラスターにコピー(&amp;Y)…</translation>
+    </message>
+    <message>
+        <source>Compare These Applications</source>
+        <translation>これらのアプリケーションを比較</translation>
+    </message>
+    <message>
+        <source>Compare With Another Application…</source>
+        <translation>別のアプリケーションと比較…</translation>
     </message>
 </context>
 <context>
@@ -4753,6 +5184,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Schema</source>
         <extracomment>Tab: the JSON Schema of an application.</extracomment>
         <translation>スキーマ</translation>
+    </message>
+    <message>
+        <source>Propose…</source>
+        <extracomment>Button: shows a change, and then asks other people to approve it.</extracomment>
+        <translation>提案…</translation>
     </message>
 </context>
 <context>
@@ -4922,6 +5358,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutFields</name>
+    <message>
+        <source>Steps</source>
+        <translation>ステップ</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>各ステップの後に変更が適用されているインスタンスの数です: 個数または割合を昇順で指定します。</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>カナリアのラベル</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>このラベルのインスタンスに最初に変更が適用されます。</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>ウェーブ</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>変更する順に並べたサイトのラベル。例: 「eu,us」、「pilot,shop-*」。</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>各ウェーブ後のサイト数</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>「1,10%,100%」のように増えていく数または割合。既定では 1 サイトが 1 ウェーブです。</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>観察時間 (秒)</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>各ステップのインスタンスが正常であり続ける必要のある時間です。</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>タイムアウト (秒)</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>変更後、インスタンスが正常になるまで待つ時間です。</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>指定なし</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <extracomment>In the empty field for a timeout: the cluster chooses it.</extracomment>
+        <translation>自動</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>In the empty field for the waves of a rollout.</extracomment>
+        <translation>なし</translation>
+    </message>
+    <message>
+        <source>The policy requires a bake time of at least %L1 s.</source>
+        <translation>ポリシーにより %L1 秒以上の観察時間が必要です。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutMetrics</name>
     <message>
         <source>at least %L1</source>
@@ -5014,6 +5521,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Bake time left: about %1.</source>
         <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
         <translation>残りの観察時間: 約 %1。</translation>
+    </message>
+    <message>
+        <source>%1 (lost)</source>
+        <extracomment>%1: name of a site, such as a data centre, that cannot be reached.</extracomment>
+        <translation>%1 (到達不能)</translation>
+    </message>
+    <message>
+        <source>no site</source>
+        <extracomment>Caption of the step of a rollout whose instances belong to no site, such as a data centre.</extracomment>
+        <translation>サイトなし</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln instance(s)</source>
+        <extracomment>Caption of a step of a rollout. %1: names of sites.</extracomment>
+        <translation>
+            <numerusform>%1: %Ln 個のインスタンス</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5251,10 +5775,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 が %2 に提案しました。</translation>
     </message>
     <message>
-        <source>Options: %1</source>
-        <translation>オプション: %1</translation>
-    </message>
-    <message>
         <source>Approve…</source>
         <translation>承認…</translation>
     </message>
@@ -5263,24 +5783,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>却下…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <translation>差分</translation>
+        <source>Skipped because the site cannot be reached: %1</source>
+        <translation>サイトに到達できないためスキップ: %1</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <translation>インスタンス</translation>
+        <source>The site %1 could not be reached in time. Check its connection, and roll out again.</source>
+        <extracomment>%1: name of a site, such as a data centre.</extracomment>
+        <translation>サイト %1 に時間内に到達できませんでした。接続を確認して、もう一度ロールアウトしてください。</translation>
     </message>
     <message>
-        <source>All Rollouts</source>
-        <translation>すべてのロールアウト</translation>
+        <source>Lost sites: %1</source>
+        <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
+        <translation>到達できないサイト: %1</translation>
     </message>
     <message>
-        <source>The configuration was refused</source>
-        <translation>設定が拒否されました</translation>
-    </message>
-    <message>
-        <source>Another person must approve your change.</source>
-        <translation>自分の変更は別の人が承認する必要があります。</translation>
+        <source>The application has changed since. The tab “Status” shows its latest change.</source>
+        <translation>その後アプリケーションは変更されています。最新の変更は「ステータス」タブにあります。</translation>
     </message>
 </context>
 <context>
@@ -5814,6 +6332,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceProblems</name>
+    <message>
+        <source>Show the Change</source>
+        <translation>変更を表示</translation>
+    </message>
+    <message>
+        <source>Show Recent Changes</source>
+        <translation>最近の変更を表示</translation>
+    </message>
+    <message>
+        <source>Unhealthy instance</source>
+        <extracomment>Titles of columns: an instance, since when its health check has been failing, and why.</extracomment>
+        <translation>異常なインスタンス</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>発生時刻</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances</source>
+        <translation>異常なインスタンス</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServicesPage</name>
     <message>
         <source>Hosts</source>
@@ -5982,6 +6528,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1、%2</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, %Ln change(s) waiting for approval</source>
+        <extracomment>%1 is the name of a page.</extracomment>
+        <translation>
+            <numerusform>%1、承認待ちの変更 %Ln 件</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SignInDialog</name>
@@ -6062,6 +6615,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Information</source>
         <translation>情報</translation>
     </message>
+    <message>
+        <source>The Delete key acknowledges this warning, which ends it for all users.</source>
+        <translation>Delete キーでこの警告を確認済みにすると、全ユーザーに表示されなくなります。</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
+        <translation>確認済みにする</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusTexts</name>
@@ -6085,10 +6647,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The last instance of the service is gone.</source>
         <translation>サービスの最後のインスタンスがなくなりました。</translation>
-    </message>
-    <message>
-        <source>Start an instance if the service is still needed.</source>
-        <translation>サービスがまだ必要なら、インスタンスを起動してください。</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln host(s) expired.</source>
@@ -6194,10 +6752,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>rolled back</source>
         <translation>ロールバック済み</translation>
-    </message>
-    <message>
-        <source>An emergency write bypassed the policy.</source>
-        <translation>緊急書き込みがポリシーを迂回しました。</translation>
     </message>
     <message>
         <source>Review the change in the history.</source>
@@ -6347,6 +6901,221 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Start it again if it is still needed.</source>
         <translation>まだ必要な場合は、もう一度起動してください。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <extracomment>%1 and %2: numbers of instances of a service.</extracomment>
+        <translation>%2 個中 %1 個が正常</translation>
+    </message>
+    <message>
+        <source>Just before, %1 was changed.</source>
+        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <translation>直前に %1 が変更されました。</translation>
+    </message>
+    <message>
+        <source>Review that change, and undo it if it is the cause.</source>
+        <translation>その変更を確認し、原因であれば元に戻してください。</translation>
+    </message>
+    <message>
+        <source>If this is not intended, see the logs of its instances and the recent changes.</source>
+        <translation>意図したものでなければ、インスタンスのログと最近の変更を確認してください。</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <extracomment>State of a service whose last host was deleted.</extracomment>
+        <translation>消失</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) out of service.</source>
+        <translation>
+            <numerusform>ホスト %Ln 個中 %1 個が運用停止中です。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Put them back in service when they are ready.</source>
+        <translation>準備ができたら運用に戻してください。</translation>
+    </message>
+    <message>
+        <source>The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).</source>
+        <extracomment>The floor is the smallest share of a service&apos;s hosts that must be alive.</extracomment>
+        <translation>サービスが下限を下回っているため、期限切れのホストもクライアントに返されます (稼働: %1、保持: %2)。</translation>
+    </message>
+    <message>
+        <source>below its floor</source>
+        <translation>下限未満</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) expired because of refused tokens, such as “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
+        <translation>
+            <numerusform>「%1」などのトークンが拒否され、%Ln 個のホストが期限切れになりました。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Extend or correct these tokens, or give the instances new ones.</source>
+        <translation>トークンを延長または修正するか、インスタンスに新しいトークンを渡してください。</translation>
+    </message>
+    <message>
+        <source>The policy was deleted, so its rules no longer apply.</source>
+        <translation>ポリシーが削除されたため、そのルールは適用されません。</translation>
+    </message>
+    <message>
+        <source>If this is not intended, undo the deletion.</source>
+        <translation>意図したものでなければ、削除を元に戻してください。</translation>
+    </message>
+    <message>
+        <source>Its version of the secret “%1” was destroyed, so no new instance can start.</source>
+        <translation>使用中のシークレット「%1」のバージョンが破棄されたため、新しいインスタンスを起動できません。</translation>
+    </message>
+    <message>
+        <source>Roll out another version of the secret.</source>
+        <translation>シークレットの別のバージョンをロールアウトしてください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>A version that the restored backup lacks runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>復元したバックアップにないバージョンが、%Ln 個中 %1 個のインスタンスで動作しています。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Roll that configuration out again, because new instances cannot get it.</source>
+        <translation>新しいインスタンスは取得できないため、その設定をもう一度ロールアウトしてください。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The application was deleted, but is still used by %Ln instance(s).</source>
+        <translation>
+            <numerusform>アプリケーションは削除されましたが、%Ln 個のインスタンスがまだ使用しています。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patches are ignored by %Ln instance(s) with an older nesoi.</source>
+        <translation>
+            <numerusform>古い nesoi を使う %Ln 個のインスタンスがパッチを無視しています。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Upgrade nesoi on these hosts.</source>
+        <translation>これらのホストの nesoi をアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>The last change was reverted, because most instances had refused it.</source>
+        <translation>過半数のインスタンスが拒否したため、最後の変更は元に戻されました。</translation>
+    </message>
+    <message>
+        <source>reverted</source>
+        <translation>取り消し済み</translation>
+    </message>
+    <message>
+        <source>The refused version cannot be reverted automatically.</source>
+        <translation>拒否されたバージョンを自動で元に戻せません。</translation>
+    </message>
+    <message>
+        <source>A change was stored untested, because no instance could try it.</source>
+        <translation>試せるインスタンスがなかったため、変更は未検証のまま保存されました。</translation>
+    </message>
+    <message>
+        <source>untested</source>
+        <translation>未検証</translation>
+    </message>
+    <message>
+        <source>A proposed change could not start. %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>提案された変更を開始できませんでした。%1</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>未開始</translation>
+    </message>
+    <message>
+        <source>Your proposal was rejected.</source>
+        <translation>提案は却下されました。</translation>
+    </message>
+    <message>
+        <source>Edit the change, and propose it again.</source>
+        <translation>変更を編集して、もう一度提案してください。</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>却下</translation>
+    </message>
+    <message>
+        <source>An emergency write or an urgent rollout bypassed the policy.</source>
+        <translation>緊急の書き込みまたは至急のロールアウトがポリシーを回避しました。</translation>
+    </message>
+    <message>
+        <source>A rollout is running, or a proposal is waiting.</source>
+        <translation>ロールアウトが実行中か、提案が待機中です。</translation>
+    </message>
+    <message>
+        <source>The previous version violates the schema.</source>
+        <translation>前のバージョンはスキーマに違反しています。</translation>
+    </message>
+    <message>
+        <source>The previous version needs a secret that was destroyed.</source>
+        <translation>前のバージョンには、破棄されたシークレットが必要です。</translation>
+    </message>
+    <message>
+        <source>The history does not have the previous version.</source>
+        <translation>前のバージョンは履歴にありません。</translation>
+    </message>
+    <message>
+        <source>Most instances do not run the previous version.</source>
+        <translation>過半数のインスタンスは前のバージョンで動作していません。</translation>
+    </message>
+    <message>
+        <source>The refused version is a revert itself.</source>
+        <translation>拒否されたバージョン自体が、元に戻した結果です。</translation>
+    </message>
+    <message>
+        <source>Another application was refused with it, and cannot be reverted.</source>
+        <translation>同時に拒否された別のアプリケーションを元に戻せません。</translation>
+    </message>
+    <message>
+        <source>The node has no keys of a trusted issuer, so sign-ins with its JWTs fail.</source>
+        <translation>信頼する発行者の鍵がノードにないため、その JWT でのサインインは失敗します。</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s log for the issuer and the cause.</source>
+        <translation>発行者と原因はノードのログで確認してください。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusView</name>
+    <message>
+        <source>Instances</source>
+        <translation>インスタンス</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
+        <translation>ステータス</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>異常なインスタンスが表示されない場合があります。すべてのノードをリリース 0.4.0 以降にアップグレードしてください。</translation>
+    </message>
+    <message>
+        <source>Reading hosts…</source>
+        <translation>ホストを読み込み中…</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>登録されたインスタンスはありません。次のコマンドで起動してください: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <translation>
+            <numerusform>このバージョンは %Ln 個の異常なインスタンスで動作しています。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>元に戻す…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>復元…</translation>
     </message>
 </context>
 <context>
@@ -6536,6 +7305,55 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TokenPresetFields</name>
+    <message>
+        <source>Enter the full name of an existing application.</source>
+        <translation>既存のアプリケーションの完全な名前を入力してください。</translation>
+    </message>
+    <message>
+        <source>No secrets were added. %1</source>
+        <extracomment>%1: a sentence.</extracomment>
+        <translation>シークレットは追加されていません。%1</translation>
+    </message>
+    <message>
+        <source>Instance: runs an application</source>
+        <translation>インスタンス: アプリケーションを実行</translation>
+    </message>
+    <message>
+        <source>CI: changes an application</source>
+        <translation>CI: アプリケーションを変更</translation>
+    </message>
+    <message>
+        <source>Reader: changes nothing</source>
+        <translation>閲覧者: 変更不可</translation>
+    </message>
+    <message>
+        <source>On call: changes all applications and services</source>
+        <translation>オンコール: 全アプリケーションとサービスを変更</translation>
+    </message>
+    <message>
+        <source>Prometheus: reads metrics and hosts</source>
+        <translation>Prometheus: メトリクスとホストを読み取り</translation>
+    </message>
+    <message>
+        <source>Preset</source>
+        <extracomment>A ready-made set of permissions for a token.</extracomment>
+        <translation>プリセット</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>アプリケーション</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>サービス</translation>
+    </message>
+    <message>
+        <source>May read the &amp;secrets that the application uses now</source>
+        <translation>アプリケーションが現在使用しているシークレットの読み取りを許可(&amp;S)</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TokensPage</name>
     <message>
         <source>never</source>
@@ -6575,10 +7393,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>有効期限</translation>
     </message>
     <message>
-        <source>For the &amp;application</source>
-        <translation>対象のアプリケーション(&amp;A)</translation>
-    </message>
-    <message>
         <source>secret revoked</source>
         <extracomment>State of a token, in place of the time at which it expires.</extracomment>
         <translation>シークレット失効済み</translation>
@@ -6586,14 +7400,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>このトークンは使用できません。削除するか、変更を保存して新しいシークレットを取得してください。</translation>
-    </message>
-    <message>
-        <source>The console knows no application with this name. Check the spelling.</source>
-        <translation>この名前のアプリケーションは見つかりません。つづりを確認してください。</translation>
-    </message>
-    <message>
-        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
-        <translation>名前と、このアプリケーション (履歴、スキーマ、ロールアウト、Webhook を含む) のルールを入力します。他のルールを選ぶには空のままにします。</translation>
     </message>
     <message>
         <source>Rotate…</source>
@@ -6637,6 +7443,17 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Discard Changes</source>
         <extracomment>Button: discards the unsaved changes.</extracomment>
         <translation>変更を破棄(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionDiff</name>
+    <message>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>差分は不明です: 履歴に前のバージョンがありません。</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>差分は不明です。%1</translation>
     </message>
 </context>
 <context>
@@ -6697,10 +7514,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>このノードは古いため、変更されたキーとロールアウトを一覧表示できません。</translation>
-    </message>
-    <message>
-        <source>The history has no rollouts here.</source>
-        <translation>ここにはロールアウトの履歴がありません。</translation>
     </message>
     <message>
         <source>Changes of hosts are left out.</source>
@@ -6797,11 +7610,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>変更されたキー</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <extracomment>Title of a column: why a rollout has failed.</extracomment>
-        <translation>原因</translation>
-    </message>
-    <message>
         <source>created</source>
         <extracomment>What happened to a resource.</extracomment>
         <translation>作成</translation>
@@ -6825,6 +7633,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>came back</source>
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>復帰</translation>
+    </message>
+    <message>
+        <source>reverted automatically</source>
+        <extracomment>What happened to an application: the cluster has brought its previous version back.</extracomment>
+        <translation>自動で取り消し</translation>
+    </message>
+    <message>
+        <source>urgent rollout</source>
+        <translation>至急のロールアウト</translation>
     </message>
 </context>
 <context>
@@ -6871,6 +7688,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>C&amp;opy</source>
         <extracomment>Button: copies a command to the clipboard.</extracomment>
         <translation>コピー(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Import a context file…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>コンテキストをインポート(&amp;I)…</translation>
     </message>
 </context>
 <context>

@@ -413,38 +413,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AccessCheck</name>
-    <message>
-        <source>Enter a path, such as /app/shop.</source>
-        <translation>Skriv en sökväg, till exempel /app/shop.</translation>
-    </message>
-    <message>
-        <source>The token has read and write permission on this path.</source>
-        <translation>Token har läs- och skrivbehörighet för den här sökvägen.</translation>
-    </message>
-    <message>
-        <source>The token has read permission on this path, but no write permission.</source>
-        <translation>Token har läsbehörighet för den här sökvägen, men inte skrivbehörighet.</translation>
-    </message>
-    <message>
-        <source>The token can read only some of the resources below this path.</source>
-        <translation>Token får bara läsa vissa av resurserna under den här sökvägen.</translation>
-    </message>
-    <message>
-        <source>The token has no permission on this path.</source>
-        <translation>Token har ingen behörighet för den här sökvägen.</translation>
-    </message>
-    <message>
-        <source>&amp;What can this token do at this path?</source>
-        <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>&amp;Vad får token göra på denna sökväg?</translation>
-    </message>
-    <message>
-        <source>The token can store secrets at this path, but cannot read their values.</source>
-        <translation>Token kan lagra hemligheter på den här sökvägen, men inte läsa deras värden.</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::Age</name>
     <message>
         <source>just now</source>
@@ -634,6 +602,14 @@
         <source>Dismiss</source>
         <translation>Dölj</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more message(s)</source>
+        <extracomment>Button in a message: shows the next of the hidden ones.</extracomment>
+        <translation>
+            <numerusform>%Ln meddelande till</numerusform>
+            <numerusform>%Ln meddelanden till</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeSearchBar</name>
@@ -687,11 +663,6 @@
     <message>
         <source>The whole resource</source>
         <translation>Hela resursen</translation>
-    </message>
-    <message>
-        <source>%1 (document)</source>
-        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
-        <translation>%1 (dokument)</translation>
     </message>
     <message>
         <source>Encoding of the file</source>
@@ -763,6 +734,38 @@
         <source>Create the resource</source>
         <translation>Skapa resursen</translation>
     </message>
+    <message>
+        <source>All patches</source>
+        <translation>Alla patchar</translation>
+    </message>
+    <message>
+        <source>Patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>Patch för %1</translation>
+    </message>
+    <message>
+        <source>%1 (patch for %2)</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. %2: name of a host or a label.</extracomment>
+        <translation>%1 (patch för %2)</translation>
+    </message>
+    <message>
+        <source>Versions of secrets</source>
+        <translation>Hemligheternas versioner</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret.</extracomment>
+        <translation>Version av hemligheten %1</translation>
+    </message>
+    <message>
+        <source>Encoding of the secret %1</source>
+        <translation>Kodning av hemligheten %1</translation>
+    </message>
+    <message>
+        <source>%1 (not in the configuration)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1 (inte i konfigurationen)</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -791,6 +794,16 @@
     <message>
         <source>%L1 of %L2 changes are chosen.</source>
         <translation>%L1 av %L2 ändringar är valda.</translation>
+    </message>
+    <message>
+        <source>left out before</source>
+        <extracomment>A note on a change: the user has cleared its checkbox in an earlier review.</extracomment>
+        <translation>utelämnad tidigare</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <extracomment>Title of a column with the keys of a configuration.</extracomment>
+        <translation>Nyckel</translation>
     </message>
 </context>
 <context>
@@ -910,14 +923,6 @@
         <translation>E&amp;xportera…</translation>
     </message>
     <message>
-        <source>The difference is not known: the history does not have the earlier version.</source>
-        <translation>Skillnaden är okänd: den tidigare versionen saknas i historiken.</translation>
-    </message>
-    <message>
-        <source>The difference is not known. %1</source>
-        <translation>Skillnaden är okänd. %1</translation>
-    </message>
-    <message>
         <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>Vissa valda ändringar ångras inte, eftersom senare ändringar av samma resurs inte är valda.</translation>
     </message>
@@ -946,6 +951,14 @@
         <source>State at</source>
         <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
         <translation>Läget den</translation>
+    </message>
+    <message>
+        <source>The history no longer has that change</source>
+        <translation>Ändringen finns inte längre i historiken</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>Felande instanser får ändringen när den har sparats. De kan inte prova den i en utrullning.</translation>
     </message>
 </context>
 <context>
@@ -1153,10 +1166,6 @@
         <translation>Filen är ofullständig: fältet ”gaps” listar det som saknas.</translation>
     </message>
     <message>
-        <source>A comparison needs a token with read permission on everything.</source>
-        <translation>En jämförelse kräver en token som får läsa allt.</translation>
-    </message>
-    <message>
         <source>%1 could not be read. %2</source>
         <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
         <translation>%1 kunde inte läsas. %2</translation>
@@ -1191,6 +1200,25 @@
         <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
         <translation>Å&amp;terställ…</translation>
     </message>
+    <message>
+        <source>Not compared, because you may read them on only one side: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>Inte jämförda, eftersom du bara får läsa dem på ena sidan: %1</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>%1 finns inte.</translation>
+    </message>
+    <message>
+        <source>Differences: %L1. Schemas and web-hooks are not compared.</source>
+        <translation>Skillnader: %L1. Scheman och webbhookar jämförs inte.</translation>
+    </message>
+    <message>
+        <source>The chosen keys were copied to %1</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>De valda nycklarna kopierades till %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1209,7 +1237,7 @@
     </message>
     <message>
         <source>Compare %1 With</source>
-        <extracomment>Title of a dialog. %1: name of a cluster. The user then chooses another one.</extracomment>
+        <extracomment>Title of a dialog. %1: name of a cluster or an application. The user then chooses another one.</extracomment>
         <translation>Jämför %1 med</translation>
     </message>
     <message>
@@ -1228,6 +1256,10 @@
     <message>
         <source>&amp;Compare</source>
         <translation>&amp;Jämför</translation>
+    </message>
+    <message>
+        <source>&amp;Application</source>
+        <translation>A&amp;pplikation</translation>
     </message>
 </context>
 <context>
@@ -1349,6 +1381,11 @@
         <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
         <translation>Det går inte att skriva till nodens disk, eller så håller noden på att komma ikapp de andra noderna.</translation>
     </message>
+    <message>
+        <source>%1 could not be imported</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>%1 kunde inte importeras</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1452,6 +1489,11 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>En räcker: konsolen sparar de andra nodernas adresser och använder dem när den här noden är nere.</translation>
     </message>
+    <message>
+        <source>I&amp;mport a Context File…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>Importera konte&amp;xtfil…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1516,6 +1558,61 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>Läser det som finns i klustret: %Ln resurs hittills…</numerusform>
             <numerusform>Läser det som finns i klustret: %Ln resurser hittills…</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>Gå till %1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ContextImport</name>
+    <message>
+        <source>Import a Context File</source>
+        <translation>Importera en kontextfil</translation>
+    </message>
+    <message>
+        <source>The file is too large to be a context file.</source>
+        <translation>Filen är för stor för att vara en kontextfil.</translation>
+    </message>
+    <message>
+        <source>This is not a valid context file: %1. Choose the admin.context from nesoid --init, or ask your administrator for a new file.</source>
+        <extracomment>%1 is an English phrase, such as &quot;it is empty&quot;. The command and the file name stay as they are.</extracomment>
+        <translation>Det här är ingen giltig kontextfil: %1. Välj admin.context från nesoid --init eller be administratören om en ny fil.</translation>
+    </message>
+    <message>
+        <source>The certificate in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>Certifikatet i filen är skadat. Be administratören om en ny fil.</translation>
+    </message>
+    <message>
+        <source>The token in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>Filens token är skadad. Be administratören om en ny fil.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file names %Ln node(s):</source>
+        <extracomment>The addresses follow.</extracomment>
+        <translation>
+            <numerusform>Filen anger %Ln nod:</numerusform>
+            <numerusform>Filen anger %Ln noder:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This replaces the token and the CA of the connection “%1”.</source>
+        <translation>Detta ersätter token och CA för anslutningen ”%1”.</translation>
+    </message>
+    <message>
+        <source>The file has no token, so you may have to sign in.</source>
+        <translation>Filen saknar token, så du kan behöva logga in.</translation>
+    </message>
+    <message>
+        <source>Import and Connect</source>
+        <translation>Importera och anslut</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyPlan</name>
+    <message>
+        <source>Tick the keys that you want to copy. All others stay as they are.</source>
+        <translation>Markera de nycklar du vill kopiera. Övriga ändras inte.</translation>
     </message>
 </context>
 <context>
@@ -1685,42 +1782,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Bara för administratörer och dem som policyn anger.</translation>
     </message>
     <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>valfri</translation>
+        <source>Urgent rollout</source>
+        <translation>Brådskande utrullning</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>Steg</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>Hur många instanser som har ändringen efter varje steg: stigande antal eller procentsatser.</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>Canary-etikett</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>Instanserna med den här etiketten får ändringen först.</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>Observationstid i sekunder</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>Hur länge instanserna i ett steg måste förbli friska.</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Tidsgräns i sekunder</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>Hur lång tid en instans får ta på sig att bli frisk med ändringen.</translation>
+        <source>Needs no approval, but keeps the canary and the rollback.</source>
+        <translation>Kräver inget godkännande men behåller canary och tillbakarullning.</translation>
     </message>
 </context>
 <context>
@@ -2191,17 +2258,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln resurser importerades från %1</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::FilterModel</name>
     <message>
-        <source>Group %1, open</source>
-        <extracomment>Read out by screen readers for a group of names in a list. %1: such as &quot;shop (12)&quot;.</extracomment>
-        <translation>Grupp %1, öppen</translation>
-    </message>
-    <message>
-        <source>Group %1, closed</source>
-        <translation>Grupp %1, stängd</translation>
+        <source>This is a context file. Import it in the list of connections.</source>
+        <translation>Det här är en kontextfil. Importera den i listan över anslutningar.</translation>
     </message>
 </context>
 <context>
@@ -2278,42 +2337,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%Ln ersatt</numerusform>
             <numerusform>%Ln ersatta</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::FirstSteps</name>
-    <message>
-        <source>Nothing is here yet</source>
-        <translation>Här finns inget ännu</translation>
-    </message>
-    <message>
-        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
-        <translation>Det som skapas på en nod finns snart på alla och visas här direkt. Börja med något av detta, här eller med kommandot.</translation>
-    </message>
-    <message>
-        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
-        <translation>En applikation innehåller en konfiguration som program läser och får veta när den ändras.</translation>
-    </message>
-    <message>
-        <source>Create an Application…</source>
-        <translation>Skapa en applikation…</translation>
-    </message>
-    <message>
-        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
-        <translation>En tjänst listar värdarna som tillhandahåller den, med deras adresser. Värdar registrerar sig själva.</translation>
-    </message>
-    <message>
-        <source>Register a Host…</source>
-        <translation>Registrera en värd…</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <extracomment>Button: copies the command beside it to the clipboard.</extracomment>
-        <translation>Kopiera</translation>
-    </message>
-    <message>
-        <source>The equivalent shell command</source>
-        <translation>Samma sak som ett skalkommando</translation>
     </message>
 </context>
 <context>
@@ -2662,10 +2685,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 har inga värdar</translation>
     </message>
     <message>
-        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
-        <translation>Tjänsten är tillbaka så snart en värd registrerar sig för den, eller du skapar en.</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>Läser värdar…</translation>
     </message>
@@ -2709,25 +2728,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Tjänster, namn, etiketter och slutpunkter genomsöks; varje värd måste innehålla alla orden.</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <extracomment>The hosts that use an application.</extracomment>
-        <translation>Instanser</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln instance(s)</source>
-        <translation>
-            <numerusform>%Ln instans</numerusform>
-            <numerusform>%Ln instanser</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No instance is registered</source>
-        <translation>Ingen instans är registrerad</translation>
-    </message>
-    <message>
-        <source>A rollout needs instances. Start them with:</source>
-        <extracomment>A command follows.</extracomment>
-        <translation>En utrullning behöver instanser. Starta dem med:</translation>
+        <source>A host appears as soon as a healthy instance registers, or you create one.</source>
+        <translation>En värd visas när en frisk instans registrerar sig eller när du skapar en.</translation>
     </message>
 </context>
 <context>
@@ -2910,6 +2912,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Its patches cannot be applied together.</source>
         <translation>Dess patchar kan inte tillämpas tillsammans.</translation>
     </message>
+    <message>
+        <source>held by the floor</source>
+        <extracomment>State of a host: it has expired, but clients still get it, because its service has too few live hosts.</extracomment>
+        <translation>hålls kvar av miniminivån</translation>
+    </message>
+    <message>
+        <source>A site was lost: %1</source>
+        <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
+        <translation>En plats blev onåbar: %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2960,11 +2972,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::InstancesLine</name>
+    <name>nesoi::InstanceModel</name>
     <message>
-        <source>No instance reports that it uses this application.</source>
-        <translation>Ingen instans rapporterar att den använder applikationen.</translation>
+        <source>Instance</source>
+        <translation>Instans</translation>
     </message>
+    <message>
+        <source>Version</source>
+        <extracomment>Title of a column: the version of a configuration that an instance runs.</extracomment>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>Etiketter</translation>
+    </message>
+    <message>
+        <source>Patches</source>
+        <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
+        <translation>Patchar</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Tillstånd</translation>
+    </message>
+    <message>
+        <source>health check failing (%1)</source>
+        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
+        <translation>hälsokontrollen misslyckas (%1)</translation>
+    </message>
+    <message>
+        <source>not registered, may be restarting</source>
+        <extracomment>State of an instance during a rollout.</extracomment>
+        <translation>inte registrerad, startar kanske om</translation>
+    </message>
+    <message>
+        <source>refused the current version: %1</source>
+        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
+        <translation>avvisade den aktuella versionen: %1</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <translation>(okända)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesLine</name>
     <message>
         <source>Saved version: %1 of %2 instances use it</source>
         <translation>Sparad version: %1 av %2 instanser använder den</translation>
@@ -2984,6 +3036,38 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>%1, %Ln i en utrullning</numerusform>
             <numerusform>%1, %Ln i en utrullning</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No live instance uses this application.</source>
+        <translation>Ingen aktiv instans använder applikationen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>0 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>0 av %Ln instans frisk</numerusform>
+            <numerusform>0 av %Ln instanser friska</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unhealthy</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln felande</numerusform>
+            <numerusform>%1, %Ln felande</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln expired</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln utgången</numerusform>
+            <numerusform>%1, %Ln utgångna</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (your token may not see all unhealthy ones)</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>%1 (din token ser kanske inte alla felande)</translation>
     </message>
 </context>
 <context>
@@ -3293,10 +3377,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 ms</translation>
     </message>
     <message>
-        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
-        <translation>Hur misstänkt tystnaden är: 8 är så gott som säkert död.</translation>
-    </message>
-    <message>
         <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>Hur långt dess klocka går före klockan på noden som konsolen talar med.</translation>
     </message>
@@ -3326,23 +3406,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Version</translation>
     </message>
     <message>
-        <source>Id</source>
-        <extracomment>Title of a column: a member&apos;s identity, 16 hexadecimal digits.</extracomment>
-        <translation>Id</translation>
+        <source>Lag</source>
+        <extracomment>Title of a column: whether a member has all changes.</extracomment>
+        <translation>Eftersläpning</translation>
     </message>
     <message>
-        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
-        <translation>När dess senaste slutförda jämförelse med en annan nod började. Om det var för mer än en minut sedan ligger den efter.</translation>
+        <source>A node lags if it has not compared its data with another node for a minute.</source>
+        <translation>En nod släpar efter om den inte har jämfört sina data med en annan nod på en minut.</translation>
     </message>
     <message>
-        <source>Compared</source>
-        <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
-        <translation>Jämförd</translation>
+        <source>Memory</source>
+        <extracomment>Title of a column: how much memory a member uses.</extracomment>
+        <translation>Minne</translation>
     </message>
     <message>
-        <source>Suspicion</source>
-        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
-        <translation>Misstanke</translation>
+        <source>Data size</source>
+        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
+        <translation>Datastorlek</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <extracomment>Of the memory or the data size of a member.</extracomment>
+        <translation>okänt</translation>
     </message>
 </context>
 <context>
@@ -3496,14 +3581,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Välj en nod på kartan eller i tabellen.</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>Kluster</translation>
+        <source>&amp;Remove from Cluster…</source>
+        <translation>&amp;Ta bort från klustret…</translation>
     </message>
     <message>
-        <source>Selected node</source>
+        <source>Table</source>
+        <extracomment>Title of a tab with a table of the nodes.</extracomment>
+        <translation>Tabell</translation>
+    </message>
+    <message>
+        <source>Map</source>
+        <extracomment>Title of a tab with a map of the nodes.</extracomment>
+        <translation>Karta</translation>
+    </message>
+    <message>
+        <source>Cluster plots</source>
+        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
+        <translation>Klusterdiagram</translation>
+    </message>
+    <message>
+        <source>Node plots</source>
         <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>Vald nod</translation>
+        <translation>Noddiagram</translation>
     </message>
 </context>
 <context>
@@ -3748,10 +3847,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>Copied. Paste it into a terminal.</source>
-        <translation>Kopierat. Klistra in det i en terminal.</translation>
-    </message>
-    <message>
         <source>Overview</source>
         <extracomment>Title of the page that summarizes the state of the cluster.</extracomment>
         <translation>Översikt</translation>
@@ -3797,6 +3892,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Problems and rollouts</source>
         <translation>Problem och utrullningar</translation>
+    </message>
+    <message>
+        <source>Your token cannot see whether other tokens expire.</source>
+        <translation>Din token kan inte se om andra token går ut.</translation>
+    </message>
+    <message>
+        <source>Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Uppgradera alla noder till version 0.4.0 eller senare.</translation>
+    </message>
+    <message>
+        <source>The warning could not be acknowledged</source>
+        <translation>Varningen kunde inte kvitteras</translation>
     </message>
 </context>
 <context>
@@ -4012,6 +4119,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Start Rollout</source>
         <translation>Starta utrullning</translation>
     </message>
+    <message>
+        <source>A change of %1 will be proposed on %2.</source>
+        <translation>En ändring av %1 föreslås på %2.</translation>
+    </message>
+    <message>
+        <source>Propose</source>
+        <extracomment>Button: asks other people to approve a change.</extracomment>
+        <translation>Föreslå</translation>
+    </message>
+    <message>
+        <source>The rollout skips the approvals, the metric and the minimum bake time. The history marks it as an emergency.</source>
+        <translation>Utrullningen hoppar över godkännanden, mätvärde och kortaste observationstid. Historiken märker den som ett nödläge.</translation>
+    </message>
+    <message>
+        <source>Propose a change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>Föreslå en ändring av %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4111,6 +4236,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of hosts.</extracomment>
         <translation>Påverkas, men är inte i drift: %1</translation>
     </message>
+    <message>
+        <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
+        <translation>Detta ersätter det väntande förslaget. Dess godkännanden gäller inte längre.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4192,6 +4321,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Rollout proposed, but not started yet: %1</source>
         <extracomment>%1: paths of applications.</extracomment>
         <translation>Utrullning föreslagen men ännu inte startad: %1</translation>
+    </message>
+    <message>
+        <source>Your token may not bypass the policy “%1”. Ask an administrator.</source>
+        <translation>Din token får inte kringgå policyn ”%1”. Fråga en administratör.</translation>
+    </message>
+    <message>
+        <source>Another rollout of this application is running. Wait for its end, or abort it.</source>
+        <translation>En annan utrullning av applikationen pågår. Vänta tills den är klar eller avbryt den.</translation>
+    </message>
+    <message>
+        <source>The proposal of another user is waiting. It must be approved or rejected first.</source>
+        <translation>En annan användares förslag väntar. Det måste först godkännas eller avslås.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
+        <translation>Policyn ”%1” förbjuder otestade ändringar. Starta en instans som kan prova ändringen.</translation>
     </message>
 </context>
 <context>
@@ -4455,10 +4600,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Delete the policy %1?</source>
         <translation>Ta bort policyn %1?</translation>
     </message>
-    <message>
-        <source>Its applications lose their protection, unless a more general policy covers them.</source>
-        <translation>Dess applikationer förlorar sitt skydd, om inte en mer allmän policy omfattar dem.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4467,24 +4608,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Policyer</translation>
     </message>
     <message>
-        <source>If several policies cover an application, only the most specific one applies.</source>
-        <translation>Om flera policyer omfattar en applikation gäller bara den mest specifika.</translation>
-    </message>
-    <message>
         <source>&amp;New Policy…</source>
         <translation>&amp;Ny policy…</translation>
     </message>
     <message>
         <source>Name</source>
+        <extracomment>Titles of columns: the name of a policy, the paths that it covers, and its main rule.</extracomment>
         <translation>Namn</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Applikationer</translation>
-    </message>
-    <message>
-        <source>Approvals</source>
-        <translation>Godkännanden</translation>
     </message>
     <message>
         <source>There are no policies yet</source>
@@ -4494,20 +4624,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
         <translation>En policy skyddar applikationer: varje ändring kräver en utrullning och eventuellt godkännanden.</translation>
     </message>
+    <message>
+        <source>If several policies cover an application or a service, only the most specific one applies.</source>
+        <translation>Om flera policyer omfattar en applikation eller tjänst gäller bara den mest specifika.</translation>
+    </message>
+    <message>
+        <source>Covers</source>
+        <translation>Omfattar</translation>
+    </message>
+    <message>
+        <source>Requires</source>
+        <translation>Kräver</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyForm</name>
     <message>
         <source>A number of instances, or a percentage such as 25%.</source>
         <translation>Ett antal instanser eller en andel, till exempel 25%.</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>Applikationer</translation>
-    </message>
-    <message>
-        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
-        <translation>En applikation som /app/shop eller ett prefix som /app/prod-*. Alla andra fält är valfria.</translation>
     </message>
     <message>
         <source>Approvals that a change needs</source>
@@ -4552,6 +4686,260 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the metric</source>
         <translation>Mätvärdets namn</translation>
+    </message>
+    <message>
+        <source>Applications or services</source>
+        <translation>Applikationer eller tjänster</translation>
+    </message>
+    <message>
+        <source>A path such as /app/shop, or a prefix such as /app/prod-* or /srv/prod-*. The policy inherits nothing from a wider one.</source>
+        <translation>En sökväg som /app/shop eller ett prefix som /app/prod-* eller /srv/prod-*. Policyn ärver inget från en bredare policy.</translation>
+    </message>
+    <message>
+        <source>Floor</source>
+        <translation>Miniminivå</translation>
+    </message>
+    <message>
+        <source>A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those that have expired.</source>
+        <translation>En procentsats som 50%. Om färre av tjänstens värdar lever listas de utgångna fortfarande.</translation>
+    </message>
+    <message>
+        <source>They may also start urgent rollouts, which need no approval.</source>
+        <translation>De får också starta brådskande utrullningar, som inte kräver godkännande.</translation>
+    </message>
+    <message>
+        <source>Revert a version that most instances refuse</source>
+        <translation>Återta en version som de flesta instanser avvisar</translation>
+    </message>
+    <message>
+        <source>Forbid changes that no instance can try</source>
+        <translation>Förbjud ändringar som ingen instans kan prova</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Vågor</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>Platsernas etiketter i den ordning de ändras, till exempel ”eu,us” eller ”pilot,shop-*”.</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Platser efter varje våg</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Stigande antal eller procentsatser, till exempel ”1,10%,100%”. Som standard är varje plats en våg.</translation>
+    </message>
+    <message>
+        <source>Apply the Production Preset</source>
+        <translation>Använd förvalet för produktion</translation>
+    </message>
+    <message>
+        <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
+        <translation>Skärper svagare regler. Använd det för applikationerna och i en andra policy för deras tjänster.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyTexts</name>
+    <message>
+        <source>Each change needs a rollout.</source>
+        <translation>Varje ändring kräver en utrullning.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Each change needs %Ln approval(s).</source>
+        <translation>
+            <numerusform>Varje ändring kräver %Ln godkännande.</numerusform>
+            <numerusform>Varje ändring kräver %Ln godkännanden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only %1 may approve.</source>
+        <extracomment>%1: names of tokens or people.</extracomment>
+        <translation>Bara %1 får godkänna.</translation>
+    </message>
+    <message>
+        <source>The bake time is at least %L1 s.</source>
+        <translation>Observationstiden är minst %L1 s.</translation>
+    </message>
+    <message>
+        <source>The first step is limited to %1.</source>
+        <extracomment>Here and in the next two texts, %1 is a number of instances or a percentage.</extracomment>
+        <translation>Första steget är begränsat till %1.</translation>
+    </message>
+    <message>
+        <source>Unavailable instances are limited to %1.</source>
+        <translation>Otillgängliga instanser är begränsade till %1.</translation>
+    </message>
+    <message>
+        <source>Tolerated failures are limited to %1.</source>
+        <translation>Tolererade fel är begränsade till %1.</translation>
+    </message>
+    <message>
+        <source>Rollouts have the waves %1.</source>
+        <extracomment>%1: labels of sites, such as &quot;eu,us&quot;.</extracomment>
+        <translation>Utrullningar har vågorna %1.</translation>
+    </message>
+    <message>
+        <source>The metric “%1” must not exceed %2.</source>
+        <translation>Mätvärdet ”%1” får inte överstiga %2.</translation>
+    </message>
+    <message>
+        <source>Untested changes are forbidden.</source>
+        <translation>Otestade ändringar är förbjudna.</translation>
+    </message>
+    <message>
+        <source>A version that most instances refuse is reverted.</source>
+        <translation>En version som de flesta instanser avvisar återtas.</translation>
+    </message>
+    <message>
+        <source>The floor is %1 percent.</source>
+        <extracomment>The floor is the share of a service&apos;s hosts that discovery keeps listing, even if they have expired.</extracomment>
+        <translation>Miniminivån är %1 procent.</translation>
+    </message>
+    <message>
+        <source>Only administrators may bypass the policy.</source>
+        <translation>Bara administratörer får kringgå policyn.</translation>
+    </message>
+    <message>
+        <source>Only administrators and %1 may bypass the policy.</source>
+        <translation>Bara administratörer och %1 får kringgå policyn.</translation>
+    </message>
+    <message>
+        <source>The policy “%1” protects this application.</source>
+        <translation>Policyn ”%1” skyddar applikationen.</translation>
+    </message>
+    <message>
+        <source>%1% floor</source>
+        <extracomment>Here and in the next two texts: what a policy requires, in very few words.</extracomment>
+        <translation>Miniminivå %1 %</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln approval(s)</source>
+        <translation>
+            <numerusform>%Ln godkännande</numerusform>
+            <numerusform>%Ln godkännanden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollouts</source>
+        <translation>Utrullningar</translation>
+    </message>
+    <message>
+        <source>The other policies have not been read, so it is not known whether protection is lost.</source>
+        <translation>De andra policyerna har inte lästs, så det är okänt om skydd går förlorat.</translation>
+    </message>
+    <message>
+        <source>%1 loses these rules of the policy “%2”: %3</source>
+        <extracomment>%1: a path such as /app/prod-*. %3: sentences such as &quot;Each change needs 2 approvals.&quot;</extracomment>
+        <translation>%1 förlorar dessa regler i policyn ”%2”: %3</translation>
+    </message>
+    <message>
+        <source>%1 may no longer change %2 in an emergency.</source>
+        <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
+        <translation>%1 får inte längre ändra %2 i ett nödläge.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProposalReview</name>
+    <message>
+        <source>Steps: %1 of the instances. Bake time: %2.</source>
+        <extracomment>%1: such as &quot;1 → 25% → 100%&quot;; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>Steg: %1 av instanserna. Observationstid: %2.</translation>
+    </message>
+    <message>
+        <source>An instance has %1 to become healthy.</source>
+        <extracomment>%1: a duration, such as &quot;60 s&quot;.</extracomment>
+        <translation>En instans har %1 på sig att bli frisk.</translation>
+    </message>
+    <message>
+        <source>The sites take these steps in waves: %1.</source>
+        <extracomment>%1: names of sites, such as &quot;eu → us&quot;.</extracomment>
+        <translation>Platserna tar stegen i vågor: %1.</translation>
+    </message>
+    <message>
+        <source>The waves reach %1 of the sites.</source>
+        <extracomment>%1: such as &quot;1 → 10% → 100%&quot;.</extracomment>
+        <translation>Vågorna når %1 av platserna.</translation>
+    </message>
+    <message>
+        <source>This metric must not exceed %L1: %2</source>
+        <extracomment>%1: a number; %2: a query for Prometheus.</extracomment>
+        <translation>Detta mätvärde får inte överstiga %L1: %2</translation>
+    </message>
+    <message>
+        <source>Instances that have refused this version try it again.</source>
+        <translation>Instanser som har avvisat versionen provar den igen.</translation>
+    </message>
+    <message>
+        <source>The first step changes all instances with the label %1, instead of one canary.</source>
+        <translation>Första steget ändrar alla instanser med etiketten %1 i stället för en canary.</translation>
+    </message>
+    <message>
+        <source>All instances get the change in one step, without a canary.</source>
+        <translation>Alla instanser får ändringen i ett steg, utan canary.</translation>
+    </message>
+    <message>
+        <source>The first step changes %1 of the instances, instead of one canary.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Första steget ändrar %1 av instanserna i stället för en canary.</translation>
+    </message>
+    <message>
+        <source>There is no bake time, so a failure that takes a moment is not rolled back.</source>
+        <translation>Observationstid saknas, så ett fördröjt fel rullas inte tillbaka.</translation>
+    </message>
+    <message>
+        <source>Each step is watched for only %1.</source>
+        <extracomment>%1: a duration, such as &quot;5 s&quot;.</extracomment>
+        <translation>Varje steg observeras bara i %1.</translation>
+    </message>
+    <message>
+        <source>In each service, %1 of the instances may be unavailable at the same time.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>I varje tjänst får %1 av instanserna vara otillgängliga samtidigt.</translation>
+    </message>
+    <message>
+        <source>After the first step, %1 of the instances may fail without a rollback.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Efter första steget får %1 av instanserna misslyckas utan tillbakarullning.</translation>
+    </message>
+    <message>
+        <source>The rollout may leave out %1 of the sites if they cannot be reached.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>Utrullningen får utelämna %1 av platserna om de inte kan nås.</translation>
+    </message>
+    <message>
+        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
+        <translation>Om ingen instans kan prova ändringen sparas den otestad och når alla samtidigt.</translation>
+    </message>
+    <message>
+        <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
+        <translation>Brådskande utrullning: den hoppar över policyns godkännanden, mätvärde och kortaste observationstid.</translation>
+    </message>
+    <message>
+        <source>You cannot approve on a read-only connection.</source>
+        <translation>Du kan inte godkänna via en skrivskyddad anslutning.</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>En annan person måste godkänna din ändring.</translation>
+    </message>
+    <message>
+        <source>You have approved this change.</source>
+        <translation>Du har godkänt ändringen.</translation>
+    </message>
+    <message>
+        <source>Sign in to approve this change.</source>
+        <translation>Logga in för att godkänna ändringen.</translation>
+    </message>
+    <message>
+        <source>You are not an approver. Ask one of these: %1</source>
+        <extracomment>%1: names of tokens or persons.</extracomment>
+        <translation>Du får inte godkänna. Fråga någon av dessa: %1</translation>
+    </message>
+    <message>
+        <source>To approve, you need write permission on the application.</source>
+        <translation>För att godkänna behöver du skrivbehörighet till applikationen.</translation>
     </message>
 </context>
 <context>
@@ -4600,6 +4988,47 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>only to choose among several tokens</source>
         <translation>bara för att välja mellan flera token</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RemoveNodeDialog</name>
+    <message>
+        <source>Remove the node %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Ta bort noden %1?</translation>
+    </message>
+    <message>
+        <source>Never remove a node that is still running behind a network partition, or both sides will have a majority.</source>
+        <translation>Ta aldrig bort en nod som fortfarande körs bakom en nätverkspartition. Då får båda sidor majoritet.</translation>
+    </message>
+    <message>
+        <source>The node will no longer count towards the majority, unless it returns.</source>
+        <translation>Noden räknas inte längre för majoriteten, om den inte kommer tillbaka.</translation>
+    </message>
+    <message>
+        <source>You are connected to a node that is cut off, so the nodes that seem dead may be running.</source>
+        <translation>Du är ansluten till en avskuren nod, så noder som verkar döda kan vara igång.</translation>
+    </message>
+    <message>
+        <source>&amp;Remove Node</source>
+        <translation>&amp;Ta bort noden</translation>
+    </message>
+    <message>
+        <source>The node %1 was removed.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>Noden %1 togs bort.</translation>
+    </message>
+    <message>
+        <source>You cannot remove the node, because this connection is read-only.</source>
+        <translation>Du kan inte ta bort noden, eftersom anslutningen är skrivskyddad.</translation>
+    </message>
+    <message>
+        <source>Only an administrator can remove the node.</source>
+        <translation>Bara en administratör kan ta bort noden.</translation>
+    </message>
+    <message>
+        <source>To remove the node, connect to a node of release 0.2.0 or later.</source>
+        <translation>Anslut till en nod med version 0.2.0 eller senare för att ta bort noden.</translation>
     </message>
 </context>
 <context>
@@ -4681,6 +5110,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cop&amp;y to Another Cluster…</source>
         <extracomment>Copies a resource, after the user has chosen the cluster and seen the difference.</extracomment>
         <translation>Kopiera till annat klus&amp;ter…</translation>
+    </message>
+    <message>
+        <source>Compare These Applications</source>
+        <translation>Jämför dessa applikationer</translation>
+    </message>
+    <message>
+        <source>Compare With Another Application…</source>
+        <translation>Jämför med en annan applikation…</translation>
     </message>
 </context>
 <context>
@@ -4826,6 +5263,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Schema</source>
         <extracomment>Tab: the JSON Schema of an application.</extracomment>
         <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Propose…</source>
+        <extracomment>Button: shows a change, and then asks other people to approve it.</extracomment>
+        <translation>Föreslå…</translation>
     </message>
 </context>
 <context>
@@ -4995,6 +5437,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutFields</name>
+    <message>
+        <source>Steps</source>
+        <translation>Steg</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>Hur många instanser som har ändringen efter varje steg: stigande antal eller procentsatser.</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>Canary-etikett</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>Instanserna med den här etiketten får ändringen först.</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>Vågor</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>Platsernas etiketter i den ordning de ändras, till exempel ”eu,us” eller ”pilot,shop-*”.</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>Platser efter varje våg</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>Stigande antal eller procentsatser, till exempel ”1,10%,100%”. Som standard är varje plats en våg.</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>Observationstid i sekunder</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>Hur länge instanserna i ett steg måste förbli friska.</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Tidsgräns i sekunder</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>Hur lång tid en instans får ta på sig att bli frisk med ändringen.</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>valfri</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <extracomment>In the empty field for a timeout: the cluster chooses it.</extracomment>
+        <translation>automatisk</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>In the empty field for the waves of a rollout.</extracomment>
+        <translation>inga</translation>
+    </message>
+    <message>
+        <source>The policy requires a bake time of at least %L1 s.</source>
+        <translation>Policyn kräver en observationstid på minst %L1 s.</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutMetrics</name>
     <message>
         <source>at least %L1</source>
@@ -5088,6 +5601,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Bake time left: about %1.</source>
         <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
         <translation>Återstående observationstid: cirka %1.</translation>
+    </message>
+    <message>
+        <source>%1 (lost)</source>
+        <extracomment>%1: name of a site, such as a data centre, that cannot be reached.</extracomment>
+        <translation>%1 (onåbar)</translation>
+    </message>
+    <message>
+        <source>no site</source>
+        <extracomment>Caption of the step of a rollout whose instances belong to no site, such as a data centre.</extracomment>
+        <translation>ingen plats</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln instance(s)</source>
+        <extracomment>Caption of a step of a rollout. %1: names of sites.</extracomment>
+        <translation>
+            <numerusform>%1: %Ln instans</numerusform>
+            <numerusform>%1: %Ln instanser</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5325,10 +5856,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Föreslagen av %1, %2.</translation>
     </message>
     <message>
-        <source>Options: %1</source>
-        <translation>Alternativ: %1</translation>
-    </message>
-    <message>
         <source>Approve…</source>
         <translation>Godkänn…</translation>
     </message>
@@ -5337,24 +5864,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Avslå…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <translation>Skillnad</translation>
+        <source>Skipped because the site cannot be reached: %1</source>
+        <translation>Överhoppade eftersom platsen inte kan nås: %1</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <translation>Instanser</translation>
+        <source>The site %1 could not be reached in time. Check its connection, and roll out again.</source>
+        <extracomment>%1: name of a site, such as a data centre.</extracomment>
+        <translation>Platsen %1 kunde inte nås i tid. Kontrollera dess anslutning och rulla ut igen.</translation>
     </message>
     <message>
-        <source>All Rollouts</source>
-        <translation>Alla utrullningar</translation>
+        <source>Lost sites: %1</source>
+        <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
+        <translation>Onåbara platser: %1</translation>
     </message>
     <message>
-        <source>The configuration was refused</source>
-        <translation>Konfigurationen avvisades</translation>
-    </message>
-    <message>
-        <source>Another person must approve your change.</source>
-        <translation>En annan person måste godkänna din ändring.</translation>
+        <source>The application has changed since. The tab “Status” shows its latest change.</source>
+        <translation>Applikationen har ändrats sedan dess. Fliken ”Status” visar den senaste ändringen.</translation>
     </message>
 </context>
 <context>
@@ -5896,6 +6421,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceProblems</name>
+    <message>
+        <source>Show the Change</source>
+        <translation>Visa ändringen</translation>
+    </message>
+    <message>
+        <source>Show Recent Changes</source>
+        <translation>Visa senaste ändringar</translation>
+    </message>
+    <message>
+        <source>Unhealthy instance</source>
+        <extracomment>Titles of columns: an instance, since when its health check has been failing, and why.</extracomment>
+        <translation>Felande instans</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>Sedan</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Orsak</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances</source>
+        <translation>Felande instanser</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServicesPage</name>
     <message>
         <source>Hosts</source>
@@ -6066,6 +6619,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1, %2</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, %Ln change(s) waiting for approval</source>
+        <extracomment>%1 is the name of a page.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln ändring väntar på godkännande</numerusform>
+            <numerusform>%1, %Ln ändringar väntar på godkännande</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SignInDialog</name>
@@ -6146,6 +6707,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Information</source>
         <translation>Information</translation>
     </message>
+    <message>
+        <source>The Delete key acknowledges this warning, which ends it for all users.</source>
+        <translation>Delete-tangenten kvitterar varningen, som då upphör för alla användare.</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
+        <translation>Kvittera</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusTexts</name>
@@ -6169,10 +6739,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The last instance of the service is gone.</source>
         <translation>Tjänstens sista instans är borta.</translation>
-    </message>
-    <message>
-        <source>Start an instance if the service is still needed.</source>
-        <translation>Starta en instans om tjänsten fortfarande behövs.</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln host(s) expired.</source>
@@ -6282,10 +6848,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>rolled back</source>
         <translation>tillbakarullad</translation>
-    </message>
-    <message>
-        <source>An emergency write bypassed the policy.</source>
-        <translation>En nödskrivning kringgick policyn.</translation>
     </message>
     <message>
         <source>Review the change in the history.</source>
@@ -6435,6 +6997,227 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Start it again if it is still needed.</source>
         <translation>Starta den igen om den fortfarande behövs.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <extracomment>%1 and %2: numbers of instances of a service.</extracomment>
+        <translation>%1 av %2 friska</translation>
+    </message>
+    <message>
+        <source>Just before, %1 was changed.</source>
+        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <translation>Strax innan ändrades %1.</translation>
+    </message>
+    <message>
+        <source>Review that change, and undo it if it is the cause.</source>
+        <translation>Granska ändringen och ångra den om den är orsaken.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, see the logs of its instances and the recent changes.</source>
+        <translation>Om det inte är avsiktligt, se instansernas loggar och de senaste ändringarna.</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <extracomment>State of a service whose last host was deleted.</extracomment>
+        <translation>borta</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) out of service.</source>
+        <translation>
+            <numerusform>%1 av %Ln värd ur drift.</numerusform>
+            <numerusform>%1 av %Ln värdar ur drift.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Put them back in service when they are ready.</source>
+        <translation>Ta dem i drift igen när de är klara.</translation>
+    </message>
+    <message>
+        <source>The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).</source>
+        <extracomment>The floor is the smallest share of a service&apos;s hosts that must be alive.</extracomment>
+        <translation>Tjänsten är under sin miniminivå, så klienter får även utgångna värdar (levande: %1, kvarhållna: %2).</translation>
+    </message>
+    <message>
+        <source>below its floor</source>
+        <translation>under miniminivån</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) expired because of refused tokens, such as “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
+        <translation>
+            <numerusform>%Ln värd gick ut eftersom dess token ”%1” avvisas.</numerusform>
+            <numerusform>%Ln värdar gick ut på grund av avvisade token, som ”%1”.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Extend or correct these tokens, or give the instances new ones.</source>
+        <translation>Förläng eller rätta dessa token, eller ge instanserna nya.</translation>
+    </message>
+    <message>
+        <source>The policy was deleted, so its rules no longer apply.</source>
+        <translation>Policyn togs bort, så dess regler gäller inte längre.</translation>
+    </message>
+    <message>
+        <source>If this is not intended, undo the deletion.</source>
+        <translation>Ångra borttagningen om den inte var avsiktlig.</translation>
+    </message>
+    <message>
+        <source>Its version of the secret “%1” was destroyed, so no new instance can start.</source>
+        <translation>Dess version av hemligheten ”%1” har förstörts, så ingen ny instans kan starta.</translation>
+    </message>
+    <message>
+        <source>Roll out another version of the secret.</source>
+        <translation>Rulla ut en annan version av hemligheten.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A version that the restored backup lacks runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>En version som saknas i den återställda säkerhetskopian körs på %1 av %Ln instans.</numerusform>
+            <numerusform>En version som saknas i den återställda säkerhetskopian körs på %1 av %Ln instanser.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Roll that configuration out again, because new instances cannot get it.</source>
+        <translation>Rulla ut konfigurationen igen, eftersom nya instanser inte kan få den.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The application was deleted, but is still used by %Ln instance(s).</source>
+        <translation>
+            <numerusform>Applikationen togs bort men används ännu av %Ln instans.</numerusform>
+            <numerusform>Applikationen togs bort men används ännu av %Ln instanser.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patches are ignored by %Ln instance(s) with an older nesoi.</source>
+        <translation>
+            <numerusform>Patchar ignoreras av %Ln instans med äldre nesoi.</numerusform>
+            <numerusform>Patchar ignoreras av %Ln instanser med äldre nesoi.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Upgrade nesoi on these hosts.</source>
+        <translation>Uppgradera nesoi på dessa värdar.</translation>
+    </message>
+    <message>
+        <source>The last change was reverted, because most instances had refused it.</source>
+        <translation>Den senaste ändringen återtogs, eftersom de flesta instanser hade avvisat den.</translation>
+    </message>
+    <message>
+        <source>reverted</source>
+        <translation>återtagen</translation>
+    </message>
+    <message>
+        <source>The refused version cannot be reverted automatically.</source>
+        <translation>Den avvisade versionen kan inte återtas automatiskt.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested, because no instance could try it.</source>
+        <translation>En ändring sparades otestad, eftersom ingen instans kunde prova den.</translation>
+    </message>
+    <message>
+        <source>untested</source>
+        <translation>otestad</translation>
+    </message>
+    <message>
+        <source>A proposed change could not start. %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>En föreslagen ändring kunde inte starta. %1</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>inte startad</translation>
+    </message>
+    <message>
+        <source>Your proposal was rejected.</source>
+        <translation>Ditt förslag avslogs.</translation>
+    </message>
+    <message>
+        <source>Edit the change, and propose it again.</source>
+        <translation>Redigera ändringen och föreslå den igen.</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>avslaget</translation>
+    </message>
+    <message>
+        <source>An emergency write or an urgent rollout bypassed the policy.</source>
+        <translation>En nödändring eller brådskande utrullning kringgick policyn.</translation>
+    </message>
+    <message>
+        <source>A rollout is running, or a proposal is waiting.</source>
+        <translation>En utrullning pågår eller ett förslag väntar.</translation>
+    </message>
+    <message>
+        <source>The previous version violates the schema.</source>
+        <translation>Föregående version bryter mot schemat.</translation>
+    </message>
+    <message>
+        <source>The previous version needs a secret that was destroyed.</source>
+        <translation>Föregående version behöver en hemlighet som har förstörts.</translation>
+    </message>
+    <message>
+        <source>The history does not have the previous version.</source>
+        <translation>Föregående version saknas i historiken.</translation>
+    </message>
+    <message>
+        <source>Most instances do not run the previous version.</source>
+        <translation>De flesta instanser kör inte föregående version.</translation>
+    </message>
+    <message>
+        <source>The refused version is a revert itself.</source>
+        <translation>Den avvisade versionen är själv ett återtagande.</translation>
+    </message>
+    <message>
+        <source>Another application was refused with it, and cannot be reverted.</source>
+        <translation>En annan applikation avvisades samtidigt och kan inte återtas.</translation>
+    </message>
+    <message>
+        <source>The node has no keys of a trusted issuer, so sign-ins with its JWTs fail.</source>
+        <translation>Noden saknar nycklar från en betrodd utfärdare, så inloggningar med dess JWT misslyckas.</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s log for the issuer and the cause.</source>
+        <translation>Utfärdaren och orsaken står i nodens logg.</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusView</name>
+    <message>
+        <source>Instances</source>
+        <translation>Instanser</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>Felande instanser kan saknas här. Uppgradera alla noder till version 0.4.0 eller senare.</translation>
+    </message>
+    <message>
+        <source>Reading hosts…</source>
+        <translation>Läser värdar…</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>Ingen instans är registrerad. Starta en med: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <translation>
+            <numerusform>Versionen körs på %Ln felande instans.</numerusform>
+            <numerusform>Versionen körs på %Ln felande instanser.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>Ångra…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Återställ…</translation>
     </message>
 </context>
 <context>
@@ -6625,6 +7408,55 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TokenPresetFields</name>
+    <message>
+        <source>Enter the full name of an existing application.</source>
+        <translation>Ange hela namnet på en befintlig applikation.</translation>
+    </message>
+    <message>
+        <source>No secrets were added. %1</source>
+        <extracomment>%1: a sentence.</extracomment>
+        <translation>Inga hemligheter lades till. %1</translation>
+    </message>
+    <message>
+        <source>Instance: runs an application</source>
+        <translation>Instans: kör en applikation</translation>
+    </message>
+    <message>
+        <source>CI: changes an application</source>
+        <translation>CI: ändrar en applikation</translation>
+    </message>
+    <message>
+        <source>Reader: changes nothing</source>
+        <translation>Läsare: ändrar inget</translation>
+    </message>
+    <message>
+        <source>On call: changes all applications and services</source>
+        <translation>Jour: ändrar alla applikationer och tjänster</translation>
+    </message>
+    <message>
+        <source>Prometheus: reads metrics and hosts</source>
+        <translation>Prometheus: läser mätvärden och värdar</translation>
+    </message>
+    <message>
+        <source>Preset</source>
+        <extracomment>A ready-made set of permissions for a token.</extracomment>
+        <translation>Förval</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>Applikation</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Tjänst</translation>
+    </message>
+    <message>
+        <source>May read the &amp;secrets that the application uses now</source>
+        <translation>Får läsa de &amp;hemligheter som applikationen använder nu</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TokensPage</name>
     <message>
         <source>never</source>
@@ -6664,10 +7496,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Upphör</translation>
     </message>
     <message>
-        <source>For the &amp;application</source>
-        <translation>För &amp;applikationen</translation>
-    </message>
-    <message>
         <source>secret revoked</source>
         <extracomment>State of a token, in place of the time at which it expires.</extracomment>
         <translation>hemlighet återkallad</translation>
@@ -6675,14 +7503,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>Ingen kan använda denna token. Ta bort den, eller spara en ändring för att få en ny hemlighet.</translation>
-    </message>
-    <message>
-        <source>The console knows no application with this name. Check the spelling.</source>
-        <translation>Konsolen känner inte till någon applikation med det namnet. Kontrollera stavningen.</translation>
-    </message>
-    <message>
-        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
-        <translation>Fyller i namnet och en regel för applikationen med dess historik, schema, utrullning och webhooks. Lämna tomt för att välja andra regler.</translation>
     </message>
     <message>
         <source>Rotate…</source>
@@ -6727,6 +7547,17 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Discard Changes</source>
         <extracomment>Button: discards the unsaved changes.</extracomment>
         <translation>&amp;Förkasta ändringarna</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionDiff</name>
+    <message>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>Skillnaden är okänd: den tidigare versionen saknas i historiken.</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>Skillnaden är okänd. %1</translation>
     </message>
 </context>
 <context>
@@ -6793,10 +7624,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>Noden är för gammal för att lista ändrade nycklar och utrullningar.</translation>
-    </message>
-    <message>
-        <source>The history has no rollouts here.</source>
-        <translation>Historiken har inga utrullningar här.</translation>
     </message>
     <message>
         <source>Changes of hosts are left out.</source>
@@ -6894,11 +7721,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Ändrade nycklar</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <extracomment>Title of a column: why a rollout has failed.</extracomment>
-        <translation>Orsak</translation>
-    </message>
-    <message>
         <source>created</source>
         <extracomment>What happened to a resource.</extracomment>
         <translation>skapad</translation>
@@ -6922,6 +7744,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>came back</source>
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>kom tillbaka</translation>
+    </message>
+    <message>
+        <source>reverted automatically</source>
+        <extracomment>What happened to an application: the cluster has brought its previous version back.</extracomment>
+        <translation>återtagen automatiskt</translation>
+    </message>
+    <message>
+        <source>urgent rollout</source>
+        <translation>brådskande utrullning</translation>
     </message>
 </context>
 <context>
@@ -6968,6 +7799,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>C&amp;opy</source>
         <extracomment>Button: copies a command to the clipboard.</extracomment>
         <translation>K&amp;opiera</translation>
+    </message>
+    <message>
+        <source>&amp;Import a context file…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>Importera konte&amp;xtfil…</translation>
     </message>
 </context>
 <context>

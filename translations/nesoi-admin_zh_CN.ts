@@ -412,38 +412,6 @@
     </message>
 </context>
 <context>
-    <name>nesoi::AccessCheck</name>
-    <message>
-        <source>Enter a path, such as /app/shop.</source>
-        <translation>请输入路径，例如 /app/shop。</translation>
-    </message>
-    <message>
-        <source>The token has read and write permission on this path.</source>
-        <translation>此令牌对该路径有读写权限。</translation>
-    </message>
-    <message>
-        <source>The token has read permission on this path, but no write permission.</source>
-        <translation>此令牌对该路径有读取权限，但没有写入权限。</translation>
-    </message>
-    <message>
-        <source>The token can read only some of the resources below this path.</source>
-        <translation>此令牌只能读取该路径下的部分资源。</translation>
-    </message>
-    <message>
-        <source>The token has no permission on this path.</source>
-        <translation>此令牌对该路径没有任何权限。</translation>
-    </message>
-    <message>
-        <source>&amp;What can this token do at this path?</source>
-        <extracomment>Label of a field for a path. The text below answers the question.</extracomment>
-        <translation>此令牌对该路径的权限(&amp;W)</translation>
-    </message>
-    <message>
-        <source>The token can store secrets at this path, but cannot read their values.</source>
-        <translation>此令牌可以在该路径存储密钥，但不能读取其值。</translation>
-    </message>
-</context>
-<context>
     <name>nesoi::Age</name>
     <message>
         <source>just now</source>
@@ -627,6 +595,13 @@
         <source>Dismiss</source>
         <translation>关闭</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln more message(s)</source>
+        <extracomment>Button in a message: shows the next of the hidden ones.</extracomment>
+        <translation>
+            <numerusform>还有 %Ln 条消息</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeSearchBar</name>
@@ -680,11 +655,6 @@
     <message>
         <source>The whole resource</source>
         <translation>整个资源</translation>
-    </message>
-    <message>
-        <source>%1 (document)</source>
-        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
-        <translation>%1（文档）</translation>
     </message>
     <message>
         <source>Encoding of the file</source>
@@ -756,6 +726,38 @@
         <source>Create the resource</source>
         <translation>创建资源</translation>
     </message>
+    <message>
+        <source>All patches</source>
+        <translation>所有补丁</translation>
+    </message>
+    <message>
+        <source>Patch for %1</source>
+        <extracomment>%1: name of a host or a label.</extracomment>
+        <translation>用于 %1 的补丁</translation>
+    </message>
+    <message>
+        <source>%1 (patch for %2)</source>
+        <extracomment>%1: a key such as &quot;pool.max&quot;. %2: name of a host or a label.</extracomment>
+        <translation>%1（用于 %2 的补丁）</translation>
+    </message>
+    <message>
+        <source>Versions of secrets</source>
+        <translation>密钥版本</translation>
+    </message>
+    <message>
+        <source>Version of the secret %1</source>
+        <extracomment>%1: name of a secret.</extracomment>
+        <translation>密钥 %1 的版本</translation>
+    </message>
+    <message>
+        <source>Encoding of the secret %1</source>
+        <translation>密钥 %1 的编码</translation>
+    </message>
+    <message>
+        <source>%1 (not in the configuration)</source>
+        <extracomment>A key that is in the document of an application, but not in its configuration.</extracomment>
+        <translation>%1（不在配置中）</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ChangeView</name>
@@ -784,6 +786,16 @@
     <message>
         <source>%L1 of %L2 changes are chosen.</source>
         <translation>已选择 %L1 项更改，共 %L2 项。</translation>
+    </message>
+    <message>
+        <source>left out before</source>
+        <extracomment>A note on a change: the user has cleared its checkbox in an earlier review.</extracomment>
+        <translation>之前已排除</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <extracomment>Title of a column with the keys of a configuration.</extracomment>
+        <translation>键</translation>
     </message>
 </context>
 <context>
@@ -902,14 +914,6 @@
         <translation>导出(&amp;X)…</translation>
     </message>
     <message>
-        <source>The difference is not known: the history does not have the earlier version.</source>
-        <translation>差异未知：历史记录中没有之前的版本。</translation>
-    </message>
-    <message>
-        <source>The difference is not known. %1</source>
-        <translation>差异未知。%1</translation>
-    </message>
-    <message>
         <source>Some selected changes will not be undone, because later changes to the same resource are not selected.</source>
         <translation>部分所选更改不会撤销，因为未选择同一资源之后的更改。</translation>
     </message>
@@ -938,6 +942,14 @@
         <source>State at</source>
         <extracomment>Label before a date and a time, which the button &quot;Compare With Now&quot; follows.</extracomment>
         <translation>比较时间点</translation>
+    </message>
+    <message>
+        <source>The history no longer has that change</source>
+        <translation>历史记录中已没有该更改</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>异常实例会在更改保存后收到它，无法在灰度发布中试用。</translation>
     </message>
 </context>
 <context>
@@ -1144,10 +1156,6 @@
         <translation>文件不完整：其字段“gaps”列出了缺少的内容。</translation>
     </message>
     <message>
-        <source>A comparison needs a token with read permission on everything.</source>
-        <translation>比较需要可读取全部内容的令牌。</translation>
-    </message>
-    <message>
         <source>%1 could not be read. %2</source>
         <extracomment>%1: name of a cluster or a file, or a time. %2: a sentence.</extracomment>
         <translation>无法读取 %1。%2</translation>
@@ -1180,6 +1188,25 @@
         <extracomment>Button: brings back the earlier versions of the selected resources.</extracomment>
         <translation>恢复(&amp;R)…</translation>
     </message>
+    <message>
+        <source>Not compared, because you may read them on only one side: %1</source>
+        <extracomment>%1: a list of paths.</extracomment>
+        <translation>未比较，因为您只能在一侧读取：%1</translation>
+    </message>
+    <message>
+        <source>%1 does not exist.</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>%1 不存在。</translation>
+    </message>
+    <message>
+        <source>Differences: %L1. Schemas and web-hooks are not compared.</source>
+        <translation>差异：%L1 处。不比较 Schema 和网络钩子。</translation>
+    </message>
+    <message>
+        <source>The chosen keys were copied to %1</source>
+        <extracomment>%1: name of an application.</extracomment>
+        <translation>所选的键已复制到 %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::CompareWithDialog</name>
@@ -1198,7 +1225,7 @@
     </message>
     <message>
         <source>Compare %1 With</source>
-        <extracomment>Title of a dialog. %1: name of a cluster. The user then chooses another one.</extracomment>
+        <extracomment>Title of a dialog. %1: name of a cluster or an application. The user then chooses another one.</extracomment>
         <translation>选择与 %1 比较的对象</translation>
     </message>
     <message>
@@ -1217,6 +1244,10 @@
     <message>
         <source>&amp;Compare</source>
         <translation>比较(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Application</source>
+        <translation>应用(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -1338,6 +1369,11 @@
         <source>Its disk refuses writes, or it is catching up with the other nodes.</source>
         <translation>其磁盘无法写入，或者它正在与其他节点同步数据。</translation>
     </message>
+    <message>
+        <source>%1 could not be imported</source>
+        <extracomment>%1 is the name of a file.</extracomment>
+        <translation>无法导入 %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ConnectionDialog</name>
@@ -1441,6 +1477,11 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>一个即可：控制台会保存其他节点的地址，并在此节点宕机时使用它们。</translation>
     </message>
+    <message>
+        <source>I&amp;mport a Context File…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>导入上下文文件(&amp;M)…</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1504,6 +1545,60 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>正在读取集群中的内容：目前 %Ln 个资源…</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>转到 %1</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ContextImport</name>
+    <message>
+        <source>Import a Context File</source>
+        <translation>导入上下文文件</translation>
+    </message>
+    <message>
+        <source>The file is too large to be a context file.</source>
+        <translation>文件过大，不是上下文文件。</translation>
+    </message>
+    <message>
+        <source>This is not a valid context file: %1. Choose the admin.context from nesoid --init, or ask your administrator for a new file.</source>
+        <extracomment>%1 is an English phrase, such as &quot;it is empty&quot;. The command and the file name stay as they are.</extracomment>
+        <translation>这不是有效的上下文文件：%1。请选择 nesoid --init 生成的 admin.context，或向管理员索取新文件。</translation>
+    </message>
+    <message>
+        <source>The certificate in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>文件中的证书已损坏。请向管理员索取新文件。</translation>
+    </message>
+    <message>
+        <source>The token in the file is damaged. Ask your administrator for a new file.</source>
+        <translation>文件中的令牌已损坏。请向管理员索取新文件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The file names %Ln node(s):</source>
+        <extracomment>The addresses follow.</extracomment>
+        <translation>
+            <numerusform>文件列出了 %Ln 个节点：</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This replaces the token and the CA of the connection “%1”.</source>
+        <translation>这将替换连接“%1”的令牌和 CA。</translation>
+    </message>
+    <message>
+        <source>The file has no token, so you may have to sign in.</source>
+        <translation>文件中没有令牌，您可能需要登录。</translation>
+    </message>
+    <message>
+        <source>Import and Connect</source>
+        <translation>导入并连接</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::CopyPlan</name>
+    <message>
+        <source>Tick the keys that you want to copy. All others stay as they are.</source>
+        <translation>请勾选要复制的键，其余保持不变。</translation>
     </message>
 </context>
 <context>
@@ -1672,42 +1767,12 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>仅限管理员和策略指定的人员。</translation>
     </message>
     <message>
-        <source>any</source>
-        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
-        <translation>任意</translation>
+        <source>Urgent rollout</source>
+        <translation>加急灰度发布</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>批次</translation>
-    </message>
-    <message>
-        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
-        <translation>每批之后已应用更改的实例数：递增的数量或百分比。</translation>
-    </message>
-    <message>
-        <source>Canary label</source>
-        <translation>金丝雀标签</translation>
-    </message>
-    <message>
-        <source>The instances with this label get the change first.</source>
-        <translation>带有此标签的实例最先获得更改。</translation>
-    </message>
-    <message>
-        <source>Bake time in seconds</source>
-        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
-        <translation>观察时间（秒）</translation>
-    </message>
-    <message>
-        <source>How long the instances of a step must stay healthy.</source>
-        <translation>每批实例必须保持正常的时长。</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>超时（秒）</translation>
-    </message>
-    <message>
-        <source>How long an instance may take to become healthy with the change.</source>
-        <translation>实例应用更改后进入正常状态的最长时间。</translation>
+        <source>Needs no approval, but keeps the canary and the rollback.</source>
+        <translation>无需批准，但保留金丝雀和回滚。</translation>
     </message>
 </context>
 <context>
@@ -2173,17 +2238,9 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
             <numerusform>已从 %1 导入 %Ln 个资源</numerusform>
         </translation>
     </message>
-</context>
-<context>
-    <name>nesoi::FilterModel</name>
     <message>
-        <source>Group %1, open</source>
-        <extracomment>Read out by screen readers for a group of names in a list. %1: such as &quot;shop (12)&quot;.</extracomment>
-        <translation>组 %1，已展开</translation>
-    </message>
-    <message>
-        <source>Group %1, closed</source>
-        <translation>组 %1，已折叠</translation>
+        <source>This is a context file. Import it in the list of connections.</source>
+        <translation>这是上下文文件。请在连接列表中导入。</translation>
     </message>
 </context>
 <context>
@@ -2259,42 +2316,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>已替换 %Ln 处</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>nesoi::FirstSteps</name>
-    <message>
-        <source>Nothing is here yet</source>
-        <translation>这里还没有内容</translation>
-    </message>
-    <message>
-        <source>What you create on one node soon reaches all the others, and appears here at once. Start with one of these steps, using its button or its command.</source>
-        <translation>在一个节点上创建的内容很快就会出现在所有节点上，并立即显示在这里。请从以下任一项开始，在此操作或使用命令均可。</translation>
-    </message>
-    <message>
-        <source>An application holds a configuration. Programs read it, and are notified when it changes.</source>
-        <translation>应用包含一份配置，程序会读取它，并在它更改时收到通知。</translation>
-    </message>
-    <message>
-        <source>Create an Application…</source>
-        <translation>创建应用…</translation>
-    </message>
-    <message>
-        <source>A service lists the hosts that provide it, with their addresses. Hosts register themselves.</source>
-        <translation>服务列出提供该服务的主机及其地址。主机会自行注册。</translation>
-    </message>
-    <message>
-        <source>Register a Host…</source>
-        <translation>注册主机…</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <extracomment>Button: copies the command beside it to the clipboard.</extracomment>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>The equivalent shell command</source>
-        <translation>执行相同操作的 shell 命令</translation>
     </message>
 </context>
 <context>
@@ -2640,10 +2661,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 没有主机</translation>
     </message>
     <message>
-        <source>The service reappears as soon as a host registers for it, or you create a host.</source>
-        <translation>只要有主机为其注册，或您创建一个主机，该服务就会恢复。</translation>
-    </message>
-    <message>
         <source>Reading hosts…</source>
         <translation>正在读取主机…</translation>
     </message>
@@ -2686,24 +2703,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>搜索服务、名称、标签和端点；每个主机须包含所有词语。</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <extracomment>The hosts that use an application.</extracomment>
-        <translation>实例</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln instance(s)</source>
-        <translation>
-            <numerusform>%Ln 个实例</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>No instance is registered</source>
-        <translation>没有已注册的实例</translation>
-    </message>
-    <message>
-        <source>A rollout needs instances. Start them with:</source>
-        <extracomment>A command follows.</extracomment>
-        <translation>灰度发布需要实例。请用以下命令启动：</translation>
+        <source>A host appears as soon as a healthy instance registers, or you create one.</source>
+        <translation>正常的实例注册后，或您创建主机后，主机就会出现。</translation>
     </message>
 </context>
 <context>
@@ -2886,6 +2887,16 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Its patches cannot be applied together.</source>
         <translation>它的补丁无法一起应用。</translation>
     </message>
+    <message>
+        <source>held by the floor</source>
+        <extracomment>State of a host: it has expired, but clients still get it, because its service has too few live hosts.</extracomment>
+        <translation>因下限而保留</translation>
+    </message>
+    <message>
+        <source>A site was lost: %1</source>
+        <extracomment>A site is a data centre, for example. %1: English text that names it.</extracomment>
+        <translation>有站点失联：%1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::HttpClient</name>
@@ -2936,11 +2947,51 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
-    <name>nesoi::InstancesLine</name>
+    <name>nesoi::InstanceModel</name>
     <message>
-        <source>No instance reports that it uses this application.</source>
-        <translation>没有实例报告正在使用此应用。</translation>
+        <source>Instance</source>
+        <translation>实例</translation>
     </message>
+    <message>
+        <source>Version</source>
+        <extracomment>Title of a column: the version of a configuration that an instance runs.</extracomment>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Labels</source>
+        <translation>标签</translation>
+    </message>
+    <message>
+        <source>Patches</source>
+        <extracomment>Title of a column: the entries of the field “for” that apply to an instance.</extracomment>
+        <translation>补丁</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>health check failing (%1)</source>
+        <extracomment>State of an instance. %1: English text that says why, such as &quot;HTTP status 500&quot;.</extracomment>
+        <translation>健康检查失败（%1）</translation>
+    </message>
+    <message>
+        <source>not registered, may be restarting</source>
+        <extracomment>State of an instance during a rollout.</extracomment>
+        <translation>未注册，可能正在重启</translation>
+    </message>
+    <message>
+        <source>refused the current version: %1</source>
+        <extracomment>State of an instance. %1: a sentence that says why.</extracomment>
+        <translation>拒绝了当前版本：%1</translation>
+    </message>
+    <message>
+        <source>(not known)</source>
+        <translation>（未知）</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::InstancesLine</name>
     <message>
         <source>Saved version: %1 of %2 instances use it</source>
         <translation>已保存的版本：%2 个实例中有 %1 个在使用</translation>
@@ -2958,6 +3009,35 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>
             <numerusform>%1，%Ln 个在灰度发布中</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No live instance uses this application.</source>
+        <translation>没有存活的实例使用此应用。</translation>
+    </message>
+    <message numerus="yes">
+        <source>0 of %Ln instance(s) healthy</source>
+        <translation>
+            <numerusform>%Ln 个实例中 0 个正常</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln unhealthy</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1，%Ln 个异常</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln expired</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>
+            <numerusform>%1，%Ln 个已过期</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 (your token may not see all unhealthy ones)</source>
+        <extracomment>%1: such as &quot;Saved version: 2 of 3 instances use it&quot;.</extracomment>
+        <translation>%1（您的令牌可能看不到所有异常实例）</translation>
     </message>
 </context>
 <context>
@@ -3265,10 +3345,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>%1 毫秒</translation>
     </message>
     <message>
-        <source>How suspicious the node&apos;s silence is. At 8, the node is almost certainly dead.</source>
-        <translation>其沉默有多可疑：8 几乎可以肯定已失效。</translation>
-    </message>
-    <message>
         <source>How far the node&apos;s clock is ahead of the clock of the node that the console is connected to.</source>
         <translation>它的时钟比控制台所连节点的时钟快多少。</translation>
     </message>
@@ -3298,23 +3374,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>版本</translation>
     </message>
     <message>
-        <source>Id</source>
-        <extracomment>Title of a column: a member&apos;s identity, 16 hexadecimal digits.</extracomment>
-        <translation>标识</translation>
+        <source>Lag</source>
+        <extracomment>Title of a column: whether a member has all changes.</extracomment>
+        <translation>滞后</translation>
     </message>
     <message>
-        <source>When the node began its last completed comparison with another node. If that was more than a minute ago, the node is lagging.</source>
-        <translation>它与其他节点最近一次完成的比较是何时开始的。若在一分多钟前，则它落后。</translation>
+        <source>A node lags if it has not compared its data with another node for a minute.</source>
+        <translation>节点一分钟内未与其他节点比较数据即为滞后。</translation>
     </message>
     <message>
-        <source>Compared</source>
-        <extracomment>Title of a column: how long ago a member compared its data with another member&apos;s.</extracomment>
-        <translation>比较</translation>
+        <source>Memory</source>
+        <extracomment>Title of a column: how much memory a member uses.</extracomment>
+        <translation>内存</translation>
     </message>
     <message>
-        <source>Suspicion</source>
-        <extracomment>Title of a column: how likely it is that a member has failed.</extracomment>
-        <translation>可疑度</translation>
+        <source>Data size</source>
+        <extracomment>Title of a column: the size of the file in which a member stores everything.</extracomment>
+        <translation>数据大小</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <extracomment>Of the memory or the data size of a member.</extracomment>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -3460,14 +3541,28 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>请在地图或表格中选择一个节点。</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
-        <translation>集群</translation>
+        <source>&amp;Remove from Cluster…</source>
+        <translation>从集群中移除(&amp;R)…</translation>
     </message>
     <message>
-        <source>Selected node</source>
+        <source>Table</source>
+        <extracomment>Title of a tab with a table of the nodes.</extracomment>
+        <translation>表格</translation>
+    </message>
+    <message>
+        <source>Map</source>
+        <extracomment>Title of a tab with a map of the nodes.</extracomment>
+        <translation>拓扑图</translation>
+    </message>
+    <message>
+        <source>Cluster plots</source>
+        <extracomment>Title of a tab with plots of the whole cluster.</extracomment>
+        <translation>集群图表</translation>
+    </message>
+    <message>
+        <source>Node plots</source>
         <extracomment>Title of a tab with plots of the selected node.</extracomment>
-        <translation>所选节点</translation>
+        <translation>节点图表</translation>
     </message>
 </context>
 <context>
@@ -3706,10 +3801,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
 <context>
     <name>nesoi::OverviewPage</name>
     <message>
-        <source>Copied. Paste it into a terminal.</source>
-        <translation>已复制。请粘贴到终端中。</translation>
-    </message>
-    <message>
         <source>Overview</source>
         <extracomment>Title of the page that summarizes the state of the cluster.</extracomment>
         <translation>概览</translation>
@@ -3752,6 +3843,18 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Problems and rollouts</source>
         <translation>问题与灰度发布</translation>
+    </message>
+    <message>
+        <source>Your token cannot see whether other tokens expire.</source>
+        <translation>您的令牌无法查看其他令牌是否即将过期。</translation>
+    </message>
+    <message>
+        <source>Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>请将所有节点升级到 0.4.0 或更高版本。</translation>
+    </message>
+    <message>
+        <source>The warning could not be acknowledged</source>
+        <translation>无法确认该警告</translation>
     </message>
 </context>
 <context>
@@ -3955,6 +4058,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Start Rollout</source>
         <translation>开始灰度发布</translation>
     </message>
+    <message>
+        <source>A change of %1 will be proposed on %2.</source>
+        <translation>将在 %2 上提议更改 %1。</translation>
+    </message>
+    <message>
+        <source>Propose</source>
+        <extracomment>Button: asks other people to approve a change.</extracomment>
+        <translation>提交提案</translation>
+    </message>
+    <message>
+        <source>The rollout skips the approvals, the metric and the minimum bake time. The history marks it as an emergency.</source>
+        <translation>此次灰度发布跳过批准、指标和最短观察时间。历史记录会将其标记为紧急。</translation>
+    </message>
+    <message>
+        <source>Propose a change of %1</source>
+        <extracomment>%1: path of an application.</extracomment>
+        <translation>提议更改 %1</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanEffects</name>
@@ -4051,6 +4172,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>%1: names of hosts.</extracomment>
         <translation>受影响但未在服务中：%1</translation>
     </message>
+    <message>
+        <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
+        <translation>这将替换等待中的提案，其批准将失效。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4131,6 +4256,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Rollout proposed, but not started yet: %1</source>
         <extracomment>%1: paths of applications.</extracomment>
         <translation>已提议灰度发布，但尚未开始：%1</translation>
+    </message>
+    <message>
+        <source>Your token may not bypass the policy “%1”. Ask an administrator.</source>
+        <translation>您的令牌无权绕过策略“%1”。请联系管理员。</translation>
+    </message>
+    <message>
+        <source>Another rollout of this application is running. Wait for its end, or abort it.</source>
+        <translation>此应用的另一次灰度发布正在进行。请等待其结束或将其中止。</translation>
+    </message>
+    <message>
+        <source>The proposal of another user is waiting. It must be approved or rejected first.</source>
+        <translation>其他用户的提案正在等待，必须先批准或驳回。</translation>
+    </message>
+    <message>
+        <source>The policy “%1” forbids untested changes. Start an instance that can try the change.</source>
+        <translation>策略“%1”禁止未经测试的更改。请启动一个可以试用该更改的实例。</translation>
     </message>
 </context>
 <context>
@@ -4382,10 +4523,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Delete the policy %1?</source>
         <translation>删除策略 %1？</translation>
     </message>
-    <message>
-        <source>Its applications lose their protection, unless a more general policy covers them.</source>
-        <translation>除非有更宽泛的策略涵盖，否则其应用将失去保护。</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4394,24 +4531,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>策略</translation>
     </message>
     <message>
-        <source>If several policies cover an application, only the most specific one applies.</source>
-        <translation>如果多个策略涵盖同一应用，则只有最具体的策略生效。</translation>
-    </message>
-    <message>
         <source>&amp;New Policy…</source>
         <translation>新建策略(&amp;N)…</translation>
     </message>
     <message>
         <source>Name</source>
+        <extracomment>Titles of columns: the name of a policy, the paths that it covers, and its main rule.</extracomment>
         <translation>名称</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>应用</translation>
-    </message>
-    <message>
-        <source>Approvals</source>
-        <translation>批准数</translation>
     </message>
     <message>
         <source>There are no policies yet</source>
@@ -4421,20 +4547,24 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A policy protects applications: each change needs a rollout, and perhaps approvals.</source>
         <translation>策略用于保护应用：每次更改都需要灰度发布，还可以要求批准。</translation>
     </message>
+    <message>
+        <source>If several policies cover an application or a service, only the most specific one applies.</source>
+        <translation>多个策略覆盖同一应用或服务时，仅最具体的策略生效。</translation>
+    </message>
+    <message>
+        <source>Covers</source>
+        <translation>范围</translation>
+    </message>
+    <message>
+        <source>Requires</source>
+        <translation>要求</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyForm</name>
     <message>
         <source>A number of instances, or a percentage such as 25%.</source>
         <translation>实例数量或百分比，例如 25%。</translation>
-    </message>
-    <message>
-        <source>Applications</source>
-        <translation>应用</translation>
-    </message>
-    <message>
-        <source>One application such as /app/shop, or a prefix such as /app/prod-*. All other fields are optional.</source>
-        <translation>单个应用（如 /app/shop）或前缀（如 /app/prod-*）。其他字段均为可选。</translation>
     </message>
     <message>
         <source>Approvals that a change needs</source>
@@ -4479,6 +4609,258 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Name of the metric</source>
         <translation>指标名称</translation>
+    </message>
+    <message>
+        <source>Applications or services</source>
+        <translation>应用或服务</translation>
+    </message>
+    <message>
+        <source>A path such as /app/shop, or a prefix such as /app/prod-* or /srv/prod-*. The policy inherits nothing from a wider one.</source>
+        <translation>路径（如 /app/shop）或前缀（如 /app/prod-* 或 /srv/prod-*）。策略不会继承范围更广的策略。</translation>
+    </message>
+    <message>
+        <source>Floor</source>
+        <translation>下限</translation>
+    </message>
+    <message>
+        <source>A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those that have expired.</source>
+        <translation>百分比，如 50%。存活主机低于该比例时，服务发现会继续列出已过期的主机。</translation>
+    </message>
+    <message>
+        <source>They may also start urgent rollouts, which need no approval.</source>
+        <translation>他们也可以启动无需批准的加急灰度发布。</translation>
+    </message>
+    <message>
+        <source>Revert a version that most instances refuse</source>
+        <translation>还原被多数实例拒绝的版本</translation>
+    </message>
+    <message>
+        <source>Forbid changes that no instance can try</source>
+        <translation>禁止没有实例可试用的更改</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>波次</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>按更改顺序排列的站点标签，如“eu,us”或“pilot,shop-*”。</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>每波之后的站点数</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>递增的数量或百分比，如“1,10%,100%”。默认每个站点为一波。</translation>
+    </message>
+    <message>
+        <source>Apply the Production Preset</source>
+        <translation>应用生产环境预设</translation>
+    </message>
+    <message>
+        <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
+        <translation>加强较弱的规则。请对应用使用一次，再在另一个策略中对其服务使用。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::PolicyTexts</name>
+    <message>
+        <source>Each change needs a rollout.</source>
+        <translation>每次更改都需要灰度发布。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Each change needs %Ln approval(s).</source>
+        <translation>
+            <numerusform>每次更改都需要 %Ln 个批准。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only %1 may approve.</source>
+        <extracomment>%1: names of tokens or people.</extracomment>
+        <translation>只有 %1 可以批准。</translation>
+    </message>
+    <message>
+        <source>The bake time is at least %L1 s.</source>
+        <translation>观察时间至少为 %L1 秒。</translation>
+    </message>
+    <message>
+        <source>The first step is limited to %1.</source>
+        <extracomment>Here and in the next two texts, %1 is a number of instances or a percentage.</extracomment>
+        <translation>第一批次最多为 %1。</translation>
+    </message>
+    <message>
+        <source>Unavailable instances are limited to %1.</source>
+        <translation>不可用实例最多为 %1。</translation>
+    </message>
+    <message>
+        <source>Tolerated failures are limited to %1.</source>
+        <translation>容许的失败最多为 %1。</translation>
+    </message>
+    <message>
+        <source>Rollouts have the waves %1.</source>
+        <extracomment>%1: labels of sites, such as &quot;eu,us&quot;.</extracomment>
+        <translation>灰度发布的波次为 %1。</translation>
+    </message>
+    <message>
+        <source>The metric “%1” must not exceed %2.</source>
+        <translation>指标“%1”不得超过 %2。</translation>
+    </message>
+    <message>
+        <source>Untested changes are forbidden.</source>
+        <translation>禁止未经测试的更改。</translation>
+    </message>
+    <message>
+        <source>A version that most instances refuse is reverted.</source>
+        <translation>被多数实例拒绝的版本会被还原。</translation>
+    </message>
+    <message>
+        <source>The floor is %1 percent.</source>
+        <extracomment>The floor is the share of a service&apos;s hosts that discovery keeps listing, even if they have expired.</extracomment>
+        <translation>下限为百分之 %1。</translation>
+    </message>
+    <message>
+        <source>Only administrators may bypass the policy.</source>
+        <translation>只有管理员可以绕过该策略。</translation>
+    </message>
+    <message>
+        <source>Only administrators and %1 may bypass the policy.</source>
+        <translation>只有管理员和 %1 可以绕过该策略。</translation>
+    </message>
+    <message>
+        <source>The policy “%1” protects this application.</source>
+        <translation>策略“%1”保护此应用。</translation>
+    </message>
+    <message>
+        <source>%1% floor</source>
+        <extracomment>Here and in the next two texts: what a policy requires, in very few words.</extracomment>
+        <translation>下限 %1%</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln approval(s)</source>
+        <translation>
+            <numerusform>%Ln 个批准</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Rollouts</source>
+        <translation>灰度发布</translation>
+    </message>
+    <message>
+        <source>The other policies have not been read, so it is not known whether protection is lost.</source>
+        <translation>尚未读取其他策略，因此不知道是否会失去保护。</translation>
+    </message>
+    <message>
+        <source>%1 loses these rules of the policy “%2”: %3</source>
+        <extracomment>%1: a path such as /app/prod-*. %3: sentences such as &quot;Each change needs 2 approvals.&quot;</extracomment>
+        <translation>%1 将失去策略“%2”的以下规则：%3</translation>
+    </message>
+    <message>
+        <source>%1 may no longer change %2 in an emergency.</source>
+        <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
+        <translation>%1 将不能再紧急更改 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::ProposalReview</name>
+    <message>
+        <source>Steps: %1 of the instances. Bake time: %2.</source>
+        <extracomment>%1: such as &quot;1 → 25% → 100%&quot;; %2: a duration, such as &quot;30 s&quot;.</extracomment>
+        <translation>批次：实例的 %1。观察时间：%2。</translation>
+    </message>
+    <message>
+        <source>An instance has %1 to become healthy.</source>
+        <extracomment>%1: a duration, such as &quot;60 s&quot;.</extracomment>
+        <translation>实例须在 %1 内恢复正常。</translation>
+    </message>
+    <message>
+        <source>The sites take these steps in waves: %1.</source>
+        <extracomment>%1: names of sites, such as &quot;eu → us&quot;.</extracomment>
+        <translation>各站点按波次执行这些批次：%1。</translation>
+    </message>
+    <message>
+        <source>The waves reach %1 of the sites.</source>
+        <extracomment>%1: such as &quot;1 → 10% → 100%&quot;.</extracomment>
+        <translation>各波次覆盖站点的 %1。</translation>
+    </message>
+    <message>
+        <source>This metric must not exceed %L1: %2</source>
+        <extracomment>%1: a number; %2: a query for Prometheus.</extracomment>
+        <translation>此指标不得超过 %L1：%2</translation>
+    </message>
+    <message>
+        <source>Instances that have refused this version try it again.</source>
+        <translation>拒绝过此版本的实例将重试。</translation>
+    </message>
+    <message>
+        <source>The first step changes all instances with the label %1, instead of one canary.</source>
+        <translation>第一批次将更改所有带标签 %1 的实例，而不是一个金丝雀。</translation>
+    </message>
+    <message>
+        <source>All instances get the change in one step, without a canary.</source>
+        <translation>所有实例在一个批次中收到更改，没有金丝雀。</translation>
+    </message>
+    <message>
+        <source>The first step changes %1 of the instances, instead of one canary.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>第一批次更改的实例数为 %1，而不是一个金丝雀。</translation>
+    </message>
+    <message>
+        <source>There is no bake time, so a failure that takes a moment is not rolled back.</source>
+        <translation>没有观察时间，稍后出现的故障不会触发回滚。</translation>
+    </message>
+    <message>
+        <source>Each step is watched for only %1.</source>
+        <extracomment>%1: a duration, such as &quot;5 s&quot;.</extracomment>
+        <translation>每个批次仅观察 %1。</translation>
+    </message>
+    <message>
+        <source>In each service, %1 of the instances may be unavailable at the same time.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>每个服务中可同时不可用的实例数为 %1。</translation>
+    </message>
+    <message>
+        <source>After the first step, %1 of the instances may fail without a rollback.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>第一批次之后，失败的实例不超过 %1 时不会回滚。</translation>
+    </message>
+    <message>
+        <source>The rollout may leave out %1 of the sites if they cannot be reached.</source>
+        <extracomment>%1: a number or a percentage.</extracomment>
+        <translation>灰度发布可跳过的失联站点最多为 %1。</translation>
+    </message>
+    <message>
+        <source>If no instance can try the change, it is stored untested, and reaches all at once.</source>
+        <translation>如果没有实例可以试用，更改将未经测试直接保存，并同时到达所有实例。</translation>
+    </message>
+    <message>
+        <source>Urgent rollout: it skips the approvals, the metric and the minimum bake time of the policy.</source>
+        <translation>加急灰度发布：跳过策略的批准、指标和最短观察时间。</translation>
+    </message>
+    <message>
+        <source>You cannot approve on a read-only connection.</source>
+        <translation>无法通过只读连接批准。</translation>
+    </message>
+    <message>
+        <source>Another person must approve your change.</source>
+        <translation>您的更改必须由他人批准。</translation>
+    </message>
+    <message>
+        <source>You have approved this change.</source>
+        <translation>您已批准此更改。</translation>
+    </message>
+    <message>
+        <source>Sign in to approve this change.</source>
+        <translation>请登录以批准此更改。</translation>
+    </message>
+    <message>
+        <source>You are not an approver. Ask one of these: %1</source>
+        <extracomment>%1: names of tokens or persons.</extracomment>
+        <translation>您不是批准人。请联系：%1</translation>
+    </message>
+    <message>
+        <source>To approve, you need write permission on the application.</source>
+        <translation>批准需要该应用的写入权限。</translation>
     </message>
 </context>
 <context>
@@ -4527,6 +4909,47 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>only to choose among several tokens</source>
         <translation>仅用于在多个令牌中选择</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::RemoveNodeDialog</name>
+    <message>
+        <source>Remove the node %1?</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>移除节点 %1？</translation>
+    </message>
+    <message>
+        <source>Never remove a node that is still running behind a network partition, or both sides will have a majority.</source>
+        <translation>切勿移除仍在网络分区另一侧运行的节点，否则两侧都会拥有多数。</translation>
+    </message>
+    <message>
+        <source>The node will no longer count towards the majority, unless it returns.</source>
+        <translation>除非重新上线，该节点将不再计入多数。</translation>
+    </message>
+    <message>
+        <source>You are connected to a node that is cut off, so the nodes that seem dead may be running.</source>
+        <translation>您连接的节点已被隔离，看似宕机的节点可能仍在运行。</translation>
+    </message>
+    <message>
+        <source>&amp;Remove Node</source>
+        <translation>移除节点(&amp;R)</translation>
+    </message>
+    <message>
+        <source>The node %1 was removed.</source>
+        <extracomment>%1 is a node&apos;s address.</extracomment>
+        <translation>节点 %1 已移除。</translation>
+    </message>
+    <message>
+        <source>You cannot remove the node, because this connection is read-only.</source>
+        <translation>此连接为只读，无法移除节点。</translation>
+    </message>
+    <message>
+        <source>Only an administrator can remove the node.</source>
+        <translation>只有管理员可以移除节点。</translation>
+    </message>
+    <message>
+        <source>To remove the node, connect to a node of release 0.2.0 or later.</source>
+        <translation>要移除节点，请连接到 0.2.0 或更高版本的节点。</translation>
     </message>
 </context>
 <context>
@@ -4608,6 +5031,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Cop&amp;y to Another Cluster…</source>
         <extracomment>Copies a resource, after the user has chosen the cluster and seen the difference.</extracomment>
         <translation>复制到另一个集群(&amp;Y)…</translation>
+    </message>
+    <message>
+        <source>Compare These Applications</source>
+        <translation>比较这些应用</translation>
+    </message>
+    <message>
+        <source>Compare With Another Application…</source>
+        <translation>与其他应用比较…</translation>
     </message>
 </context>
 <context>
@@ -4753,6 +5184,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Schema</source>
         <extracomment>Tab: the JSON Schema of an application.</extracomment>
         <translation>Schema</translation>
+    </message>
+    <message>
+        <source>Propose…</source>
+        <extracomment>Button: shows a change, and then asks other people to approve it.</extracomment>
+        <translation>提交提案…</translation>
     </message>
 </context>
 <context>
@@ -4922,6 +5358,77 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::RolloutFields</name>
+    <message>
+        <source>Steps</source>
+        <translation>批次</translation>
+    </message>
+    <message>
+        <source>How many instances have the change after each step, as increasing counts or percentages.</source>
+        <translation>每批之后已应用更改的实例数：递增的数量或百分比。</translation>
+    </message>
+    <message>
+        <source>Canary label</source>
+        <translation>金丝雀标签</translation>
+    </message>
+    <message>
+        <source>The instances with this label get the change first.</source>
+        <translation>带有此标签的实例最先获得更改。</translation>
+    </message>
+    <message>
+        <source>Waves</source>
+        <translation>波次</translation>
+    </message>
+    <message>
+        <source>The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”.</source>
+        <translation>按更改顺序排列的站点标签，如“eu,us”或“pilot,shop-*”。</translation>
+    </message>
+    <message>
+        <source>Sites after each wave</source>
+        <translation>每波之后的站点数</translation>
+    </message>
+    <message>
+        <source>Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave.</source>
+        <translation>递增的数量或百分比，如“1,10%,100%”。默认每个站点为一波。</translation>
+    </message>
+    <message>
+        <source>Bake time in seconds</source>
+        <extracomment>How long the instances of a rollout&apos;s step must stay healthy.</extracomment>
+        <translation>观察时间（秒）</translation>
+    </message>
+    <message>
+        <source>How long the instances of a step must stay healthy.</source>
+        <translation>每批实例必须保持正常的时长。</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>超时（秒）</translation>
+    </message>
+    <message>
+        <source>How long an instance may take to become healthy with the change.</source>
+        <translation>实例应用更改后进入正常状态的最长时间。</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <extracomment>In a list of labels of instances: the rollout begins with no special label.</extracomment>
+        <translation>任意</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <extracomment>In the empty field for a timeout: the cluster chooses it.</extracomment>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>In the empty field for the waves of a rollout.</extracomment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>The policy requires a bake time of at least %L1 s.</source>
+        <translation>策略要求观察时间至少为 %L1 秒。</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::RolloutMetrics</name>
     <message>
         <source>at least %L1</source>
@@ -5014,6 +5521,23 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Bake time left: about %1.</source>
         <extracomment>%1: a duration, such as &quot;30 s&quot;.</extracomment>
         <translation>剩余观察时间：约 %1。</translation>
+    </message>
+    <message>
+        <source>%1 (lost)</source>
+        <extracomment>%1: name of a site, such as a data centre, that cannot be reached.</extracomment>
+        <translation>%1（失联）</translation>
+    </message>
+    <message>
+        <source>no site</source>
+        <extracomment>Caption of the step of a rollout whose instances belong to no site, such as a data centre.</extracomment>
+        <translation>无站点</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln instance(s)</source>
+        <extracomment>Caption of a step of a rollout. %1: names of sites.</extracomment>
+        <translation>
+            <numerusform>%1：%Ln 个实例</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5251,10 +5775,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>由 %1 于 %2 提议。</translation>
     </message>
     <message>
-        <source>Options: %1</source>
-        <translation>选项：%1</translation>
-    </message>
-    <message>
         <source>Approve…</source>
         <translation>批准…</translation>
     </message>
@@ -5263,24 +5783,22 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>驳回…</translation>
     </message>
     <message>
-        <source>Difference</source>
-        <translation>差异</translation>
+        <source>Skipped because the site cannot be reached: %1</source>
+        <translation>因站点失联而跳过：%1</translation>
     </message>
     <message>
-        <source>Instances</source>
-        <translation>实例</translation>
+        <source>The site %1 could not be reached in time. Check its connection, and roll out again.</source>
+        <extracomment>%1: name of a site, such as a data centre.</extracomment>
+        <translation>未能及时连接站点 %1。请检查其连接后重新发布。</translation>
     </message>
     <message>
-        <source>All Rollouts</source>
-        <translation>全部灰度发布</translation>
+        <source>Lost sites: %1</source>
+        <extracomment>%1: names of sites, such as data centres, that cannot be reached.</extracomment>
+        <translation>失联站点：%1</translation>
     </message>
     <message>
-        <source>The configuration was refused</source>
-        <translation>配置被拒绝</translation>
-    </message>
-    <message>
-        <source>Another person must approve your change.</source>
-        <translation>您的更改必须由他人批准。</translation>
+        <source>The application has changed since. The tab “Status” shows its latest change.</source>
+        <translation>此后应用已被更改。“状态”选项卡显示最新的更改。</translation>
     </message>
 </context>
 <context>
@@ -5814,6 +6332,34 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::ServiceProblems</name>
+    <message>
+        <source>Show the Change</source>
+        <translation>查看该更改</translation>
+    </message>
+    <message>
+        <source>Show Recent Changes</source>
+        <translation>查看最近的更改</translation>
+    </message>
+    <message>
+        <source>Unhealthy instance</source>
+        <extracomment>Titles of columns: an instance, since when its health check has been failing, and why.</extracomment>
+        <translation>异常实例</translation>
+    </message>
+    <message>
+        <source>Since</source>
+        <translation>开始时间</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>起因</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances</source>
+        <translation>异常实例</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::ServicesPage</name>
     <message>
         <source>Hosts</source>
@@ -5982,6 +6528,13 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <extracomment>Read out by screen readers. %1 is the name of a page, %2 the number beside it.</extracomment>
         <translation>%1，%2</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, %Ln change(s) waiting for approval</source>
+        <extracomment>%1 is the name of a page.</extracomment>
+        <translation>
+            <numerusform>%1，%Ln 项更改等待批准</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>nesoi::SignInDialog</name>
@@ -6062,6 +6615,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Information</source>
         <translation>信息</translation>
     </message>
+    <message>
+        <source>The Delete key acknowledges this warning, which ends it for all users.</source>
+        <translation>按 Delete 键确认此警告，它将对所有用户消失。</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <extracomment>Button: ends a warning that the user has dealt with.</extracomment>
+        <translation>确认</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusTexts</name>
@@ -6085,10 +6647,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>The last instance of the service is gone.</source>
         <translation>该服务的最后一个实例已消失。</translation>
-    </message>
-    <message>
-        <source>Start an instance if the service is still needed.</source>
-        <translation>如果仍需要该服务，请启动一个实例。</translation>
     </message>
     <message numerus="yes">
         <source>%1 of %Ln host(s) expired.</source>
@@ -6194,10 +6752,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>rolled back</source>
         <translation>已回滚</translation>
-    </message>
-    <message>
-        <source>An emergency write bypassed the policy.</source>
-        <translation>一次紧急写入绕过了策略。</translation>
     </message>
     <message>
         <source>Review the change in the history.</source>
@@ -6347,6 +6901,221 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Start it again if it is still needed.</source>
         <translation>如果仍然需要，请重新启动它。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <extracomment>%1 and %2: numbers of instances of a service.</extracomment>
+        <translation>%2 个中 %1 个正常</translation>
+    </message>
+    <message>
+        <source>Just before, %1 was changed.</source>
+        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <translation>此前不久，%1 被更改。</translation>
+    </message>
+    <message>
+        <source>Review that change, and undo it if it is the cause.</source>
+        <translation>请检查该更改，如果是它导致的，请撤销。</translation>
+    </message>
+    <message>
+        <source>If this is not intended, see the logs of its instances and the recent changes.</source>
+        <translation>如非有意，请查看其实例的日志和最近的更改。</translation>
+    </message>
+    <message>
+        <source>gone</source>
+        <extracomment>State of a service whose last host was deleted.</extracomment>
+        <translation>已消失</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln host(s) out of service.</source>
+        <translation>
+            <numerusform>%Ln 个主机中 %1 个已停用。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Put them back in service when they are ready.</source>
+        <translation>准备就绪后请重新启用。</translation>
+    </message>
+    <message>
+        <source>The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).</source>
+        <extracomment>The floor is the smallest share of a service&apos;s hosts that must be alive.</extracomment>
+        <translation>服务低于下限，客户端也会获得已过期的主机（存活：%1，保留：%2）。</translation>
+    </message>
+    <message>
+        <source>below its floor</source>
+        <translation>低于下限</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln host(s) expired because of refused tokens, such as “%1”.</source>
+        <extracomment>%1: name of a token.</extracomment>
+        <translation>
+            <numerusform>%Ln 个主机因令牌（如“%1”）被拒绝而过期。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Extend or correct these tokens, or give the instances new ones.</source>
+        <translation>请延长或修正这些令牌，或为实例提供新令牌。</translation>
+    </message>
+    <message>
+        <source>The policy was deleted, so its rules no longer apply.</source>
+        <translation>策略已删除，其规则不再生效。</translation>
+    </message>
+    <message>
+        <source>If this is not intended, undo the deletion.</source>
+        <translation>如非有意，请撤销删除。</translation>
+    </message>
+    <message>
+        <source>Its version of the secret “%1” was destroyed, so no new instance can start.</source>
+        <translation>其使用的密钥“%1”版本已销毁，新实例无法启动。</translation>
+    </message>
+    <message>
+        <source>Roll out another version of the secret.</source>
+        <translation>请发布该密钥的其他版本。</translation>
+    </message>
+    <message numerus="yes">
+        <source>A version that the restored backup lacks runs on %1 of %Ln instance(s).</source>
+        <translation>
+            <numerusform>%Ln 个实例中有 %1 个运行着所恢复备份中没有的版本。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Roll that configuration out again, because new instances cannot get it.</source>
+        <translation>请重新发布该配置，因为新实例无法获取它。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The application was deleted, but is still used by %Ln instance(s).</source>
+        <translation>
+            <numerusform>应用已删除，但仍有 %Ln 个实例在使用。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Patches are ignored by %Ln instance(s) with an older nesoi.</source>
+        <translation>
+            <numerusform>%Ln 个使用旧版 nesoi 的实例忽略了补丁。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Upgrade nesoi on these hosts.</source>
+        <translation>请升级这些主机上的 nesoi。</translation>
+    </message>
+    <message>
+        <source>The last change was reverted, because most instances had refused it.</source>
+        <translation>上次更改因被多数实例拒绝而已还原。</translation>
+    </message>
+    <message>
+        <source>reverted</source>
+        <translation>已还原</translation>
+    </message>
+    <message>
+        <source>The refused version cannot be reverted automatically.</source>
+        <translation>无法自动还原被拒绝的版本。</translation>
+    </message>
+    <message>
+        <source>A change was stored untested, because no instance could try it.</source>
+        <translation>由于没有实例可以试用，更改未经测试即已保存。</translation>
+    </message>
+    <message>
+        <source>untested</source>
+        <translation>未经测试</translation>
+    </message>
+    <message>
+        <source>A proposed change could not start. %1</source>
+        <extracomment>%1: English text that says why.</extracomment>
+        <translation>提议的更改无法开始。%1</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>未开始</translation>
+    </message>
+    <message>
+        <source>Your proposal was rejected.</source>
+        <translation>您的提案已被驳回。</translation>
+    </message>
+    <message>
+        <source>Edit the change, and propose it again.</source>
+        <translation>请编辑更改后重新提交提案。</translation>
+    </message>
+    <message>
+        <source>rejected</source>
+        <translation>已驳回</translation>
+    </message>
+    <message>
+        <source>An emergency write or an urgent rollout bypassed the policy.</source>
+        <translation>紧急写入或加急灰度发布绕过了策略。</translation>
+    </message>
+    <message>
+        <source>A rollout is running, or a proposal is waiting.</source>
+        <translation>有灰度发布正在进行，或有提案在等待。</translation>
+    </message>
+    <message>
+        <source>The previous version violates the schema.</source>
+        <translation>上一版本不符合 Schema。</translation>
+    </message>
+    <message>
+        <source>The previous version needs a secret that was destroyed.</source>
+        <translation>上一版本需要已销毁的密钥。</translation>
+    </message>
+    <message>
+        <source>The history does not have the previous version.</source>
+        <translation>历史记录中没有上一版本。</translation>
+    </message>
+    <message>
+        <source>Most instances do not run the previous version.</source>
+        <translation>多数实例未运行上一版本。</translation>
+    </message>
+    <message>
+        <source>The refused version is a revert itself.</source>
+        <translation>被拒绝的版本本身就是一次还原。</translation>
+    </message>
+    <message>
+        <source>Another application was refused with it, and cannot be reverted.</source>
+        <translation>另一个应用同时被拒绝，且无法还原。</translation>
+    </message>
+    <message>
+        <source>The node has no keys of a trusted issuer, so sign-ins with its JWTs fail.</source>
+        <translation>节点缺少受信任颁发者的公钥，使用其 JWT 的登录会失败。</translation>
+    </message>
+    <message>
+        <source>See the node&apos;s log for the issuer and the cause.</source>
+        <translation>请在节点日志中查看颁发者和原因。</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::StatusView</name>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <extracomment>Title of a tab: the health, the instances and the latest changes of an application.</extracomment>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Unhealthy instances may be missing here. Upgrade all nodes to release 0.4.0 or later.</source>
+        <translation>此处可能缺少异常实例。请将所有节点升级到 0.4.0 或更高版本。</translation>
+    </message>
+    <message>
+        <source>Reading hosts…</source>
+        <translation>正在读取主机…</translation>
+    </message>
+    <message>
+        <source>No instance is registered. Start one with: %1</source>
+        <extracomment>%1: a command.</extracomment>
+        <translation>没有已注册的实例。请用以下命令启动：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>This version runs on %Ln unhealthy instance(s).</source>
+        <translation>
+            <numerusform>此版本运行在 %Ln 个异常实例上。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo…</source>
+        <translation>撤销…</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
     </message>
 </context>
 <context>
@@ -6536,6 +7305,55 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
 </context>
 <context>
+    <name>nesoi::TokenPresetFields</name>
+    <message>
+        <source>Enter the full name of an existing application.</source>
+        <translation>请输入现有应用的完整名称。</translation>
+    </message>
+    <message>
+        <source>No secrets were added. %1</source>
+        <extracomment>%1: a sentence.</extracomment>
+        <translation>未添加密钥。%1</translation>
+    </message>
+    <message>
+        <source>Instance: runs an application</source>
+        <translation>实例：运行应用</translation>
+    </message>
+    <message>
+        <source>CI: changes an application</source>
+        <translation>CI：更改应用</translation>
+    </message>
+    <message>
+        <source>Reader: changes nothing</source>
+        <translation>只读：不做更改</translation>
+    </message>
+    <message>
+        <source>On call: changes all applications and services</source>
+        <translation>值班：更改所有应用和服务</translation>
+    </message>
+    <message>
+        <source>Prometheus: reads metrics and hosts</source>
+        <translation>Prometheus：读取指标和主机</translation>
+    </message>
+    <message>
+        <source>Preset</source>
+        <extracomment>A ready-made set of permissions for a token.</extracomment>
+        <translation>预设</translation>
+    </message>
+    <message>
+        <source>Application</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>May read the &amp;secrets that the application uses now</source>
+        <translation>可读取应用当前使用的密钥(&amp;S)</translation>
+    </message>
+</context>
+<context>
     <name>nesoi::TokensPage</name>
     <message>
         <source>never</source>
@@ -6575,10 +7393,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>过期时间</translation>
     </message>
     <message>
-        <source>For the &amp;application</source>
-        <translation>用于应用(&amp;A)</translation>
-    </message>
-    <message>
         <source>secret revoked</source>
         <extracomment>State of a token, in place of the time at which it expires.</extracomment>
         <translation>密钥已吊销</translation>
@@ -6586,14 +7400,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This token cannot be used. Delete it, or save a change to get a new secret.</source>
         <translation>此令牌已无法使用。请删除它，或保存一项更改以获得新的密钥。</translation>
-    </message>
-    <message>
-        <source>The console knows no application with this name. Check the spelling.</source>
-        <translation>控制台未找到此名称的应用。请检查拼写。</translation>
-    </message>
-    <message>
-        <source>Fills in the name, and a rule for this application with its history, schema, rollout and web-hooks. Leave this empty to choose other rules.</source>
-        <translation>自动填写名称，以及针对此应用及其历史记录、模式、灰度发布和 Webhook 的规则。留空可选择其他规则。</translation>
     </message>
     <message>
         <source>Rotate…</source>
@@ -6637,6 +7443,17 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>&amp;Discard Changes</source>
         <extracomment>Button: discards the unsaved changes.</extracomment>
         <translation>放弃更改(&amp;D)</translation>
+    </message>
+</context>
+<context>
+    <name>nesoi::VersionDiff</name>
+    <message>
+        <source>The difference is not known: the history does not have the earlier version.</source>
+        <translation>差异未知：历史记录中没有之前的版本。</translation>
+    </message>
+    <message>
+        <source>The difference is not known. %1</source>
+        <translation>差异未知。%1</translation>
     </message>
 </context>
 <context>
@@ -6697,10 +7514,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>This node is too old to list changed keys and rollouts.</source>
         <translation>此节点版本过旧，无法列出更改的键和灰度发布。</translation>
-    </message>
-    <message>
-        <source>The history has no rollouts here.</source>
-        <translation>此处的历史记录中没有灰度发布。</translation>
     </message>
     <message>
         <source>Changes of hosts are left out.</source>
@@ -6797,11 +7610,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>更改的键</translation>
     </message>
     <message>
-        <source>Cause</source>
-        <extracomment>Title of a column: why a rollout has failed.</extracomment>
-        <translation>起因</translation>
-    </message>
-    <message>
         <source>created</source>
         <extracomment>What happened to a resource.</extracomment>
         <translation>已创建</translation>
@@ -6825,6 +7633,15 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>came back</source>
         <extracomment>What happened to a host: it had expired and sent a heartbeat again.</extracomment>
         <translation>已恢复</translation>
+    </message>
+    <message>
+        <source>reverted automatically</source>
+        <extracomment>What happened to an application: the cluster has brought its previous version back.</extracomment>
+        <translation>已自动还原</translation>
+    </message>
+    <message>
+        <source>urgent rollout</source>
+        <translation>加急灰度发布</translation>
     </message>
 </context>
 <context>
@@ -6871,6 +7688,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>C&amp;opy</source>
         <extracomment>Button: copies a command to the clipboard.</extracomment>
         <translation>复制(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Import a context file…</source>
+        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
+        <translation>导入上下文文件(&amp;I)…</translation>
     </message>
 </context>
 <context>
