@@ -242,7 +242,6 @@ void ModelsTest::hostModelShowsLabelsAndVersions()
     QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
     applications.put({"shop", *parseTime(time('4'))});
     QVERIFY(changed.wait(60'000));
-    model.setScope({.service = "web"});
     QCOMPARE(column(model, HostModel::Configuration).first(), u"shop: old"_s);
 }
 

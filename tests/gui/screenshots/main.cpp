@@ -195,7 +195,7 @@ bool Photographer::takeCreating()
     return isGood;
 }
 
-/// Shows a rollout that was taken back, and the proposal of a schema.
+/// Shows a rollout that was taken back, the status after it, and the proposal of a schema.
 bool Photographer::takeRollout()
 {
     const quint16 port = m_fixture.nodeAddress(0).port;
@@ -213,6 +213,8 @@ bool Photographer::takeRollout()
     const auto isShown = [&] { return watch.reading().etag == rest.get("/app/shop/rollout").field("ETag"); };
     isGood = isGood && ConsoleFixture::waitUntil(isShown);
     isGood = take(u"rollout"_s) && isGood;
+    tabs.setCurrentIndex(tabs.count() - 1);
+    isGood = take(u"status"_s) && isGood;
     tabs.setCurrentIndex(tabs.count() - 3);
     isGood = take(u"schema"_s) && isGood;
     tabs.setCurrentIndex(0);
