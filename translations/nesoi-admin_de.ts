@@ -7455,6 +7455,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>May read the &amp;secrets that the application uses now</source>
         <translation>Darf die &amp;Secrets lesen, die die Anwendung jetzt nutzt</translation>
     </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>Die Konsole kennt keine Anwendung mit diesem Namen. Prüfen Sie die Schreibweise.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>

@@ -7455,6 +7455,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>May read the &amp;secrets that the application uses now</source>
         <translation>May read the &amp;secrets that the application uses now</translation>
     </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>The console knows no application with this name. Check the spelling.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>

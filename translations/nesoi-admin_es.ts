@@ -7455,6 +7455,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>May read the &amp;secrets that the application uses now</source>
         <translation>Puede leer los &amp;secretos que la aplicación usa ahora</translation>
     </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>La consola no conoce ninguna aplicación con este nombre. Compruebe cómo está escrito.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>

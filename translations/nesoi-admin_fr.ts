@@ -7455,6 +7455,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>May read the &amp;secrets that the application uses now</source>
         <translation>Peut lire les &amp;secrets que l’application utilise actuellement</translation>
     </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>La console ne connaît aucune application de ce nom. Vérifiez l’orthographe.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>

@@ -7352,6 +7352,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>May read the &amp;secrets that the application uses now</source>
         <translation>アプリケーションが現在使用しているシークレットの読み取りを許可(&amp;S)</translation>
     </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>この名前のアプリケーションは見つかりません。つづりを確認してください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>

@@ -7455,6 +7455,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>May read the &amp;secrets that the application uses now</source>
         <translation>Får läsa de &amp;hemligheter som applikationen använder nu</translation>
     </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>Konsolen känner inte till någon applikation med det namnet. Kontrollera stavningen.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>

@@ -7352,6 +7352,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>May read the &amp;secrets that the application uses now</source>
         <translation>可读取应用当前使用的密钥(&amp;S)</translation>
     </message>
+    <message>
+        <source>The console knows no application with this name. Check the spelling.</source>
+        <translation>控制台未找到此名称的应用。请检查拼写。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::TokensPage</name>

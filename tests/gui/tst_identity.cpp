@@ -16,8 +16,10 @@
 
 #include <QAbstractItemView>
 #include <QAction>
+#include <QComboBox>
 #include <QDir>
 #include <QFileDialog>
+#include <QLineEdit>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTemporaryFile>
@@ -288,8 +290,10 @@ void IdentityTest::aNewTokenForAnUnknownApplicationGetsAHint()
     fixture.window().open({pageId::tokens});
     fixture.window().findChild<TokensPage *>()->create(u"/app/shpo"_s);
     const auto *dialog = openDialog<CreateDialog>(fixture.window());
-    QVERIFY(dialog && showsText(*dialog, u"Check the spelling"_s));
-    dialog->findChild<NameField *>(u"application"_s)->setText(u"shop"_s);
+    QTRY_VERIFY(dialog && showsText(*dialog, u"Check the spelling"_s));
+    dialog->findChild<QComboBox *>(u"preset"_s)->setCurrentText(u"Reader: changes nothing"_s);
+    QVERIFY(showsText(*dialog, u"Check the spelling"_s) && !showsText(*dialog, u"No secrets"_s));
+    dialog->findChild<QLineEdit *>(u"application"_s)->setText(u"shop"_s);
     QVERIFY(!showsText(*dialog, u"Check the spelling"_s));
 }
 

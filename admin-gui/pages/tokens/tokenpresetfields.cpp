@@ -104,6 +104,7 @@ void TokenPresetFields::readSecrets()
     const auto path = ResourcePath::applications().member(m_application->text().trimmed().toUtf8());
     m_request.cancel();
     m_secretRules.clear();
+    m_isUnknown = false;
     m_isReading = path.ok();
     if (path)
         m_request = m_context.client.send(ApiRequest::get(*path), this,
@@ -116,8 +117,9 @@ void TokenPresetFields::receiveApplication(const ApiResponse &response)
 {
     m_isReading = false;
     m_readFailure = response.ok() ? QString() : response.reason();
-    if (response.status == 404)
-        m_readFailure = tr("Enter the full name of an existing application.");
+    m_isUnknown = response.status == 404;
+    if (m_isUnknown)
+        m_readFailure = tr("The console knows no application with this name. Check the spelling.");
     const ConfigValue document = parseJsonOrNull(asStd(response.body));
     const SecretPins pins = secretPinsOf(document);
     for (const std::string &secret : secretsReferredBy(document)) {
@@ -140,8 +142,8 @@ void TokenPresetFields::fillIn()
         rules.insert(m_secretRules.begin(), m_secretRules.end());
     setRules(rules);
     //: %1: a sentence.
-    m_warning->setText(tr("No secrets were added. %1").arg(m_readFailure));
-    m_warning->setVisible(hasSecrets && !m_readFailure.isEmpty());
+    m_warning->setText(hasSecrets ? tr("No secrets were added. %1").arg(m_readFailure) : m_readFailure);
+    m_warning->setVisible(hasSecrets ? !m_readFailure.isEmpty() : m_isUnknown && m_application->isEnabled());
     // The token cannot be created until its secrets are known.
     m_dialog.setCollection(hasSecrets && m_isReading ? std::nullopt : std::optional(ResourcePath::tokens()));
 

@@ -49,6 +49,7 @@ private:
     RequestHandle m_request;
     PermissionsByPath m_secretRules;
     bool m_isReading = false;
+    bool m_isUnknown = false; ///< The application does not exist.
     QString m_readFailure;
     PermissionsByPath m_filledRules;
     QString m_filledName;
