@@ -283,6 +283,16 @@ bool AccessRules::allowsAllBelow(QByteArrayView path, Right right) const
            });
 }
 
+bool AccessRules::allowsReadingHosts(QByteArrayView service) const
+{
+    const QByteArray members = below(service);
+    const QByteArray hooks = members + "web-hooks/";
+    return allows(Right::Read, members) && std::ranges::none_of(m_rules, [&](const Rule &rule) {
+               return !includesRight(rule.right, Right::Read) && rule.path.startsWith(members)
+                   && !(rule.isPrefix ? rule.path : below(rule.path)).startsWith(hooks);
+           });
+}
+
 bool AccessRules::allowsSomeBelow(QByteArrayView path, Right right) const
 {
     const QByteArray members = below(path);

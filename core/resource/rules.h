@@ -47,6 +47,8 @@ public:
     [[nodiscard]] bool allows(Right right, QByteArrayView path) const;
     /// Returns whether the right holds for everything below a path.
     [[nodiscard]] bool allowsAllBelow(QByteArrayView path, Right right) const;
+    /// Returns whether all hosts of a service may be read. Its web-hooks do not matter.
+    [[nodiscard]] bool allowsReadingHosts(QByteArrayView service) const;
     /// Returns whether the right could hold for something below a path, whether or not it exists.
     [[nodiscard]] bool allowsSomeBelow(QByteArrayView path, Right right) const;
     /// Returns whether the rules allow writing all tokens. Such a client can give itself every right.

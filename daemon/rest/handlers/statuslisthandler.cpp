@@ -64,7 +64,7 @@ bool maySeeEntry(const Token &token, const StatusEntry &entry)
     case StatusType::ServiceUnhealthy:
     case StatusType::InstancesUnhealthy:
     case StatusType::TokenRefused:
-        return token.rules.allowsAllBelow(entry.path, Right::Read);
+        return token.rules.allowsReadingHosts(entry.path);
     case StatusType::RolloutRunning:
     case StatusType::RolloutRolledBack:
         return allows("/rollout");

@@ -43,6 +43,13 @@ class Health(CauseTest):
         own = self.ask("m2", 200, "GET", "/status?path=/srv/mail").json()
         self.assertEqual((own["entries"], [one["host"] for one in own["unhealthy"]]), ([], ["/srv/mail/m2"]))
 
+    def test_a_token_needs_all_hosts_of_a_service_but_not_its_web_hooks(self):
+        self.report("mail/m1")
+        for number, (hidden, is_shown) in enumerate({"web-hooks": True, "web-hooks/a": True, "web-hooks2": False,
+                                                     "web*": False, "m2": False}.items()):
+            self.add_token(f"t{number}", {"/srv/mail": "read", f"/srv/mail/{hidden}": "none"})
+            self.assertEqual("service-unhealthy" in self.entries(client=f"t{number}"), is_shown, hidden)
+
     def test_a_new_instance_gets_time_to_start_and_a_heartbeat_outweighs_its_report(self):
         self.report("shop/new")
         self.assertEqual(self.entries(), {})
