@@ -82,8 +82,6 @@ Place placeOfEntry(const AttentionEntry &entry)
         return placeOfChange(entry.path, changeBeforeLatest);
     if (entry.type == "version-outdated" || entry.type == "version-kept" || entry.type == "patch-ignored")
         return {pageId::applications, QString::fromLatin1(entry.path) + QLatin1StringView("/status")};
-    if (entry.type == "service-gone")
-        return {pageId::changes, QString::fromLatin1(entry.path)};
     if (const auto secret = ResourcePath::secrets().member(detail(u"secret")))
         return placeOf(*secret);
     return placeOf(path->kind() == ResourceKind::Application ? path->part(ResourceKind::Rollout) : *path);

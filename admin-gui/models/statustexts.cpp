@@ -64,6 +64,11 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
         std::optional<Description> known = describeKind(entry);
         if (!known)
             continue;
+        if (const QString suspect = details.text(u"application"); !suspect.isEmpty()) {
+            //: %1: path of an application. It was changed just before instances failed.
+            known->summary += u' ' + tr("Just before, %1 was changed.").arg(suspect);
+            known->nextStep = tr("Review that change, and undo it if it is the cause.");
+        }
         QString &summary = known->summary;
         if (const RolloutHost failure = parseHostFailure(entry.details); !failure.cause.name().empty()) {
             const QString host = QString::fromStdString(failure.blamedPath()).section(u'/', 2);
@@ -82,13 +87,7 @@ StatusTexts::Description StatusTexts::describeHealth(const AttentionEntry &entry
     const EntryDetails details{entry.details};
     //: %1 and %2: numbers of instances of a service.
     const QString count = tr("%1 of %2 healthy").arg(details.number(u"healthy"), details.number(u"instances"));
-    const QString summary = attributedText(count, details.text(u"detail")) + u'.';
-    const QString application = details.text(u"application");
-    if (application.isEmpty())
-        return {summary, tr("See the logs of these instances."), count};
-    //: %1: path of an application. It was changed just before instances became unhealthy.
-    return {summary + u' ' + tr("Just before, %1 was changed.").arg(application),
-            tr("Review that change, and undo it if it is the cause."), count};
+    return {attributedText(count, details.text(u"detail")) + u'.', tr("See the logs of these instances."), count};
 }
 
 std::optional<StatusTexts::Description> StatusTexts::describeService(const AttentionEntry &entry)

@@ -20,7 +20,8 @@ namespace
 
 constexpr qint64 justBeforeUs = 300'000'000;
 
-AbsenceIndex::Report parseHealthReport(const Store &store, const Record &record)
+/// suspect: that of the previous report, which a later change has perhaps replaced without curing the instance.
+AbsenceIndex::Report parseHealthReport(const Store &store, const Record &record, const RecordPointer &suspect)
 {
     const ConfigValue document = parseJsonOrNull(asStd(record.body()));
     const qint64 written = record.time.toMicroseconds();
@@ -28,19 +29,15 @@ AbsenceIndex::Report parseHealthReport(const Store &store, const Record &record)
     const qint64 since = written - 1000 * std::clamp<qint64>(durationMs, 0, written / 1000);
     AbsenceIndex::Report report{
         {record.path().collection().text(), QString::fromStdString(document.at("detail").text), since},
-        written + ttlOfHealthReport(record.body())};
-    qint64 latest = since - justBeforeUs;
+        written + ttlOfHealthReport(record.body()),
+        laterSuspect({}, suspect, since)};
     for (const ConfigValue &used : document.at(host_attribute::used).children) {
         if (isVersionOfApplication(used.key, used.text))
             report.instance.versions.insert(toByteArray(used.key), QString::fromStdString(used.text));
         const auto path = ResourcePath::fromKnownRecordText(toByteArray(used.key));
         const auto change = path && path->kind() == ResourceKind::Application ? store.find(*path) : RecordPointer();
-        if (!change || change->time.toUpdatedAt() != toByteArray(used.text))
-            continue;
-        if (const qint64 changedAt = change->time.toMicroseconds(); latest < changedAt && changedAt <= since) {
-            latest = changedAt;
-            report.change = change;
-        }
+        if (change && change->time.toUpdatedAt() == toByteArray(used.text))
+            report.change = laterSuspect(report.change, change, since);
     }
     return report;
 }
@@ -70,6 +67,14 @@ const char *findTokenRefusal(const Store &store, const Record &host)
 
 } // namespace
 
+RecordPointer laterSuspect(const RecordPointer &suspect, const RecordPointer &change, qint64 failedAt)
+{
+    if (!change || (suspect && change->time <= suspect->time))
+        return suspect;
+    const qint64 age = failedAt - change->time.toMicroseconds();
+    return age >= 0 && age < justBeforeUs ? change : suspect;
+}
+
 AbsenceIndex::AbsenceIndex(const Store &store, const Liveness &liveness)
     : m_store(store)
     , m_liveness(liveness)
@@ -80,7 +85,8 @@ void AbsenceIndex::noteHost(const ResourcePath &host)
 {
     const ResourcePath service = host.collection();
     auto &[reports, refusals] = m_services[service];
-    reports.erase(host.text());
+    const auto previous = reports.extract(host.text());
+    const RecordPointer suspect = previous ? previous.mapped().change : RecordPointer();
     if (const auto before = refusals.extract(host.text())) {
         const QByteArray &token = before.mapped().token;
         m_refusedHosts[token].remove(host);
@@ -94,7 +100,7 @@ void AbsenceIndex::noteHost(const ResourcePath &host)
         // An instance that was killed leaves its report behind, and the next one may have been healthy since.
         const RecordPointer report = m_store.find(host.part(ResourceKind::Health));
         if (report && (!record || (exists ? record->time : record->replaces) < report->time))
-            reports.emplace(host.text(), parseHealthReport(m_store, *report));
+            reports.emplace(host.text(), parseHealthReport(m_store, *report, suspect));
         const bool hasWorkingToken = exists && report && report->time.toMicroseconds() > endOfTtl(*record);
         if (const char *state = exists && !hasWorkingToken ? findTokenRefusal(m_store, *record) : nullptr) {
             const QByteArray token = tokenNameOf(record->client()).toByteArray();

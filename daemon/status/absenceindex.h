@@ -14,6 +14,10 @@
 namespace nesoi
 {
 
+/// Returns the change if it came shortly before a failure and after the suspect, otherwise the suspect. Both may be
+/// null.
+[[nodiscard]] RecordPointer laterSuspect(const RecordPointer &suspect, const RecordPointer &change, qint64 failedAt);
+
 /// Why instances are missing from their services, as far as the records show it: they report a failing health check,
 /// or their tokens are refused. Hosts that are out of service do not count. Times are microseconds since 1970.
 ///

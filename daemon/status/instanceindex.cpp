@@ -43,6 +43,14 @@ const InstanceIndex::Groups &InstanceIndex::groupsOf(const ResourcePath &applica
     return found == m_applications.end() ? none : *found;
 }
 
+std::vector<ResourcePath> InstanceIndex::applicationsOf(const ResourcePath &host) const
+{
+    std::vector<ResourcePath> applications;
+    for (const auto &[application, versions] : m_hosts.value(host.text()))
+        applications.push_back(application);
+    return applications;
+}
+
 QByteArrayList InstanceIndex::hostsIgnoring(const ResourcePath &application, const PatchNames &patches) const
 {
     QByteArrayList hosts;

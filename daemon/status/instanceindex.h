@@ -32,6 +32,7 @@ public:
     void put(const Store &store, const ResourcePath &host, const RecordPointer &record, QSet<ResourcePath> &concerned);
 
     [[nodiscard]] const Groups &groupsOf(const ResourcePath &application) const;
+    [[nodiscard]] std::vector<ResourcePath> applicationsOf(const ResourcePath &host) const;
     /// Compat(0.3.0): Returns the paths of the instances that have one of these patches, but patch only JSON.
     [[nodiscard]] QByteArrayList hostsIgnoring(const ResourcePath &application, const PatchNames &patches) const;
 

@@ -58,7 +58,7 @@ void ResourceChecks::update(std::span<const RecordPointer> changed, qint64 now)
     m_now = now;
     QSet<ResourcePath> subjects;
     for (const RecordPointer &record : changed) {
-        m_services.note(*record, subjects);
+        m_services.note(*record, m_instances, subjects);
         note(record->path(), subjects);
     }
     for (auto due = m_schedule.begin(); due != m_schedule.end() && due->first <= now; ++due)

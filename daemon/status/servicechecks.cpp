@@ -20,6 +20,15 @@ namespace
 
 constexpr qint64 unhealthyAfterUs = 30'000'000; ///< The time that a program gets to start.
 
+QJsonObject withSuspect(QJsonObject details, const Record *change)
+{
+    if (!change)
+        return details;
+    details[u"application"] = QString::fromLatin1(change->pathText());
+    details[u"changed_at"] = QString::fromLatin1(change->time.toUpdatedAt());
+    return withAuthor(details, change->client(), reasonOf(*change));
+}
+
 /// Returns the most frequent failure, and the latest change that came just before one. reports: at least one.
 QJsonObject detailsOfReports(const std::vector<const AbsenceIndex::Report *> &reports)
 {
@@ -31,12 +40,7 @@ QJsonObject detailsOfReports(const std::vector<const AbsenceIndex::Report *> &re
             change = report->change.data();
     }
     const auto commonest = std::ranges::max_element(counts, {}, [](const auto &count) { return count.second; });
-    QJsonObject details{{u"detail"_s, commonest->first.toString()}};
-    if (!change)
-        return details;
-    details[u"application"] = QString::fromLatin1(change->pathText());
-    details[u"changed_at"] = QString::fromLatin1(change->time.toUpdatedAt());
-    return withAuthor(details, change->client(), reasonOf(*change));
+    return withSuspect({{u"detail"_s, commonest->first.toString()}}, change);
 }
 
 } // namespace
@@ -51,12 +55,15 @@ ServiceChecks::ServiceChecks(const Store &store, const Liveness &liveness, const
 {
 }
 
-void ServiceChecks::note(const Record &changed, QSet<ResourcePath> &concerned)
+void ServiceChecks::note(const Record &changed, const InstanceIndex &instances, QSet<ResourcePath> &concerned)
 {
     const ResourceKind kind = changed.pathKind();
     if (kind == ResourceKind::Host && changed.kind == Record::Kind::ShortLivedTombstone) {
-        qint64 &departure = m_departures[changed.path().subject()];
-        departure = std::max(departure, changed.time.toMicroseconds());
+        auto &[time, change] = m_departures[changed.path().subject()];
+        time = std::max(time, changed.time.toMicroseconds());
+        change = laterSuspect({}, change, time);
+        for (const ResourcePath &application : instances.applicationsOf(changed.path()))
+            change = laterSuspect(change, m_store.find(application), time);
     }
     if (kind == ResourceKind::Host)
         m_absences.noteHost(changed.path());
@@ -77,15 +84,15 @@ ServiceChecks::Entries ServiceChecks::check(const ResourcePath &service, qint64 
 
 ServiceChecks::Entries ServiceChecks::checkHosts(const ResourcePath &service, const ServiceIndex::Counts &counts)
 {
-    const qint64 departure = m_departures.value(service);
-    if (m_hasCome(departure + goneForUs, service))
+    const Departure departure = m_departures.value(service);
+    if (m_hasCome(departure.time + goneForUs, service))
         m_departures.remove(service);
 
     const auto [usable, maintenance, expired, held] = counts;
     const qint64 hosts = counts.total();
     // An instance deletes its host when its program crashes, so the worst outage leaves no host behind.
     if (hosts == 0 && m_departures.contains(service))
-        return {{StatusType::ServiceGone, service.text(), {}, departure}};
+        return {{StatusType::ServiceGone, service.text(), withSuspect({}, departure.change.data()), departure.time}};
     if (hosts == 0 || (usable > 0 && expired == 0))
         return {};
 

@@ -5,6 +5,7 @@
 
 #include "live/serviceindex.h"
 #include "status/absenceindex.h"
+#include "status/instanceindex.h"
 #include "status/statusboard.h"
 
 #include <functional>
@@ -26,11 +27,17 @@ public:
     ServiceChecks(const Store &store, const Liveness &liveness, const ServiceIndex &services, StatusBoard &board,
                   HasCome hasCome);
 
-    /// Takes any record that has changed. concerned: receives the services that a token affects.
-    void note(const Record &changed, QSet<ResourcePath> &concerned);
+    /// Takes any record that has changed, before the instances do. concerned: receives the services that a token
+    /// affects.
+    void note(const Record &changed, const InstanceIndex &instances, QSet<ResourcePath> &concerned);
     [[nodiscard]] Entries check(const ResourcePath &service, qint64 now);
 
 private:
+    struct Departure {
+        qint64 time = 0;
+        RecordPointer change{}; ///< Of an application of the instances, just before; may be null.
+    };
+
     [[nodiscard]] Entries checkHosts(const ResourcePath &service, const ServiceIndex::Counts &counts);
     [[nodiscard]] qint64 startOfOutage(const ResourcePath &service) const;
     [[nodiscard]] Entries checkAbsences(const ResourcePath &service, const ServiceIndex::Counts &counts);
@@ -44,7 +51,7 @@ private:
 
     qint64 m_now = 0;
     AbsenceIndex m_absences{m_store, m_liveness};
-    QHash<ResourcePath, qint64> m_departures; ///< When the host of an instance was last deleted, by service.
+    QHash<ResourcePath, Departure> m_departures; ///< When the host of an instance was last deleted, by service.
 };
 
 } // namespace nesoi

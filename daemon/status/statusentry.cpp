@@ -162,8 +162,11 @@ StatusTraits wordingOf(const StatusEntry &entry)
             std::tie(traits.summary, traits.nextStep) = obstacleSentences.at(i);
     }
     if (entry.details.contains(u"changed_at")) {
-        traits.summary = "{healthy} of {instances} healthy: {detail}. Just before, {application} was changed.";
-        traits.nextStep = "See nesoi history {application} --diff. If that is the cause, run nesoi undo {application}.";
+        traits.summary = entry.type == StatusType::ServiceGone
+            ? "The last host of the service has gone. Just before, {application} was changed."
+            : "{healthy} of {instances} healthy: {detail}. Just before, {application} was changed.";
+        traits.nextStep = "See nesoi history {application} --diff. If the latest change is the cause, run nesoi undo "
+                          "{application}.";
     }
     return traits;
 }

@@ -334,8 +334,7 @@ void ServicesPageTest::showsTheHostsThatAFloorHolds()
     Fixture::clickRow(fixture.hosts(), 1);
     takePicture(fixture.window, u"services-floor"_s);
     QCOMPARE_LE(fixture.page->minimumSizeHint().height(), 690);
-    QVERIFY(click(*fixture.page, u"Show Recent Changes"_s));
-    QCOMPARE(fixture.opened.last().page, pageId::changes);
+    QVERIFY(!button(*fixture.page, u"showCause"_s));
 
     rest.remove("/policies/floor");
     QTRY_COMPARE(states(), (QStringList{u"alive"_s, u"expired"_s}));

@@ -123,6 +123,7 @@ private Q_SLOTS:
     void removeADeadNode();
     void findOutWhyAWebHookFails();
     void undoTheCauseOfAnOutage();
+    void undoACrashAndKeepALaterChange();
     void findARefusedConfigurationByKeyboard();
     void copyAnApplicationToProduction();
     void rotateASecret();
@@ -299,18 +300,46 @@ void TasksTest::undoTheCauseOfAnOutage()
     QTRY_VERIFY(isUp());
 
     // The same from the Overview, with a policy that requires a rollout although no instance could try one.
-    QVERIFY(fixture.put(file, "max: 1\n") && fixture.put("/policies/prod", R"({"name": "prod", "covers": "/app/*"})"));
+    QVERIFY(fixture.put(file, "max: 1\n"));
     window.open({pageId::overview});
+    QTRY_VERIFY(isDown());
+    const QString attempt = jsonOf(rest.put(file, "max: 2\n")).value(u"updated_at").toString(); // It is no cure.
+    QVERIFY(!attempt.isEmpty());
+    QTRY_COMPARE(rest.get("/status?path=/app/shop").body.count(attempt.toLatin1()), 3); // Stored, and run by both
+    QVERIFY(fixture.put("/policies/prod", R"({"name": "prod", "covers": "/app/*"})"));
     QTRY_VERIFY(isDown());
     QCOMPARE(problems.entries().size(), 1);
     fixture.picture(u"task-outage-overview"_s);
     User onCall(window);
     onCall.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
     QVERIFY(onCall.click(u"undoChanges"_s) && PlanReview(window).canSend());
+    QVERIFY(PlanReview(window).text().contains(u"Unhealthy instances get this change"));
     takePictureOfDialog(u"task-outage-protected"_s);
     QVERIFY(onCall.click(u"send"_s));
     QCOMPARE(onCall.clicks(), 3);
     QTRY_VERIFY(isUp());
+}
+
+void TasksTest::undoACrashAndKeepALaterChange()
+{
+    const QByteArray file = "/app/shop/config?format=yaml";
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put(file, "max: 20\nvat: 19\n") && fixture.connect());
+    RestClient rest(fixture.node(0).port());
+    const RunningInstance instance(fixture.node(0).port(), u"web1"_s);
+    QTRY_COMPARE(jsonOf(rest.get("/status?path=/app/shop")).value(u"instances")[u"current"].toInt(), 1);
+    MainWindow &window = fixture.console().window();
+    const auto &problems = *window.findChild<StatusList *>();
+    QVERIFY(fixture.put(file, "max: 2000\nvat: 19\n"));
+    QTRY_VERIFY(instance.hasExited() && problems.entries().value(0).type == "service-gone");
+    QVERIFY(fixture.put(file, "max: 2000\nvat: 25\n"));
+
+    User user(window);
+    user.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
+    QVERIFY(user.click(u"undoChanges"_s));
+    const PlanReview review(window);
+    QVERIFY(review.text().contains(u"later changes") && review.toggleChange(u"vat"_s) && review.send());
+    QCOMPARE(rest.get("/app/shop/config").body, "max: 20\nvat: 25\n"_ba);
 }
 
 void TasksTest::findARefusedConfigurationByKeyboard()

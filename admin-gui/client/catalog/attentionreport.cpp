@@ -73,7 +73,7 @@ QSet<QByteArray> AttentionReport::pathsOf(const QByteArrayList &types) const
 QList<AttentionEntry> AttentionReport::distinctEntries() const
 {
     QList<AttentionEntry> distinct = entries;
-    distinct.removeIf([explained = pathsOf({"service-unhealthy"})](const AttentionEntry &entry) {
+    distinct.removeIf([explained = pathsOf({"service-unhealthy", "floor-holding"})](const AttentionEntry &entry) {
         return (entry.type == "service-gone" || entry.type == "service-down") && explained.contains(entry.path);
     });
     return distinct;

@@ -27,6 +27,8 @@ struct AttentionEntry {
     QJsonObject details{};
 
     [[nodiscard]] bool isProblem() const { return severity != Severity::Info; }
+    /// Returns whether all instances of a service are unhealthy or have exited.
+    [[nodiscard]] bool isOutage() const { return type == "service-unhealthy" || type == "service-gone"; }
     [[nodiscard]] bool canBeAcknowledged() const;
     [[nodiscard]] QByteArray service() const; ///< Returns the name of the service that the entry is about, if any.
     [[nodiscard]] QByteArray member() const; ///< Returns the id of the member that the entry is about, if any.
@@ -77,7 +79,7 @@ struct AttentionReport {
     [[nodiscard]] const AttentionEntry *worstOf(const QByteArray &path) const;
     /// Returns the paths that have an entry of one of these types.
     [[nodiscard]] QSet<QByteArray> pathsOf(const QByteArrayList &types) const;
-    /// Returns the entries without those that only repeat that the instances of a service are unhealthy.
+    /// Returns the entries without those that only repeat the outage that another entry explains.
     [[nodiscard]] QList<AttentionEntry> distinctEntries() const;
     /// Returns whether the report has all entries of applications and services.
     [[nodiscard]] bool coversResources() const;

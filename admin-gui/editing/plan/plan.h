@@ -23,6 +23,7 @@ class QDialog;
 namespace nesoi
 {
 
+struct AttentionReport;
 class ChangeSet;
 struct HostRow;
 class PlanRun;
@@ -176,6 +177,9 @@ void reportWarnings(const PlanTarget &target, const QStringList &warnings);
 
 /// Brings back what was there before these changes. Resources that have been changed since stay as they are.
 [[nodiscard]] Plan undoPlan(const QList<UndoableChange> &changes);
+/// The same for one change. If the status suspects its application of a problem, this also undoes later changes, and
+/// needs no instance to try it during an outage.
+[[nodiscard]] Plan undoPlan(const UndoableChange &change, const AttentionReport &status);
 /// Brings back a version from the history, also of a deleted resource. version: its ETag.
 [[nodiscard]] Plan restorePlan(const ResourcePath &path, const QByteArray &version);
 /// Writes one text. seen: the version that the user has edited; without an ETag, the resource is created.

@@ -4,6 +4,7 @@
 #include "editing/plan/planeffects.h"
 
 #include "client/catalog/catalog.h"
+#include "client/catalog/statuswatch.h"
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
 #include "config/formats/configfile.h"
@@ -91,8 +92,11 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
     : m_reaches(plan.reaches)
 {
     for (const PlanItem &item : items) {
-        if (changesApplication(item))
-            m_instances.insert(item.path.name().toByteArray(), {});
+        if (!changesApplication(item))
+            continue;
+        m_instances.insert(item.path.name().toByteArray(), {});
+        const AttentionEntry *entry = StatusWatch::of(target.client).report().worstOf(item.path.text());
+        m_hasUnhealthy |= entry && entry->type.endsWith("-unhealthy") && !plan.hidesTexts;
     }
     const SortedTable<HostRow> &hosts = target.catalog.hosts();
     for (qsizetype row = 0; row < hosts.size() && !m_instances.isEmpty(); ++row) {
@@ -183,6 +187,8 @@ QString PlanEffects::instancesText(const QList<PlanItem> &items) const
            static_cast<int>(found.orphaned.size())));
     //: %1: names of hosts.
     add(found.idle, tr("Affected, but not in service: %1"));
+    if (m_hasUnhealthy)
+        texts << tr("Unhealthy instances get this change once it is stored. They cannot try it in a rollout.");
     if (hasApplications && (texts.isEmpty() || !m_gap.isEmpty()))
         texts << (m_gap.isEmpty() ? tr("No registered instance is affected.") : m_gap);
     return texts.join(u'\n');

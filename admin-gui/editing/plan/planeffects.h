@@ -34,6 +34,7 @@ private:
 
     QHash<QByteArray, QList<HostRow>> m_instances; ///< By the name of their application.
     std::function<bool(const HostRow &)> m_reaches;
+    bool m_hasUnhealthy = false; ///< The status suspects an application. Its unhealthy instances may have no hosts.
     QString m_gap; ///< Why there may be other instances. Empty: all are known.
 };
 

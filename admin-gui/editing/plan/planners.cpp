@@ -3,6 +3,7 @@
 
 #include "editing/plan/plan.h"
 
+#include "client/catalog/attentionreport.h"
 #include "client/catalog/catalog.h"
 #include "client/jobs/resourcetexts.h"
 
@@ -182,6 +183,21 @@ Plan undoPlan(const QList<UndoableChange> &changes)
     for (const UndoableChange &change : changes)
         plan.paths << change.path;
     plan.decide = [changes](const PlanStep &step) { decideUndo(step, changes.at(step.index())); };
+    return plan;
+}
+
+Plan undoPlan(const UndoableChange &change, const AttentionReport &status)
+{
+    Plan plan = undoPlan({change});
+    const AttentionEntry *entry = status.worstOf(change.path.text());
+    if (!entry || entry->service().isEmpty() || !change.existed || change.before.isEmpty())
+        return plan;
+    plan.delivery.allowsUntested = entry->isOutage();
+    plan.decide = [change](const PlanStep &step) {
+        if (!isSameEtag(step.now().etag, change.etag))
+            step.warn(Planners::tr("This also undoes later changes. Clear the boxes of those that should stay."));
+        bringBack(step, change.before);
+    };
     return plan;
 }
 

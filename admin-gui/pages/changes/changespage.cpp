@@ -47,13 +47,6 @@ QByteArray timeOf(const ShownVersion &version)
     return HybridTime::fromMicroseconds(version.updatedAt).toUpdatedAt();
 }
 
-bool isBlamedForOutage(const ResourcePath &path, const AttentionReport &status)
-{
-    return std::ranges::any_of(status.entries, [&path](const AttentionEntry &entry) {
-        return entry.type == "service-unhealthy" && entry.details[u"application"].toString().toLatin1() == path.text();
-    });
-}
-
 /// Returns the version as GET /history describes it.
 QByteArray toJsonLine(const ShownVersion &version)
 {
@@ -296,13 +289,9 @@ void ChangesPage::undo()
         changes[index].existed = version.kind != ShownVersion::Kind::Created;
         changes[index].before = version.replaces;
     }
-    Plan plan = undoPlan(changes);
+    Plan plan = changes.size() == 1 ? undoPlan(changes.first(), StatusWatch::of(m_context.client).report())
+                                    : undoPlan(changes);
     plan.notes << notes;
-    // A policy makes the undo a rollout, which the instances of a service that is down cannot try.
-    plan.delivery.allowsUntested
-        = changes.size() == 1 && isBlamedForOutage(changes.first().path, StatusWatch::of(m_context.client).report());
-    if (plan.delivery.allowsUntested)
-        plan.notes << tr("Unhealthy instances get this change once it is stored. They cannot try it in a rollout.");
     plan.schemas = m_diff->schemas();
     review(PlanTarget::of(m_context), std::move(plan), *this);
 }

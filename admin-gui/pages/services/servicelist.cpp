@@ -8,6 +8,7 @@
 #include "editing/resource/statusdelegate.h"
 #include "models/servicemodel.h"
 #include "shell/look/symbol.h"
+#include "shell/look/theme.h"
 
 #include <QHeaderView>
 #include <QTreeView>
@@ -35,8 +36,8 @@ protected:
     {
         StatusDelegate::initStyleOption(option, index);
         const AttentionEntry *entry = m_report.worstOf(index.data(TableModel::PathRole).toByteArray());
-        if (entry && entry->severity == AttentionEntry::Severity::Critical)
-            option->palette.setColor(QPalette::Text, StatusLook::of(*entry).colour);
+        if (entry && (entry->isOutage() || entry->severity == AttentionEntry::Severity::Critical))
+            option->palette.setColor(QPalette::Text, Theme::current().bad);
     }
 
 private:

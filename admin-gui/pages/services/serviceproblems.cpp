@@ -20,8 +20,6 @@
 namespace nesoi
 {
 
-using namespace Qt::StringLiterals;
-
 ServiceProblems::ServiceProblems(const ClusterClient &client, QWidget *parent)
     : QWidget(parent)
     , m_status(client)
@@ -68,8 +66,9 @@ void ServiceProblems::showEntries()
     if (!report.coversResources())
         lines << StatusTexts::caveat(report);
     m_summary->setText(lines.join(u'\n'));
-    m_changes = cause.value_or(Place{pageId::changes, u"/"_s});
-    m_showChanges->setText(cause ? tr("Show the Change") : tr("Show Recent Changes"));
+    m_changes = cause.value_or(Place());
+    m_showChanges->setText(tr("Show the Change"));
+    m_showChanges->setVisible(cause.has_value());
 }
 
 void ServiceProblems::showInstances()
