@@ -335,6 +335,10 @@ void ServicesPageTest::showsTheHostsThatAFloorHolds()
     takePicture(fixture.window, u"services-floor"_s);
     QCOMPARE_LE(fixture.page->minimumSizeHint().height(), 690);
     QVERIFY(!button(*fixture.page, u"showCause"_s));
+    QTRY_VERIFY(!fixture.page->action(ServicesPage::Action::DeleteExpired)->isEnabled());
+    review(PlanTarget::of(fixture.context), deletePlan({*ResourcePath::parse("/srv/shop/web2")}, fixture.catalog),
+           fixture.window);
+    QVERIFY(PlanReview(fixture.window).text().contains(u"clients still use it"));
 
     rest.remove("/policies/floor");
     QTRY_COMPARE(states(), (QStringList{u"alive"_s, u"expired"_s}));

@@ -9,6 +9,7 @@
 
 #include <QCoreApplication>
 #include <QMap>
+#include <QSet>
 
 #include <algorithm>
 
@@ -228,11 +229,14 @@ Plan writePlan(const ResourcePath &path, const QByteArray &text, const ResourceS
 Plan deletePlan(const QList<ResourcePath> &paths, const Catalog &catalog)
 {
     QHash<ResourcePath, qint64> expired; // With the times of their last heartbeats.
+    QSet<ResourcePath> held;
     for (const ResourcePath &path : paths) {
         const bool isHost = path.kind() == ResourceKind::Host;
         const qsizetype row = isHost ? catalog.hosts().find({path.collection().name(), path.name()}) : -1;
         if (row >= 0 && catalog.hosts().at(row).isExpired())
             expired.insert(path, catalog.hosts().at(row).updatedAt);
+        if (row >= 0 && catalog.hosts().at(row).isHeld)
+            held << path;
     }
     Plan plan{.title = deletionTitle(paths.first(), static_cast<int>(paths.size())),
               .paths = paths,
@@ -244,7 +248,9 @@ Plan deletePlan(const QList<ResourcePath> &paths, const Catalog &catalog)
                         //: Number of applications, hosts or web-hooks.
                         : Planners::tr("%Ln resource(s) deleted", nullptr, count);
     };
-    plan.decide = [expired](const PlanStep &step) {
+    plan.decide = [expired, held](const PlanStep &step) {
+        if (held.contains(step.path()))
+            step.warn(Planners::tr("A floor holds this host, so clients still use it."));
         if (!expired.contains(step.path()) || step.now().etag.isEmpty())
             step.remove();
         else if (step.now().updatedAt == expired.value(step.path()))

@@ -58,7 +58,7 @@ void ServiceHeader::showService()
     const QString name = QString::fromLatin1(m_scope.service);
     const qsizetype at = m_catalog.services().find(m_scope.service);
     if (m_scope.isExpired)
-        setName(tr("Expired hosts"), tr("They missed their heartbeats. Clients no longer find them."));
+        setName(tr("Expired hosts"), tr("They missed their heartbeats. Clients find only those that a floor holds."));
     else
         setName(name, name.isEmpty() ? name : QString(u"/srv/"_s + name));
     if (at < 0 || m_catalog.services().at(at).hosts == 0) {

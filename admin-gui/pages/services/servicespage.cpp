@@ -189,6 +189,7 @@ void ServicesPage::connectSignals()
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &ServicesPage::enableActions);
     connect(&m_context.client, &ClusterClient::rightsChanged, this, &ServicesPage::updateExpired);
     connect(&m_context.catalog, &Catalog::countsChanged, this, &ServicesPage::updateExpired);
+    connect(&m_context.client, &ClusterClient::statusRead, this, &ServicesPage::updateExpired); // For held hosts
     connect(&m_browser->operations(), &ResourceOperations::created, this, &ServicesPage::goTo);
     connect(&m_browser->operations(), &ResourceOperations::deleted, this, &ServicesPage::deleted);
 }
@@ -426,7 +427,7 @@ QList<ResourcePath> ServicesPage::expiredHosts(qsizetype max) const
 {
     QList<ResourcePath> paths;
     for (const HostRow &host : m_context.catalog.hosts().rows()) {
-        if (host.isExpired() && paths.size() != max && m_context.client.mayWrite(host.path()))
+        if (host.isExpired() && !host.isHeld && paths.size() != max && m_context.client.mayWrite(host.path()))
             paths << host.path();
     }
     return paths;
