@@ -106,6 +106,7 @@ private Q_SLOTS:
     void changesTheFormat();
     void showsTheValuesOfAStoredMismatch();
     void changesThatAreLeftOutStayInTheEditor();
+    void keysOfANewSectionAreChosenOneByOne();
     void changesThatARolloutLeftOutAreNotChosenAgain();
     void patchesAreEditedInEachFormat();
     void mergesTheLinesOfAFileAndTheOtherMembers();
@@ -355,6 +356,9 @@ void ConfigEditorTest::changesThatAreLeftOutStayInTheEditor()
     QVERIFY(f.editor->isEdited() && f.drafts.contains(shop));
 
     QVERIFY(f.reopen());
+    f.config().replaceText("first: 10\nb: 2\nc: 3\nlast: 40x\n");
+    f.editor->save();
+    PlanReview(f.window).cancel();
     f.config().replaceText("first: 10\nb: 2\nc: 30\nlast: 40\n");
     f.editor->save();
     takePicture(PlanReview(f.window).dialog(), u"left-out-before"_s);
@@ -364,6 +368,17 @@ void ConfigEditorTest::changesThatAreLeftOutStayInTheEditor()
     const PlanReview last(f.window);
     QVERIFY(!last.canSend() && last.toggleChange(u"last"_s) && last.send());
     QCOMPARE(f.file(), "first: 10\nb: 2\nc: 30\nlast: 40\n"_ba);
+}
+
+void ConfigEditorTest::keysOfANewSectionAreChosenOneByOne()
+{
+    Fixture f;
+    QVERIFY(f.begin("yaml", "max: 1\n"));
+    f.config().replaceText("max: 1\nmail:\n  from: staging\n  retries: 3\n");
+    f.editor->save();
+    const PlanReview review(f.window);
+    QVERIFY(review.toggleChange(u"mail.from"_s) && review.send());
+    QCOMPARE(f.file(), "max: 1\nmail:\n  retries: 3\n"_ba);
 }
 
 void ConfigEditorTest::changesThatARolloutLeftOutAreNotChosenAgain()

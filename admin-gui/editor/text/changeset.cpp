@@ -10,7 +10,6 @@
 #include "resource/document.h"
 
 #include <QRegularExpression>
-#include <QSet>
 
 #include <algorithm>
 #include <functional>
@@ -43,7 +42,9 @@ ConfigValue applyToDocument(const ResourcePath &path, const VersionPair &version
             return true;
         if (change.key == "config_file" && member == "config_file")
             return !comparesFiles;
-        // What is added is split as far as it has secrets, so that these can be left out.
+        if (before.exists && member == "config" && isSection(change))
+            return false;
+        // Whatever else is added is split as far as it has secrets, so that these can be left out.
         return !change.before && !change.key.empty() && change.key != "for"
             && printCompact(secrets.masked(*change.after)) == printCompact(*change.after);
     };
@@ -326,20 +327,24 @@ qsizetype ChangeSet::leaveOutSecrets()
 
 QStringList ChangeSet::leftOut() const
 {
-    QStringList identities;
+    QSet<QString> identities = m_leftOutEarlier;
     for (const Change &change : m_changes) {
-        if (!change.isChosen)
-            identities += identitiesOf(change);
+        for (const QString &identity : identitiesOf(change)) {
+            if (!change.isChosen)
+                identities.insert(identity);
+            else if (change.wasLeftOut)
+                identities.remove(identity);
+        }
     }
-    return identities;
+    return identities.values();
 }
 
 void ChangeSet::leaveOutAgain(const QStringList &earlier)
 {
-    const QSet<QString> known(earlier.begin(), earlier.end());
-    const auto isKnown = [&known](const QString &identity) { return known.contains(identity); };
+    m_leftOutEarlier = QSet<QString>(earlier.begin(), earlier.end());
+    const auto isKnown = [this](const QString &identity) { return m_leftOutEarlier.contains(identity); };
     for (Change &change : m_changes) {
-        change.wasLeftOut = !known.isEmpty() && std::ranges::any_of(identitiesOf(change), isKnown);
+        change.wasLeftOut = !earlier.isEmpty() && std::ranges::any_of(identitiesOf(change), isKnown);
         change.isChosen = change.isChosen && !change.wasLeftOut;
     }
 }

@@ -11,6 +11,7 @@
 #include <QByteArray>
 #include <QCoreApplication>
 #include <QList>
+#include <QSet>
 #include <QString>
 #include <QStringList>
 
@@ -61,8 +62,8 @@ public:
     void setAllChosen(bool isChosen);
     /// Leaves out the changes that are secret or specific to hosts. Returns their number.
     qsizetype leaveOutSecrets();
-    /// Returns texts that identify the changes that are not chosen, even after their lines have moved. They may contain
-    /// secrets.
+    /// Returns texts that identify the changes that are not chosen, even after their lines have moved. They include
+    /// those of leaveOutAgain() until the user chooses them, and may contain secrets.
     [[nodiscard]] QStringList leftOut() const;
     /// Leaves out the changes that leftOut() of another set has returned. A key with another value is a new change.
     void leaveOutAgain(const QStringList &earlier);
@@ -85,6 +86,7 @@ private:
     QByteArray m_schemaText;
     std::shared_ptr<const VersionPair> m_versions;
     std::shared_ptr<const FileChanges> m_file; ///< Null unless VersionPair::comparesFiles(). Its changes come first.
+    QSet<QString> m_leftOutEarlier;
     bool m_impliesName = false; ///< The name of a new resource is not among the changes.
     QList<Change> m_changes;
 };

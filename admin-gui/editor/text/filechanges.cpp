@@ -49,6 +49,12 @@ struct LineGroups {
 
 } // namespace
 
+bool isSection(const ValueChange &change)
+{
+    return change.after->type == ConfigValue::Type::Object && change.after->spelling.empty()
+        && !change.key.ends_with(']');
+}
+
 /// Fills in the members of a FileChanges.
 class FileChanges::Search
 {
@@ -103,7 +109,9 @@ private:
         if (change.before)
             return change.before->spelling != after.spelling
                 || m_before.hasBrackets(change.before) != m_after.hasBrackets(&after);
-        // What is added is split as far as it has secrets, so that these can be left out.
+        if (m_result.m_versions.version(VersionPair::Before).exists && isSection(change))
+            return false;
+        // Whatever else is added is split as far as it has secrets, so that these can be left out.
         return !change.key.empty() && !m_after.hasMaskedOwnLines(&after)
             && printCompact(m_secrets.masked(after)) == printCompact(after);
     }

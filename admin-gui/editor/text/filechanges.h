@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/differences/difference.h"
 #include "config/editing/editing.h"
 #include "editor/text/changeset.h"
 #include "editor/text/versionpair.h"
@@ -66,5 +67,8 @@ private:
     std::vector<bool> m_isListed; ///< For each ValueChange. The order of keys and repeated keys are left to the lines.
     std::vector<RepeatedKey> m_repeatedKeys;
 };
+
+/// Returns whether the new value is a group of keys that make sense one by one, unlike those in an element of a list.
+[[nodiscard]] bool isSection(const ValueChange &change);
 
 } // namespace nesoi
