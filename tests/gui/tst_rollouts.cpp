@@ -349,10 +349,11 @@ void RolloutsTest::refusesWhatARolloutCannotDo()
     QVERIFY(f.clickSoon(u"rollOut"_s));
     const PlanReview review(f.window);
     QVERIFY(review.text().contains(u"JSON file"_s));
-    review.child<QLineEdit>("steps").setText(u"5, 2"_s);
-    QVERIFY(review.sendAndFail());
-    QVERIFY2(review.text().contains(u"growing"_s), qPrintable(review.text()));
-    QVERIFY(review.reviewAgain());
+    for (const auto &[name, text] : {std::pair("steps", u"5, 2"_s), {"bake", u"5m"_s}, {"timeout", u"-1"_s}}) {
+        QTest::keyClicks(&review.child<QLineEdit>(name), text);
+        QVERIFY2(!review.canSend() && review.text().contains(u"Correct the field"), name);
+        review.child<QLineEdit>(name).clear();
+    }
     review.child<QLineEdit>("steps").setText(u"1, 50%"_s);
     QVERIFY(review.send());
     QVERIFY(f.rest().get("/app/shop/rollout").body.simplified().contains(R"("config": { "z": 2.50, "a": 1 })"));

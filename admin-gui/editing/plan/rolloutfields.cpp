@@ -11,7 +11,7 @@
 
 #include <QComboBox>
 #include <QLineEdit>
-#include <QRegularExpressionValidator>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -49,9 +49,6 @@ RolloutFields::RolloutFields(const ApiRequest::Query &options, bool hasWaves, QW
     m_label->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     //: In the empty field for a timeout: the cluster chooses it.
     m_timeout->setPlaceholderText(tr("automatic"));
-    m_bake->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{0,6}"_s), this));
-    m_timeout->setValidator(m_bake->validator());
-
     for (const auto &[name, value] : options) {
         if (auto *field = findChild<QLineEdit *>(QString::fromLatin1(name))) {
             field->setText(QString::fromUtf8(value));
@@ -61,7 +58,7 @@ RolloutFields::RolloutFields(const ApiRequest::Query &options, bool hasWaves, QW
         }
     }
     connect(m_label, &QComboBox::currentIndexChanged, this, &RolloutFields::edited);
-    for (const QLineEdit *field : {m_waves, m_bake})
+    for (const QLineEdit *field : {m_steps, m_waves, m_waveSteps, m_bake, m_timeout})
         connect(field, &QLineEdit::textChanged, this, &RolloutFields::edited);
 }
 
@@ -73,6 +70,7 @@ void RolloutFields::addField(QWidget *field, const char *name, const QString &te
     title->setWordWrap(false);
     title->setText(text);
     title->setBuddy(field);
+    field->setAccessibleName(text);
     field->setToolTip(help);
     boxColumn(4, {title, named(name, field)}, box);
     layout()->addWidget(box);
@@ -118,6 +116,20 @@ ApiRequest::Query RolloutFields::options() const
 
 QString RolloutFields::problem() const
 {
+    if (isHidden())
+        return {};
+    RolloutOptions::Parameters entered;
+    for (const auto &[name, value] : options()) {
+        for (const auto &[known, parameter] : RolloutOptions::names) {
+            if (name == known)
+                entered.*parameter = value;
+        }
+        if (RolloutOptions::parse(entered))
+            continue;
+        const auto *field = findChild<QWidget *>(QString::fromLatin1(name));
+        //: %1: title of a field. %2: a sentence that explains it.
+        return tr("Correct the field “%1”. %2").arg(field->accessibleName(), field->toolTip());
+    }
     const bool isTooShort = !m_bake->text().isEmpty() && m_bake->text().toDouble() < m_minBake;
     return isTooShort ? tr("The policy requires a bake time of at least %L1 s.").arg(m_minBake) : QString();
 }

@@ -26,7 +26,7 @@ public:
     void setLimits(const Policy &limits); ///< Takes the minimum bake time and the required waves.
     void addLabels(const QByteArrayList &labels); ///< Offers them for the canaries.
     [[nodiscard]] ApiRequest::Query options() const;
-    [[nodiscard]] QString problem() const; ///< Returns why a policy would refuse the options, or an empty text.
+    [[nodiscard]] QString problem() const; ///< Returns why the node would refuse the options, or an empty text.
 
 Q_SIGNALS:
     void edited();
