@@ -195,7 +195,7 @@ std::optional<StatusTexts::Description> StatusTexts::describeChange(const Attent
     if (entry.type == "rollout-waiting" && details.count(u"approved") < details.count(u"approvals"))
         return {{tr("A rollout is waiting for approval (%1 of %2).")
                      .arg(details.number(u"approved"), details.number(u"approvals")),
-                 tr("Review the difference, then approve or reject it."), tr("needs approval")}};
+                 tr("A person other than its author must review and approve it."), tr("needs approval")}};
     if (entry.type == "rollout-waiting")
         return {{tr("A rollout is waiting to start."), tr("Follow its progress, or abort it."), tr("waiting")}};
     if (entry.type == "proposal-rejected")

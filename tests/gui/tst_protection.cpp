@@ -76,9 +76,20 @@ class ProtectionTest : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void offersAReaderNoCreation();
     void aDeveloperProposesAndSeesTheRejection();
     void anUrgentRolloutInWavesReplacesAProposal();
 };
+
+void ProtectionTest::offersAReaderNoCreation()
+{
+    Fixture f;
+    QVERIFY(f.begin(R"({"/": "read"})", "admin"));
+    const ResourceBrowser &browser = f.window().findChild<ApplicationsPage *>()->browser();
+    using enum ResourceBrowser::Action;
+    for (const auto action : {New, Import, Duplicate})
+        QVERIFY(!browser.action(action)->isEnabled());
+}
 
 void ProtectionTest::aDeveloperProposesAndSeesTheRejection()
 {

@@ -485,6 +485,13 @@ bool ClusterClient::isUser(const QString &author) const
                                           : author.section(u'/', 1).toLatin1() == m_ownToken->subject);
 }
 
+bool ClusterClient::mayWriteSome(QByteArrayView path) const
+{
+    if (path == "/" || path == ResourcePath::allHooks().text())
+        return mayWriteSome("/app") || mayWriteSome("/srv");
+    return !m_isReadOnly && (!m_ownToken || m_ownToken->rules.allowsSomeBelow(path, Right::Write));
+}
+
 bool ClusterClient::mayBypass(const Policy &policy) const
 {
     return !m_ownToken || m_ownToken->rules.areOfAdministrator()

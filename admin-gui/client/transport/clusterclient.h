@@ -125,6 +125,7 @@ public:
     /// known yet. They are known before reloadNeeded().
     [[nodiscard]] const std::optional<Token> &ownToken() const { return m_ownToken; }
     [[nodiscard]] bool isUser(const QString &author) const; ///< Returns whether ownToken() has this identity.
+    [[nodiscard]] bool mayWriteSome(QByteArrayView path) const; ///< path: as for readable().
     [[nodiscard]] bool mayBypass(const Policy &policy) const; ///< In an emergency, or with an urgent rollout.
     /// Returns whether the user may change this resource or the members of this collection, as far as is known. Both
     /// isReadOnly() and the token can prevent it.

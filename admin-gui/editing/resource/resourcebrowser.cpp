@@ -320,7 +320,7 @@ void ResourceBrowser::enableActions()
     const bool isOne = m_editor->path() && selected.size() <= 1;
     const bool isRead = isOne && m_editor->base();
     const auto mayWrite = [this](const ResourcePath &path) { return m_context.client.mayWrite(path); };
-    const bool isReadOnly = m_context.client.isReadOnly();
+    const bool isReadOnly = !m_context.client.mayWriteSome("/");
     action(Action::New)->setEnabled(!isReadOnly);
     action(Action::Import)->setEnabled(!isReadOnly);
     action(Action::Duplicate)->setEnabled(isRead && !isReadOnly);

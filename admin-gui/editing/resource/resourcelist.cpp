@@ -302,9 +302,9 @@ void ResourceList::showState()
     m_stack->setMinimumHeight(shown > 0 ? 120 : 0); // Rows need less room than the hint of an empty list.
     const bool isTyped = !m_filter->text().isEmpty();
     const Notice notice = all > 0 ? texts.noneMatching : emptyNotice(texts);
-    m_create->setEnabled(!m_client.isReadOnly());
+    m_create->setEnabled(m_client.mayWriteSome(texts.scope));
     m_create->setToolTip(m_client.isReadOnly() ? tr("This connection is read-only") : texts.create);
-    m_createFirst->setVisible(m_isCreatable && !m_client.isReadOnly() && (all == 0 || !isTyped) && notice.offersCreation
+    m_createFirst->setVisible(m_isCreatable && m_create->isEnabled() && (all == 0 || !isTyped) && notice.offersCreation
                               && m_client.isOnline() && !isReading);
     m_clearFilter->setVisible(all > 0 && (isTyped || hasCondition()));
     m_count->setText(isFiltered ? tr("%1 of %2", "Counts of resources: those that match, all")

@@ -345,8 +345,8 @@ void ServicesPage::enableActions()
         return serviceHasHosts(m_context.catalog, service.name());
     });
     action(Action::Export)->setEnabled(hasHosts);
-    action(Action::New)->setEnabled(!m_context.client.isReadOnly());
-    action(Action::Delete)->setEnabled(hasHosts && !m_context.client.isReadOnly());
+    action(Action::New)->setEnabled(m_context.client.mayWriteSome("/srv"));
+    action(Action::Delete)->setEnabled(hasHosts && m_context.client.mayWriteSome("/srv"));
     action(Action::OpenInBrowser)->setEnabled(!webAddress().isEmpty());
     enableSwitches();
 }
