@@ -245,6 +245,7 @@ QString instanceFailureText(const RolloutHost &failure)
 {
     const QString code = failure.exitCode ? QString::number(*failure.exitCode) : QString();
     const QString detail = QString::fromStdString(failure.detail);
+    const auto withDetail = [&detail](const QString &text) { return QString(text + u' ' + detail).trimmed(); };
     switch (failure.cause.row().kind) {
     case HostCause::Verify:
         return code.isEmpty() ? HostModel::tr("Its --verify command did not accept the change.")
@@ -256,13 +257,13 @@ QString instanceFailureText(const RolloutHost &failure)
         //: The health check of an instance.
         return HostModel::tr("Its health check has been failing since the change.");
     case HostCause::Write:
-        return HostModel::tr("It cannot write the new file.");
+        return withDetail(HostModel::tr("It cannot write the new file."));
     case HostCause::Template:
-        return HostModel::tr("Its template cannot be rendered with the change.");
+        return withDetail(HostModel::tr("Its template cannot be rendered with the change."));
     case HostCause::Secret:
-        return HostModel::tr("It cannot get a secret, or cannot write it into the file.");
+        return withDetail(HostModel::tr("It cannot get a secret, or cannot write it into the file."));
     case HostCause::Patch:
-        return HostModel::tr("Its patches cannot be applied together.");
+        return withDetail(HostModel::tr("Its patches cannot be applied together."));
     case HostCause::Reload:
         return HostModel::tr("Its --reload or --restart command failed with the change.");
     case HostCause::Expired:

@@ -234,6 +234,7 @@ void ModelsTest::hostModelShowsLabelsAndVersions()
              == QList{Alive, Behind, Trying, Alive, Behind}));
     QVERIFY(
         model.index(3, HostModel::Configuration).data(Qt::ToolTipRole).toString().contains(u"exited with code 7"_s));
+    QVERIFY(instanceFailureText({.cause = HostCause::Secret, .detail = "No access to db."}).endsWith(u"access to db."));
     QCOMPARE(column(model, HostModel::Labels).first(), u"Canary, eu"_s);
     QVERIFY(model.matches(0, "canary") && !model.matches(1, "canary"));
     for (const int role : {Qt::DisplayRole, Qt::ToolTipRole})

@@ -685,7 +685,7 @@ void RolloutsTest::proposesAPatch()
     rejection.setReason(u"not today"_s);
     QVERIFY(rejection.send());
     QVERIFY(f.waitForText(u"Rejected by admin"_s) && f.clickSoon(u"editCandidate"_s));
-    QVERIFY(f.editor().document().contains("\"max\": 4711"));
+    QVERIFY(f.editor().document().contains("\"max\": 4711") && f.editor().views().json().isVisible());
 }
 
 void RolloutsTest::saysWhatTheTokenMayNotRead()

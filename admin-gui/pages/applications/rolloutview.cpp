@@ -309,6 +309,8 @@ void RolloutView::editCandidate()
     const RolloutWatch::Reading &reading = m_watch.reading();
     if (const auto file = storedFile(reading.candidate))
         m_editor.edit(withFile(withPatchChanges(m_editor.base()->text, reading.base, reading.candidate), file->file));
+    if (!reading.base.isNull() && topLevelMember(reading.base, "for") != topLevelMember(reading.candidate, "for"))
+        m_editor.views().select({.text = u"\"for\""_s}); // Only the whole document shows patches.
 }
 
 } // namespace nesoi
