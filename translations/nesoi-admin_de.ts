@@ -956,10 +956,6 @@
         <source>The history no longer has that change</source>
         <translation>Diese Änderung ist nicht mehr im Verlauf</translation>
     </message>
-    <message>
-        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
-        <translation>Gestörte Instanzen erhalten die Änderung, sobald sie gespeichert ist. In einem Rollout können sie sie nicht testen.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
@@ -1489,11 +1485,6 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>Eine genügt: Die Konsole speichert die Adressen der anderen Knoten und verwendet sie, solange dieser nicht erreichbar ist.</translation>
     </message>
-    <message>
-        <source>I&amp;mport a Context File…</source>
-        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
-        <translation>Konte&amp;xtdatei importieren…</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1606,6 +1597,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Import and Connect</source>
         <translation>Importieren und verbinden</translation>
+    </message>
+    <message>
+        <source>Name of the connection, such as Production</source>
+        <translation>Name der Verbindung, etwa Produktion</translation>
     </message>
 </context>
 <context>
@@ -2259,8 +2254,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This is a context file. Import it in the list of connections.</source>
-        <translation>Dies ist eine Kontextdatei. Importieren Sie sie in der Liste der Verbindungen.</translation>
+        <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
+        <translation>Dies ist eine Kontextdatei. Wählen Sie „Kontextdatei importieren“ im Menü Datei.</translation>
     </message>
 </context>
 <context>
@@ -4240,6 +4235,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
         <translation>Dies ersetzt den wartenden Vorschlag. Seine Genehmigungen verfallen.</translation>
     </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>Gestörte Instanzen erhalten die Änderung, sobald sie gespeichert ist. In einem Rollout können sie sie nicht testen.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4599,6 +4598,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Delete the policy %1?</source>
         <translation>Die Richtlinie %1 löschen?</translation>
+    </message>
+    <message>
+        <source>This also undoes later changes. Clear the boxes of those that should stay.</source>
+        <translation>Dies macht auch spätere Änderungen rückgängig. Wählen Sie die ab, die bleiben sollen.</translation>
+    </message>
+    <message>
+        <source>A floor holds this host, so clients still use it.</source>
+        <translation>Eine Untergrenze hält diesen Host. Clients nutzen ihn also noch.</translation>
     </message>
 </context>
 <context>
@@ -5506,6 +5513,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy requires a bake time of at least %L1 s.</source>
         <translation>Die Richtlinie verlangt eine Beobachtungszeit von mindestens %L1 s.</translation>
     </message>
+    <message>
+        <source>Correct the field “%1”. %2</source>
+        <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
+        <translation>Korrigieren Sie das Feld „%1“. %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -6338,8 +6350,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Abgelaufene Hosts</translation>
     </message>
     <message>
-        <source>They missed their heartbeats. Clients no longer find them.</source>
-        <translation>Ihre Heartbeats sind ausgeblieben. Clients finden diese Hosts nicht mehr.</translation>
+        <source>They missed their heartbeats. Clients find only those that a floor holds.</source>
+        <translation>Ihre Heartbeats blieben aus. Clients finden nur die, die eine Untergrenze hält.</translation>
     </message>
 </context>
 <context>
@@ -6425,10 +6437,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show the Change</source>
         <translation>Änderung zeigen</translation>
-    </message>
-    <message>
-        <source>Show Recent Changes</source>
-        <translation>Letzte Änderungen zeigen</translation>
     </message>
     <message>
         <source>Unhealthy instance</source>
@@ -6822,10 +6830,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Ein Rollout wartet auf Genehmigung (%1 von %2).</translation>
     </message>
     <message>
-        <source>Review the difference, then approve or reject it.</source>
-        <translation>Prüfen Sie den Unterschied, und genehmigen Sie ihn oder lehnen Sie ihn ab.</translation>
-    </message>
-    <message>
         <source>needs approval</source>
         <translation>zu genehmigen</translation>
     </message>
@@ -7005,7 +7009,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
         <translation>Kurz zuvor wurde %1 geändert.</translation>
     </message>
     <message>
@@ -7178,6 +7182,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>See the node&apos;s log for the issuer and the cause.</source>
         <translation>Aussteller und Ursache stehen im Log des Knotens.</translation>
+    </message>
+    <message>
+        <source>A person other than its author must review and approve it.</source>
+        <translation>Eine andere Person als der Autor muss ihn prüfen und genehmigen.</translation>
     </message>
 </context>
 <context>
@@ -7899,6 +7907,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign &amp;In…</source>
         <translation>&amp;Anmelden…</translation>
+    </message>
+    <message>
+        <source>Import a Context File…</source>
+        <translation>Kontextdatei importieren…</translation>
     </message>
 </context>
 </TS>

@@ -956,10 +956,6 @@
         <source>The history no longer has that change</source>
         <translation>Ese cambio ya no está en el historial</translation>
     </message>
-    <message>
-        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
-        <translation>Las instancias con fallos reciben este cambio cuando se guarda. No pueden probarlo en un despliegue.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
@@ -1489,11 +1485,6 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>Basta con una: la consola guarda las direcciones de los demás nodos y las usa mientras este esté caído.</translation>
     </message>
-    <message>
-        <source>I&amp;mport a Context File…</source>
-        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
-        <translation>Importar un conte&amp;xto…</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1606,6 +1597,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Import and Connect</source>
         <translation>Importar y conectar</translation>
+    </message>
+    <message>
+        <source>Name of the connection, such as Production</source>
+        <translation>Nombre de la conexión, como Producción</translation>
     </message>
 </context>
 <context>
@@ -2259,8 +2254,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This is a context file. Import it in the list of connections.</source>
-        <translation>Es un archivo de contexto. Impórtelo en la lista de conexiones.</translation>
+        <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
+        <translation>Es un archivo de contexto. Elija «Importar un archivo de contexto» en el menú Archivo.</translation>
     </message>
 </context>
 <context>
@@ -4240,6 +4235,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
         <translation>Esto sustituye la propuesta pendiente. Sus aprobaciones dejan de contar.</translation>
     </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>Las instancias con fallos reciben este cambio cuando se guarda. No pueden probarlo en un despliegue.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4599,6 +4598,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Delete the policy %1?</source>
         <translation>¿Eliminar la política %1?</translation>
+    </message>
+    <message>
+        <source>This also undoes later changes. Clear the boxes of those that should stay.</source>
+        <translation>Esto también deshace cambios posteriores. Desmarque los que deban quedarse.</translation>
+    </message>
+    <message>
+        <source>A floor holds this host, so clients still use it.</source>
+        <translation>Un mínimo retiene este host, así que los clientes aún lo usan.</translation>
     </message>
 </context>
 <context>
@@ -5506,6 +5513,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy requires a bake time of at least %L1 s.</source>
         <translation>La política exige una observación de al menos %L1 s.</translation>
     </message>
+    <message>
+        <source>Correct the field “%1”. %2</source>
+        <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
+        <translation>Corrija el campo «%1». %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -6338,8 +6350,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Hosts caducados</translation>
     </message>
     <message>
-        <source>They missed their heartbeats. Clients no longer find them.</source>
-        <translation>Dejaron de enviar latidos. Los clientes ya no los encuentran.</translation>
+        <source>They missed their heartbeats. Clients find only those that a floor holds.</source>
+        <translation>Dejaron de enviar latidos. Los clientes solo encuentran los que retiene un mínimo.</translation>
     </message>
 </context>
 <context>
@@ -6425,10 +6437,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show the Change</source>
         <translation>Mostrar el cambio</translation>
-    </message>
-    <message>
-        <source>Show Recent Changes</source>
-        <translation>Mostrar cambios recientes</translation>
     </message>
     <message>
         <source>Unhealthy instance</source>
@@ -6822,10 +6830,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Un despliegue espera aprobación (%1 de %2).</translation>
     </message>
     <message>
-        <source>Review the difference, then approve or reject it.</source>
-        <translation>Revise la diferencia y apruébela o rechácela.</translation>
-    </message>
-    <message>
         <source>needs approval</source>
         <translation>por aprobar</translation>
     </message>
@@ -7005,7 +7009,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
         <translation>Justo antes se cambió %1.</translation>
     </message>
     <message>
@@ -7178,6 +7182,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>See the node&apos;s log for the issuer and the cause.</source>
         <translation>Vea el emisor y la causa en el registro del nodo.</translation>
+    </message>
+    <message>
+        <source>A person other than its author must review and approve it.</source>
+        <translation>Debe revisarlo y aprobarlo una persona distinta de su autor.</translation>
     </message>
 </context>
 <context>
@@ -7899,6 +7907,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign &amp;In…</source>
         <translation>&amp;Iniciar sesión…</translation>
+    </message>
+    <message>
+        <source>Import a Context File…</source>
+        <translation>Importar un archivo de contexto…</translation>
     </message>
 </context>
 </TS>

@@ -956,10 +956,6 @@
         <source>The history no longer has that change</source>
         <translation>Cette modification n’est plus dans l’historique</translation>
     </message>
-    <message>
-        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
-        <translation>Les instances défaillantes reçoivent la modification une fois enregistrée. Elles ne peuvent pas l’essayer dans un déploiement.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
@@ -1489,11 +1485,6 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>Une seule suffit&#xa0;: la console enregistre les adresses des autres nœuds et les utilise tant que celui-ci est en panne.</translation>
     </message>
-    <message>
-        <source>I&amp;mport a Context File…</source>
-        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
-        <translation>Importer un conte&amp;xte…</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1606,6 +1597,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Import and Connect</source>
         <translation>Importer et se connecter</translation>
+    </message>
+    <message>
+        <source>Name of the connection, such as Production</source>
+        <translation>Nom de la connexion, par exemple Production</translation>
     </message>
 </context>
 <context>
@@ -2259,8 +2254,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This is a context file. Import it in the list of connections.</source>
-        <translation>C’est un fichier de contexte. Importez-le dans la liste des connexions.</translation>
+        <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
+        <translation>C’est un fichier de contexte. Choisissez «&#xa0;Importer un fichier de contexte&#xa0;» dans le menu Fichier.</translation>
     </message>
 </context>
 <context>
@@ -4240,6 +4235,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
         <translation>Cela remplace la proposition en attente. Ses approbations ne comptent plus.</translation>
     </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>Les instances défaillantes reçoivent la modification une fois enregistrée. Elles ne peuvent pas l’essayer dans un déploiement.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4599,6 +4598,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Delete the policy %1?</source>
         <translation>Supprimer la politique %1 ?</translation>
+    </message>
+    <message>
+        <source>This also undoes later changes. Clear the boxes of those that should stay.</source>
+        <translation>Cela annule aussi des modifications ultérieures. Décochez celles qui doivent rester.</translation>
+    </message>
+    <message>
+        <source>A floor holds this host, so clients still use it.</source>
+        <translation>Un plancher retient cet hôte. Les clients l’utilisent donc encore.</translation>
     </message>
 </context>
 <context>
@@ -5506,6 +5513,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy requires a bake time of at least %L1 s.</source>
         <translation>La politique exige une observation d’au moins %L1 s.</translation>
     </message>
+    <message>
+        <source>Correct the field “%1”. %2</source>
+        <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
+        <translation>Corrigez le champ «&#xa0;%1&#xa0;». %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -6338,8 +6350,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Hôtes expirés</translation>
     </message>
     <message>
-        <source>They missed their heartbeats. Clients no longer find them.</source>
-        <translation>Ils n’ont plus envoyé de heartbeats. Les clients ne les trouvent plus.</translation>
+        <source>They missed their heartbeats. Clients find only those that a floor holds.</source>
+        <translation>Leurs signaux de vie ont cessé. Les clients ne trouvent que ceux qu’un plancher retient.</translation>
     </message>
 </context>
 <context>
@@ -6425,10 +6437,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show the Change</source>
         <translation>Voir la modification</translation>
-    </message>
-    <message>
-        <source>Show Recent Changes</source>
-        <translation>Voir les modifications récentes</translation>
     </message>
     <message>
         <source>Unhealthy instance</source>
@@ -6822,10 +6830,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Un déploiement attend une approbation (%1 sur %2).</translation>
     </message>
     <message>
-        <source>Review the difference, then approve or reject it.</source>
-        <translation>Examinez la différence, puis approuvez-la ou rejetez-la.</translation>
-    </message>
-    <message>
         <source>needs approval</source>
         <translation>à approuver</translation>
     </message>
@@ -7005,7 +7009,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
         <translation>Juste avant, %1 a été modifiée.</translation>
     </message>
     <message>
@@ -7178,6 +7182,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>See the node&apos;s log for the issuer and the cause.</source>
         <translation>Le journal du nœud indique l’émetteur et la cause.</translation>
+    </message>
+    <message>
+        <source>A person other than its author must review and approve it.</source>
+        <translation>Une autre personne que son auteur doit le vérifier et l’approuver.</translation>
     </message>
 </context>
 <context>
@@ -7899,6 +7907,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign &amp;In…</source>
         <translation>O&amp;uvrir une session…</translation>
+    </message>
+    <message>
+        <source>Import a Context File…</source>
+        <translation>Importer un fichier de contexte…</translation>
     </message>
 </context>
 </TS>

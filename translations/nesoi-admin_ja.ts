@@ -947,10 +947,6 @@
         <source>The history no longer has that change</source>
         <translation>その変更は履歴に残っていません</translation>
     </message>
-    <message>
-        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
-        <translation>異常なインスタンスには、保存後にこの変更が届きます。ロールアウトで試すことはできません。</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
@@ -1477,11 +1473,6 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>1 つで十分です: コンソールはほかのノードのアドレスを保存し、このノードの停止中はそれらを使います。</translation>
     </message>
-    <message>
-        <source>I&amp;mport a Context File…</source>
-        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
-        <translation>コンテキストをインポート(&amp;M)…</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1592,6 +1583,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Import and Connect</source>
         <translation>インポートして接続</translation>
+    </message>
+    <message>
+        <source>Name of the connection, such as Production</source>
+        <translation>接続の名前 (例: 本番)</translation>
     </message>
 </context>
 <context>
@@ -2239,8 +2234,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This is a context file. Import it in the list of connections.</source>
-        <translation>これはコンテキストファイルです。接続の一覧でインポートしてください。</translation>
+        <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
+        <translation>これはコンテキストファイルです。ファイルメニューの「コンテキストファイルをインポート」を選んでください。</translation>
     </message>
 </context>
 <context>
@@ -4176,6 +4171,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
         <translation>待機中の提案を置き換えます。その承認は無効になります。</translation>
     </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>異常なインスタンスには、保存後にこの変更が届きます。ロールアウトで試すことはできません。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4522,6 +4521,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Delete the policy %1?</source>
         <translation>ポリシー %1 を削除しますか?</translation>
+    </message>
+    <message>
+        <source>This also undoes later changes. Clear the boxes of those that should stay.</source>
+        <translation>その後の変更も元に戻ります。残す変更はチェックを外してください。</translation>
+    </message>
+    <message>
+        <source>A floor holds this host, so clients still use it.</source>
+        <translation>このホストは下限により保持されており、クライアントがまだ使用しています。</translation>
     </message>
 </context>
 <context>
@@ -5427,6 +5434,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy requires a bake time of at least %L1 s.</source>
         <translation>ポリシーにより %L1 秒以上の観察時間が必要です。</translation>
     </message>
+    <message>
+        <source>Correct the field “%1”. %2</source>
+        <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
+        <translation>「%1」の入力を修正してください。%2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -6251,8 +6263,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>期限切れのホスト</translation>
     </message>
     <message>
-        <source>They missed their heartbeats. Clients no longer find them.</source>
-        <translation>ハートビートが途絶えました。クライアントからは見つかりません。</translation>
+        <source>They missed their heartbeats. Clients find only those that a floor holds.</source>
+        <translation>ハートビートが途絶えました。クライアントに返されるのは、下限により保持されたものだけです。</translation>
     </message>
 </context>
 <context>
@@ -6336,10 +6348,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show the Change</source>
         <translation>変更を表示</translation>
-    </message>
-    <message>
-        <source>Show Recent Changes</source>
-        <translation>最近の変更を表示</translation>
     </message>
     <message>
         <source>Unhealthy instance</source>
@@ -6726,10 +6734,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>ロールアウトが承認を待っています（%1 / %2）。</translation>
     </message>
     <message>
-        <source>Review the difference, then approve or reject it.</source>
-        <translation>差分を確認して、承認または却下してください。</translation>
-    </message>
-    <message>
         <source>needs approval</source>
         <translation>承認待ち</translation>
     </message>
@@ -6909,7 +6913,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
         <translation>直前に %1 が変更されました。</translation>
     </message>
     <message>
@@ -7077,6 +7081,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>See the node&apos;s log for the issuer and the cause.</source>
         <translation>発行者と原因はノードのログで確認してください。</translation>
+    </message>
+    <message>
+        <source>A person other than its author must review and approve it.</source>
+        <translation>作成者以外の人が確認して承認する必要があります。</translation>
     </message>
 </context>
 <context>
@@ -7788,6 +7796,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign &amp;In…</source>
         <translation>サインイン(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Import a Context File…</source>
+        <translation>コンテキストファイルをインポート…</translation>
     </message>
 </context>
 </TS>

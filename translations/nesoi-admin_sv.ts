@@ -956,10 +956,6 @@
         <source>The history no longer has that change</source>
         <translation>Ändringen finns inte längre i historiken</translation>
     </message>
-    <message>
-        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
-        <translation>Felande instanser får ändringen när den har sparats. De kan inte prova den i en utrullning.</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
@@ -1489,11 +1485,6 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>En räcker: konsolen sparar de andra nodernas adresser och använder dem när den här noden är nere.</translation>
     </message>
-    <message>
-        <source>I&amp;mport a Context File…</source>
-        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
-        <translation>Importera konte&amp;xtfil…</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1606,6 +1597,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Import and Connect</source>
         <translation>Importera och anslut</translation>
+    </message>
+    <message>
+        <source>Name of the connection, such as Production</source>
+        <translation>Anslutningens namn, till exempel Produktion</translation>
     </message>
 </context>
 <context>
@@ -2259,8 +2254,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This is a context file. Import it in the list of connections.</source>
-        <translation>Det här är en kontextfil. Importera den i listan över anslutningar.</translation>
+        <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
+        <translation>Det här är en kontextfil. Välj ”Importera en kontextfil” i menyn Arkiv.</translation>
     </message>
 </context>
 <context>
@@ -4240,6 +4235,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
         <translation>Detta ersätter det väntande förslaget. Dess godkännanden gäller inte längre.</translation>
     </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>Felande instanser får ändringen när den har sparats. De kan inte prova den i en utrullning.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4599,6 +4598,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Delete the policy %1?</source>
         <translation>Ta bort policyn %1?</translation>
+    </message>
+    <message>
+        <source>This also undoes later changes. Clear the boxes of those that should stay.</source>
+        <translation>Detta ångrar även senare ändringar. Avmarkera dem som ska vara kvar.</translation>
+    </message>
+    <message>
+        <source>A floor holds this host, so clients still use it.</source>
+        <translation>En miniminivå håller kvar värden, så klienter använder den fortfarande.</translation>
     </message>
 </context>
 <context>
@@ -5506,6 +5513,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy requires a bake time of at least %L1 s.</source>
         <translation>Policyn kräver en observationstid på minst %L1 s.</translation>
     </message>
+    <message>
+        <source>Correct the field “%1”. %2</source>
+        <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
+        <translation>Rätta fältet ”%1”. %2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -6338,8 +6350,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Utgångna värdar</translation>
     </message>
     <message>
-        <source>They missed their heartbeats. Clients no longer find them.</source>
-        <translation>Deras hjärtslag uteblev. Klienter hittar dem inte längre.</translation>
+        <source>They missed their heartbeats. Clients find only those that a floor holds.</source>
+        <translation>Deras livstecken uteblev. Klienter hittar bara dem som en miniminivå håller kvar.</translation>
     </message>
 </context>
 <context>
@@ -6425,10 +6437,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show the Change</source>
         <translation>Visa ändringen</translation>
-    </message>
-    <message>
-        <source>Show Recent Changes</source>
-        <translation>Visa senaste ändringar</translation>
     </message>
     <message>
         <source>Unhealthy instance</source>
@@ -6822,10 +6830,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>En utrullning väntar på godkännande (%1 av %2).</translation>
     </message>
     <message>
-        <source>Review the difference, then approve or reject it.</source>
-        <translation>Granska skillnaden och godkänn eller avslå den.</translation>
-    </message>
-    <message>
         <source>needs approval</source>
         <translation>att godkänna</translation>
     </message>
@@ -7005,7 +7009,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
         <translation>Strax innan ändrades %1.</translation>
     </message>
     <message>
@@ -7178,6 +7182,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>See the node&apos;s log for the issuer and the cause.</source>
         <translation>Utfärdaren och orsaken står i nodens logg.</translation>
+    </message>
+    <message>
+        <source>A person other than its author must review and approve it.</source>
+        <translation>Någon annan än författaren måste granska och godkänna den.</translation>
     </message>
 </context>
 <context>
@@ -7899,6 +7907,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign &amp;In…</source>
         <translation>Logga in &amp;på klustret…</translation>
+    </message>
+    <message>
+        <source>Import a Context File…</source>
+        <translation>Importera en kontextfil…</translation>
     </message>
 </context>
 </TS>

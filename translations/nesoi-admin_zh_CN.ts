@@ -947,10 +947,6 @@
         <source>The history no longer has that change</source>
         <translation>历史记录中已没有该更改</translation>
     </message>
-    <message>
-        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
-        <translation>异常实例会在更改保存后收到它，无法在灰度发布中试用。</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::ClusterClient</name>
@@ -1477,11 +1473,6 @@
         <source>One is enough: the console saves the addresses of the other nodes, and uses them while this one is down.</source>
         <translation>一个即可：控制台会保存其他节点的地址，并在此节点宕机时使用它们。</translation>
     </message>
-    <message>
-        <source>I&amp;mport a Context File…</source>
-        <extracomment>Button: opens a file with the addresses, the CA and a token of a cluster.</extracomment>
-        <translation>导入上下文文件(&amp;M)…</translation>
-    </message>
 </context>
 <context>
     <name>nesoi::Connector</name>
@@ -1592,6 +1583,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Import and Connect</source>
         <translation>导入并连接</translation>
+    </message>
+    <message>
+        <source>Name of the connection, such as Production</source>
+        <translation>连接名称，如“生产环境”</translation>
     </message>
 </context>
 <context>
@@ -2239,8 +2234,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         </translation>
     </message>
     <message>
-        <source>This is a context file. Import it in the list of connections.</source>
-        <translation>这是上下文文件。请在连接列表中导入。</translation>
+        <source>This is a context file. Choose “Import a Context File” in the File menu.</source>
+        <translation>这是上下文文件。请在文件菜单中选择“导入上下文文件”。</translation>
     </message>
 </context>
 <context>
@@ -4176,6 +4171,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>This replaces the proposal that is waiting. Its approvals no longer count.</source>
         <translation>这将替换等待中的提案，其批准将失效。</translation>
     </message>
+    <message>
+        <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
+        <translation>异常实例会在更改保存后收到它，无法在灰度发布中试用。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4522,6 +4521,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Delete the policy %1?</source>
         <translation>删除策略 %1？</translation>
+    </message>
+    <message>
+        <source>This also undoes later changes. Clear the boxes of those that should stay.</source>
+        <translation>这也会撤销之后的更改。请取消勾选要保留的更改。</translation>
+    </message>
+    <message>
+        <source>A floor holds this host, so clients still use it.</source>
+        <translation>此主机因下限而保留，客户端仍在使用它。</translation>
     </message>
 </context>
 <context>
@@ -5427,6 +5434,11 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The policy requires a bake time of at least %L1 s.</source>
         <translation>策略要求观察时间至少为 %L1 秒。</translation>
     </message>
+    <message>
+        <source>Correct the field “%1”. %2</source>
+        <extracomment>%1: title of a field. %2: a sentence that explains it.</extracomment>
+        <translation>请修正“%1”字段。%2</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::RolloutMetrics</name>
@@ -6251,8 +6263,8 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>已过期的主机</translation>
     </message>
     <message>
-        <source>They missed their heartbeats. Clients no longer find them.</source>
-        <translation>它们没有按时发送心跳。客户端不再能找到它们。</translation>
+        <source>They missed their heartbeats. Clients find only those that a floor holds.</source>
+        <translation>它们的心跳已中断。客户端只能找到因下限而保留的主机。</translation>
     </message>
 </context>
 <context>
@@ -6336,10 +6348,6 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>Show the Change</source>
         <translation>查看该更改</translation>
-    </message>
-    <message>
-        <source>Show Recent Changes</source>
-        <translation>查看最近的更改</translation>
     </message>
     <message>
         <source>Unhealthy instance</source>
@@ -6726,10 +6734,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>灰度发布正在等待批准（%1 / %2）。</translation>
     </message>
     <message>
-        <source>Review the difference, then approve or reject it.</source>
-        <translation>请查看差异，然后批准或驳回。</translation>
-    </message>
-    <message>
         <source>needs approval</source>
         <translation>待批准</translation>
     </message>
@@ -6909,7 +6913,7 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     </message>
     <message>
         <source>Just before, %1 was changed.</source>
-        <extracomment>%1: path of an application. It was changed just before instances became unhealthy.</extracomment>
+        <extracomment>%1: path of an application. It was changed just before instances failed.</extracomment>
         <translation>此前不久，%1 被更改。</translation>
     </message>
     <message>
@@ -7077,6 +7081,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>See the node&apos;s log for the issuer and the cause.</source>
         <translation>请在节点日志中查看颁发者和原因。</translation>
+    </message>
+    <message>
+        <source>A person other than its author must review and approve it.</source>
+        <translation>必须由作者以外的人检查并批准。</translation>
     </message>
 </context>
 <context>
@@ -7788,6 +7796,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Sign &amp;In…</source>
         <translation>登录(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Import a Context File…</source>
+        <translation>导入上下文文件…</translation>
     </message>
 </context>
 </TS>

@@ -114,7 +114,7 @@ void ConnectionControl::importContext(const QString &file)
     if (!read)
         //: %1 is the name of a file.
         return m_window.banners().post(Banner::failed(tr("%1 could not be imported").arg(file), read.error()));
-    read->confirm(m_settings, m_window, [this, context = *read](bool isRemembered) {
+    read->confirm(m_settings, m_window, [this](const ContextImport &context, bool isRemembered) {
         m_window.confirmLeave([this, context, isRemembered] {
             m_connector.disconnectFromCluster(); // Otherwise it would keep the token that is in use.
             m_window.clearHistory();

@@ -13,6 +13,7 @@
 
 #include <QCheckBox>
 #include <QFile>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QSslCertificate>
 #include <QUrl>
@@ -73,7 +74,7 @@ Result<ContextImport, QString> ContextImport::read(const QString &fileName)
     return result;
 }
 
-void ContextImport::confirm(QSettings &settings, QWidget &window, const std::function<void(bool)> &confirmed) const
+void ContextImport::confirm(QSettings &settings, QWidget &window, const Confirmed &confirmed) const
 {
     auto *dialog = new Dialog(&window);
     const auto addText = [dialog](Label::Rank rank, const QString &text) {
@@ -92,10 +93,13 @@ void ContextImport::confirm(QSettings &settings, QWidget &window, const std::fun
     if (const auto same = std::ranges::find(saved, nodes, &Connection::addresses); same != saved.end())
         addText(Label::Rank::Warning,
                 tr("This replaces the token and the CA of the connection “%1”.").arg(same->title()));
+    auto *name = named("name", new QLineEdit(findSaved(saved, m_connection).name, dialog));
+    name->setPlaceholderText(tr("Name of the connection, such as Production"));
+    name->setAccessibleName(name->placeholderText());
     auto *remember = named("remember", new QCheckBox(SignInDialog::tr("&Remember the token on this computer"), dialog));
     remember->setChecked(true);
     remember->setHidden(m_token.isEmpty());
-    dialog->addContent({remember});
+    dialog->addContent({name, remember});
     addText(Label::Rank::Hint,
             m_token.isEmpty()
                 ? tr("The file has no token, so you may have to sign in.")
@@ -105,10 +109,13 @@ void ContextImport::confirm(QSettings &settings, QWidget &window, const std::fun
     accept->setText(tr("Import and Connect"));
     accept->setDefault(true);
     QObject::connect(accept, &QPushButton::clicked, dialog, &QDialog::accept);
-    QObject::connect(dialog, &QDialog::accepted, &window, [remember, confirmed] { confirmed(remember->isChecked()); });
+    QObject::connect(dialog, &QDialog::accepted, &window, [=, context = *this]() mutable {
+        context.m_connection.name = name->text().trimmed();
+        confirmed(context, remember->isChecked());
+    });
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->resize(520, dialog->heightForWidth(520));
-    ignoreTyping(*dialog);
+    name->setFocus();
     dialog->open();
 }
 
@@ -119,6 +126,7 @@ Connection ContextImport::save(QSettings &settings, bool isRemembered) const
         saved << m_connection;
     for (Connection &one : saved) {
         if (one.addresses == m_connection.addresses) {
+            one.name = m_connection.name;
             one.ca = m_connection.ca;
             one.members.clear(); // They may belong to a former cluster, which must not get the token.
         }

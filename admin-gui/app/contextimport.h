@@ -21,12 +21,14 @@ class ContextImport
     Q_DECLARE_TR_FUNCTIONS(nesoi::ContextImport)
 
 public:
+    using Confirmed = std::function<void(const ContextImport &named, bool isRemembered)>;
+
     /// The error is a text for the user. It never contains the token.
     [[nodiscard]] static Result<ContextImport, QString> read(const QString &fileName);
 
-    /// Shows what the file would add or replace, and calls back if the user agrees.
-    void confirm(QSettings &settings, QWidget &window, const std::function<void(bool isRemembered)> &confirmed) const;
-    /// Returns the saved connection. One that has these addresses already keeps its name, colour and read-only mode.
+    /// Shows what the file would add or replace, asks for a name, and calls back if the user agrees.
+    void confirm(QSettings &settings, QWidget &window, const Confirmed &confirmed) const;
+    /// Returns the saved connection. One that has these addresses already keeps its colour and read-only mode.
     [[nodiscard]] Connection save(QSettings &settings, bool isRemembered) const;
 
 private:

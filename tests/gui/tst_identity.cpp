@@ -91,9 +91,11 @@ struct Fixture : ConsoleFixture {
         return file.open(QFile::ReadOnly) ? file.readAll() : QByteArray();
     }
     /// within: has the button.
-    [[nodiscard]] bool chooseContext(const QWidget &within, const QString &file)
+    [[nodiscard]] bool chooseContext(const QString &file)
     {
-        auto *dialog = click(within, u"importContext"_s) ? openDialog<QFileDialog>(window()) : nullptr;
+        if (!click(window(), u"importContext"_s)) // Only the welcome page has this button.
+            choose("importContextFile");
+        auto *dialog = openDialog<QFileDialog>(window());
         if (!dialog)
             return false;
         dialog->findChild<QLineEdit *>(u"fileNameEdit"_s)->setText(file);
@@ -311,11 +313,13 @@ void IdentityTest::importsAContext()
     QVERIFY(
         node.start({u"--config"_s, folder.filePath(u"nesoid.conf"_s), u"--port"_s, QString::number(port.number())}));
 
-    QVERIFY(fixture.chooseContext(window, folder.filePath(u"nesoi.join"_s)));
+    QVERIFY(fixture.chooseContext(folder.filePath(u"nesoi.join"_s)));
     QVERIFY(waitFor([&] { return showsText(window, u"not a valid context file"_s); }));
     takePicture(window, u"context-refused"_s);
-    QVERIFY(fixture.chooseContext(window, file) && click(*openDialog<Dialog>(window), u"import"_s));
-    QVERIFY(fixture.waitForToken(u"admin"_s));
+    QVERIFY(fixture.chooseContext(file));
+    openDialog<Dialog>(window)->findChild<QLineEdit *>()->setText(u"Staging"_s);
+    QVERIFY(click(*openDialog<Dialog>(window), u"import"_s) && fixture.waitForToken(u"admin"_s));
+    QCOMPARE(window.connectionState().title, u"Staging"_s);
     const QByteArray token = fixture.client().credentials().token;
     fixture.settings().sync();
     QFile settings(fixture.settings().fileName());
@@ -331,8 +335,7 @@ void IdentityTest::importsAContext()
     auto *question = openDialog<QMessageBox>(window);
     QVERIFY(question);
     question->reject();
-    fixture.choose("connections");
-    QVERIFY(fixture.chooseContext(*openDialog<ConnectionDialog>(window), file));
+    QVERIFY(fixture.chooseContext(file));
     auto *dialog = openDialog<Dialog>(window);
     QVERIFY(showsText(*dialog, u"Production"_s));
     takePicture(*dialog, u"context-import"_s);

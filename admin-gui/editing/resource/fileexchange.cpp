@@ -64,7 +64,7 @@ Result<QByteArray, QString> readFile(const QString &file)
         return FileExchange::tr("The file is too large to be a Nesoi export.");
     QByteArray content = read.readAll();
     if (asStd(content).size() <= ContextFile::maxBytes && ContextFile::parse(asStd(content))) // It may have a token.
-        return FileExchange::tr("This is a context file. Import it in the list of connections.");
+        return FileExchange::tr("This is a context file. Choose “Import a Context File” in the File menu.");
     return content;
 }
 

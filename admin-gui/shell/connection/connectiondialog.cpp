@@ -94,9 +94,6 @@ void ConnectionDialog::createLayout()
     };
     //: Button: adds a connection.
     auto *add = named("add", new QPushButton(symbol(u"add"_s), tr("&Add"), this));
-    //: Button: opens a file with the addresses, the CA and a token of a cluster.
-    auto *importFile
-        = named("importContext", new QPushButton(symbol(u"import"_s), tr("I&mport a Context File…"), this));
     auto *signIn = addChoice(new QPushButton(this), tr("Sign &In…"), &ConnectionDialog::signInChosen);
     auto *signOut = addChoice(new QPushButton(this), tr("Si&gn Out"), &ConnectionDialog::signOutChosen);
     //: Button: connects to a cluster in a new window.
@@ -107,8 +104,7 @@ void ConnectionDialog::createLayout()
     open->setDefault(true);
     signOut->setToolTip(tr("Also deletes the saved token of the connection."));
     connect(add, &QPushButton::clicked, this, &ConnectionDialog::add);
-    connect(importFile, &QPushButton::clicked, this, &ConnectionDialog::chooseImport);
-    for (QPushButton *button : {add, m_remove, importFile, signIn, signOut})
+    for (QPushButton *button : {add, m_remove, signIn, signOut})
         button->setAutoDefault(false);
 
     const QString hint = tr(
@@ -124,9 +120,9 @@ void ConnectionDialog::createLayout()
          boxColumn(6,
                    {label(Label::Rank::Body, tr("C&olour of the window"), m_colour), boxRow(0, {m_colour, freeSpace})}),
          m_readOnly, boxRow(8, {signIn, signOut, freeSpace}), freeSpace, m_lastUsed});
-    addContent({boxRow(20, {{boxColumn(8, {m_list, boxRow(8, {add, m_remove}), importFile}), 2}, {fields, 3}})});
-    const QWidgetList order{m_list,     add,    m_remove, importFile,      m_name, m_addresses, m_colour,
-                            m_readOnly, signIn, signOut,  &cancelButton(), m_save, newWindow,   open};
+    addContent({boxRow(20, {{boxColumn(8, {m_list, boxRow(8, {add, m_remove, freeSpace})}), 2}, {fields, 3}})});
+    const QWidgetList order{m_list, add,     m_remove,        m_name, m_addresses, m_colour, m_readOnly,
+                            signIn, signOut, &cancelButton(), m_save, newWindow,   open};
     for (qsizetype i = 1; i < order.size(); ++i)
         setTabOrder(order[i - 1], order[i]);
     resize(720, 500);
@@ -233,14 +229,6 @@ void ConnectionDialog::save()
     }
     m_connections = kept;
     accept();
-}
-
-void ConnectionDialog::chooseImport()
-{
-    if (m_connections == QList{Connection{}} && !m_addresses->isModified()) // The list has only the suggestion.
-        removeCurrent();
-    save();
-    Q_EMIT importChosen();
 }
 
 void ConnectionDialog::choose(Choice choice)

@@ -33,8 +33,6 @@ Q_SIGNALS:
     void signInChosen(const nesoi::Connection &connection);
     void signOutChosen(const nesoi::Connection &connection);
 
-    void importChosen(); ///< The user wants to import a context file. The dialog has closed.
-
 private:
     using Choice = void (ConnectionDialog::*)(const Connection &);
 
@@ -47,7 +45,6 @@ private:
     void applyEdits();
     void check();
     void choose(Choice choice);
-    void chooseImport();
     void save();
     void updateListEntry(int row);
     [[nodiscard]] int current() const;

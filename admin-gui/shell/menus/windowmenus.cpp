@@ -62,6 +62,7 @@ void WindowMenus::fillFileMenu()
     add(menu, "newWindow", QT_TR_NOOP("New &Window"), &WindowMenus::newWindowChosen, {u"Ctrl+Shift+W"_s});
     add(menu, "connections", QT_TR_NOOP("&Connections…"), &WindowMenus::connectionsChosen, {}, symbol(u"connection"_s))
         ->setShortcut(QKeySequence::Open);
+    add(menu, "importContextFile", QT_TR_NOOP("Import a Context File…"), &WindowMenus::contextImportChosen);
     m_disconnect
         = add(menu, "disconnect", QT_TR_NOOP("&Disconnect"), &WindowMenus::disconnectChosen, {}, symbol(u"offline"_s));
     menu.addSeparator();

@@ -45,6 +45,7 @@ public:
 Q_SIGNALS:
     void newWindowChosen();
     void connectionsChosen();
+    void contextImportChosen();
     void disconnectChosen();
     void signInChosen();
     void signOutChosen();

@@ -121,6 +121,7 @@ void MainWindow::connectSignals()
 {
     connect(m_menus, &WindowMenus::newWindowChosen, this, [this] { Q_EMIT windowRequested({}); });
     connect(m_menus, &WindowMenus::connectionsChosen, this, &MainWindow::openConnections);
+    connect(m_menus, &WindowMenus::contextImportChosen, this, &MainWindow::contextImportRequested);
     connect(m_menus, &WindowMenus::disconnectChosen, this, &MainWindow::disconnectNow);
     const auto signIn = [this] { Q_EMIT signInRequested({}); };
     connect(m_menus, &WindowMenus::signInChosen, this, signIn);
@@ -338,7 +339,6 @@ void MainWindow::openConnections()
     connect(dialog, &ConnectionDialog::newWindowChosen, this, &MainWindow::windowRequested);
     connect(dialog, &ConnectionDialog::signInChosen, this, &MainWindow::signInRequested);
     connect(dialog, &ConnectionDialog::signOutChosen, this, &MainWindow::signOutRequested);
-    connect(dialog, &ConnectionDialog::importChosen, this, &MainWindow::contextImportRequested);
     openOnce(dialog);
 }
 
