@@ -128,7 +128,7 @@ void ChangeSetTest::listsChangesOfJson_data()
         QTest::newRow(name) << before << after << QString::fromUtf8(changes);
     };
     add("nested", R"({"db": {"pool": {"max": 200}}})", R"({"db": {"pool": {"max": 30}}})", "db.pool.max: 200 > 30");
-    add("objects", R"({"a": {"x": 1}})", R"({"b": {"x": 1}})", R"(a: {"x":1} >  | b:  > {"x":1})");
+    add("objects", R"({"a": {"x": 1}})", R"({"b": {"x": 1}})", R"(a: {"x":1} >  | b.x:  > 1)");
     add("inserted element", R"({"a": [1, 2, 3]})", R"({"a": [1, 9, 2, 3]})", "a[1]:  > 9");
     add("in element", R"([{"a": 1}, {"a": 2}])", R"([{"a": 1}, {"a": 3}])", "[1].a: 2 > 3");
     add("emptied", R"({"a": [1]})", R"({"a": []})", "a[0]: 1 > ");

@@ -384,7 +384,8 @@ void PlanDialog::showNotices()
              joinFirst(lostProtectionOf(m_target.client, m_run.items()), u"\n"_s, maxNoticeLines));
         const ServiceEffects services(m_target, m_run.items());
         post(Banner::Severity::Warning, joinFirst(services.warnings, u"\n"_s, maxNoticeLines));
-        notes << joinFirst(services.notes, u"\n"_s, maxNoticeLines) << m_effects.instancesText(m_run.items());
+        notes << joinFirst(services.notes, u"\n"_s, maxNoticeLines)
+              << (m_run.plan().hidesTexts ? QString() : m_effects.instancesText(m_run.items()));
     }
     if (currentIndex() >= 0) {
         const PlanItem &item = m_run.items().at(currentIndex());

@@ -96,7 +96,7 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
             continue;
         m_instances.insert(item.path.name().toByteArray(), {});
         const AttentionEntry *entry = StatusWatch::of(target.client).report().worstOf(item.path.text());
-        m_hasUnhealthy |= entry && entry->type.endsWith("-unhealthy") && !plan.hidesTexts;
+        m_hasUnhealthy |= entry && entry->type.endsWith("-unhealthy");
     }
     const SortedTable<HostRow> &hosts = target.catalog.hosts();
     for (qsizetype row = 0; row < hosts.size() && !m_instances.isEmpty(); ++row) {

@@ -49,7 +49,6 @@ Plan RolloutPlans::judge(const RolloutProposal &proposal, bool approves, const Q
     plan.verdict = approves ? tr("The rollout starts as soon as the change has all its approvals.")
                             : tr("The proposal ends, and its author sees your reason.");
     plan.needsReason = plan.hidesTexts = !approves;
-    plan.reaches = [approves](const HostRow &) { return approves; };
     return plan;
 }
 

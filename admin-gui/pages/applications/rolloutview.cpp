@@ -10,12 +10,14 @@
 #include "editing/resource/resourceeditor.h"
 #include "editing/rightsnotice.h"
 #include "editor/diffview.h"
+#include "editor/jsoneditor.h"
 #include "pages/applications/instancemodel.h"
 #include "pages/applications/proposalreview.h"
 #include "pages/applications/rolloutmetrics.h"
 #include "pages/applications/rolloutsteps.h"
 #include "pages/applications/rollouttexts.h"
 #include "resource/application.h"
+#include "resource/canonicaljson.h"
 #include "shell/banner/bannerstack.h"
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
@@ -310,7 +312,7 @@ void RolloutView::editCandidate()
     if (const auto file = storedFile(reading.candidate))
         m_editor.edit(withFile(withPatchChanges(m_editor.base()->text, reading.base, reading.candidate), file->file));
     if (!reading.base.isNull() && topLevelMember(reading.base, "for") != topLevelMember(reading.candidate, "for"))
-        m_editor.views().select({.text = u"\"for\""_s}); // Only the whole document shows patches.
+        m_editor.showTab(&m_editor.views().json()); // Only the whole document shows patches.
 }
 
 } // namespace nesoi

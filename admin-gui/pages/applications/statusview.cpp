@@ -235,11 +235,12 @@ void StatusView::showSelection()
 void StatusView::goBack()
 {
     const ShownVersion change = m_timeline->selectedVersions().constFirst();
-    Plan plan = isStored(change) ? undoPlan({{.path = change.path, .etag = change.etag, .before = change.replaces}})
+    Plan plan = isStored(change) ? undoPlan({.path = change.path, .etag = change.etag, .before = change.replaces},
+                                            StatusWatch::of(m_context.client).report())
                                  : restorePlan(change.path, change.restorable());
-    // A policy makes this a rollout, which only live instances can try.
+    // A policy makes this a rollout, which unhealthy instances cannot try.
     const AttentionReport &status = m_instances.status();
-    plan.delivery.allowsUntested = status.instances && status.instances->total == 0;
+    plan.delivery.allowsUntested |= !status.unhealthy.isEmpty() && status.instances && status.instances->total == 0;
     plan.changed = [this] { forgetSelection(); };
     plan.schemas = m_difference->schemas();
     review(PlanTarget::of(m_context), std::move(plan), *this);
