@@ -344,6 +344,10 @@ void DiffViewTest::synchronizesScrollingAndZooming()
     QCOMPARE(before().verticalScrollBar()->value(), 100);
     before().verticalScrollBar()->setValue(300);
     QCOMPARE(after().verticalScrollBar()->value(), 300);
+    before().verticalScrollBar()->setMaximum(300); // As if the pane did not have its final size yet
+    after().verticalScrollBar()->setValue(400);
+    before().verticalScrollBar()->setMaximum(after().verticalScrollBar()->maximum());
+    QTRY_COMPARE(before().verticalScrollBar()->value(), 400);
     const int height = before().textHeight(0);
     after().zoomIn(3);
     QTRY_VERIFY(before().textHeight(0) > height);

@@ -180,6 +180,13 @@ void linkPanes(const QList<CodePane *> &panes)
                 continue;
             scroll(leader->verticalScrollBar(), follower->verticalScrollBar());
             scroll(leader->horizontalScrollBar(), follower->horizontalScrollBar());
+            // A pane that has just been shown or resized could perhaps not follow before.
+            QScrollBar *bar = follower->verticalScrollBar();
+            const auto catchUp = [leader, bar] {
+                if (leader->isVisible() && bar->value() < leader->verticalScrollBar()->value())
+                    bar->setValue(leader->verticalScrollBar()->value());
+            };
+            QObject::connect(bar, &QScrollBar::rangeChanged, bar, catchUp, Qt::QueuedConnection);
             QObject::connect(leader, &CodePane::zoomed, follower, [follower](int points) { follower->zoomTo(points); });
         }
     }
