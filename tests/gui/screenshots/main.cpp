@@ -330,6 +330,9 @@ bool Photographer::takeAll(const QString &language, Appearance::Choice look)
     isGood = take(u"changes"_s) && isGood;
     show({pageId::members, QString::fromLatin1(m_fixture.memberId(nodes - 1))});
     isGood = take(u"members"_s) && isGood;
+    window.activateWindow(); // After a dialog, the window manager may leave no window active.
+    if (!QTest::qWaitForWindowActive(&window))
+        return false;
     QTest::keyClick(&window, Qt::Key_K, Qt::ControlModifier);
     QTest::keyClicks(QApplication::focusWidget(), u"shop"_s);
     isGood = take(u"palette"_s) && isGood;
