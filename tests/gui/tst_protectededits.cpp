@@ -15,7 +15,7 @@
 
 #include <QTemporaryFile>
 
-namespace tst_protection
+namespace tst_protectededits
 {
 
 using namespace nesoi;
@@ -71,7 +71,7 @@ struct Fixture : KeyedConsole {
 } // namespace
 
 /// Tests how the console shows a policy before the user acts.
-class ProtectionTest : public QObject
+class ProtectedEditsTest : public QObject
 {
     Q_OBJECT
 
@@ -81,7 +81,7 @@ private Q_SLOTS:
     void anUrgentRolloutInWavesReplacesAProposal();
 };
 
-void ProtectionTest::offersAReaderNoCreation()
+void ProtectedEditsTest::offersAReaderNoCreation()
 {
     Fixture f;
     QVERIFY(f.begin(R"({"/": "read"})", "admin"));
@@ -91,7 +91,7 @@ void ProtectionTest::offersAReaderNoCreation()
         QVERIFY(!browser.action(action)->isEnabled());
 }
 
-void ProtectionTest::aDeveloperProposesAndSeesTheRejection()
+void ProtectedEditsTest::aDeveloperProposesAndSeesTheRejection()
 {
     Fixture f;
     QVERIFY(f.begin(R"({"/app": "write", "/srv": "read"})", "olga"));
@@ -132,7 +132,7 @@ void ProtectionTest::aDeveloperProposesAndSeesTheRejection()
     QTRY_VERIFY(!f.state().contains(u"rejected"));
 }
 
-void ProtectionTest::anUrgentRolloutInWavesReplacesAProposal()
+void ProtectedEditsTest::anUrgentRolloutInWavesReplacesAProposal()
 {
     Fixture f;
     QVERIFY(f.begin(R"({"/": "write"})", "user") && f.post("/app/shop/rollout", "a: 1\n"));
@@ -158,8 +158,8 @@ void ProtectionTest::anUrgentRolloutInWavesReplacesAProposal()
     QTRY_VERIFY(second.text().contains(u"Another rollout") && !second.canSend());
 }
 
-QTEST_MAIN(ProtectionTest)
+QTEST_MAIN(ProtectedEditsTest)
 
-} // namespace tst_protection
+} // namespace tst_protectededits
 
-#include "tst_protection.moc"
+#include "tst_protectededits.moc"
