@@ -62,8 +62,11 @@ void ServiceChecks::note(const Record &changed, const InstanceIndex &instances, 
         auto &[time, change] = m_departures[changed.path().subject()];
         time = std::max(time, changed.time.toMicroseconds());
         change = laterSuspect({}, change, time);
-        for (const ResourcePath &application : instances.applicationsOf(changed.path()))
-            change = laterSuspect(change, m_store.find(application), time);
+        for (const ResourcePath &application : instances.applicationsOf(changed.path())) {
+            // The first version has no earlier one to return to.
+            if (const RecordPointer stored = m_store.find(application); stored && stored->replaces != HybridTime())
+                change = laterSuspect(change, stored, time);
+        }
     }
     if (kind == ResourceKind::Host)
         m_absences.noteHost(changed.path());

@@ -75,6 +75,14 @@ class Health(CauseTest):
             self.report("mail/m1", **odd)
             self.assertNotIn("application", self.entries()["service-unhealthy"]["details"])
 
+    def test_a_service_that_is_gone_names_a_change_but_no_creation(self):
+        for value, suspect in (1, None), (2, "/app/mail"):
+            version = self.node.put("/app/mail", {"config": value})["updated_at"]
+            self.node.put("/srv/mail/m1", {"endpoints": {}, "ttl": 300, "reap": 300, "using": {"/app/mail": version}})
+            self.assertEqual(self.entries("/srv/mail"), {})
+            self.ask("admin", 204, "DELETE", "/srv/mail/m1")
+            self.assertEqual(self.entries()["service-gone"]["details"].get("application"), suspect)
+
     def test_an_application_lists_its_unhealthy_instances_to_the_readers_of_both(self):
         for host in "web/w1", "mail/m1":
             self.report(host, using={"/app/shop": self.base})
