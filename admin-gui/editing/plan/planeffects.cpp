@@ -91,11 +91,12 @@ QString joinFirst(const QStringList &texts, const QString &separator, qsizetype 
 PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList<PlanItem> &items)
     : m_reaches(plan.reaches)
 {
+    const AttentionReport &status = StatusWatch::of(target.client).report();
     for (const PlanItem &item : items) {
         if (!changesApplication(item))
             continue;
         m_instances.insert(item.path.name().toByteArray(), {});
-        const AttentionEntry *entry = StatusWatch::of(target.client).report().worstOf(item.path.text());
+        const AttentionEntry *entry = status.worstOf(item.path.text());
         m_hasUnhealthy |= entry && entry->type.endsWith("-unhealthy");
     }
     const SortedTable<HostRow> &hosts = target.catalog.hosts();
