@@ -3,6 +3,8 @@
 
 #include "client/catalog/catalog.h"
 
+#include "client/catalog/statuswatch.h"
+
 #include <QElapsedTimer>
 
 #include <algorithm>
@@ -38,6 +40,8 @@ Catalog::Catalog(ClusterClient &client, QObject *parent)
             part->clear();
         updateCounts();
     });
+    const StatusWatch &status = StatusWatch::of(client);
+    connect(&status, &StatusWatch::changed, this, [this, &status] { m_services.setStatus(status.report()); });
     m_applyTimer.setSingleShot(true);
     connect(&m_applyTimer, &QTimer::timeout, this, &Catalog::applyPending);
     m_countsTimer.setSingleShot(true);

@@ -68,7 +68,6 @@ public:
     [[nodiscard]] QStringList subjectPaths() const;
 
     void setFocus(const QByteArray &service) { m_services.setFocus(service); } ///< See ServiceCatalog::setFocus().
-    void setStatus(const AttentionReport &status) { m_services.setStatus(status); } ///< See ServiceCatalog.
     /// follow: true while web-hooks are shown. See HookCatalog.
     void followHooks(bool follow) { m_hooks.setFollowed(follow); }
 

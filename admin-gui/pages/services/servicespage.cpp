@@ -4,7 +4,6 @@
 #include "pages/services/servicespage.h"
 
 #include "client/catalog/catalog.h"
-#include "client/catalog/statuswatch.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/fileexchange.h"
@@ -179,8 +178,6 @@ void ServicesPage::connectSignals()
     connect(&m_browser->editor(), &ResourceEditor::pathChanged, this, &ServicesPage::showEditor);
     for (const auto signal : {&TableSignals::inserted, &TableSignals::removed, &TableSignals::changed})
         connect(&m_context.catalog.services(), signal, this, &ServicesPage::showEditor);
-    const StatusWatch &status = StatusWatch::of(m_context.client);
-    connect(&status, &StatusWatch::changed, this, [this, &status] { m_context.catalog.setStatus(status.report()); });
     connect(m_problems, &ServiceProblems::placeChosen, this, m_context.open);
     connect(&m_context.catalog.hosts(), &TableSignals::changed, this, &ServicesPage::hostsChanged);
     connect(&m_context.catalog.hosts(), &TableSignals::changed, this, &ServicesPage::enableSwitches);
