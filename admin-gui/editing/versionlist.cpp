@@ -238,8 +238,7 @@ void VersionList::restart()
     m_incompletePages.clear();
     m_failure.clear();
     m_versions->clear();
-    for (const auto &done : std::exchange(m_waiting, {}))
-        done();
+    stopReadingAll();
     readChanges();
 }
 
@@ -249,6 +248,12 @@ void VersionList::readAll(std::function<void()> done)
     if (!m_request.isActive() && (!m_isRead || !std::exchange(m_failure, {}).isEmpty()))
         read(m_gap);
     readOn();
+}
+
+void VersionList::stopReadingAll()
+{
+    for (const auto &done : std::exchange(m_waiting, {}))
+        done();
 }
 
 void VersionList::readChanges()
@@ -274,10 +279,8 @@ void VersionList::readOn()
             rereadOlderRollout();
     }
     Q_EMIT summaryChanged();
-    if (m_request.isActive())
-        return;
-    for (const auto &done : std::exchange(m_waiting, {}))
-        done();
+    if (!m_request.isActive())
+        stopReadingAll();
 }
 
 void VersionList::readOlder()

@@ -51,6 +51,7 @@ public:
     void readChanges(); ///< Reads the newest versions again, if the list is visible.
     /// Reads all older versions. Calls done when it has them, or has failed: isComplete() tells which.
     void readAll(std::function<void()> done = [] {});
+    void stopReadingAll(); ///< Ends readAll() early, and calls its done.
 
     [[nodiscard]] FilterModel &rows() const { return *m_rows; } ///< The rows that are shown.
     [[nodiscard]] const ShownVersion &version(int row) const; ///< row: of rows().

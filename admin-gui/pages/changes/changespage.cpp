@@ -201,6 +201,7 @@ void ChangesPage::selectWanted()
         const bool isStored = version.path.text() == path() && !version.isOverwritten;
         if (!version.rollout && (version.updatedAt == m_wanted || (isStored && position == m_wanted))) {
             m_wanted = 0;
+            m_versions->stopReadingAll();
             m_versions->selectionModel()->setCurrentIndex(
                 m_versions->rows().index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
         }
@@ -301,18 +302,18 @@ void ChangesPage::merge()
 {
     const ShownVersion version = selectedChanges().first();
     const ResourcePath path = version.path;
-    m_diff->readTexts(path, {version.replaces, version.etag, VersionDiff::currentVersion},
-                      [=, this](const QList<ResourceSnapshot> &texts) {
-                          const auto check = [=](const QByteArray &json) { return findProblem(path, json, &texts[2]); };
-                          auto *dialog = new MergeDialog(
-                              {texts[0].text, texts[1].text, texts[2].text, m_diff->schemas().value(path)},
-                              QString::fromLatin1(path.text()), check, this);
-                          dialog->setAttribute(Qt::WA_DeleteOnClose);
-                          connect(dialog, &QDialog::accepted, this, [=, this] {
-                              review(PlanTarget::of(m_context), writePlan(path, dialog->mergedText(), texts[2]), *this);
-                          });
-                          dialog->open();
-                      });
+    const auto openDialog = [this, path](const QList<ResourceSnapshot> &texts) {
+        const ResourceSnapshot &current = texts[2];
+        const auto check = [=](const QByteArray &json) { return findProblem(path, json, &current); };
+        auto *dialog = new MergeDialog({texts[0].text, texts[1].text, current.text, m_diff->schemas().value(path)},
+                                       QString::fromLatin1(path.text()), check, this);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        connect(dialog, &QDialog::accepted, this, [=, this] {
+            review(PlanTarget::of(m_context), writePlan(path, dialog->mergedText(), current), *this);
+        });
+        dialog->open();
+    };
+    m_diff->readTexts(path, {version.replaces, version.etag, VersionDiff::currentVersion}, openDialog);
 }
 
 /// Shows the differences between an earlier time and now, of all resources at the path.
@@ -356,6 +357,7 @@ void ChangesPage::askToExport()
 
 void ChangesPage::exportTo(const QString &file)
 {
+    m_wanted = 0; // Finding it would end the reading.
     m_versions->readAll([this, file] { writeFile(file); });
 }
 
