@@ -56,6 +56,14 @@ struct Fixture : PageWindow {
         (void)waitFor([&result] { return result.has_value(); });
         return result.value_or(ApiResponse());
     }
+    /// Shows the page, and opens its dialog for a new token.
+    [[nodiscard]] TokensPage *beginNewToken()
+    {
+        auto *page = new TokensPage(context);
+        show(page);
+        page->create();
+        return page;
+    }
     /// Writes like another administrator.
     [[nodiscard]] ApiResponse put(const ResourcePath &path, const QByteArray &body)
     {
@@ -198,9 +206,7 @@ void TokensPageTest::anotherPresetKeepsWhatTheUserHasEntered()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    auto *page = new TokensPage(fixture.context);
-    fixture.show(page);
-    page->create();
+    auto *page = fixture.beginNewToken();
     auto *dialog = openDialog<CreateDialog>(*page);
     dialog->name().setText(u"deploy"_s);
     child<QLineEdit>(*dialog, u"memberName"_s).setText(u"/srv/mail"_s);
@@ -217,9 +223,7 @@ void TokensPageTest::createsATokenWithOtherRules()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    auto *page = new TokensPage(fixture.context);
-    fixture.show(page);
-    page->create();
+    auto *page = fixture.beginNewToken();
     auto *dialog = openDialog<CreateDialog>(*page);
     QVERIFY(dialog);
     dialog->name().setText(u"ci"_s);
@@ -234,9 +238,7 @@ void TokensPageTest::offersToStoreSecrets()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    auto *page = new TokensPage(fixture.context);
-    fixture.show(page);
-    page->create();
+    auto *page = fixture.beginNewToken();
     auto *dialog = openDialog<CreateDialog>(*page);
     QVERIFY(dialog);
     dialog->name().setText(u"ci"_s);
@@ -250,9 +252,7 @@ void TokensPageTest::doesNotSendInvalidRules()
 {
     Fixture fixture;
     QVERIFY(fixture.begin());
-    auto *page = new TokensPage(fixture.context);
-    fixture.show(page);
-    page->create();
+    auto *page = fixture.beginNewToken();
     auto *dialog = openDialog<CreateDialog>(*page);
     QVERIFY(dialog);
     dialog->name().setText(u"ci"_s);
