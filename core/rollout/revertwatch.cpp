@@ -3,6 +3,7 @@
 
 #include "rollout/revertwatch.h"
 
+#include "resource/policy.h"
 #include "rollout/failedpins.h"
 #include "rollout/proposal.h"
 #include "rollout/startrequest.h"

@@ -8,6 +8,7 @@
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/handlers.h"
 #include "rest/handlers/readhandler.h"
+#include "rest/handlers/rollouthandler.h"
 #include "rest/handlers/statuslisthandler.h"
 #include "rest/largerequests.h"
 #include "rest/writes/httpwrite.h"

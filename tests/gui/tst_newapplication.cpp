@@ -12,6 +12,7 @@
 #include "pages/applications/applicationlist.h"
 #include "pagewindow.h"
 #include "planreview.h"
+#include "signin.h"
 
 #include <QClipboard>
 #include <QFileDialog>
