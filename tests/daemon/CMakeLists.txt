@@ -27,6 +27,10 @@ target_compile_definitions(daemon-tests PRIVATE HANGING_DISK_PATH="$<TARGET_FILE
 add_dependencies(daemon-tests nesoi-hanging-disk)
 # They test the defaults.
 set_tests_properties(tst_options tst_program PROPERTIES ENVIRONMENT_MODIFICATION NESOI_CLUSTER=unset:)
+if(NESOI_SANITIZE)
+    # The leader has one second to send the states of thousands of web-hooks, which it misses beside five other entries.
+    set_tests_properties(tst_allhooks PROPERTIES RUN_SERIAL ON)
+endif()
 if(NOT NESOI_LIBSYSTEMD)
     set_tests_properties(tst_systemd PROPERTIES DISABLED ON)
 endif()
