@@ -22,6 +22,8 @@ add_dependencies(console-tests nesoi-admin)
 if(NESOI_SANITIZE)
     # It reads thousands of versions. A node does that with low priority, which takes minutes beside other such tests.
     set_tests_properties(tst_changespage PROPERTIES RUN_SERIAL ON)
+    # Its search sends 20,000 requests within one wait.
+    set_tests_properties(tst_manyresources PROPERTIES RUN_SERIAL ON)
 endif()
 
 # Creates the pictures for scripts/screenshots.
