@@ -5,12 +5,18 @@
 //
 //   node provider.mjs MODULES PORT CERTIFICATE KEY SECONDS-OF-AN-ID-TOKEN
 
-import { generateKeyPairSync } from 'node:crypto';
+import { createPrivateKey, generateKeyPairSync } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 
 const [modules, port, certificate, key, lifetime] = process.argv.slice(2);
 const { default: Provider } = await import(`${modules}/oidc-provider/lib/index.js`);
+
+// Node.js 20 deadlocks if it collects garbage during the JWK export of a generated key. A key read from PEM is safe.
+const { privateKey } = generateKeyPairSync('rsa', {
+  modulusLength: 2048,
+  privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
+});
 
 const provider = new Provider(`https://127.0.0.1:${port}`, {
   clients: [
@@ -29,7 +35,7 @@ const provider = new Provider(`https://127.0.0.1:${port}`, {
     claims: () => ({ sub: name, email: `${name}@example.org`, groups: name === 'alice' ? ['ops'] : [] }),
   }),
   features: { deviceFlow: { enabled: true } },
-  jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
+  jwks: { keys: [createPrivateKey(privateKey).export({ format: 'jwk' })] },
   ttl: { IdToken: Number(lifetime) },
 });
 provider.use(async (context, next) => {
