@@ -18,6 +18,7 @@ set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # Otherwise a library is compiled only after those that it links.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/cmake/keep-warnings)
 
 # mold links faster than the default linker.
 find_program(NESOI_MOLD mold)
