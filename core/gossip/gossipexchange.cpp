@@ -174,6 +174,11 @@ void GossipNode::Private::updateDetails(const Message &message)
 {
     for (const MemberDetails &details : message.details) {
         if (details.id != self.id) {
+            // A response may bring the details of a dead member that this node has forgotten since it asked.
+            const auto entry = std::ranges::find(message.entries, details.id, &DigestEntry::id);
+            if (message.header.isResponse() && !members.find(details.id)
+                && (entry == message.entries.end() || entry->down))
+                continue;
             if (members.updateDetails(details, now) && message.header.kind == MessageKind::Push)
                 detailsToPush[details.id] = message.header.sender;
         } else if (details.startedAtMs != own.startedAtMs) {
