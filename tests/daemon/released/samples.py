@@ -2,18 +2,24 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Writes and tests the data files of the releases from 0.2.0 on. write-files and tst_migration have the earlier ones.
+"""Writes and tests the files of the releases from 0.2.0 on. write-files and tst_migration have the earlier ones.
 
     samples.py write NESOID    lets the nesoid of a release write its files into the folder of this script
     samples.py test NESOID     opens the files of all these releases
 
+The client is that of the same build. To write, use the build that scripts/compatibility keeps. Writing needs user
+namespaces, which keep the name and the addresses of your machine out of the files.
+
 The node of formatN-RELEASE.db was killed, so its last writes are in formatN-RELEASE.db-wal. formatN-RELEASE.json has
-its last responses, and the keys and tokens that were made for this file alone. Never change these files.
+its last responses, and the keys and tokens that were made for this file alone. From 0.4.0 on, the folder RELEASE has
+the files of setups.py and instances.py. Their keys are only for these tests, too. Never change any of these files.
 """
 
 import json
+import os
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 import unittest
@@ -22,8 +28,11 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 sys.dont_write_bytecode = True
-sys.path[0] = str(HERE.parents[1])
+sys.path.insert(0, str(HERE.parents[1]))
 
+import instances  # noqa: E402
+import setups  # noqa: E402
+from folders import release_of  # noqa: E402
 from support.patience import eventually  # noqa: E402
 from support.processes import ClientTest, is_running  # noqa: E402
 from support.rollouts import ask  # noqa: E402
@@ -32,6 +41,7 @@ SLOW = "?bake=86400&timeout=86400"
 OVERLAP = timedelta(days=30)
 GUARDED = "/app/guarded"
 PROPOSAL = f"{GUARDED}/rollout/proposal"
+REVERTED = "/app/reverted"
 
 
 def restrict(value, pattern):
@@ -72,7 +82,7 @@ class SampleTest(ClientTest):
 
 class Writing(SampleTest):
     def test_write(self):
-        release = self.run_nesoid("--version").split()[1].partition("+")[0]
+        release = release_of(self.nesoid)
         kinds = [kind for kind in ("cluster", "secrets") if f"--new-{kind}-key" in self.run_nesoid("--help")]
         for kind in kinds:
             self.run_nesoid(f"--new-{kind}-key", self.folder / kind)
@@ -86,6 +96,8 @@ class Writing(SampleTest):
         self.store_resources()
         if "secrets" in keys:
             self.store_secrets_and_proposal()
+        if "--init" in self.run_nesoid("--help"):
+            self.store_floor_patches_and_revert()
         self.node.send_signal(signal.SIGTERM)
         eventually("the node has stopped", lambda: not is_running(self.node.pid))
         self.node.kill()
@@ -155,6 +167,23 @@ class Writing(SampleTest):
         self.records += [destroyed, *live, GUARDED, PROPOSAL, "/app/shop/rollout/turns"]
         self.views += ["/secrets/db", f"{GUARDED}/secrets"]
 
+    def store_floor_patches_and_revert(self) -> None:
+        self.put("/policies/floor", {"name": "floor", "covers": "/srv/floor-*", "floor": "100%"})
+        self.put("/srv/floor-live/one", {"name": "one", "endpoints": {}})
+        self.put("/srv/floor-held/one", {"name": "one", "endpoints": {}, "ttl": 1})
+        eventually("it is held", lambda: "nesoi_held" in self.node.get("/srv/floor-held?alive=true")["one"])
+        self.put("/app/patched/config?format=yaml", b"pool: 1 # per host\ndebug: true\n")
+        self.change("PATCH", "/app/patched", {"for": {"eu": {"pool": 2}, "web1": {"debug": False}}})
+        self.put("/app/encoded/config?format=yaml", b'url: "sql://shop:nesoi-secret(db|url)@db"\n')
+        good = self.put(f"{REVERTED}/config", b'"good"')["updated_at"]
+        refusal = {"version": self.put(f"{REVERTED}/config", b'"bad"')["updated_at"], "cause": "exit"}
+        self.put("/policies/revert", {"name": "revert", "covers": REVERTED, "auto_revert": True})
+        self.put("/srv/reverted/one", {"name": "one", "endpoints": {}, "nesoi_rollout": 1, "ttl": 600,
+                                       "using": {REVERTED: good}, "refused": {REVERTED: refusal}})
+        eventually("it is reverted", lambda: self.node.get(REVERTED)["config"] == "good", 120)
+        self.change("DELETE", "/srv/reverted/one")
+        self.records += ["/app/patched", "/app/encoded", REVERTED, f"{REVERTED}/history/previous"]
+
 
 class Opening(SampleTest):
     def open(self, file: Path) -> dict:
@@ -180,7 +209,7 @@ class Opening(SampleTest):
 
     def test_a_node_responds_as_the_release_did_and_continues_its_rollout(self):
         files = sorted(HERE.glob("format*-*.json"))
-        self.assertGreaterEqual(len(files), 2)
+        self.assertGreaterEqual(len(files), 3)
         for file in files:
             with self.subTest(file.name):
                 state = self.open(file)
@@ -202,10 +231,56 @@ class Opening(SampleTest):
         self.assertCountEqual(rollout["approved_by"], ["alice", "bob"])
         self.assertEqual(rollout["application"]["nesoi_secrets"], {"db": state["views"]["/secrets/db"]["latest"]})
 
+    def test_a_floor_still_refuses_maintenance_and_holds_hosts(self):
+        state = self.open(HERE / "format11-0.4.0.json")
+        self.assertIn(b"problem:below-floor", self.ask("PUT", "/srv/floor-live/one/maintenance", {}).body)
+        self.node.put("/srv/floor-live/two", {"endpoints": {}, "ttl": 0.1})
+        eventually("it is held", lambda: "nesoi_held" in self.node.get("/srv/floor-live?alive=true")["two"])
+        written = json.loads(state["records"]["/srv/floor-held/one"]["body"])["updated_at"]
+        eventually("the stored hold lasts for a day", lambda: bool(self.node.alive_hosts("floor-held"))
+                   == (str(datetime.now(timezone.utc) - timedelta(days=1)) < written))
+
+    def test_an_instance_gets_its_patches_and_an_encoded_secret(self):
+        def deliver(name: str, *options: str) -> str:
+            file = self.folder / f"{name}.yaml"
+            result = self.call(None, "run", "--node", self.node.url, "--app", f"{name}={file}", *options, "--",
+                               "cat", file, environment={"NESOI_TOKEN": self.node.token})
+            self.assertEqual(result.returncode, 0, result.stderr)
+            return result.stdout
+
+        self.open(HERE / "format11-0.4.0.json")
+        self.assertEqual(deliver("patched", "--srv", "patched/web2"), "pool: 1 # per host\ndebug: true\n")
+        self.assertEqual(deliver("patched", "--srv", "patched/web1", "--label", "eu"),
+                         "pool: 2 # per host\ndebug: false\n")
+        self.assertEqual(deliver("encoded"), 'url: "sql://shop:zweites%20Pa%C3%9Fwort@db"\n')
+
+    def test_a_revert_is_still_known_and_is_not_reverted_itself(self):
+        self.open(HERE / "format11-0.4.0.json")
+        revert, bad, _ = self.node.get(f"{REVERTED}/history")
+        self.assertGreater(revert["reverted_at"], revert["updated_at"])
+        self.node.put("/srv/reverted/one", {
+            "endpoints": {}, "nesoi_rollout": 1, "ttl": 600, "using": {REVERTED: bad["updated_at"]},
+            "refused": {REVERTED: {"version": revert["updated_at"], "cause": "exit"}}})
+        eventually("the status names the obstacle", lambda: "'obstacle': 'revert'" in str(self.node.get("/status")))
+        self.assertEqual(self.node.get(REVERTED)["config"], "good")
+
+
+def enter_namespaces() -> None:
+    """Starts this script again with a network and a host name of its own."""
+    if "SAMPLES_ARE_ISOLATED" not in os.environ:
+        os.execvpe("unshare", ["unshare", "--map-root-user", "--net", "--uts", sys.executable, *sys.argv],
+                   os.environ | {"SAMPLES_ARE_ISOLATED": "1"})
+    socket.sethostname("node.example")
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+
 
 if __name__ == "__main__":
     ACTIONS = {"write": "Writing", "test": "Opening"}
     if len(sys.argv) != 3 or sys.argv[1] not in ACTIONS:
         sys.exit(__doc__)
     ClientTest.nesoid = Path(sys.argv[2]).resolve()
-    unittest.main(argv=[sys.argv[0], ACTIONS[sys.argv[1]]])
+    ClientTest.nesoi = ClientTest.nesoid.parents[1] / "client/nesoi"
+    if sys.argv[1] == "write":
+        enter_namespaces()
+    case = ACTIONS[sys.argv[1]]
+    unittest.main(argv=[sys.argv[0], case, *(f"{module.__name__}.{case}" for module in (setups, instances))])
