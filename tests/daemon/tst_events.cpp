@@ -452,7 +452,7 @@ void TestEvents::aReaderThatIsTooSlowIsResetAndCostsNoMemory()
     const QByteArray large = '"' + QByteArray(1'000'000, 'x') + '"';
     writeMany(node.port(), "large", 40, large); // The buffer drops earlier events: its limit is 32 MiB.
     // The response to the last write may count a moment longer.
-    QTRY_COMPARE_LT(metric(node, "nesoi_http_output_buffered_bytes").value_or(1e9), 256 * 1024);
+    QTRY_VERIFY(metric(node, "nesoi_http_output_buffered_bytes").value_or(1e9) < 256 * 1024);
     RestClient(node.port()).put("/app/last", applicationBody("last"));
 
     slow.setReceiveBuffer(1 << 20);
