@@ -22,6 +22,7 @@ from support.recipes import ROOT, parse_yaml, program
 from .containers import Container, Image, output
 
 DOWNLOADS = ROOT / "build/downloads"
+NOTICES = ROOT / "packaging/copyright"
 NODE, POD = "10.66.0.1", "10.66.0.2"
 
 
@@ -29,6 +30,11 @@ def download(pattern: str) -> Path:
     files = list(DOWNLOADS.glob(pattern))
     assert len(files) == 1, f"{DOWNLOADS} must have one {pattern}. Run scripts/release."
     return files[0]
+
+
+def parse_licences(notices: Path) -> set[str]:
+    """Returns the licences whose text a file refers to."""
+    return set(re.findall(r"/usr/share/common-licenses/([\w.-]*\w)", notices.read_text()))
 
 
 def parse_pod(manifest: str) -> dict:
@@ -167,6 +173,26 @@ class Downloads(unittest.TestCase):
         self.assertCountEqual(self.node_image.config["ExposedPorts"], ["6553/tcp", "6553/udp"])
         self.assertEqual((self.node_image.root / "var/backups/nesoi").stat().st_uid, 999)
         self.assertEqual(self.client_image.config["Entrypoint"], ["nesoi"])
+
+    def test_each_package_has_the_licence_notices(self):
+        for package in DOWNLOADS.glob("*.deb"):
+            output("dpkg-deb", "--extract", package, self.folder / package.name)
+            notices = self.folder / package.name / "usr/share/doc" / package.name.partition("_")[0] / "copyright"
+            self.assertEqual(notices.read_text(), NOTICES.read_text())
+
+    def test_the_images_have_the_licence_notices_of_all_their_packages(self):
+        for image, own in (self.node_image, "nesoid"), (self.client_image, "nesoi-client"):
+            docs = image.root / "usr/share/doc"
+            packages = re.findall(r"(?m)^Package: (.*)", (image.root / "var/lib/dpkg/status").read_text())
+            self.assertEqual([name for name in packages if not (docs / name / "copyright").is_file()], [])
+            self.assertEqual((docs / own / "copyright").read_text(), NOTICES.read_text())
+            self.assertLessEqual(parse_licences(NOTICES), set(os.listdir(image.root / "usr/share/common-licenses")))
+
+    def test_the_static_client_has_the_licence_notices_and_the_texts_that_they_name(self):
+        folder = self.folder / "licenses"
+        self.assertEqual((folder / "nesoi").read_text(), NOTICES.read_text())
+        for name in "nesoi", "libc6", "libcli11-dev", "libcurl4", "libssl3", "libstdc++6", "libyaml-0-2":
+            self.assertLessEqual(parse_licences(folder / name), set(os.listdir(folder)), name)
 
     def test_the_images_trust_the_cas_of_debian_and_no_others(self):
         for image in self.node_image, self.client_image:
