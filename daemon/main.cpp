@@ -156,11 +156,24 @@ int restore(const Options &options)
 }
 
 #ifdef NESOI_SYSTEMD
-/// Tells systemd when the node is ready and when it stops. If the unit has WatchdogSec=, also reports regularly that
-/// the event loops are running. Does nothing if systemd did not start the process.
+/// Sets the text that `systemctl status` shows.
+void setSystemdStatus(const QString &text)
+{
+    sd_notifyf(0, "STATUS=%s", qUtf8Printable(text.simplified()));
+}
+
+/// Tells systemd why the node waits, when it is ready and when it stops. If the unit has WatchdogSec=, also reports
+/// regularly that the event loops are running. Does nothing if systemd did not start the process.
 void notifySystemd(Node &node)
 {
-    QObject::connect(&node, &Node::ready, [] { sd_notify(0, "READY=1"); });
+    auto *statusTimer = new QTimer(&node);
+    QObject::connect(statusTimer, &QTimer::timeout, &node, [&node] { setSystemdStatus(node.describeWait()); });
+    statusTimer->start(std::chrono::seconds(1));
+    QObject::connect(&node, &Node::ready, statusTimer, [statusTimer] {
+        statusTimer->stop();
+        setSystemdStatus({});
+        sd_notify(0, "READY=1");
+    });
     QObject::connect(&node, &Node::stopping, [] { sd_notify(0, "STOPPING=1"); });
     std::uint64_t limit = 0; // In microseconds
     if (sd_watchdog_enabled(0, &limit) > 0) {
@@ -173,6 +186,7 @@ void notifySystemd(Node &node)
     }
 }
 #else
+void setSystemdStatus(const QString &) { }
 void notifySystemd(Node &) { }
 #endif
 
@@ -214,8 +228,11 @@ int run(const Options &options)
         return fail(secretsKeys.error());
     Node node(options, *keys);
     node.setSecretKeys(*secretsKeys);
-    if (const auto port = node.start(); !port)
+    setSystemdStatus(u"Reading the data file."_s);
+    if (const auto port = node.start(); !port) {
+        setSystemdStatus(port.error());
         return fail(port.error());
+    }
     QObject::connect(&signals, &StopSignals::stopRequested, &node, &Node::stop);
     QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reloadCertificate);
     QObject::connect(&signals, &StopSignals::reloadRequested, &node, &Node::reopenAuditLog);

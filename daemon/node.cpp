@@ -716,6 +716,18 @@ bool Node::checkWorkers()
     return std::ranges::count_if(d->port.workers, [](const auto &worker) { return !worker->checkLoop(); }) == 0;
 }
 
+QString Node::describeWait() const
+{
+    if (const auto error = d->data.writer->storageError())
+        return *error;
+    const auto view = d->cluster->gossip.view();
+    if (view->hasData)
+        return u"Comparing its data with the other nodes."_s;
+    if (view->hasReadyPeer)
+        return u"Copying the cluster's data. If this lasts, check that the firewalls allow TCP."_s;
+    return u"Waiting for a node that has the cluster's data. Check the seeds, the cluster key and the firewalls."_s;
+}
+
 void Node::stop()
 {
     if (std::exchange(d->isStopping, true))

@@ -42,6 +42,8 @@ public:
 
     /// Returns whether the event loops of all HTTP workers have run since the last call. Never waits for them.
     [[nodiscard]] bool checkWorkers();
+    /// Returns why the node is not ready yet, as a text for the administrator. Call it between start() and ready().
+    [[nodiscard]] QString describeWait() const;
 
     /// Shuts down cleanly: refuses further writes (503), waits until another member has the last ones (at most 10 s),
     /// leaves the cluster, accepts no more connections, finishes the requests in flight (at most 10 s) and syncs the

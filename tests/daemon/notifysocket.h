@@ -43,17 +43,26 @@ public:
     }
     Q_DISABLE_COPY_MOVE(NotifySocket)
 
-    /// Waits for the next message; returns an empty one if none comes.
-    [[nodiscard]] QByteArray receive() const { return receive(0); }
+    /// Waits for the next message that is not a status; returns an empty one if none comes.
+    [[nodiscard]] QByteArray receive() const
+    {
+        QByteArray message = receive(0);
+        while (message.startsWith("STATUS="))
+            message = receive(0);
+        return message;
+    }
+
+    /// Returns all messages that have arrived, each with a line feed.
+    [[nodiscard]] QByteArray takeAll() const
+    {
+        QByteArray all;
+        for (QByteArray message = receive(MSG_DONTWAIT); !message.isEmpty(); message = receive(MSG_DONTWAIT))
+            all += message + '\n';
+        return all;
+    }
 
     /// Returns how many messages have arrived, and drops them.
-    [[nodiscard]] int dropAll() const
-    {
-        int count = 0;
-        while (!receive(MSG_DONTWAIT).isEmpty())
-            ++count;
-        return count;
-    }
+    [[nodiscard]] int dropAll() const { return static_cast<int>(takeAll().count('\n')); }
 
 private:
     [[nodiscard]] QByteArray receive(int flags) const

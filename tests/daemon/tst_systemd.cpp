@@ -75,6 +75,7 @@ class SystemdTest : public QObject
 private Q_SLOTS:
     void tellsThatItIsReadyThatItRunsAndThatItStops();
     void isReadyOnceTheNodeHasSoughtOtherMembers();
+    void saysWhyItWaitsUntilItHasTheData();
     void isSilentWhileAWorkerHangs();
 };
 
@@ -101,6 +102,23 @@ void SystemdTest::isReadyOnceTheNodeHasSoughtOtherMembers()
     QCOMPARE(receiveNews(systemd), QByteArray("READY=1"));
     QCOMPARE_GE(timer.elapsed(), 4900); // It seeks them for five seconds.
     QCOMPARE(statusOf(node, "/readyz"), 200);
+}
+
+void SystemdTest::saysWhyItWaitsUntilItHasTheData()
+{
+    NodeProcess seed;
+    QVERIFY2(seed.start(), seed.log());
+    seed.suspend();
+    const NotifySocket systemd;
+    NodeProcess node;
+    QVERIFY2(node.start({u"--begin-alone"_s, u"never"_s, u"--seed"_s, u"127.0.0.1:%1"_s.arg(seed.port())}), node.log());
+    QByteArray messages;
+    QTRY_VERIFY(messages.append(systemd.takeAll()).contains("STATUS=Waiting for a node that has the cluster's data."));
+    QVERIFY(messages.startsWith("STATUS=Reading the data file.\n"));
+    QVERIFY(!messages.contains("READY=1"));
+
+    seed.signal(SIGCONT);
+    QTRY_VERIFY(messages.append(systemd.takeAll()).contains("STATUS=\nREADY=1\n"));
 }
 
 void SystemdTest::isSilentWhileAWorkerHangs()
