@@ -7,7 +7,7 @@ list(REMOVE_ITEM sources main.cpp)
 add_library(nesoi-daemon STATIC ${sources})
 nesoi_target(nesoi-daemon)
 qt_add_resources(nesoi-daemon openapi PREFIX / BASE ${PROJECT_SOURCE_DIR}/docs FILES ${PROJECT_SOURCE_DIR}/docs/openapi.json)
-# --init replaces the settings file only if it equals this one.
+# --init replaces the settings file only if it has the same settings as this one.
 qt_add_resources(nesoi-daemon settings PREFIX / BASE ${PROJECT_SOURCE_DIR}/packaging FILES ${PROJECT_SOURCE_DIR}/packaging/nesoid.conf)
 target_include_directories(nesoi-daemon PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-daemon

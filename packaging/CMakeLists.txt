@@ -41,6 +41,7 @@ endfunction()
 nesoi_command(nesoid nesoid 8 "node of Nesoi, the configuration and service discovery server")
 install(FILES completions/nesoid DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions COMPONENT nesoid)
 nesoi_manual(nesoid reference/configuration.md)
+install(FILES nesoid.conf nesoid.logrotate DESTINATION ${CMAKE_INSTALL_DATADIR}/nesoi COMPONENT nesoid)
 install(FILES prometheus/nesoi.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/nesoi/prometheus COMPONENT nesoid)
 
 # The unit names /usr/bin and /etc, so it and its settings file are of use to an installation below /usr only. The prefix
@@ -48,9 +49,14 @@ install(FILES prometheus/nesoi.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/ne
 install(CODE "
     if(CMAKE_INSTALL_PREFIX MATCHES \"^(.*)/usr$\")
         set(root \"\${CMAKE_MATCH_1}\")
-        file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.conf\" DESTINATION \"\${root}/etc/nesoi\")
+        file(INSTALL DESTINATION \"\${root}/etc/nesoi\" TYPE DIRECTORY FILES \"\")
+        file(INSTALL DESTINATION \"\${root}/etc/logrotate.d\" TYPE DIRECTORY FILES \"\")
         file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.service\" DESTINATION \"\${root}/usr/lib/systemd/system\")
-        file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.logrotate\" DESTINATION \"\${root}/etc/logrotate.d\" RENAME nesoid)
+        # A package must not contain these files, or it would overwrite them. Its postinst creates them.
+        if(NOT CMAKE_INSTALL_COMPONENT AND NOT EXISTS \"\$ENV{DESTDIR}\${root}/etc/nesoi/nesoid.conf\")
+            file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.conf\" DESTINATION \"\${root}/etc/nesoi\")
+            file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.logrotate\" DESTINATION \"\${root}/etc/logrotate.d\" RENAME nesoid)
+        endif()
     endif()
 " COMPONENT nesoid)
 
@@ -125,7 +131,6 @@ set(CPACK_DEBIAN_NESOID_PACKAGE_NAME nesoid)
 set(CPACK_DEBIAN_NESOID_PACKAGE_SECTION net)
 set(CPACK_DEBIAN_NESOID_PACKAGE_DEPENDS "ca-certificates, passwd") # For https web-hooks, and useradd.
 set(CPACK_DEBIAN_NESOID_PACKAGE_CONTROL_EXTRA
-    ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoid/conffiles
     ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoid/postinst
     ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoid/prerm
     ${CMAKE_CURRENT_SOURCE_DIR}/debian/nesoid/postrm)

@@ -58,6 +58,18 @@ QByteArray contentOrEmpty(const QString &path)
     return text ? *text : QByteArray();
 }
 
+/// Returns whether a text has just the settings of the package. The comments may differ, because an upgrade keeps the
+/// file of the older release.
+bool hasPackagedSettings(const QByteArray &text)
+{
+    const auto withoutComments = [](const QByteArray &file) {
+        QByteArrayList lines = file.split('\n');
+        lines.removeIf([](const QByteArray &line) { return line.isEmpty() || line.startsWith(';'); });
+        return lines;
+    };
+    return withoutComments(text) == withoutComments(contentOrEmpty(u":/nesoid.conf"_s));
+}
+
 /// Returns a path for a command that the user runs in this folder.
 QString pathForShell(const QString &path)
 {
@@ -187,7 +199,7 @@ std::optional<QString> NodeSetup::prepareSettings()
 {
     const auto wanted = printNodeSettings(m_request, m_cluster.nodes, m_hosts, m_place);
     const QByteArray present = contentOrEmpty(m_settingsFile);
-    if (!isPathTaken(m_settingsFile) || present == contentOrEmpty(u":/nesoid.conf"_s)) {
+    if (!isPathTaken(m_settingsFile) || hasPackagedSettings(present)) {
         if (!wanted)
             return wanted.error();
         m_settings = *wanted;

@@ -18,6 +18,7 @@ from support.patience import eventually
 from support.situations import parse_session, to_pattern
 
 from .machines import Machine, boot
+from .packages import JOB_LIMIT, shorten_job_limit
 
 PAGE = Path(__file__).resolve().parents[2] / "docs/operating/production.md"
 EACH = "on each node"
@@ -140,7 +141,9 @@ class Checklist(unittest.TestCase):
         self.assertIn("other data", new.try_command("sudo nesoid --join nesoi.join").stderr)
         new.run("nesoi get /app/test && sudo systemctl disable --now nesoid && sudo sh -c 'rm /var/lib/nesoi/*'")
 
-        waited = new.try_command("sudo nesoid --join nesoi.join")
+        shorten_job_limit(new)
+        waited = new.try_command("sudo systemctl daemon-reload && sudo nesoid --join nesoi.join")
+        new.run(f"sudo rm {JOB_LIMIT} && sudo systemctl daemon-reload")
         self.assertEqual(waited.returncode, 1)
         self.assertRegex(waited.stderr, "(?s)systemctl enable nesoid.*firewalls")
         curl = ('curl --cacert /etc/nesoi/ca.pem --oauth2-bearer "$(jq -r .token admin.context)" '
