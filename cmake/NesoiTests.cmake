@@ -4,20 +4,23 @@
 get_target_property(moc Qt6::moc LOCATION)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/test-moc.in ${PROJECT_BINARY_DIR}/test-moc @ONLY)
 
-# nesoi_tests(PROGRAM LIBRARIES...): one program with all tst_*.cpp of this folder, and one ctest entry for each of them.
+add_custom_target(tests-autogen) # The output of moc, which linters need
+
+# nesoi_test_program(PROGRAM SOURCES LIBRARIES...): one program, and one ctest entry for each of its sources.
 # Each file has its class and its QTEST_MAIN in a namespace with the name of the file.
-function(nesoi_tests program)
-    file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tst_*.cpp)
+function(nesoi_test_program program sources)
     list(TRANSFORM sources REPLACE "\\.cpp$" "" OUTPUT_VARIABLE tests)
     list(JOIN tests ") X(" entries)
-    file(CONFIGURE OUTPUT testlist.h CONTENT "#define NESOI_TESTS(X) X(${entries})\n")
+    file(CONFIGURE OUTPUT ${program}-list/testlist.h CONTENT "#define NESOI_TESTS(X) X(${entries})\n")
 
     add_executable(${program} ${sources} ${PROJECT_SOURCE_DIR}/tests/main.cpp)
     nesoi_target(${program})
     set_target_properties(${program} PROPERTIES AUTOMOC_EXECUTABLE ${PROJECT_BINARY_DIR}/test-moc)
     target_compile_options(${program} PRIVATE -include ${PROJECT_SOURCE_DIR}/tests/patience.h)
-    target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-    target_link_libraries(${program} PRIVATE Qt6::Test ${ARGN})
+    target_compile_options(${program} PRIVATE $<$<CONFIG:Debug>:-O0>) # Tests compile a quarter faster than with -Og.
+    target_include_directories(${program} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${program}-list)
+    target_link_libraries(${program} PRIVATE Qt6::Test nesoi-test-needs ${ARGN})
+    add_dependencies(tests-autogen ${program}_autogen)
     if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5)
         target_compile_options(${program} PRIVATE -Wno-conversion) # The QTRY_ macros convert numbers.
     endif()
@@ -35,13 +38,25 @@ function(nesoi_tests program)
         "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=850000")
 endfunction()
 
-# nesoi_python_test(NAME PATH ARGUMENT...): a ctest entry that calls tests/run with a path below this folder.
-# Its label is the folder of the tests, such as tests/api/secrets.
-function(nesoi_python_test name path)
-    get_filename_component(path ${path} ABSOLUTE)
-    add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/tests/run
-        --nesoid $<TARGET_FILE:nesoid> --nesoi $<TARGET_FILE:nesoi> ${path} ${ARGN})
-    file(RELATIVE_PATH label ${PROJECT_SOURCE_DIR} ${path})
-    string(REGEX REPLACE "/[^/]*\\.py$" "" label ${label})
-    set_tests_properties(${name} PROPERTIES LABELS ${label} SKIP_RETURN_CODE 77 TIMEOUT 600)
+# nesoi_tests(NAME LIBRARIES...): the tst_*.cpp of this folder. Those with "// Needs: long" become the program
+# NAME-long-tests, which the plain scripts/test does not build, and the others NAME-tests. Sets test_programs.
+function(nesoi_tests name)
+    file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} tst_*.cpp)
+    foreach(source IN LISTS sources)
+        file(STRINGS ${source} is_long REGEX "^// Needs:.* long")
+        if(is_long)
+            list(APPEND long_sources ${source})
+        else()
+            list(APPEND plain_sources ${source})
+        endif()
+    endforeach()
+
+    set(test_programs ${name}-tests)
+    nesoi_test_program(${name}-tests "${plain_sources}" ${ARGN})
+    add_dependencies(plain-tests ${name}-tests)
+    if(long_sources)
+        list(APPEND test_programs ${name}-long-tests)
+        nesoi_test_program(${name}-long-tests "${long_sources}" ${ARGN})
+    endif()
+    return(PROPAGATE test_programs)
 endfunction()

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Sums up a run of ctest. It also lists the skipped functions of tests that ctest shows as passed."""
+"""Sums up a run of ctest: its slowest entries, and all skipped tests, even in entries that ctest shows as passed."""
 
 import argparse
 import re
@@ -15,6 +15,8 @@ SKIP_LINES = (
     r"^(?:(.*) \.\.\. )?skipped ['\"](.*)['\"]$",  # Python's unittest
     r"^Skipped: (.*)$",  # tests/run
 )
+LEFT_OUT = "Only scripts/test --all runs this."  # From tests/support/needs.py. scripts/test sums these up.
+SLOWEST_COUNT = 10
 
 
 def skips_of(case: ElementTree.Element) -> list[str]:
@@ -23,7 +25,14 @@ def skips_of(case: ElementTree.Element) -> list[str]:
                for pattern in SKIP_LINES for line in re.finditer(pattern, output, re.MULTILINE)]
     if not reasons and case.get("status") not in ("run", "fail"):
         reasons = ["It was not run."]
-    return [f"{case.get('name')}: {reason}" for reason in reasons]
+    return [f"{case.get('name')}: {reason}" for reason in reasons if not reason.endswith(LEFT_OUT)]
+
+
+def print_slowest(cases: list[ElementTree.Element]) -> None:
+    print("The slowest entries:")
+    times = sorted(((float(case.get("time", 0)), case.get("name", "")) for case in cases), reverse=True)
+    for seconds, name in times[:SLOWEST_COUNT]:
+        print(f"{seconds:7.0f} s  {name}")
 
 
 def main() -> int:
@@ -33,6 +42,7 @@ def main() -> int:
     arguments = parser.parse_args()
 
     cases = ElementTree.parse(arguments.results).findall("testcase")
+    print_slowest(cases)
     skips = [skip for case in cases for skip in skips_of(case)]
     unexpected: list[str] = []
     if arguments.expected:

@@ -10,6 +10,7 @@ import subprocess
 import threading
 import tty
 
+from support.needs import needs
 from support.processes import LIMIT, ClientTest, clean_environment
 
 SHOP = "/app/shop"
@@ -27,6 +28,7 @@ class OldNode(http.server.BaseHTTPRequestHandler):
     do_PUT = do_GET
 
 
+@needs("long")
 class BareFiles(ClientTest):
     def setUp(self):
         super().setUp()

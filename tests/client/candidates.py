@@ -13,10 +13,11 @@ import os
 import signal
 import threading
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, Node, free_port
 
-from .running import SHOP, RunTest, needs_mounts, put_file
+from .running import SHOP, RunTest, put_file
 
 HOST = "/srv/shop/web1"
 ROLLOUT = f"{SHOP}/rollout"
@@ -148,6 +149,7 @@ class CandidateTest(RunTest):
         return [one["config"] for one in self.all_events(event)]
 
 
+@needs("long")
 class Candidates(CandidateTest):
     def test_a_good_candidate_restarts_the_program_once_and_then_nesoi_ends_with_it(self):
         self.node.put(SHOP, {"config": {"a": 1}, "for": {"canary": {"b": 5}}})
@@ -234,6 +236,7 @@ class Candidates(CandidateTest):
         self.assertEqual(self.shell("nesoi run --app shop=shop.json --verify false -- cat shop.json").stdout, "1\n")
 
 
+@needs("long")
 class FailingCandidates(CandidateTest):
     def test_a_program_that_ends_gets_the_good_variables_again(self):
         put_file(self.node, b"PORT=80\n", "env")
@@ -318,7 +321,7 @@ class FailingCandidates(CandidateTest):
         self.assertEqual(self.node.get("/history?rollouts=only")[0]["rollout"]["failure"]["subcause"], "restarts")
         eventually("the trial has ended", lambda: "nesoi_trial" not in self.host(), LIMIT)
 
-    @needs_mounts
+    @needs("namespaces")
     def test_a_candidate_that_fills_the_disk_is_replaced(self):
         (self.folder / "start").write_text("grep -q 1 disk/file && touch up && exec sleep 3600\n"
                                            "cat /dev/zero >disk/log\n")

@@ -5,10 +5,12 @@
 
 import re
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest
 
 
+@needs("long")
 class CommandLine(ClientTest):
     def refusal(self, *arguments: object) -> str:
         result = self.call(None, *arguments)

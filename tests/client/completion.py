@@ -6,12 +6,12 @@
 import http.server
 import json
 import os
-import shutil
 import socket
 import subprocess
 import threading
 from collections.abc import Callable
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest, Node, free_port
 
@@ -155,7 +155,6 @@ class ShellCompletion:
 
     def setUp(self):
         super().setUp()
-        self.assertTrue(shutil.which(self.shell[0]), f"Install {self.shell[0]}.")
         script = self.folder / self.script
         script.parent.mkdir(parents=True)
         script.write_text(self.call(None, "completion", self.shell[0]).stdout)
@@ -207,6 +206,7 @@ class ShellCompletion:
         self.assertNotIn("nesoi:", self.screen.text())
 
 
+@needs("bash-completion")
 class BashCompletion(ShellCompletion, CompletionTest):
     shell = ["bash", "--norc"]
     script = "bash-completion/completions/nesoi"
@@ -215,6 +215,7 @@ class BashCompletion(ShellCompletion, CompletionTest):
         """
 
 
+@needs("zsh")
 class ZshCompletion(ShellCompletion, CompletionTest):
     shell = ["zsh", "--no-rcs"]
     script = "functions/_nesoi"
@@ -224,6 +225,7 @@ class ZshCompletion(ShellCompletion, CompletionTest):
         """
 
 
+@needs("fish", "git")
 class FishCompletion(ShellCompletion, CompletionTest):
     shell = ["fish", "--private"]
     script = "fish/completions/nesoi.fish"

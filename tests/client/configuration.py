@@ -10,12 +10,14 @@ import stat
 import subprocess
 import threading
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, ClientTest
 
 SHOP = "/app/shop"
 
 
+@needs("long")
 class Configuration(ClientTest):
     parent_folder = MEMORY
 
@@ -152,6 +154,7 @@ class Configuration(ClientTest):
         second.put(SHOP, {"config": 2})
         self.assertEqual(self.await_event("reloaded")["config"], 2)
 
+    @needs("openssl")
     def test_a_token_and_a_certificate_are_used(self):
         key, certificate, private = (self.folder / name for name in ("cluster.key", "cert.pem", "key.pem"))
         subprocess.run([self.nesoid, "--new-cluster-key", key], check=True, capture_output=True)

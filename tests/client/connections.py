@@ -6,9 +6,8 @@
 import os
 import subprocess
 
+from support.needs import needs
 from support.processes import LIMIT, ClientTest, clean_environment, free_port
-
-from .running import needs_mounts
 
 
 class Connections(ClientTest):
@@ -24,6 +23,7 @@ class Connections(ClientTest):
         node.start()
         return node
 
+    @needs("openssl")
     def test_files_are_read_as_people_save_them(self):
         node = self.start_secure_node()
         token, authority = self.folder / "token", self.folder / "ca"
@@ -35,7 +35,7 @@ class Connections(ClientTest):
                 result = self.call(node, "members", "--token-file", token, "--ca", authority)
                 self.assertEqual(result.returncode, 0, result.stderr)
 
-    @needs_mounts
+    @needs("namespaces", "openssl")
     def test_ca_replaces_the_authorities_of_the_system(self):
         node = self.start_secure_node()
         (self.folder / "token").write_text(node.token)
@@ -49,12 +49,14 @@ class Connections(ClientTest):
                                 cwd=self.folder, env=clean_environment(), capture_output=True, text=True, timeout=LIMIT)
         self.assertEqual(result.stdout.split(), ["0", "3"], result.stderr)
 
+    @needs("openssl")
     def test_a_token_can_come_from_a_pipe(self):
         node = self.start_secure_node()
         result = self.call(node, "get", "/srv/a", "--token-file", "/dev/stdin", "--ca", node.certificate,
                            text=node.token)
         self.assertEqual(result.returncode, 0, result.stderr)
 
+    @needs("openssl")
     def test_faulty_files_are_explained(self):
         node = self.start_secure_node()
         file = self.folder / "token"

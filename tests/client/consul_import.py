@@ -10,6 +10,7 @@ import subprocess
 from collections.abc import Mapping
 from urllib.parse import quote
 
+from support.needs import needs
 from support.processes import ClientTest, clean_environment
 
 YAML = b"server:\r\n  port: 8080 # behind the proxy\r\n"
@@ -24,6 +25,7 @@ def export_of(keys: Mapping[str, bytes], *entries: dict) -> str:
     return json.dumps([*(entry(key, value) for key, value in keys.items()), *entries], indent="\t") + "\n"
 
 
+@needs("long")
 class ConsulImport(ClientTest):
     def setUp(self):
         super().setUp()

@@ -5,11 +5,13 @@
 
 import json
 
+from support.needs import needs
 from support.patience import eventually
 
 from .setup import SetupTest
 
 
+@needs("long")
 class ContextFiles(SetupTest):
     def setUp(self):
         super().setUp()

@@ -7,6 +7,8 @@ import json
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
+from support.needs import needs
+
 from .tokens import SHOP, JsonHandler, TokenTest
 
 
@@ -38,6 +40,7 @@ class ContextTest(TokenTest):
         return self.serve(Recorder), received
 
 
+@needs("long")
 class Contexts(ContextTest):
     def add_context(self, name: str) -> str:
         """Returns the secret of its token, which has the same name."""

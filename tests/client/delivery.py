@@ -6,10 +6,11 @@
 import contextlib
 import http.client
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
 
-from .running import SHOP, RunTest, needs, put_file
+from .running import SHOP, RunTest, put_file
 
 # Each has the value 1.10 for the variable S_DB_V.
 FILES = {
@@ -47,7 +48,7 @@ class Delivery(RunTest):
         lines = self.shell(f"nesoi run {options} --env S_ -- env").stdout.splitlines()
         return sorted(line for line in lines if line.startswith("S_"))
 
-    @needs("PATH=$PATH:/usr/sbin nginx -v")
+    @needs("nginx")
     def test_nginx_serves_a_file_that_is_changed_through_another_node(self):
         second, third = (self.start_node("--seed", f"127.0.0.1:{self.node.port}") for _ in range(2))
         port = free_port()

@@ -5,10 +5,11 @@
 
 import signal
 
+from support.needs import needs
 from support.patience import eventually
 
 from .fragile import PATIENT, FragileTest
-from .running import SHOP, needs, put_file
+from .running import SHOP, put_file
 
 MAIN = "/app/main"
 PAIR = "--app shop=part --app main=main"
@@ -20,6 +21,7 @@ NGINX = "pid nginx.pid; events {} http { access_log off; %s include conf.d/*; }"
 HANGING = "sh -c 'touch verifying; while [ -e hold ]; do sleep 0.05; done'"
 
 
+@needs("long")
 class DependentFiles(FragileTest):
     def setUp(self):
         super().setUp()
@@ -82,7 +84,7 @@ class DependentFiles(FragileTest):
         result = self.shell("nesoi run --app shop=no/part --app main=main --verify main=true -- true", 1)
         self.assertIn("no/part cannot be written", result.stderr)
 
-    @needs("PATH=$PATH:/usr/sbin nginx -v")
+    @needs("nginx")
     def test_a_fragment_for_nginx_is_verified_in_place(self):
         (self.folder / "nginx.conf").write_text(NGINX)
         (self.folder / "conf.d").mkdir()

@@ -15,12 +15,13 @@ import subprocess
 import tomllib
 from collections.abc import Callable
 
-import yaml
-
+from support.needs import needs, optional_module
 from support.processes import LIMIT, Node
 
 from .applying import FolderTest
 from .restoring import RestoreTest
+
+yaml = optional_module("yaml")
 
 SHOP = "/app/shop"
 SCHEMA = "/app/shop/schema"
@@ -100,7 +101,7 @@ READERS: dict[str, list[Callable[[bytes], object]]] = {
 def reading(reader: Callable[[bytes], object], data: bytes) -> str:
     try:
         return repr(reader(data))  # With the types and the order of keys
-    except (ValueError, AttributeError, yaml.YAMLError, configparser.Error):
+    except (ValueError, AttributeError, configparser.Error, yaml.YAMLError if yaml else ValueError):
         return "refused"
 
 
@@ -132,6 +133,7 @@ def similar_files(name: str, chance: random.Random) -> tuple[bytes, bytes]:
     return before.encode(), after.encode(chance.choice(ENCODINGS), "replace")
 
 
+@needs("long")
 class HiddenChanges(FolderTest):
     """NESOI_DIFFERENCE_PAIRS and NESOI_DIFFERENCE_SEED allow longer searches."""
 
@@ -171,6 +173,7 @@ class HiddenChanges(FolderTest):
     def test_json_as_python_reads_it(self):
         self.check("json")
 
+    @needs("yaml")
     def test_yaml_as_pyyaml_reads_it(self):
         self.check("yaml")
 
@@ -180,6 +183,7 @@ class HiddenChanges(FolderTest):
     def test_ini_as_configparser_reads_it(self):
         self.check("ini")
 
+    @needs("java")
     def test_properties_as_java_reads_them(self):
         self.check("properties")
 

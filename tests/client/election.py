@@ -9,6 +9,7 @@ import shutil
 import signal
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import MEMORY, Client, ClientTest, Node, free_port
 
@@ -66,6 +67,7 @@ class ElectionTest(ClientTest):
                    lambda: times.add(node.get(f"/srv/shop/{name}")["updated_at"]) or len(times) > count)
 
 
+@needs("long")
 class Election(ElectionTest):
     def test_a_master_that_is_taken_out_of_service_steps_down(self):
         node = self.start_node()
@@ -202,6 +204,7 @@ class Election(ElectionTest):
                 self.assertIn(text, result.stderr)
 
 
+@needs("long")
 class Failover(ElectionTest):
     def test_a_killed_master_is_replaced_and_returns_as_a_standby(self):
         node = self.start_node()

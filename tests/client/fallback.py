@@ -7,10 +7,11 @@ import json
 import os
 import signal
 
+from support.needs import needs
 from support.patience import eventually
 
 from .fragile import FILE, HASTY, PATIENT, FragileTest
-from .running import SHOP, await_end, needs_mounts
+from .running import SHOP, await_end
 
 RESTARTED = "--on-change restart --fallback 1h"
 RELOADED = "--on-change HUP --fallback 1h"
@@ -171,7 +172,7 @@ class Fallback(FragileTest):
         self.node.put("/app/db", {"config": "crash"})
         self.await_loaded([1, 1], ["crash", 1], [1, 1], [1, "crash"], [1, 1])
 
-    @needs_mounts
+    @needs("namespaces")
     def test_a_version_that_fills_the_disk_is_replaced(self):
         (self.folder / "start").write_text("cat disk/file >> loaded; grep -q 1 disk/file && exec sleep 3600\n"
                                            "cat /dev/zero >disk/log\n")

@@ -8,11 +8,14 @@ import socket
 import stat
 import struct
 
-from .running import AS_USER, GROUP, SHOP, USER, RunTest, needs_mounts, needs_root
+from support.needs import needs
+
+from .running import AS_USER, GROUP, SHOP, USER, RunTest
 
 WRITE = "nesoi run --app shop=file -- cat file"
 
 
+@needs("long")
 class FileKinds(RunTest):
     def assert_prints(self, line, output="1\n", message=""):
         result = self.shell(line)
@@ -38,6 +41,7 @@ class FileKinds(RunTest):
         for name in (255 * "x", "-", "a=b c"):
             self.assert_prints(f"nesoi run --app 'shop={name}' -- cat './{name}'")
 
+    @needs("root")
     def test_devices_stay(self):
         try:
             os.mknod(self.folder / "null", stat.S_IFCHR | 0o600, os.makedev(1, 3))
@@ -68,12 +72,12 @@ class FileKinds(RunTest):
     def test_hard_links_stay(self):
         self.assert_prints(f"echo longer >file; ln file other; {WRITE} other", "1\n1\n", "hard links")
 
-    @needs_mounts
+    @needs("namespaces")
     def test_a_mounted_file_is_overwritten(self):
         self.assert_prints(f"touch file real; unshare -Urm sh -c 'mount --bind real file && {WRITE} real'", "1\n1\n",
                            "mounted")
 
-    @needs_mounts
+    @needs("namespaces")
     def test_a_full_disk_leaves_the_old_content(self):
         self.node.put(SHOP, {"config": 500000 * "x"})
         for link in ("true", "ln file .other"):
@@ -105,7 +109,7 @@ class FileKinds(RunTest):
         self.assertEqual(os.getxattr(self.folder / "file", "system.posix_acl_access"), access)
         self.assertNotIn("system.posix_acl_access", os.listxattr(self.folder / "plain"))
 
-    @needs_root
+    @needs("root")
     def test_group_and_mode_stay_without_root(self):
         self.admit_user()
         for folder_mode, mode, owner, message in ((775, 664, 0, "same owner"), (755, 664, 0, "its folder"),
@@ -113,7 +117,7 @@ class FileKinds(RunTest):
             self.shell(f"rm -f file; echo old >file; chgrp {GROUP} . file; chmod {folder_mode} .; chmod {mode} file")
             self.assert_prints(f"{AS_USER} {WRITE}; stat -c '%a %u %g' file", f"1\n{mode} {owner} {GROUP}\n", message)
 
-    @needs_root
+    @needs("root")
     def test_root_follows_the_link_of_a_user_only_to_a_file_of_that_user(self):
         self.assert_prints(f"echo old >real; ln -s real file; chown -h {USER} file; {WRITE}; cat real", "old\n",
                            "owner of the link")

@@ -10,8 +10,10 @@ import itertools
 import json
 import re
 import subprocess
+import sys
 import urllib.parse
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
 
@@ -35,7 +37,7 @@ class Reader {
 
 def read_with_pyyaml(text: str) -> subprocess.CompletedProcess:
     convert = "import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin), sys.stdout)"
-    return subprocess.run(["/usr/bin/python3", "-c", convert], input=text, text=True, capture_output=True,
+    return subprocess.run([sys.executable, "-c", convert], input=text, text=True, capture_output=True,
                           timeout=LIMIT)
 
 
@@ -110,6 +112,7 @@ class FileWarnings(WarningTest):
 
 
 class OtherReaders(WarningTest):
+    @needs("yaml")
     def test_a_scalar_has_a_warning_if_pyyaml_reads_another_value(self):
         bodies = ("0 00 007 010 0644 08 1 1_000 0_7 0x1F 0x_f 0o17 0b11 0b2 22:22 80:80 1:2:3 1:60 01:30 1:30.5 1. .5 "
                   "1.10 01.5 1_0.5 1e3 1.5e3 1.5e+3 1.e-3 1.5e+ .5e+1 1.2.3 10s 1e 012345678901 0x").split()
@@ -122,6 +125,7 @@ class OtherReaders(WarningTest):
             self.assertEqual(readings and tuple(map(json.loads, readings.groups())),
                              None if ours == theirs else (ours, theirs), text)
 
+    @needs("yaml")
     def test_pyyaml_refuses_a_tag_without_a_value(self):
         warning, values = self.check("yaml", "password: !x7Tq\n")
         self.assertIn("Nesoi reads null, and PyYAML refuses", warning)
@@ -147,6 +151,7 @@ class OtherReaders(WarningTest):
                     value = None
                 self.assertEqual((values["a"]["b"], value), (ours, theirs))
 
+    @needs("java")
     def test_java_reads_properties_as_latin_1(self):
         texts = ["a=Müller", "\ufeffa=1", "a=M\\u00fcller"]
         for number, text in enumerate(texts):

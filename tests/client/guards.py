@@ -9,6 +9,7 @@ import sqlite3
 from pathlib import Path
 
 from support.jwts import Key
+from support.needs import needs
 from support.patience import eventually
 from support.rollouts import ask
 
@@ -32,6 +33,7 @@ class GuardTest(PolicyTest):
         return self.folder / "backup.db"
 
 
+@needs("long")
 class Bypasses(GuardTest):
     def setUp(self):
         super().setUp()
@@ -153,6 +155,7 @@ class Bypasses(GuardTest):
         self.await_state("running")
 
 
+@needs("long")
 class LostProtection(GuardTest):
     def test_each_weaker_rule_is_named_and_a_stricter_one_is_not(self):
         self.protect("--metric", UP, "--metric-limit", 9)
@@ -206,6 +209,7 @@ class LostProtection(GuardTest):
         self.assert_says("admin", 0, ["token", "revoke", "bob"], "only administrators can", "only alice can", *preview)
         self.assertEqual(self.run_as("admin", 0, "token", "revoke", "ci").stderr, "")
 
+    @needs("openssl")
     def test_the_end_of_a_restricted_token_names_the_one_that_takes_over(self):
         trust = {"issuer": "https://127.0.0.1:1", "audience": "nesoi", "keys": {"keys": [Key(self.folder).jwk]}}
         for name, permission, claims in (("ops", "write", {"groups": "ops"}), ("other", "write", {"site": "b"}),

@@ -6,6 +6,7 @@
 import json
 import re
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
 
@@ -24,6 +25,7 @@ class OldNode(Proxy):
         super().do_GET()
 
 
+@needs("long")
 class HistorySearch(ChangeTest):
     def found(self, *options: object, path: str = "/") -> list[dict]:
         return json.loads(self.expect(0, "history", path, "--json", *options).stdout)

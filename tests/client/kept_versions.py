@@ -5,6 +5,7 @@
 
 import json
 
+from support.needs import needs
 from support.patience import eventually
 from support.policies import EMERGENCY, PolicyTest
 from support.processes import Client
@@ -14,6 +15,7 @@ from support.rollouts import ROLLOUT, SLOW, TURNS
 KEEPS = "The program keeps this version"
 
 
+@needs("long")
 class KeptVersions(PolicyTest):
     """The backup has the password "old", and the application has "new" since then."""
 

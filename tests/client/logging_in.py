@@ -12,6 +12,7 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, clean_environment, free_port
 from support.programs.provider import confirm_code, provider_command
@@ -20,6 +21,7 @@ from .contexts import ContextTest
 from .tokens import SHOP, JsonHandler
 
 
+@needs("nodejs", "oidc-provider", "openssl")
 class LoggingIn(ContextTest):
     def setUp(self):
         super().setUp()

@@ -15,6 +15,7 @@ import time
 from pathlib import Path
 
 from support.clocks import clock_ahead
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, ClientTest, Node, free_port
 
@@ -79,6 +80,7 @@ class ChoiceTest(ClientTest):
         return file
 
 
+@needs("long")
 class NodeChoice(ChoiceTest):
     def test_commands_avoid_a_node_that_is_cut_off(self):
         lonely, good = self.cut_off(*self.start_pair()), self.start_node()
@@ -159,6 +161,7 @@ class NodeChoice(ChoiceTest):
         self.assertGreater(time.monotonic() - started_at, 10)  # Only the third search switches. There is one in 5 s.
 
 
+@needs("long")
 class Versions(ChoiceTest):
     """The node `stale` has missed the last change of the node `fresh`."""
 
@@ -240,6 +243,7 @@ class Versions(ChoiceTest):
             watch.await_output("It is not used while")
             self.assertEqual(watch.output().count("v2"), 1)
 
+    @needs("faketime")
     def test_a_deletion_needs_no_proof_after_its_tombstone_may_be_gone(self):
         self.fresh.put("/app/other", {"config": "newest"})
         watches = [self.start_client(None, *naming(self.fresh, self.stale), "watch", "/app", environment=environment)

@@ -14,9 +14,11 @@ import random
 import re
 import string
 import subprocess
+import sys
 from pathlib import Path
 
-from support.programs.provider import install_package
+from support.fetched import node_modules
+from support.needs import needs
 from support.processes import LIMIT, MEMORY
 
 from .secret_delivery import SecretTest
@@ -44,8 +46,8 @@ def read_env(files: list[Path]) -> dict[str, list]:
     node = ("const [, dotenv, ...files] = process.argv;"
             "console.log(JSON.stringify(files.map(f => require(dotenv).parse(fs.readFileSync(f)).k)))")
     return {"shells": output_of("sh", "-c", r'for f; do . "$f"; printf "%s\0" "$k"; done', "sh", *files).split("\0"),
-            "python-dotenv": json.loads(output_of("/usr/bin/python3", "-c", python, *files)),
-            "Node.js": json.loads(output_of("node", "-e", node, install_package("dotenv@18.0.10") / "dotenv", *files))}
+            "python-dotenv": json.loads(output_of(sys.executable, "-c", python, *files)),
+            "Node.js": json.loads(output_of("node", "-e", node, node_modules("node-dotenv") / "dotenv", *files))}
 
 
 def read_ini(files: list[Path]) -> dict[str, list]:
@@ -124,14 +126,18 @@ class Passwords(SecretTest):
             (self.folder / f"a{number}").write_bytes(file)
         self.compare(name, cases, warnings)
 
+    @needs("node-dotenv", "nodejs", "python-dotenv")
     def test_secrets_in_env(self):
         self.check_secrets("env")
 
+    @needs("mariadb", "php")
     def test_secrets_in_ini(self):
         self.check_secrets("ini")
 
+    @needs("node-dotenv", "nodejs", "python-dotenv")
     def test_set_in_env(self):
         self.check_set("env", "k")
 
+    @needs("mariadb", "php")
     def test_set_in_ini(self):
         self.check_set("ini", "client.k")

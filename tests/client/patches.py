@@ -6,6 +6,7 @@
 import json
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
 
@@ -26,6 +27,7 @@ class PatchTest(ChangeTest):
         return self.node.get(SHOP).get("for")
 
 
+@needs("long")
 class PatchedFormats(PatchTest):
     def test_each_format_keeps_its_comments(self):
         for format_name, text, key in (("yaml", "# c\npool:\n  max: 20  # d\n", "pool.max"),
@@ -106,6 +108,7 @@ class PatchedFormats(PatchTest):
         self.assertEqual(len(self.all_events("started")), 3)
 
 
+@needs("long")
 class PatchRollouts(PolicyTest):
     START = "--rollout", "--no-wait", "--bake", 0, "--timeout", NEVER
 

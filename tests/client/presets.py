@@ -8,6 +8,7 @@ import re
 import shlex
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 from support.policies import PROPOSAL, PolicyTest
 
@@ -51,6 +52,7 @@ class RoleTest(PolicyTest):
                 for name, document in self.node.get(collection).items()}
 
 
+@needs("long")
 class Presets(RoleTest):
     def rules(self, options: str) -> str:
         token = json.loads(self.run_as("admin", f"token create a --dry-run --preset {options}").stdout)
@@ -186,6 +188,7 @@ class Presets(RoleTest):
 
 
 class TokenRules(RoleTest):
+    @needs("openssl")
     def test_secrets_and_other_fields_stay(self):
         self.create("web", "--allow /app/shop=read --expires 90d --quota 1M")
         self.secrets["rotated"] = self.run_as("admin", "token rotate web").stdout.strip()

@@ -7,11 +7,13 @@ import os
 import signal
 import sys
 
+from support.needs import needs
 from support.processes import is_running
 
-from .running import AS_USER, SHOP, RunTest, await_end, await_state, needs, needs_root, process_status
+from .running import AS_USER, SHOP, RunTest, await_end, await_state, process_status
 
 
+@needs("long")
 class ProcessTree(RunTest):
     def start_family(self, options=""):
         """Starts a server in a new session, one without a parent, and one in the foreground."""
@@ -39,7 +41,7 @@ class ProcessTree(RunTest):
         self.assertEqual(client.exit_code(), 128 + signal.SIGKILL)
         self.assertFalse(any(map(is_running, pids)))
 
-    @needs_root
+    @needs("root")
     def test_a_program_of_another_user_ends_if_nesoi_is_killed(self):
         client = self.start(f"nesoi run -- {AS_USER} sh -c 'echo $$ ready; exec sleep 3600'")
         client.await_output("ready")
@@ -145,7 +147,7 @@ class ProcessTree(RunTest):
     def test_sockets_from_systemd_belong_to_the_program(self):
         self.shell("LISTEN_PID=$$ exec nesoi run -- sh -c '[ $LISTEN_PID = $$ ]'")
 
-    @needs("unshare -Urpf true")
+    @needs("namespaces")
     def test_works_with_the_proc_of_another_namespace(self):
         # LeakSanitizer needs the right /proc.
         result = self.shell("ASAN_OPTIONS=detect_leaks=0 unshare -Urpf nesoi run -- sh -c 'sleep 3600 & kill 1; wait'",

@@ -7,6 +7,7 @@ import json
 import os
 import subprocess
 
+from support.needs import needs
 from support.processes import LIMIT, clean_environment
 
 from .changes import SHOP
@@ -16,6 +17,7 @@ from .rolling_out import NEW, OLD
 PROD = '[environments.prod]\nfolders = ["base"]\n'
 
 
+@needs("long")
 class ProjectFile(PolicyTest):
     def setUp(self):
         super().setUp()

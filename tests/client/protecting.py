@@ -12,6 +12,7 @@ import subprocess
 import urllib.request
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, Node, free_port
 
@@ -117,6 +118,7 @@ class Policies(PolicyTest):
         self.assertEqual(self.node.get("/policies"), {})
 
 
+@needs("long")
 class Approvals(PolicyTest):
     def setUp(self):
         super().setUp()
@@ -261,6 +263,7 @@ class Approvals(PolicyTest):
         self.run_as("alice", 0, "approve", SHOP, "--yes", "--proposal", self.proposal()["id"])
 
 
+@needs("long")
 class ProtectedWrites(PolicyTest):
     def setUp(self):
         super().setUp()
@@ -352,6 +355,7 @@ class ProtectedWrites(PolicyTest):
         self.assert_emergencies_write(["rollout", SHOP, self.file], *self.changes())
 
 
+@needs("prometheus")
 class Metrics(RolloutTest):
     """Has a real Prometheus without targets. The queries calculate their results."""
 

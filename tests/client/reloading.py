@@ -8,6 +8,7 @@ import os
 import signal
 import time
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Client, is_running
 
@@ -52,6 +53,7 @@ class ReloadTest(FragileTest):
         return json.loads(self.file.read_text())
 
 
+@needs("long")
 class Reloading(ReloadTest):
     def test_a_failed_command_refuses_the_version_even_beyond_a_restart(self):
         client = self.run_beside()

@@ -10,6 +10,7 @@ import sqlite3
 import subprocess
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, Node
 
@@ -62,6 +63,7 @@ class RestoreTest(TransferTest):
         return {name: application["config"] for name, application in self.node.get("/app").items()}
 
 
+@needs("long")
 class Restoring(RestoreTest):
     def in_terminal(self, line: str) -> Screen:
         return Screen(self, "env", f"NESOI_NODE={self.node.url}", f"NESOI_TOKEN_FILE={self.admin}",
@@ -180,6 +182,7 @@ class Restoring(RestoreTest):
             self.assertIn(f"created {SHOP}\n", self.restore(*old))
 
 
+@needs("long")
 class Following(RestoreTest):
     """nesoi run and nesoi watch, with a token of their own, get what a restore has written."""
 

@@ -10,6 +10,7 @@ import signal
 import sqlite3
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 
 from .changes import SHOP
@@ -48,11 +49,13 @@ class FolderTest(SecretTest):
         return client
 
 
+@needs("long")
 class Reverting(FolderTest):
     def git(self, *arguments: str) -> None:
         subprocess.run(["git", "-C", self.files, "-c", "user.name=ci", "-c", "user.email=ci@example.org",
                         "-c", "commit.gpgsign=false", *arguments], check=True, capture_output=True)
 
+    @needs("git")
     def test_a_git_revert_stops_a_running_change_and_its_schema(self):
         self.git("init")
         self.write(OLD, "integer")
@@ -177,6 +180,7 @@ class Reverting(FolderTest):
         self.assertEqual(list(self.node.get("/app")), ["mail"])
 
 
+@needs("long")
 class FailedPins(FolderTest):
     def setUp(self):
         super().setUp()
@@ -250,6 +254,7 @@ class FailedPins(FolderTest):
         self.admin(0, "secret", "destroy", "db", latest)
 
 
+@needs("long")
 class UndoingSchemas(FolderTest):
     def change(self, before: object) -> None:
         for file, kind in ((OLD, before), (TEXT, "string")):

@@ -3,6 +3,7 @@
 
 """The cluster follows its instances back, or lets them try a refused version again."""
 
+from support.needs import needs
 from support.patience import eventually
 from support.policies import EMERGENCY, PROPOSAL, PolicyTest
 from support.rollouts import NEW, OLD, ROLLOUT_LIMIT
@@ -13,6 +14,7 @@ HOSTS = "web1", "web2", "web3"
 PROGRAM = 'cd "$0"; echo "$SHOP_PASSWORD" >>"$1.starts"; until [ -e "$SHOP_PASSWORD" ]; do sleep 0.1; done; exit 3'
 
 
+@needs("long")
 class Reverts(PolicyTest):
     def start_with_key(self, *options):
         if not (self.folder / "secrets.key").exists():

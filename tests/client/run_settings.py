@@ -7,9 +7,10 @@ import json
 import time
 
 from support.jwts import Key
+from support.needs import needs
 from support.patience import eventually
 
-from .running import AS_USER, GROUP, SHOP, USER, RunTest, needs_root
+from .running import AS_USER, GROUP, SHOP, USER, RunTest
 from .secret_delivery import FIRST, REFERENCE, SecretTest
 
 
@@ -131,6 +132,7 @@ class DryRun(SecretTest):
                         "in needs read permission on all of /srv/shop", "write permission on /srv/shop/web1",
                         "--elect needs", "6 problems")
 
+    @needs("openssl")
     def test_the_claims_of_a_jwt_count(self):
         key = Key(self.folder)
         trust = {"issuer": "https://id.example", "audience": "nesoi", "claims": {"sub": "web1"},
@@ -153,7 +155,7 @@ class DryRun(SecretTest):
         result = self.shell("nesoi run --dry-run --app shop=no/a --template in=b --srv db --restart ./no 2>&1", 3)
         self.assert_has(result.stdout, "cannot be checked", "no/a cannot be written", "--restart: ./no", "3 problems")
 
-    @needs_root
+    @needs("root")
     def test_it_agrees_with_a_real_run_of_another_user(self):
         self.admit_user()
         self.shell("chmod 644 token")

@@ -10,26 +10,15 @@ import shlex
 import shutil
 import signal
 import subprocess
-import unittest
 from pathlib import Path
 
+from support.needs import USER
 from support.patience import eventually
 from support.processes import LIMIT, Client, ClientTest, Node, clean_environment, is_running
 
 SHOP = "/app/shop"
-USER = 54321
 GROUP = 54322  # An additional group of USER
 AS_USER = f"setpriv --reuid {USER} --regid {USER} --groups {GROUP}"
-
-
-def needs(command: str):
-    """Skips a test if this command fails."""
-    works = subprocess.run(command, shell=True, capture_output=True).returncode == 0
-    return unittest.skipUnless(works, f"This user cannot run `{command}`.")
-
-
-needs_root = needs(f"{AS_USER} true")
-needs_mounts = needs("unshare -Urm true")
 
 
 def put_file(node: Node, content: bytes, format_name: str) -> None:

@@ -9,6 +9,7 @@ import shlex
 import signal
 import time
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, free_port
 
@@ -157,6 +158,7 @@ class RolloutBatches(TurnTest):
             self.assertIn("Rolled back. web1, web2, web4 are healthy again.", command.output())
 
 
+@needs("long")
 class OtherRollouts(TurnTest):
     def test_an_untested_change_needs_consent(self):
         self.assertIn("--allow-untested", self.expect(1, "rollout", SHOP, self.file).stderr)

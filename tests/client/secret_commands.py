@@ -10,6 +10,7 @@ import sqlite3
 import subprocess
 import termios
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, Node
 
@@ -69,6 +70,7 @@ class SecretTest(PolicyTest):
         return self.start_client(self.node, *arguments, "--bake", 0, "--timeout", NEVER, *self.token("ci"))
 
 
+@needs("long")
 class SecretCommands(SecretTest):
     def screen(self, *arguments: object) -> Screen:
         return Screen(self, self.nesoi, "secret", *arguments, *naming(self.node), *self.token("admin"))
@@ -233,6 +235,7 @@ class SecretWarnings(SecretTest):
         self.assertNotIn("misread", self.run_as("ci", 0, "set", MAIL, "client.other=nesoi-secret(db)").stderr)
 
 
+@needs("long")
 class SecretPins(SecretTest):
     def setUp(self):
         super().setUp()
@@ -328,6 +331,7 @@ class SecretPins(SecretTest):
         self.assertEqual(self.pin(), self.new)
 
 
+@needs("long")
 class SecretRotation(SecretTest):
     def setUp(self):
         super().setUp()

@@ -12,14 +12,15 @@ import stat
 import subprocess
 import tomllib
 
-import yaml
-
+from support.needs import needs, optional_module
 from support.patience import eventually
 from support.processes import LIMIT, Node
 
 from .candidates import ROLLOUT, CandidateTest
 from .differences import JAVA_READER, read_ini
 from .running import SHOP
+
+yaml = optional_module("yaml")
 
 FIRST, SECOND = "first 'marker' #1", "second $marker"
 REFERENCE = "nesoi-secret(db)"
@@ -245,6 +246,7 @@ def random_value(chance: random.Random) -> str:
     return "".join(chance.choice(PIECES if chance.random() < 0.5 else "abcXYZ019") for _ in range(chance.randint(1, 8)))
 
 
+@needs("long")
 class SecretFormats(SecretTest):
     """NESOI_SECRET_SEED allows other searches."""
 
@@ -253,7 +255,8 @@ class SecretFormats(SecretTest):
             script = f"set -a\n{data.decode()}\nexec /usr/bin/env -0 -u PWD"
             output = subprocess.check_output(["sh"], input=script.encode(), env={}, cwd=self.folder).decode()
             return dict(entry.split("=", 1) for entry in output.split("\0")[:-1])
-        return {"json": json.loads, "yaml": yaml.safe_load, "toml": lambda _: tomllib.loads(data.decode()),
+        return {"json": json.loads, "yaml": lambda _: yaml.safe_load(data),
+                "toml": lambda _: tomllib.loads(data.decode()),
                 "ini": lambda _: {key: value for _, items in read_ini(data) for key, value in items},
                 "text": lambda _: dict(zip("abz", data.decode().split("\0"), strict=True))}[name](data)
 
@@ -284,6 +287,7 @@ class SecretFormats(SecretTest):
     def test_json_as_python_reads_it(self):
         self.check("json")
 
+    @needs("yaml")
     def test_yaml_as_pyyaml_reads_it(self):
         self.check("yaml")
 
@@ -299,6 +303,7 @@ class SecretFormats(SecretTest):
     def test_text_as_it_is(self):
         self.check("text")
 
+    @needs("java")
     def test_properties_as_java_reads_them(self):
         delivered = self.deliver("properties")
         (self.folder / "Read.java").write_text(JAVA_READER)

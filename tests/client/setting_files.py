@@ -5,6 +5,8 @@
 
 import json
 
+from support.needs import needs
+
 from .changes import CONFIG, SCHEMA, SHOP, ChangeTest
 from .node_choice import Proxy
 from .running import put_file
@@ -24,6 +26,7 @@ mode: 0x1F
 """
 
 
+@needs("long")
 class SettingFiles(ChangeTest):
     def stored(self) -> bytes:
         return self.node.request("GET", CONFIG)[1]

@@ -12,6 +12,7 @@ import ssl
 import subprocess
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest, Node, clean_environment, free_port
 from support.recipes import recipe
@@ -80,6 +81,7 @@ class SetupTest(ClientTest):
                        env=clean_environment({"PATH": path, "NESOI_CONTEXT_FILE": str(self.admin)}))
 
 
+@needs("long")
 class SettingUp(SetupTest):
     def assert_refused(self, node: FolderNode, words: str, *arguments: object) -> None:
         before = node.files()
@@ -114,6 +116,7 @@ class SettingUp(SetupTest):
                          {"ca.pem", "cert.pem", "nesoid.conf"})
         self.assertNotIn(self.first.token, output)
 
+    @needs("openssl")
     def test_a_strict_client_accepts_the_certificate_for_ten_years(self):
         self.daemon(0, "--init", "Node1.example.,[fd00::2]:6553", "--advertise", "fd00::9", "--dir", "first")
         for name in ("hostname node1.example", "hostname localhost", "hostname $(hostname)",
@@ -143,6 +146,7 @@ class SettingUp(SetupTest):
         self.first.start("/livez")
         self.assertIn(b"no-data", self.first.request("GET", "/app")[1])
 
+    @needs("openssl")
     def test_a_repeated_join_changes_only_the_certificate(self):
         self.init()
         self.shell("echo 'priority = 7' >>first/nesoid.conf; rm first/cluster.key;"
@@ -152,6 +156,7 @@ class SettingUp(SetupTest):
         self.assertEqual([name for name, text in self.first.files().items() if text != before[name]], ["cert.pem"])
         self.shell("openssl verify -CAfile first/ca.pem -verify_hostname alias.example first/cert.pem")
 
+    @needs("openssl")
     def test_nothing_of_another_node_is_overwritten(self):
         self.init()
         used = self.start_node()
@@ -202,6 +207,7 @@ class SettingUp(SetupTest):
         self.daemon(0, "--init", f"127.0.0.1:{free_port()},{self.second.address}", "--dir", "first")
         self.assertIn("--port", self.daemon(1, "--join", self.join_file, "--dir", "second"))
 
+    @needs("faketime", "jq")
     def test_the_status_warns_a_year_ahead_and_the_guide_replaces_the_authority(self):
         self.init(wrapper=["faketime", f"-{3653 - 360} days"], ASAN_OPTIONS="verify_asan_link_order=0")
         self.first.start()

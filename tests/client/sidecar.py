@@ -7,6 +7,8 @@ import signal
 import socket
 import time
 
+from support.clocks import fast_clock
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
 
@@ -16,6 +18,7 @@ from .reloading import RELOAD, RESTART, USUAL, ReloadTest
 from .running import SHOP
 
 
+@needs("long")
 class SidecarStarts(ReloadTest):
     def listen_as_systemd(self) -> socket.socket:
         listener = self.enterContext(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM))
@@ -87,8 +90,10 @@ class SidecarStarts(ReloadTest):
         client = self.start(f"nesoi run {FILE} {RELOAD}")
         self.assertEqual((systemd.recv(100), client.stop(), self.loaded()), (b"READY=1", 0, [1]))
 
+    @needs("faketime")
     def test_it_is_ready_in_the_end_without_any_configuration(self):
         systemd = self.listen_as_systemd()
+        self.environment |= fast_clock(5)
         self.start("nesoi run --app other=shop.json")
         self.assertEqual(systemd.recv(100), b"READY=1")
         self.node.put("/app/other", {"config": 2})
@@ -98,6 +103,7 @@ class SidecarStarts(ReloadTest):
         self.assertIn("cannot be written", self.shell("nesoi run --app shop=no/shop.json", 1).stderr)
 
 
+@needs("long")
 class SidecarStops(ReloadTest):
     def kill_with_candidate(self) -> None:
         client = self.run_beside()

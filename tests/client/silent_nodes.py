@@ -10,6 +10,7 @@ import signal
 import threading
 import time
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, Node
 
@@ -70,6 +71,7 @@ class SilenceTest(ElectionTest):
                 self.assertNotIn(b"event: expired", line)
 
 
+@needs("long")
 class SilentNodes(SilenceTest):
     def test_two_silent_nodes_of_five_cost_neither_a_host_nor_the_role(self):
         nodes = self.start_nodes(5)
@@ -127,6 +129,7 @@ class SilentNodes(SilenceTest):
         eventually("the host is deleted", lambda: not node.get("/srv/shop"))
 
 
+@needs("long")
 class LateHeartbeats(SilenceTest):
     def setUp(self):
         super().setUp()

@@ -11,6 +11,7 @@ import signal
 import sqlite3
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, Node
 
@@ -61,6 +62,7 @@ class StaleTest(ChoiceTest):
         return self.send(*arguments, **fields).getresponse()
 
 
+@needs("long")
 class StaleMarks(StaleTest):
     def test_all_responses_have_the_mark(self):
         self.assertNotIn(STALE, self.ask(SHOP).headers)
@@ -132,6 +134,7 @@ class StaleMarks(StaleTest):
         self.assertNotIn(STALE, self.ask(SHOP).headers)
 
 
+@needs("long")
 class StaleNodes(StaleTest):
     def comparing_commands(self) -> list[list[object]]:
         """Returns commands that find nothing to do as long as the configuration is 1 and the host is in service."""

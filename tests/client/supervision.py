@@ -7,16 +7,11 @@ import os
 import signal
 import subprocess
 import sys
-import unittest
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest, clean_environment, is_running
-
-
-def can_create_pid_namespace() -> bool:
-    return subprocess.run(["unshare", "--user", "--map-root-user", "--pid", "--fork", "--mount-proc", "true"],
-                          capture_output=True).returncode == 0
 
 
 class Supervision(ClientTest):
@@ -65,7 +60,7 @@ class Supervision(ClientTest):
         self.assertEqual(client.stop(), 128 + signal.SIGTERM)
         self.assertEqual(self.all_events("started"), [])
 
-    @unittest.skipUnless(can_create_pid_namespace(), "This machine does not allow PID namespaces.")
+    @needs("namespaces")
     def test_works_as_process_1_of_a_container(self):
         # The inner shell leaves two processes without a parent: process 1 gets them, and must wait for their end.
         script = """

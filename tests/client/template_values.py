@@ -5,6 +5,7 @@
 
 import json
 
+from support.needs import needs
 from support.patience import eventually
 
 from .fragile import PATIENT, FragileTest
@@ -17,6 +18,7 @@ RENDERED = f"--template in=shop.json {PATIENT} --on-change HUP"
 VERIFY = "grep -q 99 $1 && echo >> slow && while [ -e hold ]; do sleep 0.05; done; ! grep -q 13 $1\n"
 
 
+@needs("long")
 class TemplateValues(FragileTest):
     def setUp(self):
         super().setUp()

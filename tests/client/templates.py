@@ -7,6 +7,7 @@ import json
 import subprocess
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, Client, Node, clean_environment
 
@@ -20,6 +21,7 @@ def add_host(node: Node, name: str, endpoint: str = "127.0.0.1:1", service: str 
     node.put(f"/srv/{service}/{name}", {"endpoints": {"http": endpoint}, **attributes})
 
 
+@needs("long")
 class Rendering(ChoiceTest):
     def setUp(self):
         super().setUp()

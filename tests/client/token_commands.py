@@ -7,6 +7,7 @@ import json
 import time
 
 from support.jwts import Key
+from support.needs import needs
 from support.patience import eventually
 
 from .contexts import ContextTest
@@ -19,6 +20,7 @@ class TokenCommands(ContextTest):
         self.user(0, "context", "set", "prod", "--node", self.node.url)
         self.user(0, "context", "use", "prod")
 
+    @needs("openssl")
     def test_a_long_command_outlives_its_first_jwt(self):
         key, issuer = Key(self.folder), "https://127.0.0.1:1"
         self.create("ci", "--allow", "/=read", "--issuer", issuer, "--claim", "sub=job",

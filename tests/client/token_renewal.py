@@ -9,6 +9,7 @@ import subprocess
 import time
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
 
@@ -25,6 +26,7 @@ def openssl(*arguments: object, data: bytes = b"") -> bytes:
     return subprocess.run(["openssl", *arguments], input=data, check=True, capture_output=True).stdout
 
 
+@needs("long")
 class TokenRenewal(TokenTest):
     def mount(self, version: str, token: str) -> Path:
         """Replaces the file of a token as Kubernetes does."""
@@ -65,6 +67,7 @@ class TokenRenewal(TokenTest):
         self.mount("second", secret)
         self.assert_no_gap(3)
 
+    @needs("openssl")
     def test_an_instance_that_has_only_jwts_outlives_the_first_one(self):
         key = self.write("issuer.key", openssl("genrsa", "2048").decode())
         modulus = bytes.fromhex(openssl("rsa", "-in", key, "-noout", "-modulus").decode().partition("=")[2])

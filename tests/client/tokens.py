@@ -10,6 +10,7 @@ import subprocess
 import threading
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest, Node
 
@@ -73,6 +74,7 @@ class JsonHandler(http.server.BaseHTTPRequestHandler):
         pass
 
 
+@needs("long")
 class Tokens(TokenTest):
     def document(self, *options: object) -> dict:
         return json.loads(self.expect(0, "token", "create", "shop", "--dry-run", *options).stdout)

@@ -11,6 +11,7 @@ import signal
 import subprocess
 import threading
 
+from support.needs import needs
 from support.processes import LIMIT, ClientTest, clean_environment, free_port
 
 from .screen import Screen
@@ -69,6 +70,7 @@ class TransferTest(ClientTest):
         return self.serve(respond)
 
 
+@needs("long")
 class Transfers(TransferTest):
     def setUp(self):
         super().setUp()

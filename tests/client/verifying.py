@@ -8,10 +8,11 @@ import os
 import signal
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, is_running
 
-from .running import SHOP, RunTest, await_end, needs, put_file
+from .running import SHOP, RunTest, await_end, put_file
 
 HOST = "/srv/shop/web1"
 NGINX = "daemon off; pid nginx.pid; include events.conf; # {}\n"
@@ -23,6 +24,7 @@ if grep -q slow "$1"; then setsid sleep 600 & echo $$ $! >> pids; wait; fi
 """
 
 
+@needs("long")
 class Verifying(RunTest):
     parent_folder = MEMORY
 
@@ -179,7 +181,7 @@ class Verifying(RunTest):
         ):
             self.assertIn(message, self.shell(f"nesoi run {options} -- true", 2).stderr)
 
-    @needs("PATH=$PATH:/usr/sbin nginx -v")
+    @needs("nginx")
     def test_nginx_keeps_its_file_if_the_new_one_is_wrong(self):
         (self.folder / "conf").mkdir()
         (self.folder / "conf/events.conf").write_text("events {}\n")

@@ -5,9 +5,9 @@
 
 import os
 import signal
-import subprocess
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, ClientTest, clean_environment
 
@@ -44,10 +44,9 @@ class Watching(ClientTest):
         client.await_output("got 1")
         self.assertIn("exit code 7", client.output())
 
+    @needs("namespaces")
     def test_process_1_ends_on_sigterm(self):
         unshare = ["unshare", "--map-root-user", "--pid", "--kill-child", "--mount-proc"]
-        if subprocess.run([*unshare, "true"], capture_output=True).returncode != 0:
-            self.skipTest("This user cannot make a PID namespace.")
         command = [self.nesoi, "--node", self.node.url, "watch", SHOP, "--", "sh", "-c", "echo runs; exec sleep 3600"]
         client = Client(unshare + command, self.folder / "log", clean_environment())
         self.addCleanup(client.kill)

@@ -3,6 +3,7 @@
 
 """What the commands say about waves, and what real instances do that have missed a promotion."""
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client
 
@@ -50,6 +51,7 @@ class Waves(TurnTest):
         self.assertIn("no longer need waves", self.expect(0, "policy", "set", "prod", "--waves", "").stderr)
 
 
+@needs("long")
 class Latecomers(TurnTest):
     """The real instances start during a rollout. While the file `broken` exists, they exit with its change."""
 

@@ -11,6 +11,7 @@ import time
 import unittest.mock
 
 from support.clocks import clock_ahead
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node, is_running
 
@@ -19,6 +20,7 @@ from .tokens import SHOP, TokenTest
 YEAR = 365 * 86400
 
 
+@needs("faketime")
 class WrongClocks(TokenTest):
     def call_with_clock(self, offset: int, node: Node, *arguments: object):
         return self.call(node, *arguments, "--token-file", self.admin,

@@ -2,4 +2,4 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # This program must not link nesoi-core, because the client and core have types with the same names.
-nesoi_tests(client-tests nesoi-client)
+nesoi_tests(client nesoi-client)

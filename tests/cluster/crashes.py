@@ -11,6 +11,7 @@ from contextlib import ExitStack
 from support.namespaces.cluster import Cluster
 from support.namespaces.scenario import Scenario
 from support.namespaces.workload import Refusal, Writer
+from support.needs import needs
 from support.patience import eventually
 
 from .proxy import Proxy
@@ -63,6 +64,7 @@ class Crashes(Scenario):
                 for node in cluster.nodes:
                     writer.check(node)
 
+    @needs("haproxy")
     def test_a_rolling_restart_behind_a_proxy_fails_no_request(self):
         with self.cluster(3) as cluster, Proxy(cluster) as proxy, ExitStack() as stack:
             # The proxy chooses the node, so no name is written twice.

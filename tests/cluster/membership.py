@@ -13,6 +13,7 @@ from support.namespaces.cluster import Cluster
 from support.namespaces.node import Node
 from support.namespaces.scenario import Scenario
 from support.namespaces.workload import application, fill
+from support.needs import needs
 from support.patience import PATIENCE, eventually
 
 HOUR = 3600  # seconds
@@ -150,6 +151,7 @@ class Membership(Scenario):
             self.assertEqual(set(held), {"old", "new", *(f"forgotten{number}" for number in range(20))})
             self.assertEqual(node.get("/app/old"), changed)
 
+    @needs("faketime")
     def test_a_clock_an_hour_ahead_overrules_nobody(self):
         environment = clock_ahead(HOUR)
         with self.cluster(2) as cluster:

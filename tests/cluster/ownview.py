@@ -14,6 +14,7 @@ from support.clocks import clock_ahead
 from support.namespaces.network import inside
 from support.namespaces.node import LOOPBACK, PORT
 from support.namespaces.scenario import Scenario
+from support.needs import needs
 from support.patience import PATIENCE, eventually
 
 from .cutoff import CUT_OFF, FAST_GOSSIP, TTL, _alive
@@ -94,6 +95,7 @@ class OwnView(Scenario):
             cluster.network.heal()
             eventually("it leads again", lambda: node.leader() == deaf.id and deaf.get("/app/shop/config") == b"2")
 
+    @needs("faketime")
     def test_a_restart_lets_no_wrong_clock_win_while_a_node_is_down(self):
         ahead = {**FAST_GOSSIP, **clock_ahead(YEAR)}
         with self.cluster(2, FAST_GOSSIP) as cluster:

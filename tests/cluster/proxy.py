@@ -3,13 +3,12 @@
 
 """HAProxy in front of a cluster, on a host of its own."""
 
-import shutil
 import subprocess
-import unittest
 
 from support.namespaces.cluster import Cluster
 from support.namespaces.node import PORT, Answer, ask_from
 from support.patience import eventually
+from support.recipes import program
 
 ADDRESS = "10.66.0.200"
 CONFIGURATION = """
@@ -41,9 +40,6 @@ class Proxy:
     a 503 at another one."""
 
     def __init__(self, cluster: Cluster):
-        self._program = shutil.which("haproxy", path="/usr/sbin:/usr/bin:/sbin:/bin")
-        if self._program is None:
-            raise unittest.SkipTest("There is no HAProxy; install the package haproxy.")
         self.host = cluster.network.add(ADDRESS)
         self._file = cluster.folder / "haproxy.cfg"
         servers = "\n".join(f"    server node{number} {node.host.address}:{PORT}"
@@ -54,7 +50,7 @@ class Proxy:
 
     def __enter__(self) -> "Proxy":
         with self._log.open("ab") as log:
-            self._process = subprocess.Popen(self.host.command(self._program, "-db", "-f", str(self._file)),
+            self._process = subprocess.Popen(self.host.command(program("haproxy"), "-db", "-f", str(self._file)),
                                              stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
         self.await_all_nodes()
         return self

@@ -3,6 +3,7 @@
 
 #include "access/clusterkeys.h"
 #include "eventclient.h"
+#include "needs.h"
 #include "nodeprocess.h"
 #include "rest/routes.h"
 #include "restclient.h"
@@ -961,6 +962,7 @@ void TestAccess::theRequestsOf2011WorkWithCurl_data()
 /// A fresh node needs neither options nor tokens.
 void TestAccess::theRequestsOf2011WorkWithCurl()
 {
+    NEEDS("curl");
     QFETCH(const QString, host);
     NodeProcess node;
     QVERIFY2(node.start(), node.log());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "mountnamespace.h"
+#include "needs.h"
 #include "nodeprocess.h"
 #include "prometheustext.h"
 #include "restclient.h"
@@ -357,8 +358,8 @@ void TestBackups::aDamagedDataFileReplacesNoBackup()
 
 void TestBackups::aFullBackupDiskCostsNoGoodBackup()
 {
-    if (!mountDisk(m_backups, 2))
-        QSKIP("Mounting a small tmpfs needs root or user namespaces.");
+    NEEDS("namespaces");
+    QVERIFY(mountDisk(m_backups, 2));
     const QString good = addBackup(makeDataFile(), 100);
     QVERIFY(leaveFree(m_backups, 8192));
     QVERIFY(start(u"1s"_s, 1));
@@ -373,8 +374,8 @@ void TestBackups::aFullBackupDiskCostsNoGoodBackup()
 
 void TestBackups::theDataFileKeepsItsReserve()
 {
-    if (!mountDisk(m_data, 70))
-        QSKIP("Mounting a small tmpfs needs root or user namespaces.");
+    NEEDS("namespaces");
+    QVERIFY(mountDisk(m_data, 70));
     m_backups = m_data + u"/backups"_s;
     QVERIFY(m_node->start());
     QCOMPARE(put("large", '"' + QByteArray(1'000'000, 'x') + '"'), 201);
@@ -411,8 +412,8 @@ void TestBackups::aHangingDiskBlocksNeitherRequestsNorTheStop()
 
 void TestBackups::aHangingBackupEndsBeforeTheDataDiskIsFull()
 {
-    if (!mountDisk(m_data, 16))
-        QSKIP("Mounting a small tmpfs needs root or user namespaces.");
+    NEEDS("namespaces");
+    QVERIFY(mountDisk(m_data, 16));
     QVERIFY2(startHanging(), m_node->log());
     QVERIFY(leaveFree(m_data, 4 * mebibyte));
     QTRY_VERIFY(m_node->log().contains("The backup has failed: The disk of the data file is nearly full."));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "http/requestbody.h"
+#include "needs.h"
 #include "nodeprocess.h"
 #include "restclient.h"
 
@@ -452,8 +453,7 @@ void TestBodies::saysWhichContentEncodingItTakes()
 
 void TestBodies::curlSendsWhatItDoesNotKnowTheSizeOf()
 {
-    if (QStandardPaths::findExecutable(u"curl"_s).isEmpty())
-        QSKIP("There is no curl here.");
+    NEEDS("curl");
     const QByteArray body = applicationBody("piped", '"' + QByteArray(200'000, 'x') + '"');
     QCOMPARE(curl({u"--fail"_s, u"-T"_s, u"-"_s, url(u"/app/piped"_s)}, body), 0);
     QCOMPARE(m_client->get("/app/piped").body, m_output);
@@ -461,8 +461,7 @@ void TestBodies::curlSendsWhatItDoesNotKnowTheSizeOf()
 
 void TestBodies::curlSendsGzip()
 {
-    if (QStandardPaths::findExecutable(u"curl"_s).isEmpty())
-        QSKIP("There is no curl here.");
+    NEEDS("curl");
     const QStringList arguments{u"--fail"_s,        u"-X"_s, u"PUT"_s, u"-H"_s, u"Content-Encoding: gzip"_s,
                                 u"--data-binary"_s, u"@-"_s};
     QCOMPARE(curl(arguments + QStringList{url(u"/app/small"_s)}, gzip(applicationBody("small"))), 0);
@@ -483,8 +482,7 @@ void TestBodies::curlDoesNotWaitForTheBodyOfAHead_data()
 
 void TestBodies::curlDoesNotWaitForTheBodyOfAHead()
 {
-    if (QStandardPaths::findExecutable(u"curl"_s).isEmpty())
-        QSKIP("There is no curl here.");
+    NEEDS("curl");
     QFETCH(QString, path);
     QFETCH(QString, field);
     QCOMPARE(curl({u"-i"_s, u"-X"_s, u"HEAD"_s, u"-H"_s, field, url(path)}), 0);
@@ -494,8 +492,7 @@ void TestBodies::curlDoesNotWaitForTheBodyOfAHead()
 
 void TestBodies::curlAsksForSeveralHeads()
 {
-    if (QStandardPaths::findExecutable(u"curl"_s).isEmpty())
-        QSKIP("There is no curl here.");
+    NEEDS("curl");
     QCOMPARE(curl({u"--fail"_s, u"-I"_s, url(u"/livez"_s), url(u"/app"_s), url(u"/srv"_s)}), 0);
     QCOMPARE(m_output.count("HTTP/1.1 200 OK"), 3);
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "mountnamespace.h"
+#include "needs.h"
 #include "nodeprocess.h"
 #include "rawclient.h"
 
@@ -74,9 +75,9 @@ private:
 
 void TestDiskFull::initTestCase()
 {
+    NEEDS("namespaces");
     const QByteArray folder = QFile::encodeName(m_folder.path());
-    if (mount("tmpfs", folder.constData(), "tmpfs", 0, "size=2m") != 0)
-        QSKIP("Mounting a small tmpfs needs root or user namespaces.");
+    QCOMPARE(mount("tmpfs", folder.constData(), "tmpfs", 0, "size=2m"), 0);
     m_isMounted = true;
 }
 

@@ -6,6 +6,7 @@
 #include "hookreceiver.h"
 #include "hooks/hooksender.h"
 #include "hooks/socksguard.h"
+#include "needs.h"
 #include "nodeprocess.h"
 #include "reservedport.h"
 
@@ -110,7 +111,6 @@ private Q_SLOTS:
     void noCallbackAfterTheSenderIsDestroyed();
 
 private:
-    [[nodiscard]] bool hasCertificate() const { return QFile::exists(m_folder.filePath(u"certificate.pem"_s)); }
     [[nodiscard]] QStringList tlsOptions() const;
 
     QTemporaryDir m_folder;
@@ -861,8 +861,7 @@ void TestHookSender::aNameWithOneAllowedAddressIsConnectedToThere()
 
 void TestHookSender::anUnknownCertificateIsNotTrusted()
 {
-    if (!hasCertificate())
-        QSKIP("There is no openssl here.");
+    NEEDS("openssl");
     HookReceiver receiver;
     QVERIFY(receiver.start(0, tlsOptions()));
     HookSender sender(settings());
@@ -896,8 +895,7 @@ private:
 
 void TestHookSender::aCertificateOfAnotherNameIsNotTrusted()
 {
-    if (!hasCertificate())
-        QSKIP("There is no openssl here.");
+    NEEDS("openssl");
     const Trust trust(m_folder.filePath(u"certificate.pem"_s));
     HookReceiver receiver;
     QVERIFY(receiver.start(0, tlsOptions()));
@@ -908,8 +906,7 @@ void TestHookSender::aCertificateOfAnotherNameIsNotTrusted()
 
 void TestHookSender::aTrustedReceiverGetsItByTls()
 {
-    if (!hasCertificate())
-        QSKIP("There is no openssl here.");
+    NEEDS("openssl");
     const Trust trust(m_folder.filePath(u"certificate.pem"_s));
     HookReceiver receiver;
     QVERIFY(receiver.start(0, tlsOptions()));
@@ -958,9 +955,10 @@ void TestHookSender::aReceiverThatClosesInTheHandshakeFails()
 
 void TestHookSender::anIPv6AddressIsVerifiedByTls()
 {
+    NEEDS("openssl");
     HookReceiver receiver(u"::1"_s);
-    if (!hasCertificate() || !receiver.start(0, tlsOptions()))
-        QSKIP("There is no openssl or no IPv6 here.");
+    if (!receiver.start(0, tlsOptions()))
+        QSKIP("There is no IPv6 here.");
     const Trust trust(m_folder.filePath(u"certificate.pem"_s));
     HookSender sender(settings());
     QCOMPARE(send(sender, receiver.url().replace("http:", "https:")).reason, QString());
@@ -968,8 +966,7 @@ void TestHookSender::anIPv6AddressIsVerifiedByTls()
 
 void TestHookSender::theLimitsHoldWithTls()
 {
-    if (!hasCertificate())
-        QSKIP("There is no openssl here.");
+    NEEDS("openssl");
     const Trust trust(m_folder.filePath(u"certificate.pem"_s));
     HookReceiver receiver;
     QVERIFY(receiver.start(0, tlsOptions()));

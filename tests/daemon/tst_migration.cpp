@@ -3,6 +3,7 @@
 
 #include "faultyvfs.h"
 #include "mountnamespace.h"
+#include "needs.h"
 #include "nodeprocess.h"
 #include "resource/hookregistration.h"
 #include "restclient.h"
@@ -293,6 +294,7 @@ private Q_SLOTS:
 
     void aDiskWithAnyFreeSpaceLosesNothing()
     {
+        NEEDS("namespaces");
         QCOMPARE(startOnce({.file = m_file}), QString());
         const QByteArray content = contentOf(m_file);
         const QTemporaryDir disk;
@@ -300,8 +302,7 @@ private Q_SLOTS:
         const QString file = disk.filePath(u"nesoi.db"_s);
         int failures = 0;
         for (int size = 72;; size += 4) { // In KiB
-            if (mount("tmpfs", folder.constData(), "tmpfs", 0, qPrintable(u"size=%1k"_s.arg(size))) != 0)
-                QSKIP("Mounting a small tmpfs needs root or user namespaces.");
+            QCOMPARE(mount("tmpfs", folder.constData(), "tmpfs", 0, qPrintable(u"size=%1k"_s.arg(size))), 0);
             const auto unmount = qScopeGuard([&folder] { umount2(folder.constData(), MNT_DETACH); });
             QVERIFY(install(m_format, u"a"_s, file));
             const QString refusal = startOnce({.file = file});

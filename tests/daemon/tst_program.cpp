@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "needs.h"
 #include "nodeprocess.h"
 #include "restclient.h"
 
@@ -136,6 +137,7 @@ void ProgramTest::checkWorksBesideANodeThatWrites()
 
 void ProgramTest::checkBesideANodeFindsDamage()
 {
+    NEEDS("sqlite3");
     NodeProcess node;
     QVERIFY2(node.start(), node.log().constData());
     QCOMPARE(RestClient(node.port()).put("/app/shop", applicationBody("shop")).status, 201);

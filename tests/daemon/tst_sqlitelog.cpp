@@ -3,6 +3,7 @@
 
 #include "faultyvfs.h"
 #include "mountnamespace.h"
+#include "needs.h"
 #include "storage/schema.h"
 #include "storage/sqlitelog.h"
 #include "store/store.h"
@@ -1137,10 +1138,10 @@ private Q_SLOTS:
 
     void aFullDiskIsReportedAndRecoversWhenThereIsSpace()
     {
+        NEEDS("namespaces");
         const QTemporaryDir mountPoint(scratch());
         const QByteArray folder = QFile::encodeName(mountPoint.path());
-        if (mount("tmpfs", folder.constData(), "tmpfs", 0, "size=1536k") != 0)
-            QSKIP("Mounting a small tmpfs needs root or user namespaces.");
+        QCOMPARE(mount("tmpfs", folder.constData(), "tmpfs", 0, "size=1536k"), 0);
         const QString file = mountPoint.filePath(u"nesoi.db"_s);
         const QString ballast = mountPoint.filePath(u"ballast"_s);
         size_t written = 0;
@@ -1171,10 +1172,10 @@ private Q_SLOTS:
 
     void aFullDiskAtTheFirstStartLeavesNothingBehind()
     {
+        NEEDS("namespaces");
         const QTemporaryDir mountPoint(scratch());
         const QByteArray folder = QFile::encodeName(mountPoint.path());
-        if (mount("tmpfs", folder.constData(), "tmpfs", 0, "size=16k") != 0)
-            QSKIP("Mounting a small tmpfs needs root or user namespaces.");
+        QCOMPARE(mount("tmpfs", folder.constData(), "tmpfs", 0, "size=16k"), 0);
         writeBytes(mountPoint.filePath(u"ballast"_s), QByteArray(8 * 1024, 'b'));
         const QString sentence = OpenLog({.file = mountPoint.filePath(u"nesoi.db"_s)}).sentence();
         const auto files = snapshot(mountPoint.path());

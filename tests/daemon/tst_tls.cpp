@@ -5,6 +5,7 @@
 #include "hookreceiver.h"
 #include "http/channel.h"
 #include "http/tlsserver.h"
+#include "needs.h"
 #include "nodeprocess.h"
 #include "rawclient.h"
 #include "restclient.h"
@@ -81,6 +82,7 @@ private:
 
 void TestTls::initTestCase()
 {
+    NEEDS("curl openssl");
     QVERIFY(createCertificate(m_folder.path()));
     QProcess openssl;
     openssl.setWorkingDirectory(m_folder.path());

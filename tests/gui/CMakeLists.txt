@@ -15,10 +15,12 @@ target_link_libraries(nesoi-console-test-support PUBLIC
 target_compile_definitions(nesoi-console-test-support PRIVATE NESOI_CLIENT="$<TARGET_FILE:nesoi>")
 add_dependencies(nesoi-console-test-support nesoi)
 
-nesoi_tests(console-tests nesoi-console-test-support nesoi-translations)
-target_compile_definitions(console-tests PRIVATE NESOI_ADMIN="$<TARGET_FILE:nesoi-admin>")
-target_compile_definitions(console-tests PRIVATE NESOI_RELEASE_FILES="${CMAKE_CURRENT_SOURCE_DIR}/releases")
-add_dependencies(console-tests nesoi-admin)
+nesoi_tests(console nesoi-console-test-support nesoi-translations)
+foreach(program IN LISTS test_programs)
+    target_compile_definitions(${program} PRIVATE NESOI_ADMIN="$<TARGET_FILE:nesoi-admin>")
+    target_compile_definitions(${program} PRIVATE NESOI_RELEASE_FILES="${CMAKE_CURRENT_SOURCE_DIR}/releases")
+    add_dependencies(${program} nesoi-admin)
+endforeach()
 if(NESOI_SANITIZE)
     # It reads thousands of versions. A node does that with low priority, which takes minutes beside other such tests.
     set_tests_properties(tst_changespage PROPERTIES RUN_SERIAL ON)

@@ -7,6 +7,7 @@
 #include "editing/resource/createdialog.h"
 #include "editing/resource/resourceeditor.h"
 #include "editor/jsoneditor.h"
+#include "needs.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/tokens/tokenspage.h"
 #include "reservedport.h"
@@ -373,6 +374,7 @@ void IdentityTest::checksAContext()
 
 void IdentityTest::offersToUseHttps()
 {
+    NEEDS("openssl");
     Fixture fixture;
     const QTemporaryDir folder;
     QVERIFY(fixture.key.create() && createCertificate(folder.path()));

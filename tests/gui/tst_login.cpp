@@ -4,6 +4,7 @@
 #include "client/transport/openidlogin.h"
 #include "editing/resource/fileexchange.h"
 #include "keyedconsole.h"
+#include "needs.h"
 #include "pages/compare/comparewithdialog.h"
 #include "reservedport.h"
 
@@ -97,6 +98,7 @@ struct Fixture : KeyedConsole {
 
 void LoginTest::initTestCase()
 {
+    NEEDS("nodejs oidc-provider openssl");
     qputenv("DBUS_SESSION_BUS_ADDRESS", "disabled:"); // Keeps tokens out of your keyring.
 }
 

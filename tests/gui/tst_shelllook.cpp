@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "needs.h"
 #include "shell/look/appearance.h"
 #include "shell/look/label.h"
 #include "shell/look/shortening.h"
@@ -278,6 +279,7 @@ void LookTest::symbolsFollowTheTheme()
 
 void LookTest::followsThePortal()
 {
+    NEEDS("dbus");
     QProcess bus;
     bus.start(u"dbus-daemon"_s, {u"--session"_s, u"--nofork"_s, u"--print-address"_s});
     QVERIFY2(bus.waitForStarted(testPatienceMs), "dbus-daemon is needed: scripts/packages install test");

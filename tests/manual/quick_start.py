@@ -6,6 +6,7 @@
 import re
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Client, ClientTest, clean_environment
 
@@ -22,6 +23,7 @@ def parse_steps() -> list[tuple[str, str]]:
     return steps
 
 
+@needs("curl")
 class QuickStart(ClientTest):
     def test_commands_print_what_the_readme_shows(self):
         steps = parse_steps()

@@ -19,11 +19,11 @@ import shutil
 import ssl
 import subprocess
 import tempfile
-import unittest
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from support.namespaces import network
+from support.needs import needs
 from support.patience import PATIENCE, eventually
 from support.processes import clean_environment
 from support.recipes import ROOT, RecipeTest, program
@@ -193,15 +193,9 @@ class Pod:
         path.chmod(mode)
 
 
+@needs("networks")
 class PodTest(RecipeTest):
     """A test with a network for pods. The file cluster.key in its folder must have their key."""
-
-    @classmethod
-    def setUpClass(cls):
-        try:
-            network.prepare()
-        except network.NoNetwork as reason:
-            raise unittest.SkipTest(str(reason))
 
     def setUp(self):
         super().setUp()

@@ -10,6 +10,7 @@ import subprocess
 import urllib.parse
 from typing import NamedTuple
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node, free_port
 from support.recipes import LOOPBACK, ROOT, fetch, program, recipe
@@ -163,9 +164,11 @@ class Rules(SituationTest):
     def severity(self, alert: str) -> str:
         return re.search(r"severity: (\w+)", self.rules[alert]["labels"])[1]
 
+    @needs("prometheus")
     def test_the_rules_are_valid(self):
         self.promtool("check", "rules", "--lint-fatal", RULES)
 
+    @needs("prometheus")
     def test_each_fault_fires_its_alert_and_no_other(self):
         self.assertEqual({case.alert for case in CASES} - {None} | {"NesoiNotScraped"}, set(self.rules))
         # Healthy clusters beside it must neither hide the fault nor look like further leaders.
@@ -186,10 +189,12 @@ class Rules(SituationTest):
             tests.append(test)
         self.run_tests(tests, every="5m")  # Each case evaluates all rules, and only its start and end count.
 
+    @needs("prometheus")
     def test_a_job_with_another_name_is_reported(self):
         self.run_tests([{"input_series": make_series(Case(None), 'job="registry"'),
                          "promql_expr_test": [expect_alerts(9), expect_alerts(11, "NesoiNotScraped")]}])
 
+    @needs("prometheus")
     def test_a_restart_fires_nothing(self):
         series = [{"series": 'up{job="nesoid", instance="a"}', "values": "1 0 0 1x20"},
                   {"series": 'nesoi_cluster_cut_off{job="nesoid", instance="a"}', "values": "0 stale _ 1 0x19"},
@@ -211,6 +216,7 @@ class Rules(SituationTest):
             self.assertRegex(page, rf"(?m)^{re.escape(selector.rstrip('}'))}[ {{}},]")
 
 
+@needs("prometheus")
 class Prometheus(SituationTest):
     def start_prometheus(self, nodes: list[Node], more: str = "") -> None:
         # The recipe has no global part. This one and the shorter interval only save time.
@@ -264,6 +270,7 @@ class Prometheus(SituationTest):
         self.await_alerts(*down, ("NesoiHostsExpired", None), ("NesoiNodeDown", f"{LOOPBACK}:{nodes[1].port}"),
                           ("NesoiNodeCutOff", f"{LOOPBACK}:{nodes[2].port}"))
 
+    @needs("openssl")
     def test_a_token_and_https_work(self):
         node, *down = nodes = [self.start_secure_node("nesoi.pem"), self.new_node(), self.new_node()]
         token = node.put("/tokens/prometheus", {"allow": {"/metrics": "read"}})["token"]

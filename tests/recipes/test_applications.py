@@ -7,6 +7,7 @@ import json
 import shlex
 import signal
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
 from support.recipes import HOST_COUNTS, LOOPBACK, fetch, recipe
@@ -14,11 +15,13 @@ from support.situations import NGINX, SituationTest, local_addresses, parse_sess
 
 
 class Applications(SituationTest):
+    @needs("curl")
     def test_curl_stores_a_file(self):
         node = self.start_node()
         (self.folder / "application.yml").write_text("port: 8080 # behind the proxy\n")
         self.session(recipe("guides/files.md", "Use curl", "curl", local_addresses([node])))
 
+    @needs("curl")
     def test_a_schema_refuses_a_file_and_a_check_stores_nothing(self):
         node = self.start_node()
         self.session(recipe("guides/schemas.md", "Add a schema", replace=local_addresses([node])))
@@ -27,6 +30,7 @@ class Applications(SituationTest):
         self.assertIn("must be at most 100", self.shell(f"echo 'pool: {{max: 101}}' >application.yml; ! {check}"))
         self.assertEqual(node.request("GET", "/app/shop")[0], 404)
 
+    @needs("git", "openssl")
     def test_a_ci_job_applies_a_folder(self):
         self.shell("mkdir base production; git init --quiet;"
                    "git config user.name Test; git config user.email test@localhost")
@@ -53,6 +57,7 @@ class Applications(SituationTest):
             self.assertIn(f" Use {count}", node.request("GET", "/app/prod-shop/history")[1].decode())
             self.assertEqual(list(node.get("/app")), ["other", "prod-shop"])
 
+    @needs("nginx")
     def test_nginx_gets_only_the_files_that_it_accepts(self):
         nodes = self.start_cluster()
         port = free_port()

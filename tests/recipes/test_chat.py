@@ -7,6 +7,7 @@ import json
 import re
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Node, clean_environment, free_port
 from support.recipes import RecipeTest, recipe
@@ -70,6 +71,7 @@ class Chat(RecipeTest):
         node.put("/srv/shop/web1", host | {"refused": {SHOP: refusal}})
         eventually("it is taken back", lambda: node.get(f"{SHOP}/rollout")["state"] == "taken-back")
 
+    @needs("curl")
     def test_the_recipe_with_a_node_down(self):
         down, *nodes = self.start_cluster()
         down.kill()

@@ -10,6 +10,7 @@ import subprocess
 import threading
 import time
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import free_port, is_running
 from support.recipes import LOOPBACK, RecipeTest
@@ -91,6 +92,7 @@ class ChatDelivery(RecipeTest):
         self.assert_is_not_repeated(self.post("mail"), "unreachable")
         self.assertEqual(len(self.server.requests), 2)
 
+    @needs("openssl")
     def test_a_message_that_cannot_have_arrived_is_repeated(self):
         pem = self.folder / "untrusted.pem"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=chat",

@@ -5,6 +5,7 @@
 
 import json
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
 from support.recipes import recipe
@@ -43,6 +44,7 @@ class Commands(SituationTest):
         columns = {"  shop.schema.json  ": "…"}
         self.session(recipe("guides/apply.md", "Configuration in git", replace=columns))
 
+    @needs("curl")
     def test_curl_writes_and_reads(self):
         nodes = self.start_cluster()
         first = local_addresses(nodes[:1])

@@ -9,13 +9,13 @@ import http.client
 import json
 import re
 import subprocess
+import sys
 from concurrent.futures import ThreadPoolExecutor
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node, clean_environment, free_port
 from support.recipes import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, program, recipe
-
-DEBIAN_PYTHON = "/usr/bin/python3"  # It has the module consul.
 
 
 def host_at(port: int, **attributes: object) -> dict:
@@ -389,12 +389,14 @@ class NodesWithKey(OneNodeTest):
             self.assertIn("web3", self.instances(f"?index={index}", node=node, fields=self.admin))
 
 
+@needs("python-consul")
 class Python(ConsulTest):
+    @needs("haproxy")
     def test_recipe_follows_the_hosts(self):
         nodes = self.start_cluster(*self.key_options())
         token = self.new_token(nodes, "reader", {"/srv/shop": "read"})
         script = recipe("guides/consul.md", "Python", replace={"8500": self.start_proxy(nodes)})
-        client = self.run_beside(DEBIAN_PYTHON, "-c", script, environment={"CONSUL_HTTP_TOKEN": token})
+        client = self.run_beside(sys.executable, "-c", script, environment={"CONSUL_HTTP_TOKEN": token})
 
         def follows(count: int) -> None:
             self.set_hosts(nodes, "shop", {f"web{number:03}": host_at(1000 + number) for number in range(count)})
@@ -424,7 +426,7 @@ class Python(ConsulTest):
                 except consul.ConsulException as error:
                     print("only the read requests" in str(error))
         """
-        result = subprocess.run([DEBIAN_PYTHON, "-c", script], capture_output=True, text=True, timeout=LIMIT,
+        result = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True, timeout=LIMIT,
                                 env=clean_environment())
         self.assertEqual(result.stdout.splitlines(), ["{'shop': ['a']} 8080", "passing dc1", "b'10' None",
                                                       "['config/shop/db/']", "True", "True", "True"], result.stderr)

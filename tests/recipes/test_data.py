@@ -8,6 +8,7 @@ import sqlite3
 from contextlib import closing
 from datetime import UTC, datetime
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Node, free_port
 from support.recipes import HOST_COUNTS, LOOPBACK, recipe
@@ -18,6 +19,7 @@ def without_times(node: Node) -> dict:
     return {path: resource | {"updated_at": None} for path, resource in node.get("/export")["resources"].items()}
 
 
+@needs("sqlite3")
 class DataFile(SituationTest):
     def test_sqlite3_reads_and_saves_the_file_of_a_running_node(self):
         nodes = self.start_cluster()
@@ -49,6 +51,7 @@ class DataFile(SituationTest):
         (self.folder / "check.py").write_text(recipe("internals/data-file.md", "Table `log`"))
         return self.shell("python3 check.py")
 
+    @needs("curl")
     def test_a_damaged_file_gives_its_resources_to_a_new_node(self):
         for count in HOST_COUNTS:
             old = self.start_node()
@@ -69,6 +72,7 @@ class DataFile(SituationTest):
             self.assertEqual(without_times(new), expected)
 
 
+@needs("curl")
 class History(SituationTest):
     def test_curl_brings_back_earlier_states(self):
         nodes = self.start_cluster()

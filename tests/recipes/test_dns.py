@@ -8,8 +8,8 @@ import signal
 import socket
 import struct
 import subprocess
-import unittest
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, clean_environment, free_port
 from support.recipes import HOST_COUNTS, LOOPBACK, listens, program, recipe
@@ -148,6 +148,7 @@ class Dns(DiscoveryTest):
                 self.assertEqual((response.status, [one.lower() for one in response.answers]),
                                  ("NXDOMAIN", []) if expected is None else ("NOERROR", expected), response.text)
 
+    @needs("curl", "dig")
     def test_examples_of_dig(self):
         nodes = self.start_cluster(has_dns=True)
         nodes[0].kill()
@@ -168,6 +169,7 @@ class Dns(DiscoveryTest):
         self.assertEqual(node.request("PUT", "/srv/shop/web1/maintenance")[0], 201)
         self.assertEqual([len(lines) for lines in self.run_example(text + of_master)[0]], [len(hosts) - 1] * 2 + [0])
 
+    @needs("dig", "dnsmasq", "unbound")
     def test_resolvers_follow_a_service(self):
         nodes = self.start_cluster(has_dns=True)
         resolvers = {"dnsmasq": self.start_dnsmasq(nodes), "Unbound": self.start_unbound(nodes)}
@@ -191,6 +193,7 @@ class Dns(DiscoveryTest):
         for count in (max(HOST_COUNTS) - 1, 1, 0):
             follow(nodes[1:], count)
 
+    @needs("dig", "dnsmasq", "unbound")
     def test_resolvers_avoid_a_full_disk_while_another_node_is_ready(self):
         full, *others = nodes = self.start_cluster(has_dns=True)
         resolvers = [self.start_dnsmasq(nodes), self.start_unbound(nodes)]
@@ -209,6 +212,7 @@ class Dns(DiscoveryTest):
             eventually("the node is stale", lambda: node.get("/cluster")["stale"])
             eventually("it answers all the same", lambda: dig(node.dns_port, "shop.srv", "A").answers == [address])
 
+    @needs("dig", "dnsmasq", "unbound")
     def test_resolvers_avoid_a_node_without_data(self):
         seed, dns_port = self.start_with_services(), free_port()
         seed.send_signal(signal.SIGSTOP)
@@ -223,6 +227,7 @@ class Dns(DiscoveryTest):
         for port in [self.start_dnsmasq(nodes), self.start_unbound(nodes)] * 10:
             self.assertEqual(dig(port, "shop.srv", "A").answers, ["10.0.0.7"])
 
+    @needs("haproxy", "nginx")
     def test_haproxy_avoids_a_full_disk(self):
         full, *others = nodes = self.start_cluster(has_dns=True)
         old, new = (f"{address_of(number)}:{free_port()}" for number in range(2))
@@ -234,6 +239,7 @@ class Dns(DiscoveryTest):
         self.set_hosts(others, "shop", hosts_at([f"http://{new}/"]))
         self.await_servers(port, [new])
 
+    @needs("dig")
     def test_answers_of_a_node(self):
         port = self.start_with_services().dns_port
         self.assert_answers(port)
@@ -247,11 +253,13 @@ class Dns(DiscoveryTest):
         self.assertIn("; EDNS: version: 0, flags: do; udp: 1232\n;; QUESTION",
                       dig(port, "shop.srv", "A", "+dnssec", "+ednsflags=0x40", "+ednsopt=100:abcd").text)
 
+    @needs("dig", "unbound")
     def test_answers_through_strict_unbound(self):
         port = self.start_unbound([self.start_with_services()] * 3)
         self.assert_answers(port)
         self.assertEqual(dig(port, "db.srv", "A").answers, ["10.9.9.9", "db.example."])
 
+    @needs("dig")
     def test_names_of_consul(self):
         node = self.start_with_services()
         self.set_hosts([node], "cart", {
@@ -276,12 +284,14 @@ class Dns(DiscoveryTest):
             self.assertEqual((response.status, response.answers),
                              ("NXDOMAIN", []) if expected is None else ("NOERROR", expected), response.text)
 
+    @needs("dig")
     def test_example_for_the_names_of_consul(self):
         port = free_port()
         node = self.start_node("--dns-port", port, "--dns-domain", "consul")
         node.put("/srv/shop/web1", {"endpoints": {"http": "http://10.0.0.7:8080/"}, "tags": ["blue"]})
         self.assertEqual(*self.run_example(recipe("guides/consul.md", "DNS", "dig", {"8600": port})))
 
+    @needs("dig")
     def test_long_answers(self):
         node = self.start_with_services()
         self.set_hosts([node], "six", hosts_at([f"http://[fd00::{number + 1:x}]/" for number in range(300)]))
@@ -304,14 +314,14 @@ class Dns(DiscoveryTest):
             client.shutdown(socket.SHUT_WR)
             self.assertEqual(responses.read().count(socket.inet_aton("10.0.0.7")), 20)
 
+    @needs("dig")
     def test_a_proxy_in_the_environment_is_ignored(self):
         port, proxy = free_port(), f"socks5://{LOOPBACK}:{free_port()}"
         self.run_beside(self.nesoid, "--address", LOOPBACK, "--port", free_port(), "--dns-port", port,
                         "--data-file", "nesoi.db", environment={"http_proxy": proxy, "all_proxy": proxy})
         eventually("the node answers", lambda: dig(port, "", "SOA").answers == [SOA])
 
-    @unittest.skipIf(subprocess.run(["unshare", "-Urn", "true"], capture_output=True).returncode,
-                     "This user cannot run `unshare -Urn true`.")
+    @needs("dig", "ip", "namespaces")
     def test_the_response_comes_from_the_address_that_was_asked(self):
         environment = clean_environment()
         environment["PATH"] += ":/usr/sbin:/sbin"

@@ -3,6 +3,7 @@
 
 """Runs the environments of apply.md from a git repository, with real instances."""
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
 from support.recipes import recipe
@@ -14,6 +15,7 @@ FILES = {"base/mailer.env": "# Outgoing mail\nexport SMTP_HOST=localhost\nSMTP_P
 PROGRAM = 'eval "$1" >"$0.new"; mv "$0.new" "$0"; exec sleep 3600'
 
 
+@needs("git")
 class Environments(SituationTest):
     def start_instance(self, name: str, reading: str, *options: str) -> None:
         self.run_beside(self.nesoi, "run", "--srv", f"{name}/one", "--on-change", "restart", *options,

@@ -7,9 +7,10 @@ import json
 import re
 import subprocess
 
+from support.fetched import node_modules
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
-from support.programs.provider import install_package
 from support.recipes import LOOPBACK, example, fetch, recipe
 from support.situations import SituationTest, parse_session, to_pattern
 
@@ -22,11 +23,11 @@ def flags_with(**fields: object) -> str:
     return json.dumps({"flags": {"new-checkout": json.loads(FLAGS)["flags"]["new-checkout"] | fields}})
 
 
+@needs("flagd", "nodejs")
 class FeatureFlags(SituationTest):
     def setUp(self):
         super().setUp()
-        # npm also installs the SDK, which is a peer dependency.
-        (self.folder / "node_modules").symlink_to(install_package("@openfeature/flagd-provider@0.16.1"))
+        (self.folder / "node_modules").symlink_to(node_modules("flagd"))
         (self.folder / "verify-flags.mjs").write_text(example("flags/verify-flags.mjs", {}))
         self.file = self.folder / "flags.json"
 

@@ -3,11 +3,13 @@
 
 """The recipe for HAProxy in docs/guides/discovery.md."""
 
+from support.needs import needs
 from support.recipes import HOST_COUNTS
 
 from .discovery import DiscoveryTest, hosts_at
 
 
+@needs("haproxy", "nginx")
 class HAProxy(DiscoveryTest):
     def test_follows_a_service(self):
         servers = self.start_many_web_servers()

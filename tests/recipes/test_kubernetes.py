@@ -10,6 +10,7 @@ import os
 import subprocess
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import clean_environment
 from support.recipes import HOST_COUNTS, ROOT, parse_yaml
@@ -30,6 +31,7 @@ def http_threads(pod: Pod) -> list[str]:
     return [name for name in names if name.startswith("http-")]
 
 
+@needs("yaml")
 class Pods(PodTest):
     def setUp(self):
         super().setUp()
@@ -127,6 +129,7 @@ class Pods(PodTest):
         pod, = self.start(10)
         self.assertEqual(http_threads(pod), ["http-0"])
 
+    @needs("openssl")
     def test_a_node_notices_a_renewed_certificate(self):
         def update(*files: str) -> None:
             before = self.objects["Secret", "nesoi-key"]["data"]

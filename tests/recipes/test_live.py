@@ -8,6 +8,7 @@ import json
 import signal
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node
 from support.recipes import example, program, recipe
@@ -35,6 +36,7 @@ class Live(SituationTest):
         file = self.folder / name
         return json.loads(file.read_text()) if file.exists() else None
 
+    @needs("curl")
     def test_curl_waits_for_a_change(self):
         node = self.start_node()
         node.put("/app/shop", {"config": 1})
@@ -47,6 +49,7 @@ class Live(SituationTest):
         self.assertEqual(curl.wait(LIMIT), 0)
         self.assertRegex(curl.log.read_text(), r'(?s)^HTTP/1.1 200 .*"config": 2')
 
+    @needs("curl")
     def test_long_polls_follow_an_application_from_node_to_node(self):
         nodes = self.start_cluster()
         shell = self.start_script("follow.sh", example("live/follow.sh", local_addresses(nodes)))
@@ -60,6 +63,7 @@ class Live(SituationTest):
         for process in (shell, python):
             eventually("it reports the deletion", lambda: last_line(process).startswith("deleted"))
 
+    @needs("curl")
     def test_event_streams_follow_a_service_from_node_to_node(self):
         nodes = self.start_cluster()
         self.start_script("hosts.sh", example("live/hosts.sh", local_addresses(nodes)))
@@ -76,6 +80,7 @@ class Live(SituationTest):
         nodes[1].put("/srv/shop/web1", {"endpoints": {}, "ttl": 1})
         await_hosts(hosts[1:])
 
+    @needs("curl")
     def test_curl_shows_events(self):
         node = self.start_node()
         command = recipe("guides/live.md", "Event stream", "curl -N", local_addresses([node])).partition("\n")[0]
@@ -84,6 +89,7 @@ class Live(SituationTest):
         self.session(recipe("guides/live.md", "Heartbeats", "curl -X PUT", local_addresses([node])))
         eventually("there is an event", lambda: '"path": "/srv/shop/web2"' in curl.log.read_text())
 
+    @needs("eventsource", "nodejs")
     def test_a_page_follows_a_service_across_a_restart_of_its_node(self):
         nodes = self.start_cluster()
         (self.folder / "page.js").write_text(
@@ -95,6 +101,7 @@ class Live(SituationTest):
             eventually(f"the page has {len(hosts)} hosts", lambda: json.dumps(hosts, separators=(",", ":"))
                        in page.log.read_text().splitlines())
 
+    @needs("curl")
     def test_instances_register_send_heartbeats_and_deregister(self):
         nodes = self.start_cluster()
         names = ["python", "shell"]  # In place of the name of this machine.

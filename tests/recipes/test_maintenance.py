@@ -7,6 +7,7 @@ import json
 import re
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 from support.recipes import HOST_COUNTS, fetch, recipe
 from support.situations import SituationTest, parse_session
@@ -21,6 +22,7 @@ def numbered_hosts(count: int) -> dict[str, dict]:
 
 
 class Maintenance(SituationTest):
+    @needs("curl")
     def test_the_commands_of_the_manual(self):
         nodes = self.start_cluster()
         nodes[0].kill()
@@ -63,6 +65,7 @@ class Maintenance(SituationTest):
         self.assertEqual(self.call(nodes[0], "enable", WEB1).returncode, 0)
         eventually("all nodes list it", lambda: all(node.alive_hosts() for node in nodes))
 
+    @needs("curl", "jq")
     def test_clients_that_follow_the_service_notice_it(self):
         node = self.start_node()
         self.set_hosts([node], "shop", numbered_hosts(2))
@@ -78,6 +81,7 @@ class Maintenance(SituationTest):
         eventually("the stream has both",
                    lambda: re.findall(pattern, events.log.read_text()) == [("replaced", WEB1)] * 2)
 
+    @needs("sqlite3")
     def test_exports_and_backups_bring_it_back(self):
         node = self.start_node()
         self.set_hosts([node], "shop", numbered_hosts(2))

@@ -10,6 +10,7 @@ import subprocess
 import threading
 import time
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import free_port
 from support.recipes import LOOPBACK, fetch, program
@@ -37,6 +38,7 @@ class MetricTest(SituationTest):
         return f"{reading['verdict']} {reading['value']}"
 
 
+@needs("prometheus")
 class WithPrometheus(MetricTest):
     def start_server(self, port, samples):
         lines = "".join(f'errors_total{{host="web1"}} {value} {moment}\n' for moment, value in samples)
@@ -78,9 +80,10 @@ class WithPrometheus(MetricTest):
             self.assertRegex(self.trial(query, timeout=3600), "The query is invalid: .*(un|parse error)")
 
 
+@needs("curl", "victoria-metrics")
 class WithVictoriaMetrics(WithPrometheus):
     def start_server(self, port, samples):
-        self.run_beside(program("victoria-metrics"), f"-httpListenAddr={LOOPBACK}:{port}")
+        self.run_beside(program("victoria-metrics"), "-storageDataPath=data", f"-httpListenAddr={LOOPBACK}:{port}")
         eventually("the server is ready", lambda: fetch(port, "/health")[0] == 200)
         lines = "".join(f'errors_total{{host="web1"}} {value} {moment}000\n' for moment, value in samples)
         (self.folder / "samples").write_text(lines)
@@ -131,6 +134,7 @@ class WithHostedServer(MetricTest):
         self.server.response = result(0, warnings=["PromQL info: metric might not be a counter"])
         self.assertEqual(self.trial(ERRORS, timeout=60), "good 0")
 
+    @needs("openssl")
     def test_headers_follow_their_file_and_a_refusal_is_quoted_without_them(self):
         file, certificate = self.folder / "headers", self.make_certificate("cert.pem", "key.pem")
         file.write_text("Authorization: Bearer hunter2\n")
@@ -142,6 +146,7 @@ class WithHostedServer(MetricTest):
         self.assertEqual(self.trial(ERRORS, timeout=60), "good 0")
         self.assertEqual((self.server.seen["authorization"], self.server.seen["x-scope-orgid"]), ("Bearer new", "shop"))
 
+    @needs("openssl")
     def test_a_new_ca_needs_no_restart(self):
         right, file = self.make_certificate("cert.pem", "key.pem"), self.make_certificate("ca.pem", "other.pem")
         self.use_server(self.serve(right), "--prometheus-ca", file)

@@ -13,6 +13,7 @@ import subprocess
 import threading
 from collections.abc import Callable, Iterator
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node, clean_environment, free_port
 from support.recipes import LOOPBACK, RecipeTest
@@ -130,6 +131,7 @@ class FullNode(RecipeTest):
         self.assertLessEqual(statuses, {0, 503})
         self.assertNotIn("Cannot accept", (self.folder / f"{node.port}.log").read_text())
 
+    @needs("openssl")
     def test_handshakes_of_clients_leave_room_for_probes(self):
         certificate, key = self.folder / "cert.pem", self.folder / "key.pem"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=node", "-addext",

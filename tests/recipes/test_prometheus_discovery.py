@@ -8,6 +8,7 @@ import re
 import subprocess
 import urllib.parse
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import free_port
 from support.recipes import LOOPBACK, fetch, program, recipe
@@ -23,6 +24,7 @@ COMPLETED = {"": "/metrics", "?a=1": "/?a=1", "/m#part": "/m",
              '/ä b%/c%2Fd?q="x y"': "/%C3%A4%20b%25/c%2Fd?q=%22x%20y%22"}
 
 
+@needs("nginx", "prometheus")
 class Prometheus(DiscoveryTest):
     def start_prometheus(self, nodes, more: str = "") -> None:
         text = recipe("guides/discovery.md", "Prometheus", "http_sd_configs",
@@ -72,6 +74,7 @@ class Prometheus(DiscoveryTest):
     def own_metrics(self) -> bytes:
         return fetch(self.port, "/metrics")[1]
 
+    @needs("openssl")
     def test_requests_the_registered_url(self):
         port, tls_port = free_port(), free_port()
         targets = {one: one for one in PLAIN + ODD} | COMPLETED

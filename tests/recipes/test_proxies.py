@@ -9,6 +9,7 @@ import http.client
 import json
 import ssl
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node, free_port
 from support.recipes import LOOPBACK, listens, program, recipe
@@ -100,6 +101,7 @@ class ProxyTests:
             self.assertEqual(node.request("GET", "/readyz")[0], 200)
 
 
+@needs("nginx", "openssl")
 class Nginx(ProxyTests, SituationTest):
     def start_proxy(self, nodes: list[Node]) -> None:
         text = recipe("operating/proxies.md", "nginx", replace=addresses(nodes) | {
@@ -109,6 +111,7 @@ class Nginx(ProxyTests, SituationTest):
                         "-g", "daemon off; master_process off;")
 
 
+@needs("haproxy", "openssl")
 class HAProxy(ProxyTests, SituationTest):
     def start_proxy(self, nodes: list[Node]) -> None:
         self.shell("mkdir haproxy; cat nesoi.example.pem nesoi.example.key >haproxy/nesoi.example.pem")

@@ -4,6 +4,7 @@
 """Follows "After the loss of all disks" in backup.md with three nodes."""
 
 from support.clocks import clock_ahead
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
 from support.recipes import LOOPBACK, recipe
@@ -13,6 +14,7 @@ from support.situations import SituationTest
 from .discovery import dig
 
 
+@needs("dig", "faketime")
 class Recovery(SituationTest):
     def test_templates_keep_their_hosts_and_instances_their_version(self):
         dns_ports = [free_port() for _ in range(3)]

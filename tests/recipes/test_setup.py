@@ -6,6 +6,7 @@
 import json
 import re
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import free_port
 from support.recipes import LOOPBACK, fetch, recipe
@@ -25,6 +26,7 @@ class Setup(SituationTest):
     def start_command(self, command: str, folder: str = "."):
         return self.start_script(f"node{free_port()}.sh", f"#!/bin/sh\nmkdir -p {folder}; cd {folder}; exec {command}")
 
+    @needs("curl")
     def test_three_commands_make_a_cluster_and_a_fourth_removes_a_member(self):
         nodes = [self.new_node() for _ in range(3)]  # The recipe starts them.
         own = {f"10.0.0.{number} --port 6553": f"{LOOPBACK} --port {node.port}" for number, node in enumerate(nodes, 1)}
@@ -64,6 +66,7 @@ class Setup(SituationTest):
         eventually("it meets all seeds", lambda: read_states(port) == ["alive"] * 4)
         self.assertTrue((self.folder / "with, comma; or semicolon/nesoi.db").exists())
 
+    @needs("curl", "openssl")
     def test_the_steps_make_a_secure_cluster(self):
         port = free_port()
         machines = {"10.0.0.": "127.0.0.", "6553": port}

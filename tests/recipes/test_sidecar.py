@@ -12,6 +12,7 @@ import signal
 import subprocess
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, MEMORY, free_port
 from support.recipes import LOOPBACK, ROOT, adapt, fetch, parse_yaml, program, recipe
@@ -23,13 +24,12 @@ UNSHARE = ["unshare", "--pid", "--fork", "--mount-proc", *(["--map-root-user"] i
 NSENTER = ["nsenter", "--pid", *(["--user", "--preserve-credentials"] if os.geteuid() else [])]
 
 
+@needs("curl", "namespaces", "openssl", "prometheus", "yaml")
 class Sidecar(SituationTest):
     parent_folder = MEMORY
 
     def setUp(self):
         super().setUp()
-        if subprocess.run([*UNSHARE, "true"], capture_output=True).returncode != 0:
-            self.skipTest("This needs root or user namespaces.")
         self.node = self.start_secure_node("ca.pem")
         self.environment |= {"NESOI_NODE": self.node.url, "NESOI_CA": "ca.pem", "NESOI_TOKEN_FILE": "admin.token"}
         self.port = free_port()

@@ -8,6 +8,7 @@ import os
 import re
 import socket
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
 from support.recipes import HOST_COUNTS, LOOPBACK, RecipeTest, fetch, program, recipe
@@ -27,6 +28,7 @@ class Backend(http.server.BaseHTTPRequestHandler):
         pass
 
 
+@needs("nginx")
 class Nginx(RecipeTest):
     def setUp(self):
         super().setUp()

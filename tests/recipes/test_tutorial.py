@@ -6,6 +6,7 @@
 import re
 import shutil
 
+from support.needs import needs
 from support.processes import LIMIT, free_port
 from support.recipes import ROOT, parse_blocks
 from support.situations import SituationTest, parse_session, to_pattern
@@ -33,6 +34,7 @@ def as_script(command: str, shown: str) -> str:
     return command
 
 
+@needs("curl", "prometheus")
 class Tutorial(SituationTest):
     def test_commands_print_what_the_tutorial_shows(self):
         (self.folder / "build").mkdir()

@@ -8,6 +8,7 @@ import shlex
 import subprocess
 import sys
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import clean_environment, free_port
 from support.recipes import HOST_COUNTS, RecipeTest, listens, recipe
@@ -15,6 +16,7 @@ from support.recipes import HOST_COUNTS, RecipeTest, listens, recipe
 HOOK = "/srv/shop/web-hooks/mine"
 
 
+@needs("curl", "openssl")
 class Receivers(RecipeTest):
     def setUp(self):
         super().setUp()
@@ -47,6 +49,7 @@ class Receivers(RecipeTest):
         self.run_beside(sys.executable, "-c", code, environment={"SECRET": self.secret})
         self.check_receiver()
 
+    @needs("socat")
     def test_shell(self):
         script = self.folder / "receiver.sh"
         script.write_text(recipe("guides/web-hooks.md", "Check signatures", "#!/bin/sh"))

@@ -52,11 +52,13 @@ target_link_libraries(nesoi-simulation PUBLIC nesoi-core nesoi-daemon)
 add_executable(nesoi-sim main.cpp)
 nesoi_target(nesoi-sim)
 target_link_libraries(nesoi-sim PRIVATE nesoi-simulation)
-if(NESOI_MIMALLOC AND NOT NESOI_SANITIZE)
-    target_link_libraries(nesoi-sim PRIVATE mimalloc)
-endif()
 
-nesoi_tests(simulation-tests nesoi-simulation)
-# Takes longest: begins first, beside the others.
-set_tests_properties(tst_simulation PROPERTIES COST 1000 TIMEOUT 1800)
-set_tests_properties(tst_simulatedreverts PROPERTIES TIMEOUT 1800) # For sanitizers
+nesoi_tests(simulation nesoi-simulation)
+set_tests_properties(tst_simulation tst_simulatedreverts PROPERTIES TIMEOUT 1800) # For sanitizers
+
+foreach(program nesoi-sim ${test_programs})
+    nesoi_optimize(${program}) # The linker prefers the program's copies of inline functions.
+    if(NESOI_MIMALLOC AND NOT NESOI_SANITIZE)
+        target_link_libraries(${program} PRIVATE mimalloc)
+    endif()
+endforeach()

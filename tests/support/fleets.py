@@ -15,6 +15,7 @@ import time
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from .needs import needs
 from .patience import eventually
 from .processes import Client, Node, clean_environment, free_port
 from .recipes import fetch, program, recipe
@@ -25,6 +26,8 @@ CANARY = NAMES[0]
 QUARTER = len(NAMES) // 4
 NEVER = 600  # A bake time or a timeout that no test waits for
 
+# As root, nginx gives its folders to another user, which a user namespace does not have. Other users ignore this.
+OWN_USER = "user root;"
 NGINX_BASICS = """
     access_log off;
     client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;
@@ -32,7 +35,7 @@ NGINX_BASICS = """
 
 # shop.conf is the file of /app/shop. theme.conf comes from a template with a value of /app/theme.
 NGINX = """
-daemon off; master_process off; pid nginx.pid;
+daemon off; master_process off; pid nginx.pid; {user}
 events {{}}
 http {{
     {basics}
@@ -113,6 +116,7 @@ class Load:
             self.durations.append(time.monotonic() - begin)
 
 
+@needs("haproxy", "long", "nginx", cores=0.5)
 class FleetTest(RolloutTest):
     """Each test begins with instances that respond with "first"."""
 
@@ -150,7 +154,8 @@ class FleetTest(RolloutTest):
         folder.mkdir()
         (folder / "gate").touch()
         (folder / "statuses").touch()
-        (folder / "nginx.conf").write_text(NGINX.format(basics=NGINX_BASICS, address=address, port=port, name=name))
+        (folder / "nginx.conf").write_text(
+            NGINX.format(user=OWN_USER, basics=NGINX_BASICS, address=address, port=port, name=name))
         self.ports[name] = port
         return folder, port
 
@@ -293,6 +298,7 @@ class FleetTest(RolloutTest):
         print("\n".join(lines), flush=True)
 
 
+@needs("openssl")
 class SecureFleetTest(FleetTest):
     """Its nodes have a cluster key and HTTPS."""
 

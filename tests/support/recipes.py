@@ -19,6 +19,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple
 
+from .needs import needs, optional_module
 from .patience import eventually
 from .processes import LIMIT, ClientTest, Node, clean_environment, free_port
 
@@ -77,15 +78,13 @@ def adapt(text: str, origin: str, replace: Mapping[str, object] | None) -> str:
 
 
 def parse_yaml(text: str) -> list[dict]:
-    convert = "import json, sys, yaml; json.dump(list(yaml.safe_load_all(sys.stdin)), sys.stdout)"
-    # The first Python in PATH may be another one than that of the system's packages.
-    return json.loads(subprocess.check_output(["/usr/bin/python3", "-c", convert], input=text, text=True))
+    return list(optional_module("yaml").safe_load_all(text))
 
 
 def program(name: str) -> str:
     """Returns the path of a program in PATH or of Debian's."""
     path = shutil.which(name, path=os.environ["PATH"] + ":/usr/sbin:/sbin")
-    assert path, f"There is no {name}. Install it with scripts/packages install test, or with scripts/other-programs."
+    assert path, f"There is no {name}. Run scripts/packages install test-all, or use scripts/other-programs."
     return path
 
 
@@ -106,6 +105,7 @@ def fetch(port: int, path: str = "/", fields: Mapping[str, str] | None = None) -
             return 0, b""
 
 
+@needs("long")
 class RecipeTest(ClientTest):
     def setUp(self):
         super().setUp()

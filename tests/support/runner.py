@@ -8,20 +8,21 @@ Exit status: 0 none failed, 1 one failed, 2 wrong arguments, 77 all were skipped
 
 import argparse
 import importlib
-import io
+import os
 import signal
 import sys
+import tempfile
 import unittest
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from .namespaces import network
 from .namespaces.scenario import Scenario
+from .needs import NEEDS, needs_of
 from .processes import ClientTest
 
 TESTS = Path(__file__).resolve().parent.parent
-FOLDERS = ("api", "client", "cluster", "downloads", "endtoend", "manual", "production", "recipes")
+FOLDERS = ("api", "client", "cluster", "downloads", "endtoend", "manual", "production", "recipes", "tooling")
 SKIPPED = 77
 
 
@@ -43,8 +44,8 @@ def make_parser() -> argparse.ArgumentParser:
     parser.add_argument("--nesoid", metavar="PATH", type=Path, default=TESTS.parent / "build/dev/daemon/nesoid",
                         help="the node (default: that of build/dev)")
     parser.add_argument("--nesoi", metavar="PATH", type=Path, help="the client (default: that of the same build)")
-    parser.add_argument("--jobs", metavar="N", type=int, default=1,
-                        help="for tests/endtoend: runs this many tests at a time")
+    parser.add_argument("--check-needs", action="store_true",
+                        help="fails a test that calls a program which it has not declared")
     parser.add_argument("--long", action="store_true",
                         help="for tests/cluster: ten times as much of everything, which takes a quarter of an hour")
     return parser
@@ -68,34 +69,61 @@ def has_name(test: unittest.TestCase, name: str) -> bool:
     return name in (test.id(), case, f"{case}.{method}", method, method.removeprefix("test_"))
 
 
-def prepare_namespaces() -> None:
-    """Raises network.NoNetwork if this machine or user cannot make them."""
-    # As Ctrl+C does, so that nodes are ended and their files are removed.
+def clean_up_after_signals() -> None:
+    """As Ctrl+C does, so that nodes are ended and their files are removed."""
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.default_int_handler)
+
+
+def prepare_namespaces() -> None:
+    """Raises network.NoNetwork if this machine or user cannot make them."""
+    clean_up_after_signals()
     network.prepare()
 
 
-def run_buffered(test: unittest.TestCase) -> bool:
-    """Prints the result in one piece, because other tests run at the same time."""
-    output = io.StringIO()
-    result = unittest.TextTestRunner(stream=output, verbosity=2).run(test)
-    print(output.getvalue(), flush=True)
-    return result.wasSuccessful()
+class CheckedResult(unittest.TextTestResult):
+    """Hides the programs that a test has not declared behind a script that notes the call."""
+
+    def startTestRun(self) -> None:
+        self._temporary = tempfile.TemporaryDirectory(prefix="undeclared-")
+        self._folder = Path(self._temporary.name)
+        self._folder.chmod(0o755)  # Some tests change their user.
+        self._script = self._folder / ".refuse"
+        self._script.write_text('#!/bin/sh\necho "$0 is not declared with @needs" >&2\n: >"$0.called"\nexit 127\n')
+        self._script.chmod(0o755)
+        os.environ["PATH"] = f"{self._folder}{os.pathsep}{os.environ['PATH']}"
+
+    def startTest(self, test: unittest.TestCase) -> None:
+        super().startTest(test)
+        for name in NEEDS.keys() - needs_of(test).names:
+            for command in NEEDS[name].commands:
+                (self._folder / command).symlink_to(self._script)
+        test.addCleanup(self._check_calls)
+
+    def stopTest(self, test: unittest.TestCase) -> None:
+        for file in self._folder.glob("[!.]*"):
+            file.unlink()
+        super().stopTest(test)
+
+    def stopTestRun(self) -> None:
+        self._temporary.cleanup()
+
+    def _check_calls(self) -> None:
+        called = sorted(file.stem for file in self._folder.glob("*.called"))
+        assert not called, f"This test calls {', '.join(called)}. Declare that with @needs."
 
 
-def run_tests(tests: list[unittest.TestCase], jobs: int) -> int:
+def run_tests(chosen: list[unittest.TestCase], checks_needs: bool) -> int:
     """Returns the exit status."""
-    if any(getattr(test, "needs_namespaces", False) for test in tests):
-        try:
-            prepare_namespaces()
-        except network.NoNetwork as reason:
-            print(f"Skipped: {reason}")
-            return SKIPPED
-    if jobs > 1:
-        with ThreadPoolExecutor(jobs) as pool:
-            return 0 if all(list(pool.map(run_buffered, tests))) else 1
-    result = unittest.TextTestRunner(stream=sys.stdout, verbosity=2).run(unittest.TestSuite(tests))
+    clean_up_after_signals()
+    tests = []
+    for test in chosen:
+        if reason := needs_of(test).find_skip_reason():
+            print(f"Skipped: {'.'.join(test.id().split('.')[-2:])}: {reason}")
+        else:
+            tests.append(test)
+    runner = unittest.TextTestRunner(sys.stdout, verbosity=2, resultclass=CheckedResult if checks_needs else None)
+    result = runner.run(unittest.TestSuite(tests))
     if not result.wasSuccessful():
         return 1
     return SKIPPED if [test for test, _ in result.skipped] == tests else 0
@@ -123,6 +151,6 @@ def main() -> int:
     if not nesoid.is_file() and any(isinstance(test, (ClientTest, Scenario)) for test in tests):
         parser.error(f"There is no {nesoid}. Run scripts/build dev, or use --nesoid.")
     try:
-        return run_tests(tests, arguments.jobs)
+        return run_tests(tests, arguments.check_needs)
     except KeyboardInterrupt:
         return 130

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "needs.h"
 #include "resource/canonicaljson.h"
 
 #include <QProcess>
@@ -221,6 +222,7 @@ void TestCanonicalJson::refusesNumbersThatWouldBeAltered()
 
 void TestCanonicalJson::readsDecimalsInALocaleWithADecimalComma()
 {
+    NEEDS("locales");
     const QTemporaryDir folder; // Few machines have such a locale ready.
     QProcess::execute(QStringLiteral("localedef"),
                       {QStringLiteral("--inputfile=de_DE"), QStringLiteral("--charmap=ISO-8859-1"),
@@ -231,8 +233,7 @@ void TestCanonicalJson::readsDecimalsInALocaleWithADecimalComma()
     const QByteArray text = canonical("{\"a\":[1.5,-2.25e3]}");
     const QByteArray refused = refusal("{\"a\":9007199254740993.0}").type;
     std::setlocale(LC_NUMERIC, "C");
-    if (!hasOne)
-        QSKIP("The definition of the locale de_DE is missing: install the package locales.");
+    QVERIFY(hasOne);
     QCOMPARE(text, QByteArray("{\n  \"a\": [\n    1.5,\n    -2.25e3\n  ]\n}\n"));
     QCOMPARE(refused, QByteArray("bad-number"));
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "config/formats/format.h"
+#include "needs.h"
 #include "schema/jsonschema.h"
 
 #include <QDir>
@@ -35,11 +36,10 @@ private:
 
 void SchemaSuiteTest::initTestCase()
 {
+    if (!qEnvironmentVariableIsSet("NESOI_SCHEMA_SUITE"))
+        NEEDS("schema-suite");
     m_folder.setPath(qEnvironmentVariable("NESOI_SCHEMA_SUITE", QStringLiteral("/usr/share/json-schema-test-suite")));
-    if (!m_folder.cd(QStringLiteral("tests"))) {
-        QVERIFY2(!qEnvironmentVariableIsSet("NESOI_SCHEMA_SUITE"), "NESOI_SCHEMA_SUITE has no folder tests.");
-        QSKIP("The package json-schema-test-suite is not installed.");
-    }
+    QVERIFY2(m_folder.cd(QStringLiteral("tests")), "NESOI_SCHEMA_SUITE has no folder tests.");
 }
 
 std::vector<ConfigValue> SchemaSuiteTest::groupsOf(const QString &name) const

@@ -6,6 +6,7 @@
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
+from support.needs import needs
 from support.patience import eventually
 from support.policies import PolicyTest
 from support.processes import free_port
@@ -18,6 +19,7 @@ def names_in(hosts: str) -> str:
     return "{{#%s}}{{name}}{{/%s}}" % (hosts, hosts)
 
 
+@needs("long")
 class Preference(PolicyTest):
     def setUp(self):
         super().setUp()
@@ -73,6 +75,7 @@ class Preference(PolicyTest):
         table = self.call(self.node, "get", EU, *self.token()).stdout
         self.assertEqual("".join(line[0] for line in table.splitlines()[1:]), expected)
 
+    @needs("dig")
     def test_other_sites_are_listed_only_while_no_local_host_is_live(self):
         self.await_each_view("ab")
         self.ask("admin", 201, "PUT", "/srv/api/a/maintenance")
@@ -140,6 +143,7 @@ class Preference(PolicyTest):
                 eventually(f"it prints {names}", lambda: watch.output().count(f'"{names[0]}": {{') == count)
                 self.assertNotIn("older", watch.output())
 
+    @needs("dig")
     def test_a_node_that_is_cut_off_keeps_a_proxy_in_its_site(self):
         for node in self.grow_cluster()[1:]:
             node.kill()
@@ -165,6 +169,7 @@ class Preference(PolicyTest):
                 self.assertEqual(self.names(target, readable), expected)
         self.assertIn("all of its hosts", self.render(names_in("srv/api?prefer=eu"), client="bc", exit_code=1))
 
+    @needs("dig")
     def test_hosts_without_the_endpoint_do_not_count(self):
         await_file = self.follow("srv/api:http?prefer")
         await_file("ab")
@@ -185,6 +190,7 @@ class Preference(PolicyTest):
         self.assertEqual(self.render(f"{template} {names_in('srv/api')}", "--label", "eu"), "ab abcd")
         self.assertIn("Add --label", self.render(template, exit_code=2))
 
+    @needs("dig")
     def test_dns_chooses_one_site_for_all_types(self):
         self.add("e", "Asia", endpoints={"dns": "udp://[::1]:53"})
         self.add("f", "cloud", endpoints={"http": "api.example:80"})

@@ -14,7 +14,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from email.message import Message
 
-import jsonschema
+from support.needs import optional_module
+
+jsonschema = optional_module("jsonschema")
 
 METHODS = ("get", "put", "patch", "post", "delete")
 # The header fields that the introduction describes, or HTTP itself.
@@ -48,9 +50,6 @@ def validate_content(validator, schema, text, _parent):
     yield from validator.descend(json.loads(text), schema)
 
 
-Validator = jsonschema.validators.extend(jsonschema.Draft202012Validator, {"contentSchema": validate_content})
-
-
 def parse_events(text: str) -> list[dict[str, str]]:
     return [dict(line.split(": ", 1) for line in event.splitlines()) for event in text.split("\n\n") if event]
 
@@ -59,6 +58,8 @@ class Description:
     def __init__(self, document: dict):
         self.document = closed(document)
         self._used: set[str] = set()
+        self._validator = jsonschema.validators.extend(jsonschema.Draft202012Validator,
+                                                       {"contentSchema": validate_content})
         for schema in document["components"]["schemas"].values():
             jsonschema.Draft202012Validator.check_schema(schema)
 
@@ -163,7 +164,7 @@ class Description:
             self._validate(schema, json.loads(value) if kind in ("integer", "number", "boolean") else value)
 
     def _validate(self, schema: dict, value: object) -> None:
-        validator = Validator(schema | {"components": self.document["components"]})
+        validator = self._validator(schema | {"components": self.document["components"]})
         if error := jsonschema.exceptions.best_match(validator.iter_errors(value)):
             raise AssertionError(f"At {list(error.absolute_path)}: {error.message}")
 

@@ -16,6 +16,7 @@ import threading
 import unittest
 from collections.abc import Iterator
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, ClientTest, Node, clean_environment, free_port
 
@@ -58,6 +59,7 @@ class Receiver(http.server.BaseHTTPRequestHandler):
         pass
 
 
+@needs("jsonschema")
 class ApiTest(ClientTest):
     description: Description | None = None
     node: Node
@@ -343,9 +345,11 @@ class OpenNode(ApiTest):
         receiver.statuses.put(204)
         self.assertTrue(self.receive(receiver)["emergency"])
 
+    @needs("prometheus")
     def test_readings(self) -> None:
         path, address = "/app/shop/rollout", f"127.0.0.1:{free_port()}"
-        command = ["prometheus", "--config.file=/dev/null", f"--web.listen-address={address}"]
+        command = ["prometheus", "--config.file=/dev/null", "--storage.tsdb.path=data",
+                   f"--web.listen-address={address}"]
         self.addCleanup(self.enterContext(subprocess.Popen(command, cwd=self.folder, stderr=subprocess.DEVNULL)).kill)
         self.use(self.start_node("--prometheus-url", f"http://{address}"))
         self.send(404, "GET", f"{path}/readings")
@@ -692,6 +696,7 @@ class NodeWithKey(ApiTest):
             self.assertEqual(self.send(403, "POST", path, envelope(kind=17)).body[:2], b"NE")
 
 
+@needs("jsonschema", "prometheus")
 class WholeDescription(unittest.TestCase):
     """Needs all other tests of this file before it. Classes run in the order of their names."""
 

@@ -5,6 +5,7 @@
 
 import json
 
+from support.needs import needs
 from support.patience import eventually
 from support.policies import EMERGENCY, REASON, PolicyTest, export_of
 from support.rollouts import NEW, OLD, ROLLOUT, SLOW, ask
@@ -135,6 +136,7 @@ class Emergencies(PolicyTest):
     def marks(self, name: str = "shop") -> list:
         return [version.get("emergency") for version in self.node.get(f"/app/{name}/history")]
 
+    @needs("openssl")
     def test_only_administrators_and_named_writers_may_act(self) -> None:
         self.add_people("sso", "alice", "bob")
         self.protect(emergency=["oncall", "auditor", "sso/alice"])

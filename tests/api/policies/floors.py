@@ -8,6 +8,7 @@ import sqlite3
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 
+from support.needs import needs
 from support.patience import eventually
 from support.policies import PolicyTest
 from support.processes import free_port
@@ -16,6 +17,7 @@ from support.recipes import program
 LIVE = "/srv/api?alive=true"
 
 
+@needs("long")
 class Floors(PolicyTest):
     def setUp(self):
         super().setUp()
@@ -48,6 +50,7 @@ class Floors(PolicyTest):
         return subprocess.check_output([program("dig"), "-r", "+short", "@127.0.0.1", "-p", str(self.node.dns_port),
                                         f"{name}.nesoi.internal"], text=True).split()
 
+    @needs("dig")
     def test_each_view_lists_held_hosts_with_a_mark_and_without_a_role(self):
         self.add("a", ttl=1, master=True, election={"instance": "1", "since": "2026-01-01 00:00:00"})
         self.add("b", ttl=1)

@@ -6,6 +6,7 @@
 import time
 
 from support.jwts import Key
+from support.needs import needs
 from support.patience import eventually
 from support.policies import EMERGENCY, PROPOSAL, REASON, PolicyTest
 from support.rollouts import NEW, ROLLOUT, SLOW
@@ -13,6 +14,7 @@ from support.rollouts import NEW, ROLLOUT, SLOW
 ISSUER = "https://127.0.0.1:1"
 
 
+@needs("openssl")
 class People(PolicyTest):
     def setUp(self):
         super().setUp()

@@ -5,6 +5,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
+from support.needs import needs
 from support.patience import eventually
 from support.policies import EMERGENCY, POLICY, PROPOSAL, REASON, PolicyTest
 from support.rollouts import NEW, OLD, ROLLOUT, SLOW
@@ -37,6 +38,7 @@ class ProposalTest(PolicyTest):
             self.ask("admin", 204, "DELETE", f"/srv/shop/{name}")
 
 
+@needs("long")
 class Approvals(ProposalTest):
     def test_an_approved_change_is_rolled_out_and_the_history_names_all(self) -> None:
         self.protect(approvals=1)
@@ -99,6 +101,7 @@ class Approvals(ProposalTest):
         self.approve("auditor", proposal)
         self.await_start(proposal, "auditor")
 
+    @needs("openssl")
     def test_jwts_with_the_same_subject_are_one_identity(self) -> None:
         for token in ("sso", "ops"):
             self.add_people(token, "alice", "bob", "carol")
@@ -170,6 +173,7 @@ class Approvals(ProposalTest):
         self.await_start(proposal, *nodes)
 
 
+@needs("long")
 class Endings(ProposalTest):
     def setUp(self) -> None:
         super().setUp()

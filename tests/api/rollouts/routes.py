@@ -13,6 +13,7 @@ import subprocess
 import threading
 import urllib.parse
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, clean_environment
 from support.rollouts import NEW, OLD, REPORT, ROLLOUT, SLOW, TURNS, RoutesTest, ask
@@ -28,6 +29,7 @@ class Receiver(http.server.BaseHTTPRequestHandler):
         pass
 
 
+@needs("long")
 class OneNode(RoutesTest):
     def setUp(self) -> None:
         super().setUp()

@@ -7,6 +7,7 @@ import json
 import signal
 from concurrent.futures import ThreadPoolExecutor
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node
 from support.schemas import CHECK, PATCH, SCHEMA, SHOP, SchemaTest, at_most, places, shop
@@ -66,6 +67,7 @@ class Resource(SchemaTest):
         self.assertEqual(json.load(of_application.getresponse())["config"], {"pool": 2})
 
 
+@needs("long")
 class Writes(SchemaTest):
     def setUp(self) -> None:
         super().setUp()

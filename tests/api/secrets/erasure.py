@@ -6,6 +6,7 @@
 import signal
 from concurrent.futures import ThreadPoolExecutor
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Node
 
@@ -14,6 +15,7 @@ from .secret_nodes import SecretsTest, ciphertext, is_on_disk, metric, read_only
 PENDING = "nesoi_secret_erasure_pending"
 
 
+@needs("long")
 class Erasure(SecretsTest):
     def setUp(self) -> None:
         super().setUp()

@@ -3,6 +3,7 @@
 
 """The secrets key is rotated while the cluster runs."""
 
+from support.needs import needs
 from support.patience import eventually
 
 from .secret_nodes import SecretsTest, ciphertext, metric
@@ -11,6 +12,7 @@ WITHOUT_KEY = "nesoi_secret_versions_without_key"
 UNUSED = "is no longer needed, unless it is the new key"
 
 
+@needs("long")
 class Rotation(SecretsTest):
     def setUp(self) -> None:
         super().setUp()

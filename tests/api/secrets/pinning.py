@@ -6,6 +6,7 @@
 import json
 from collections.abc import Iterator
 
+from support.needs import needs
 from support.policies import EMERGENCY, PROPOSAL, PolicyTest
 from support.rollouts import ROLLOUT, SLOW, Answer
 
@@ -53,6 +54,7 @@ class PinTest(SecretTest):
             yield way
 
 
+@needs("long")
 class Rules(PinTest):
     def setUp(self):
         super().setUp()

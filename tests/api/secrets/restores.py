@@ -6,6 +6,7 @@
 import contextlib
 import sqlite3
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Node
 from support.transfers import Response, export_of
@@ -36,6 +37,7 @@ class ShopTest(SecretsTest):
         return path
 
 
+@needs("long")
 class Restores(ShopTest):
     def back_up(self) -> bytes:
         file = self.folder / "backup.db"

@@ -7,6 +7,7 @@ import json
 import time
 
 from support.jwts import Key
+from support.needs import needs
 from support.patience import eventually
 from support.policies import REASON
 from support.rollouts import ask
@@ -158,6 +159,7 @@ class Permissions(SecretTest):
                               for name in ("db", "missing"))
             self.assertEqual(there, missing.replace("missing", "db"))
 
+    @needs("openssl")
     def test_a_claim_can_name_the_secrets_of_a_client(self):
         key, issuer = Key(self.folder), "https://127.0.0.1:1"
         trust = {"issuer": issuer, "audience": "nesoi", "claims": {"kind": "team"}, "keys": {"keys": [key.jwk]}}

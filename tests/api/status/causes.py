@@ -6,6 +6,7 @@
 import socket
 import time
 
+from support.needs import needs
 from support.patience import eventually
 from support.policies import EMERGENCY, POLICY, REASON
 from support.processes import Node, free_port
@@ -106,6 +107,7 @@ class Health(CauseTest):
         self.assertIn("nesoi enable", self.await_status("service-down")["service-down"]["next_step"])
 
 
+@needs("long")
 class Tokens(CauseTest):
     def test_the_token_is_blamed_only_if_it_was_refused_before_the_host_expired(self):
         def edit(name: str, **changes: object) -> None:

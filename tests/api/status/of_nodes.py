@@ -7,12 +7,14 @@ import signal
 import socket
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
 
 from .statussetup import StatusTest, by_type
 
 
+@needs("long")
 class Nodes(StatusTest):
     def test_a_node_that_is_cut_off_says_that_its_list_is_incomplete(self):
         _, second, third = nodes = self.grow_cluster()
@@ -81,6 +83,7 @@ class Nodes(StatusTest):
         entry = self.await_status("secrets-key-missing", node=other)["secrets-key-missing"]
         self.assertEqual(entry["details"], {"address": f"127.0.0.1:{self.node.port}"})
 
+    @needs("faketime", "openssl")
     def test_a_certificate_is_listed_until_it_is_replaced(self):
         certificate, key = self.folder / "cert.pem", self.folder / "key.pem"
         subprocess.run(["openssl", "genpkey", "-algorithm", "ed25519", "-out", key], check=True)

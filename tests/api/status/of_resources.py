@@ -9,9 +9,10 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from support.clocks import clock_ahead
+from support.needs import needs
 from support.patience import eventually
 from support.policies import EMERGENCY, REASON
-from support.processes import LIMIT
 from support.rollouts import NEW, ROLLOUT
 
 from .statussetup import StatusTest, by_type
@@ -101,11 +102,14 @@ class Applications(ResourceTest):
         eventually("it has the next version", lambda: self.instances() == {"current": 1, "outdated": 4})
         self.await_status()
 
+    @needs("faketime")
     def test_instances_get_a_minute_to_load_a_version(self):
         version = self.change()
         self.register(self.node, "/srv/shop/web1", version)
         self.await_status()
-        entry = self.await_status("version-outdated", limit=60 + LIMIT)["version-outdated"]
+        self.node.kill()
+        self.node.start(environment=clock_ahead(55))  # The node must still notice the end of the minute by itself.
+        entry = self.await_status("version-outdated")["version-outdated"]
         self.assertEqual(entry["details"], {"count": 3, "instances": 4, "host": "/srv/shop/web2"})
 
     def test_attributes_of_another_shape_or_another_token_do_not_count(self):

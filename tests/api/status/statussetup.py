@@ -7,7 +7,7 @@ import subprocess
 
 from support.patience import eventually
 from support.policies import PolicyTest
-from support.processes import LIMIT, Node
+from support.processes import Node
 
 
 def by_type(status: dict) -> dict[str, dict]:
@@ -21,7 +21,7 @@ class StatusTest(PolicyTest):
         super().setUp()
         self.await_status()
 
-    def await_status(self, *types: str, gaps: tuple = (), node: Node | None = None, limit: float = LIMIT) -> dict:
+    def await_status(self, *types: str, gaps: tuple = (), node: Node | None = None) -> dict:
         """Waits until the list has exactly these entries in this order, and returns them by their types."""
         status: dict = {}
 
@@ -31,7 +31,7 @@ class StatusTest(PolicyTest):
                 and tuple(gap["reason"] for gap in status["incomplete"]) == gaps
 
         try:
-            eventually(f"the status has {types} and {gaps}", matches, limit)
+            eventually(f"the status has {types} and {gaps}", matches)
         except AssertionError as error:
             error.add_note(str(status))
             raise

@@ -5,31 +5,18 @@
 
 import json
 import os
-import shutil
 import subprocess
 import time
-import unittest
 from contextlib import ExitStack
 from pathlib import Path
 
-import yaml
-
+from support.fetched import KUBERNETES_PATH
+from support.needs import optional_module
 from support.patience import PATIENCE, eventually
 from support.processes import clean_environment, free_port
-from support.recipes import LOOPBACK, ROOT, recipe
+from support.recipes import LOOPBACK, recipe
 
-PROGRAMS = ("etcd", "kube-apiserver", "kubectl")
-
-
-def find_search_path() -> str:
-    """Returns a PATH that has the programs. If they are missing, it installs them or skips the test."""
-    if all(map(shutil.which, PROGRAMS)):
-        return os.environ["PATH"]
-    result = subprocess.run([ROOT / "scripts/other-programs", "printenv", "PATH"], capture_output=True, text=True)
-    if result.returncode != 0:
-        raise unittest.SkipTest("scripts/other-programs cannot install Kubernetes." if shutil.which("micromamba")
-                                else "There is neither Kubernetes nor micromamba.")
-    return result.stdout.strip()
+yaml = optional_module("yaml")
 
 
 def make_pod(name: str) -> dict:
@@ -47,7 +34,7 @@ class ApiServer(ExitStack):
         self._port = free_port()
         self.url = f"https://{LOOPBACK}:{self._port}"  # It is also the issuer of service account tokens.
         self.certificate = folder / "server.crt"
-        self.variables = {"PATH": find_search_path(), "KUBECONFIG": str(folder / "kubeconfig"),
+        self.variables = {"PATH": KUBERNETES_PATH, "KUBECONFIG": str(folder / "kubeconfig"),
                           "KUBECACHEDIR": str(folder / "cache")}
 
     def __enter__(self) -> "ApiServer":

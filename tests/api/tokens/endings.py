@@ -9,6 +9,7 @@ import os
 import signal
 import subprocess
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, is_running
 from support.transfers import TransferTest, export_of
@@ -30,6 +31,7 @@ class TokenTest(TransferTest):
         return next(float(line.split()[1]) for line in lines if line.startswith(name + " "))
 
 
+@needs("long")
 class Endings(TokenTest):
     def setUp(self):
         super().setUp()
@@ -112,6 +114,7 @@ class Endings(TokenTest):
         self.assertEqual(self.node.get("/leftovers"), left)
 
 
+@needs("long")
 class Audit(TokenTest):
     def setUp(self):
         super().setUp()

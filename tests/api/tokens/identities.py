@@ -7,6 +7,7 @@ import http.client
 import json
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Node
 from support.situations import SituationTest
@@ -74,6 +75,7 @@ class IdentityTest(TransferTest, SituationTest):
         return issuer
 
 
+@needs("openssl")
 class IssuerTest(IdentityTest):
     """A test with an issuer, and a node that has the application shop."""
 

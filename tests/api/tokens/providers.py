@@ -7,13 +7,15 @@ import hashlib
 import json
 from pathlib import Path
 
-import yaml
 from support.jwts import encode, openssl
+from support.needs import needs, optional_module
 from support.patience import eventually
 from support.recipes import recipe
 
 from .identities import READ_SHOP, IssuerTest, replace_file
 from .issuer import DISCOVERY, KEYS, Handler, Issuer
+
+yaml = optional_module("yaml")
 
 
 def send_json(handler: Handler, status: int = 200, **fields: object) -> None:
@@ -121,6 +123,7 @@ class Guide(IssuerTest):
         self.session(recipe("operating/providers.md", "Entra ID",
                             replace={"https://login.microsoftonline.com/$TENANT/v2.0": self.own_issuer}))
 
+    @needs("curl", "jq", "yaml")
     def test_github_actions(self):
         self.session(recipe("operating/providers.md", "GitHub Actions", "token create",
                             {"https://token.actions.githubusercontent.com": self.own_issuer}))
@@ -132,6 +135,7 @@ class Guide(IssuerTest):
                              "ACTIONS_ID_TOKEN_REQUEST_TOKEN": "job"}
         self.assertIn("shop-ci", self.shell("nesoi whoami"))
 
+    @needs("yaml")
     def test_gitlab_tells_a_branch_from_a_tag(self):
         self.session(recipe("operating/providers.md", "GitLab", "token create",
                             {"https://gitlab.com": self.own_issuer}))

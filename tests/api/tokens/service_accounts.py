@@ -8,6 +8,7 @@ import tempfile
 from pathlib import Path
 
 from support.jwts import read_claims
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Client
 from support.recipes import recipe
@@ -18,6 +19,7 @@ from .identities import IdentityTest, replace_file
 PODS = ("web-1", "web-2")
 
 
+@needs("kubernetes", "openssl", "yaml")
 class ServiceAccounts(IdentityTest):
     @classmethod
     def setUpClass(cls):
@@ -37,6 +39,7 @@ class ServiceAccounts(IdentityTest):
                              "PATH": f"{self.folder / 'bin'}:{self.kubernetes.variables['PATH']}",
                              "NESOI_TOKEN_FILE": str(replace_file(self.folder / "admin.token", self.node.token))}
 
+    @needs("jq")
     def test_with_keys_from_discovery(self):
         self.addCleanup(self.kubernetes.kubectl, "delete", "clusterrolebinding/issuer-discovery", "--ignore-not-found")
         self.session(recipe("operating/sign-in.md", "Trust the cluster", "clusterrolebinding")
@@ -121,6 +124,7 @@ class ServiceAccounts(IdentityTest):
             self.send(401, self.node, "GET", "/", token=jwt)
 
 
+@needs("openssl")
 class OtherIssuers(IdentityTest):
     """Runs the guide's other commands with the test's own issuer."""
 

@@ -6,6 +6,7 @@
 import json
 import socket
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
 from support.transfers import TransferTest, applications
@@ -13,6 +14,7 @@ from support.transfers import TransferTest, applications
 LARGE = applications(300, "x" * 100_000)  # More than the kernel buffers for a client that does not read.
 
 
+@needs("long")
 class LargeResponses(TransferTest):
     def test_show_one_moment(self) -> None:
         node = self.start_node()

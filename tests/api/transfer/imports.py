@@ -6,6 +6,7 @@
 import gzip
 import json
 
+from support.needs import needs
 from support.patience import eventually
 from support.transfers import TransferTest, applications, export_of
 
@@ -16,6 +17,7 @@ def nested(depth: int) -> list:
     return json.loads("[" * depth + "]" * depth)
 
 
+@needs("long")
 class RoundTrips(TransferTest):
     def assert_round_trip(self, resources: dict, *options: object) -> None:
         source, target = self.start_node(*options), self.start_node()
@@ -50,6 +52,7 @@ class RoundTrips(TransferTest):
             self.assert_holds(node, resources)
 
 
+@needs("long")
 class Faults(TransferTest):
     def test_invalid_file_changes_nothing(self) -> None:
         node = self.start_node()
@@ -108,6 +111,7 @@ class Faults(TransferTest):
         self.assertEqual((problem["status"], problem["pointer"]), (400, "/resources/~1app~1a"))
 
 
+@needs("long")
 class Limits(TransferTest):
     def put_back(self, node, path: str, source: str | None = None, status: int = 200, **named) -> None:
         self.send(status, node, "PUT", path, self.send(200, node, "GET", source or path).body, **named)

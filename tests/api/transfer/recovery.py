@@ -10,6 +10,7 @@ import sqlite3
 import subprocess
 from pathlib import Path
 
+from support.needs import needs
 from support.policies import POLICY, PolicyTest, export_of
 from support.processes import LIMIT, clean_environment
 from support.recoveries import back_up, lose_disks, recover
@@ -18,6 +19,7 @@ from support.rollouts import ROLLOUT
 RELEASED = Path(__file__).parents[2] / "daemon/released"
 
 
+@needs("long")
 class Recovery(PolicyTest):
     def assert_fails(self, text: str, *arguments: object, exit_code: int = 1, **process) -> None:
         """Runs nesoid for the data file new.db, of which only the lock may remain."""

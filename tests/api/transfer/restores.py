@@ -8,6 +8,7 @@ import json
 import sqlite3
 from datetime import UTC, datetime
 
+from support.needs import needs
 from support.patience import eventually
 from support.transfers import TransferTest, applications, export_of
 
@@ -15,6 +16,7 @@ HOOK = "/app/shop/web-hooks/mine"
 SECRET = "correct horse battery staple"
 
 
+@needs("long")
 class Restores(TransferTest):
     def setUp(self) -> None:
         super().setUp()

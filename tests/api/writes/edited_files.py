@@ -10,9 +10,11 @@ import random
 import subprocess
 import tomllib
 
-import yaml
+from support.needs import needs, optional_module
 from support.processes import LIMIT
 from support.transfers import TransferTest
+
+yaml = optional_module("yaml")
 
 EDITS = int(os.environ.get("NESOI_EDITS", 120))
 PLAIN_PARTS = ["a", "x y", "é", "0", "10", ".", "-", ":", "=", "NO", "on", "null", "~", "1e3", "0x1", "_", "2026-01-02",
@@ -59,6 +61,7 @@ def read_with_shell(data: bytes) -> dict:
     return dict(entry.split("=", 1) for entry in output.decode().split("\0") if entry.startswith("k"))
 
 
+@needs("long")
 class EditedFiles(TransferTest):
     def setUp(self) -> None:
         super().setUp()
@@ -103,6 +106,7 @@ class EditedFiles(TransferTest):
         self.check("json", '{\n  "kept": 1.0,\n  "k0": {"k1": [1, 2], "k2": "x"},\n  "k1": {\n    "k3": 1\n  }\n}\n',
                    self.nested_patch, lambda files: map(json.loads, files))
 
+    @needs("yaml")
     def test_yaml_with_pyyaml(self) -> None:
         start = "# kept\nssl: off\nm: 0644\nk0:\n  k1: 'x'\n  k2: |\n    y\n  on: 1_000\nk1: {k3: a}\nk2:\n- b\nk3: c"
         self.check("yaml", start, self.nested_patch, lambda files: map(yaml.safe_load, files))
@@ -124,6 +128,7 @@ class EditedFiles(TransferTest):
                    lambda: {self.name(): self.chance.choice([None, self.text(), self.text()])},
                    lambda files: map(read_with_shell, files))
 
+    @needs("java")
     def test_properties_with_java(self) -> None:
         def read_all(files: list[bytes]):
             (self.folder / "Read.java").write_text(JAVA_READER)

@@ -7,6 +7,7 @@ import itertools
 import json
 import re
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node
 from support.transfers import Response, TransferTest, export_of
@@ -55,6 +56,7 @@ class LimitTest(TransferTest):
         return int(live), int(deleted)
 
 
+@needs("long")
 class Quotas(LimitTest):
     def setUp(self) -> None:
         super().setUp()

@@ -7,8 +7,9 @@ import datetime
 import json
 import sys
 
-from support.fleets import NAMES, NGINX_BASICS, SecureFleetTest, serving
+from support.fleets import NAMES, NGINX_BASICS, OWN_USER, SecureFleetTest, serving
 from support.namespaces.network import Network, inside
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Client, clean_environment, free_port
 from support.recipes import listens, program, recipe
@@ -18,10 +19,9 @@ TTL = 6
 REQUESTS_PER_SECOND = 20  # through each proxy, at most
 
 
+@needs("networks")
 class Events(SecureFleetTest):
     """HAProxy finds the instances by DNS, and nginx by a template. Only the health checks need the database."""
-
-    needs_namespaces = True
 
     def setUp(self):
         self.network = self.enterContext(Network())
@@ -73,7 +73,8 @@ class Events(SecureFleetTest):
         (folder / "template").write_text(recipe("guides/templates.md", "Keep nginx up to date", "upstream", {
             "/run/": "", "access_log /var/log/nginx/access.log;": NGINX_BASICS, "listen ": "listen 127.0.0.1:"}))
         self.start_nesoi("run", "--template", f"{folder}/template={folder}/nginx.conf", "--on-change", "HUP", "--",
-                         program("nginx"), "-e", "stderr", "-p", folder, "-c", "nginx.conf", "-g", "daemon off;")
+                         program("nginx"), "-e", "stderr", "-p", folder, "-c", "nginx.conf",
+                         "-g", f"daemon off; {OWN_USER}")
         self.start_load(self.leader.get("/app/proxy")["config"]["port"])
 
     def await_requests(self, seconds):
@@ -98,6 +99,7 @@ class Events(SecureFleetTest):
         eventually(f"the status has {kind}",
                    lambda: kind in [entry["type"] for entry in self.leader.get("/status")["entries"]])
 
+    @needs("faketime")
     def test_the_tokens_expire_and_then_the_certificate(self):
         token = {"allow": self.leader.get("/tokens/instance")["allow"]}
         soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=3)

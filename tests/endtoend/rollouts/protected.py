@@ -6,6 +6,7 @@
 from datetime import datetime
 
 from support.fleets import CANARY, NAMES, NEVER, QUARTER, serving
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Client
 from support.recipes import program
@@ -80,6 +81,7 @@ class ApprovedWithKilledLeader(Approved):
     kills_leader = True
 
 
+@needs("victoria-metrics")
 class ApprovedWithVictoriaMetrics(Approved):
     def prometheus_command(self, file, address):
         file.write_text(file.read_text().replace(", refresh_interval: 1s", ""))

@@ -10,6 +10,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 from support.fleets import SecureFleetTest
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Client, clean_environment, free_port
 from support.recipes import fetch, program, recipe
@@ -44,6 +45,7 @@ class LogExporter(ThreadingHTTPServer):
         threading.Thread(target=self.serve_forever).start()
 
 
+@needs("prometheus")
 class ProtectedTest(SecureFleetTest):
     """Each test begins under load, with metrics of all instances. Commands use the token "ci"."""
 

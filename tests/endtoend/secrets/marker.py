@@ -14,6 +14,7 @@ import urllib.parse
 from collections.abc import Iterator
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
 from support.recipes import LOOPBACK, ROOT, program
@@ -46,6 +47,7 @@ def settings(number: int) -> str:
     return f"url: postgres://shop:nesoi-secret(db)@db/shop\npool: {number}\n"
 
 
+@needs("curl", "prometheus")
 class Marker(SecretsTest):
     """All requests have the administrator's token, which may read the values."""
 
@@ -65,7 +67,8 @@ class Marker(SecretsTest):
         self.home.mkdir()
         self.environment |= {"XDG_CACHE_HOME": str(self.folder), "XDG_CONFIG_HOME": str(self.folder),
                              "VISUAL": "sed -i s/^pool/size/"}
-        self.run_beside(program("prometheus"), f"--config.file={os.devnull}", f"--web.listen-address={self.prometheus}")
+        self.run_beside(program("prometheus"), f"--config.file={os.devnull}", "--storage.tsdb.path=prometheus",
+                        f"--web.listen-address={self.prometheus}")
         self.node = self.nodes[0]
         self.stream = self.run_beside(program("curl"), "--silent", "--no-buffer", "--include", "--oauth2-bearer",
                                       self.node.token, f"{self.node.url}/events")

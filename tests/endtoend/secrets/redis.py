@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor, wait
 from pathlib import Path
 
+from support.needs import needs
 from support.patience import eventually
 from support.processes import PROGRAM, Client, free_port
 from support.recipes import LOOPBACK, fetch, listens, program
@@ -23,6 +24,7 @@ INSTANCES = {"web1": "shop", "web2": "shop", "web3": "shop", "mail1": "mailer"}
 FOLDERS = ("base", "production", "--prefix", "prod-")
 
 
+@needs("redis")
 class Redis(SecretsTest):
     def setUp(self):
         super().setUp()

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from support.fleets import START, Load, SecureFleetTest
 from support.namespaces.network import SEARCH_PATH, Host, Network, inside
+from support.needs import needs
 from support.patience import eventually
 from support.processes import Client, Node, clean_environment
 from support.recipes import fetch, program, recipe
@@ -48,10 +49,10 @@ class SiteNode(Node):
             return super().request(method, path, document)
 
 
+@needs("networks")
 class SitesTest(SecureFleetTest):
     """Each test begins with load in each site."""
 
-    needs_namespaces = True
     names = sorted(sum(SITES.values(), []))
     addresses = ["10.66.0.1", "10.66.0.2", "10.66.0.3"]
 

@@ -7,16 +7,18 @@ import unittest
 from collections.abc import Mapping
 from pathlib import Path
 
+from support.needs import needs
+
 from .cluster import Cluster
 
 
+@needs("networks")
 class Scenario(unittest.TestCase):
     """A test that creates clusters. The runner sets the attributes."""
 
     program: Path
     client: Path
     is_long = False
-    needs_namespaces = True
 
     def cluster(self, size: int, environment: Mapping[str, str] | None = None) -> Cluster:
         return Cluster(self.program, size, environment)

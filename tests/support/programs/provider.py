@@ -7,35 +7,25 @@
     provider.py confirm URL CERTIFICATE NAME
 """
 
-import fcntl
 import os
 import re
 import ssl
-import subprocess
 import sys
 import urllib.parse
 import urllib.request
 from pathlib import Path
 
+if __name__ == "__main__":
+    sys.dont_write_bytecode = True
+    sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
+
+from support.fetched import node_modules
+
 TIMEOUT = 60
-PACKAGE = "oidc-provider@8.4.7"  # Version 9 does not run on the Node.js 18 of Debian 12.
-
-
-def install_package(package: str) -> Path:
-    """Installs NAME@VERSION from npm into the user's cache. Returns the folder with the modules."""
-    folder = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "nesoi" / package.replace("@", "-")
-    folder.mkdir(parents=True, exist_ok=True)
-    with (folder / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if not (folder / "installed").exists():
-            subprocess.run(["npm", "install", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund",
-                            "--no-update-notifier", package], check=True)
-            (folder / "installed").touch()
-    return folder / "node_modules"
 
 
 def provider_command(*arguments: object) -> list[str]:
-    return [str(word) for word in ("node", Path(__file__).with_suffix(".mjs"), install_package(PACKAGE), *arguments)]
+    return ["node", *map(str, [Path(__file__).with_suffix(".mjs"), node_modules("oidc-provider"), *arguments])]
 
 
 def confirm_code(url: str, certificate: Path | str, name: str | None) -> None:

@@ -1,0 +1,42 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Programs that Debian does not have. They are fetched into the user's cache before the tests, which only read it."""
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+# scripts/test gives the tests another home, and names the user's cache in TEST_CACHE.
+CACHE = Path(os.environ.get("TEST_CACHE") or os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "nesoi"
+NPM_PACKAGES = {
+    "flagd": "@openfeature/flagd-provider@0.16.1",  # npm also installs the SDK, which is a peer dependency.
+    "node-dotenv": "dotenv@18.0.10",
+    "oidc-provider": "oidc-provider@8.4.7",  # Version 9 does not run on the Node.js 18 of Debian 12.
+}
+KUBERNETES = ("etcd", "kube-apiserver", "kubectl")
+KUBERNETES_PATH = f"{os.environ.get('PATH', '')}{os.pathsep}{CACHE}/other-programs/bin"
+
+
+def node_modules(name: str) -> Path:
+    return CACHE / NPM_PACKAGES[name].replace("@", "-") / "node_modules"
+
+
+def has_npm_package(name: str) -> bool:
+    return node_modules(name).with_name("installed").exists()
+
+
+def fetch_missing() -> None:
+    """A failure is no error here: the tests that need the program are skipped."""
+    for name, package in NPM_PACKAGES.items():
+        if shutil.which("npm") and not has_npm_package(name):
+            print(f"Installing {package}", file=sys.stderr)
+            folder = node_modules(name).parent
+            folder.mkdir(parents=True, exist_ok=True)
+            if subprocess.call(["flock", folder, "npm", "install", "--prefix", folder, "--ignore-scripts", "--no-audit",
+                                "--no-fund", "--no-update-notifier", "--fetch-retries=1", package]) == 0:
+                (folder / "installed").touch()
+    if shutil.which("micromamba") and not all(map(shutil.which, KUBERNETES)):
+        subprocess.call([Path(__file__).resolve().parents[2] / "scripts/other-programs", "true"])
