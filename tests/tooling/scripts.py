@@ -1,0 +1,55 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""The strict build, and the stages of a release."""
+
+import json
+
+from .trees import TreeTest
+
+
+class StrictBuild(TreeTest):
+    copied = ["cmake/keep-warnings", "scripts/build", "scripts/compilers"]
+
+    def test_a_warning_stops_only_a_strict_build(self):
+        self.write("scripts/packages", "#!/bin/sh")  # A test must install nothing.
+        self.write("CMakePresets.json", json.dumps({
+            "version": 3, "configurePresets": [{"name": "dev", "generator": "Ninja", "binaryDir": "build/dev"}],
+            "buildPresets": [{"name": "dev", "configurePreset": "dev"}]}))
+        self.write("CMakeLists.txt", """
+            cmake_minimum_required(VERSION 3.25)
+            project(sample CXX)
+            set(CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/cmake/keep-warnings)
+            add_library(sample OBJECT sample.cpp)
+        """)
+        self.write("sample.cpp", "#warning outdated")
+        self.assertIn("outdated", self.expect(0, "scripts/build", "dev", CMAKE_CXX_COMPILER_LAUNCHER=""))
+        for _ in range(2):
+            self.assertIn("outdated", self.expect(1, "scripts/build", "--strict", "dev"))
+        self.write("sample.cpp", "#error broken")
+        self.assertIn("broken", self.expect(1, "scripts/build", "dev"))
+        self.write("sample.cpp", "")
+        self.expect(0, "scripts/build", "--strict", "dev")
+
+
+class ReleaseStages(TreeTest):
+    copied = [".ci/stages.sh", "scripts/check-release"]
+
+    def list_stages(self, *arguments: str) -> list[str]:
+        return [line.split()[0] for line in self.expect(0, "scripts/check-release", "--list", *arguments).splitlines()]
+
+    def test_names_choose_the_stages(self):
+        stages = self.list_stages()
+        self.assertEqual(self.list_stages("asan", "gate"), ["gate", "asan"])
+        self.assertEqual(self.list_stages("--from", "unstable"), stages[stages.index("unstable"):])
+        self.assertIn("There is no stage fuz.", self.expect(2, "scripts/check-release", "gate", "fuz"))
+
+    def test_a_failure_says_how_to_continue(self):
+        self.write("scripts/lint", "#!/bin/sh")
+        self.write("scripts/fuzz", "#!/bin/sh\nexit 1")
+        self.assertRegex(self.expect(0, "scripts/check-release", "lint"), r"\n1 of \d+ stages have run and passed")
+        output = self.expect(1, "scripts/check-release", "lint", "fuzz", "images")
+        self.assertIn(": scripts/check-release fuzz images\n", output)
+        self.assertNotIn("== images", output)
+        self.assertIn(": scripts/check-release --from fuzz\n",
+                      self.expect(1, "scripts/check-release", "--from", "fuzz"))
