@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "cluster.h"
+#include "gossip/wirecodec.h"
 
 #include <QTest>
 
@@ -121,6 +122,52 @@ private Q_SLOTS:
         cluster.node(3).start();
         cluster.runFor(settling);
         QVERIFY(!stateAt(cluster.node(0), cluster.node(4).id()));
+    }
+
+    void aLateResponseBringsNoForgottenMemberBack_data()
+    {
+        QTest::addColumn<bool>("isListed");
+        QTest::addColumn<bool>("isDown");
+        QTest::newRow("with only its details") << false << true;
+        QTest::newRow("that lists it as dead") << true << true;
+        QTest::newRow("unless it is live again") << true << false;
+    }
+    void aLateResponseBringsNoForgottenMemberBack()
+    {
+        QFETCH(const bool, isListed);
+        QFETCH(const bool, isDown);
+        Cluster cluster({.nodes = 4});
+        cluster.runFor(settling);
+        const SimulatedNode &original = cluster.node(0);
+        const std::vector<Member> all = original.gossip().members(original.monotonicNow());
+        const Member &lost = all[3];
+
+        // This node is outside the network, so that the test decides when a datagram arrives.
+        const GossipSettings settings{.forgetAfterMs = 1000};
+        GossipNode node({.id = all[0].id, .generation = 1, .address = all[0].address, .version = "1"}, settings,
+                        original.store(), [&cluster] { return cluster.random().next(); });
+        MonotonicMs now = original.monotonicNow();
+        const auto receive = [&](const Member &sender, MessageKind kind, Message message) {
+            message.header = {.kind = kind, .sender = sender.id, .format = WireFormat::V3};
+            node.receive(sender.address, encode(message, clusterHash(settings.cluster)), now, now * 1000);
+            now += 50;
+            node.tick(now, now * 1000);
+        };
+        receive(all[1], MessageKind::Push, {});
+        receive(all[2], MessageKind::Push,
+                {.header = {}, .dead = {{.id = lost.id, .generation = 1, .address = lost.address}}});
+        QCOMPARE(node.majority(), 3);
+        for (int i = 0; i < 20; ++i)
+            receive(all[1], MessageKind::Push, {});
+        QCOMPARE(node.majority(), 2);
+
+        Message response;
+        response.details = {{.id = lost.id, .generation = 1, .revision = 1, .address = lost.address}};
+        if (isListed)
+            response.entries = {{.id = lost.id, .generation = 1, .heartbeat = 1, .revision = 1, .down = isDown}};
+        receive(all[1], isListed ? MessageKind::Ack : MessageKind::Ack2, response);
+        QCOMPARE(node.statistics().refusedMalformed, 0U);
+        QCOMPARE(node.majority(), isDown ? 2 : 3);
     }
 
     void aRemovalReachesAllNodesAndEndsWithAReturn_data()
