@@ -233,9 +233,6 @@ public:
     void run(const std::function<void()> &task)
     {
         std::promise<void> done;
-        worker->wake(); // When it is woken, it already has a handler.
-        while (!handler)
-            std::this_thread::yield();
         handler.load()->post([&] {
             task();
             done.set_value();
@@ -1040,15 +1037,14 @@ void TestHttpWorker::timeMayBeChangedByAnyCall()
 void TestHttpWorker::anIdleWorkerSleeps()
 {
     Stage idle;
-    idle.run([] {});
-    idle.run([] {});
-    const int turns = idle.log.count("nextTime");
+    int turns = 0;
+    idle.run([&] { turns = idle.log.count("nextTime"); });
     Stage clock;
     for (int i = 0; i < 5; ++i) {
         clock.run([&] { clock.handler.load()->due = Clock::now() + 50ms; });
         QVERIFY(clock.log.next("deadlineReached"));
     }
-    QVERIFY(idle.log.count("nextTime") <= turns + 2); // Calls of the current iteration.
+    QCOMPARE_LE(idle.log.count("nextTime"), turns + 2); // Calls of the current iteration.
 }
 
 /// As many as the descriptors allow, up to 2,000 of each. Each connection needs two descriptors, because both ends are
