@@ -27,6 +27,13 @@ bool beginsOrFollowsKeepAlives(const Record &record)
         && !record.isTombstone() && record.pathKind() == ResourceKind::Host;
 }
 
+/// Returns an offset in Record::fields(). Only a reason has a lower tag.
+qsizetype placeOfExpiredField(const Record &record)
+{
+    const QByteArrayView reason = recordFieldIn(record.fields(), RecordTag::Reason);
+    return reason.isEmpty() ? 0 : reason.end() - record.fields().begin();
+}
+
 /// Returns the microseconds from the refresh of a record to a time, but at least 0.
 quint64 sinceRefresh(const Record &record, qint64 timeUs)
 {
@@ -93,7 +100,8 @@ bool isKeepAlive(const Record &record)
 
 bool isMarkedExpired(const Record &record)
 {
-    return beginsOrFollowsKeepAlives(record) && record.fields().startsWith(expiredField);
+    return record.pathKind() == ResourceKind::Host && !record.isTombstone()
+        && record.fields().sliced(placeOfExpiredField(record)).startsWith(expiredField);
 }
 
 bool repeatSameRefresh(const Record &one, const Record &other)
@@ -104,10 +112,13 @@ bool repeatSameRefresh(const Record &one, const Record &other)
 RecordPointer markExpired(const Record &host, qint64 countedFromUs)
 {
     const quint64 elapsedUs = std::max(elapsedIn(host), sinceRefresh(host, countedFromUs));
-    if (Record *later = repeatRefresh(host, elapsedUs, expiredField))
+    if (Record *later = isKeptAlive(host) ? repeatRefresh(host, elapsedUs, expiredField) : nullptr)
         return RecordPointer(later);
+    QByteArray fields = host.fields().toByteArray();
+    if (!isMarkedExpired(host) && fields.size() + std::ssize(expiredField) <= Record::maxFieldsSize)
+        fields.insert(placeOfExpiredField(host), QByteArrayView(expiredField));
     return RecordPointer(Record::create(host.path(), host.time, host.author, host.kind, host.body(), host.changedAt,
-                                        host.client(), host.replaces, expiredField));
+                                        host.client(), host.replaces, fields));
 }
 
 KeepAliveBuffer::KeepAliveBuffer(Store &store)

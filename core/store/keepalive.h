@@ -21,7 +21,7 @@ struct KeepAlive {
     RecordVersion refresh;
     quint64 elapsedUs = 0; ///< Since the refresh.
 
-    /// record: isKeptAlive() or isMarkedExpired().
+    /// record: isKeptAlive(), or markExpired() of such a record.
     [[nodiscard]] static KeepAlive of(const Record &record);
     /// Returns null if the store has another refresh, or already has this keep-alive or a later one.
     [[nodiscard]] RecordPointer toRecord(const Store &store) const;
@@ -31,13 +31,13 @@ struct KeepAlive {
 [[nodiscard]] bool isKeptAlive(const Record &record);
 /// Returns whether this is a keep-alive itself, not the refresh that it repeats.
 [[nodiscard]] bool isKeepAlive(const Record &record);
-/// Returns whether a node has seen the host expire after this keep-alive.
+/// Returns whether a node has seen the host expire after this keep-alive, or has restored it after its ttl.
 [[nodiscard]] bool isMarkedExpired(const Record &record);
 /// Returns whether both records are kept alive and repeat the same refresh. Then only one of them must be on disk.
 [[nodiscard]] bool repeatSameRefresh(const Record &one, const Record &other);
 
-/// Returns the record that a node stores when a host that isKeptAlive() has expired. countedFromUs: the node has
-/// counted the ttl from this time at the earliest, since 1970.
+/// Returns the record that a node stores when a host that isKeptAlive() has expired, or when it restores any expired
+/// host. countedFromUs: the node has counted the ttl from this time at the earliest, since 1970.
 [[nodiscard]] RecordPointer markExpired(const Record &host, qint64 countedFromUs);
 
 /// Applies keep-alives to a Store, and collects the changes, so that listeners and other nodes get many at once.

@@ -234,8 +234,8 @@ std::optional<Problem> Restore::restoreValue(const RecordPointer &record, const 
     }
     if (!current || (isNewer && !enforcePolicy(m_node.store, *record))) {
         const auto problem = list(*record, isSecretRevoked(m_node.store, *record) ? "revoked" : change);
-        // Without the mark, a node that has just started would give the host a whole ttl.
-        return problem ? problem : m_pass.merge(isExpired && isKeptAlive(*record) ? markExpired(*record, 0) : record);
+        // Without the mark, the host would be alive until the next expiry, and on a new node for a whole ttl.
+        return problem ? problem : m_pass.merge(isExpired ? markExpired(*record, 0) : record);
     }
     if (record->traits().hasIssuedSecret && isRevoked(*record, *current))
         return m_pass.list(path.text(), "revoked");
