@@ -12,7 +12,7 @@ qt_add_resources(nesoi-daemon settings PREFIX / BASE ${PROJECT_SOURCE_DIR}/packa
 target_include_directories(nesoi-daemon PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(nesoi-daemon
     PUBLIC nesoi-core nesoi-build-version Qt6::Network Qt6::HttpServer Threads::Threads
-    PRIVATE SQLite::SQLite3 ZLIB::ZLIB OpenSSL::SSL ${NESOI_LIBJOSE} ${NESOI_LIBJANSSON})
+    PRIVATE SQLite3::SQLite3 ZLIB::ZLIB OpenSSL::SSL ${NESOI_LIBJOSE} ${NESOI_LIBJANSSON})
 
 add_executable(nesoid main.cpp)
 nesoi_target(nesoid)

@@ -21,7 +21,7 @@ add_dependencies(nesoi-test-support nesoid)
 add_library(nesoi-hanging-disk MODULE hangingdisk.cpp)
 nesoi_target(nesoi-hanging-disk)
 
-nesoi_tests(daemon nesoi-daemon nesoi-test-support SQLite::SQLite3 ZLIB::ZLIB)
+nesoi_tests(daemon nesoi-daemon nesoi-test-support SQLite3::SQLite3 ZLIB::ZLIB)
 foreach(program IN LISTS test_programs)
     target_sources(${program} PRIVATE faultyvfs.cpp)
     target_compile_definitions(${program} PRIVATE HANGING_DISK_PATH="$<TARGET_FILE:nesoi-hanging-disk>")
