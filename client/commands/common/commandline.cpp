@@ -19,7 +19,6 @@
 #include <cmath>
 #include <cstdio>
 #include <iterator>
-#include <memory>
 #include <set>
 #include <utility>
 
@@ -68,49 +67,66 @@ std::string selectedName(const CLI::App *app)
     return app->get_subcommands().empty() ? commandNameOf(app) : selectedName(app->get_subcommands().front());
 }
 
-/// Help in the style of GNU programs, from which help2man makes a manual page.
-class HelpFormatter : public CLI::Formatter
+/// Returns a name with its description in a second column.
+std::string formatHelpRow(const std::string &name, const std::string &description)
 {
-public:
-    explicit HelpFormatter(const CommandLine &line)
-        : m_line(line)
-    {
-        column_width(29);
-        label("Positionals", "Arguments");
-        label("Subcommands", "Commands");
-    }
+    const std::string indent(29, ' ');
+    std::string row = "  " + name;
+    row += row.size() < indent.size() ? indent.substr(row.size()) : '\n' + indent;
+    return row + CLI::detail::find_and_replace(description, "\n", '\n' + indent) + '\n';
+}
 
-    std::string make_usage(const CLI::App *app, std::string name) const override
-    {
-        return "Usage: " + name + ' ' + argumentsOf(app) + '\n';
-    }
+std::string formatArgumentRows(const std::vector<Option> &options)
+{
+    std::string rows;
+    for (const Option &option : options)
+        rows += option.isArgument() ? formatHelpRow(option.name(), option.help) : "";
+    return rows;
+}
 
-    /// For --help-all
-    std::string make_expanded(const CLI::App *command) const override
-    {
-        std::string text = make_positionals(command) + make_groups(command, CLI::AppFormatMode::Sub);
-        for (const char *heading : {"\nArguments:\n", "\nOptions:\n"})
-            text = CLI::detail::find_and_replace(text, heading, "");
-        for (const CLI::App *member : command->get_subcommands({}))
-            text += make_expanded(member);
-        return "\nnesoi " + commandNameOf(command) + ' ' + argumentsOf(command) + ":\n  " + command->get_description()
-            + '\n' + (text.empty() ? "" : '\n' + text);
-    }
+std::string formatOptionRows(const std::vector<Option> &options)
+{
+    std::string rows;
+    for (const Option &option : options)
+        rows += option.isArgument() ? "" : formatHelpRow(option.synopsis, option.help);
+    return rows;
+}
 
-    std::string make_option_name(const CLI::Option *option, bool isPositional) const override
-    {
-        return CLI::detail::find_and_replace(CLI::Formatter::make_option_name(option, isPositional), ",", ", ");
-    }
+/// Returns the part of --help-all for a command, or for a group with its commands.
+std::string formatExpandedHelp(const CommandLine &line, const Command &command)
+{
+    std::string text = formatArgumentRows(command.options) + formatOptionRows(command.options);
+    for (const Command *member : line.listedCommands(command.name))
+        text += formatExpandedHelp(line, *member);
+    return "\nnesoi " + command.name + ' ' + usageOf(command) + ":\n  " + command.summary + '\n'
+        + (text.empty() ? "" : '\n' + text);
+}
 
-private:
-    std::string argumentsOf(const CLI::App *app) const
-    {
-        const Command *command = m_line.find(commandNameOf(app));
-        return command != nullptr ? usageOf(*command) : "[OPTION]... COMMAND [ARGUMENT]...";
+/// Returns help in the style of GNU programs, from which help2man makes a manual page. CLI11's own formatter has
+/// another layout in each of its releases.
+std::string formatHelp(const CommandLine &line, const std::vector<Option> &general, const CLI::App *app,
+                       CLI::AppFormatMode mode)
+{
+    const std::string name = commandNameOf(app);
+    const Command *command = line.find(name);
+    const std::vector<Option> &options = command != nullptr ? command->options : general;
+    std::string flags = formatHelpRow("-h, --help", "Shows this help; after a command, that of the command")
+        + formatHelpRow("--help-all", "Shows the help of all commands");
+    if (command == nullptr)
+        flags += formatHelpRow("--version", "Shows the version");
+    std::string commands;
+    for (const Command *member : line.listedCommands(name)) {
+        commands += mode == CLI::AppFormatMode::All ? formatExpandedHelp(line, *member) + '\n'
+                                                    : formatHelpRow(member->word(), member->summary);
     }
-
-    const CommandLine &m_line;
-};
+    const auto section = [](const std::string &heading, const std::string &rows) {
+        return rows.empty() ? "" : '\n' + heading + ":\n" + rows;
+    };
+    return app->get_description() + "\nUsage: nesoi "
+        + (command != nullptr ? name + ' ' + usageOf(*command) : "[OPTION]... COMMAND [ARGUMENT]...") + '\n'
+        + section("Arguments", formatArgumentRows(options)) + section("Options", flags + formatOptionRows(options))
+        + section("Commands", commands) + '\n' + app->get_footer() + '\n';
+}
 
 /// Replaces a duration by its number of seconds, such as "90" or "0.5". Keeps all other texts.
 void convertDuration(std::string &text)
@@ -162,8 +178,6 @@ void addOptions(CLI::App &app, const std::vector<Option> &options)
 {
     for (const Option &option : options) {
         CLI::Option *added = std::visit([&](auto *target) { return addTarget(app, option, target); }, option.target);
-        const std::size_t blank = option.synopsis.find(' ');
-        added->option_text(blank == std::string::npos ? " " : option.synopsis.substr(blank + 1));
         added->transform(CLI::Validator([&option](std::string &value) { return convertValue(option, value); }, ""));
         if (option.isArgument())
             added->required(!option.isOptionalArgument());
@@ -185,7 +199,7 @@ void addCommands(CLI::App &app, const std::vector<Command> &commands)
     for (const Command &command : commands) {
         CLI::App *group = command.group().empty() ? &app : app.get_subcommand(command.group());
         CLI::App *added = group->add_subcommand(command.word(), command.summary);
-        added->group(command.summary.empty() ? "" : "Commands")->footer(footerOf(command));
+        added->footer(footerOf(command));
         addOptions(*added, command.options);
     }
     app.footer("Instead of --node, --token-file, --ca and --context, you can set the variables NESOI_NODE\n"
@@ -270,10 +284,11 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
     }
     const std::vector<Option> general = generalOptions(m_common);
     CLI::App app("Client of Nesoi, the configuration and service discovery server", "nesoi");
-    app.formatter(std::make_shared<HelpFormatter>(*this));
-    app.set_help_flag("-h,--help", "Shows this help; after a command, that of the command");
-    app.set_help_all_flag("--help-all", "Shows the help of all commands");
-    app.set_version_flag("--version", std::string("nesoi ") + buildVersion(), "Shows the version");
+    app.formatter_fn([&](const CLI::App *shown, const std::string & /*name*/, CLI::AppFormatMode mode) {
+        return formatHelp(*this, general, shown, mode);
+    });
+    app.set_help_all_flag("--help-all");
+    app.set_version_flag("--version", std::string("nesoi ") + buildVersion());
     addOptions(app, general);
     addCommands(app, m_commands);
     std::optional<OptionsFile> file;
