@@ -19,6 +19,7 @@ STEPS = "--bake 600 --timeout 600"
 LIMITS = "--max-unavailable 1 --tolerate 1 --metric up --metric-limit 1 --metric-name errors"
 UNTESTED = f"--steps 1 --label canary {STEPS} {LIMITS} --allow-untested"  # for an application without instances
 EMERGENCY = "--emergency --reason why"
+WAVES = "--waves canary --wave-steps 1 --tolerate-sites 0 --allow-untested --no-wait --urgent --reason why"
 ISSUER = "--issuer https://127.0.0.1:1 --issuer-ca {folder}/ca.pem"
 # Exit codes and arguments, in the order of their use. A release skips the lines with a command or option that it lacks.
 LINES = [
@@ -92,9 +93,27 @@ LINES = [
     (0, "rollout /app/tried {folder}/shop.json --format json --tolerate 0 --no-wait"),
     (1, f"approve /app/tried --yes --proposal 0123456789abcdef --show-secrets {WRITE}"),
     (0, f"reject /app/tried {WRITE}"), (0, f"policy delete prod {WRITE}"),
+    (0, "--context-file {folder}/admin.context members"), (0, "context import file {folder}/admin.context"),
+    (0, "--token-command 'cat {token}' --token-name admin whoami"),
+    (1, f"login --context file {ISSUER} --client-secret-file {{token}}"),
+    (0, "run --config {folder}/run.conf --dry-run"), (0, f"{RUN} --restart true --dry-run"),
+    (0, f"{RUN} --reload true --reload-timeout 5 -- true"), (0, "acknowledge /app/shop --reason why"),
+    (0, "set /app/shop --for eu count=3"), (0, "set /app/shop --for eu --reset"),
+    (0, f"set /app/shop count=6 --rollout {WAVES}"), (0, f"edit /app/shop --rollout {WAVES}"),
+    (0, f"undo /app/shop --rollout {WAVES}"), (0, f"restore {{folder}}/backup.db /app/shop --yes --rollout {WAVES}"),
+    (0, f"rollout /app/shop {{folder}}/config/mail.yaml --format yaml --retry {WAVES}"),
+    (1, "diff --environment test --prune /app/test- --prune-unused-only"),
+    (0, f"apply --environment test --prune /app/test- --prune-unused-only --replace --retry {WAVES}"),
+    (0, "secret put db --exact"), (0, f"secret rotate db --exact {WAVES}"),
+    (0, "token create shop --preset instance --app shop --srv shop --with-secrets --as-context"),
+    (0, f"token set shop --allow /app/mail=read --remove /app/shop {WRITE}"), (0, "token rotate shop --as-context"),
+    (0, "policy set sites --preset production --covers /app/prod-* --waves eu,us --wave-steps 1 --forbid-untested"),
+    (0, "policy set sites --allow-untested --no-auto-revert"), (0, "policy set sites --auto-revert"),
+    (0, "policy set keep --covers /srv/tried --floor 100%"), (0, "disable /srv/tried/one --force"),
     (2, "secret"), (2, "policy"), (2, "token"), (2, "context")]
 FILES = {"shop.json": json.dumps(application("shop", 2)), "config/mail.yaml": "count: 2\n",
-         "template": "{{app/shop/count}}",
+         "template": "{{app/shop/count}}", "run.conf": "# beside a service\napp = shop=run.json\nreload = true\n",
+         "nesoi.toml": '[environments.test]\nfolders = ["config"]\nprefix = "test-"\nsteps = [1]\nbake = "5m"\n',
          "jwks": json.dumps({"keys": [{"kty": "RSA", "e": "AQAB", "n": "_" * 341 + "w"}]}),
          "export.json": json.dumps({"nesoi_export": 1, "resources": {"/app/new": application("new", 1)}}),
          "consul.json": json.dumps([{"key": "consul/count", "flags": 0, "value": "MQ=="}])}
@@ -155,7 +174,8 @@ class CommandLines(ReleaseTest):
                 values["draft"] = self._keep_draft(release, node, variables)
             for exit_code, line in self._choose_lines(release):
                 arguments = [word.format(**values) for word in shlex.split(line)]
-                result = run(*node.host.command(str(client.nesoi), *arguments), text="a secret", variables=variables)
+                result = run(*node.host.command("env", "-C", str(self.folder), str(client.nesoi), *arguments),
+                             text="a secret", variables=variables)
                 with self.subTest(line):
                     self.assertEqual(result.returncode, exit_code, f"nesoi {line}: {result.stderr}")
 
@@ -169,7 +189,8 @@ class CommandLines(ReleaseTest):
 
     def _prepare(self, build: Build, node: Node) -> None:
         (self.folder / "config").mkdir()
-        for name, text in (FILES | {"token": node.token}).items():
+        context = {"nesoi_context": 1, "nodes": [f"http://{LOOPBACK}:{PORT}"], "token": node.token}
+        for name, text in (FILES | {"token": node.token, "admin.context": json.dumps(context)}).items():
             (self.folder / name).write_text(text)
         run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-subj",
             "/CN=nesoi", "-keyout", self.folder / "ca.key", "-out", self.folder / "ca.pem").check_returncode()

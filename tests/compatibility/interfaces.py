@@ -6,6 +6,7 @@
 import http.client
 import json
 import re
+import shutil
 from collections.abc import Iterator
 from contextlib import closing
 from functools import partial
@@ -19,6 +20,7 @@ from support.patience import PATIENCE, eventually
 from .contents import CHAT, SCHEMA, SLOW_ROLLOUT, Contents, await_rollout, instance, report
 from .releases import Build, ReleaseTest, for_each_release, get_json, run
 
+NO_SETTINGS = {"config", "new-cluster-key", "new-secrets-key", "init", "join", "dir", "restore"}
 LEAVE = "/cluster/leave"
 SEEN_ONLY_BY_CHANCE = {"status", "version"}  # labels of metrics whose values are not compared
 FRAMING = {"content-length", "transfer-encoding", "connection"}  # HTTP lets a server choose among these fields.
@@ -29,9 +31,9 @@ OPENAPI_PLACEHOLDERS = {"/app/{name}": "/app/NAME", "/srv/{name}": "/srv/NAME", 
                         "{host}": "HOST", "{hook}": "HOOK", "{version}": "previous", "{id}": "0000000000000001",
                         "{path}": "status/leader", "/policies/{name}": "/policies/NAME",
                         "/secrets/{name}": "/secrets/NAME"}
-# _write_level_1() and _use_level_2() write to these paths.
+# _write_level_1(), _use_level_2() and _use_level_3() write to these paths.
 WRITTEN_APART = re.compile(r"/(config|schema|check|rollout|maintenance|batch|restore|v1"
-                           r"|keep-alive|policies|reencrypt|report|rotate|secrets)\b")
+                           r"|keep-alive|policies|reencrypt|report|rotate|secrets|acknowledgement|health)\b")
 READS_AT_LEVEL_1 = ["/app/file.yaml", "/app/file.ini/config", "/app/taken-back/rollout", "/app/running/rollout",
                     "/app/promoted/rollout/history", "/srv/web/repaired/maintenance", "/v1/agent/self", CHAT]
 CONSUL_READS = ["catalog/services", "catalog/service/web", "catalog/nodes", "catalog/datacenters", "health/service/web",
@@ -89,6 +91,21 @@ class Settings(ReleaseTest):
             for build in release, self.present:
                 self.assertEqual(run(build.nesoid, *arguments).returncode, exit_code, f"{build}: {arguments}")
 
+    @for_each_release(lambda release: "--init" in release.help)
+    def test_each_release_joins_and_restores_what_the_other_has_set_up(self, release: Build):
+        backup = shutil.copy(self.present.sources / "tests/daemon/released/0.4.0/instances/node.db", self.folder)
+        for one, other in (release, self.present), (self.present, release):
+            first, second = self.folder / f"first of {one}", self.folder / f"second of {other}"
+            for build, *arguments in (
+                (one, "--init", "127.0.0.1:7001,127.0.0.1:7002", "--dir", first),
+                (other, "--config", first / "nesoid.conf", "--check"),
+                (other, "--join", first / "nesoi.join", "--port", "7002", "--dir", second),
+                (one, "--config", second / "nesoid.conf", "--restore", backup),
+                (other, "--config", second / "nesoid.conf", "--check"),
+            ):
+                result = run(build.nesoid, *arguments)
+                self.assertEqual(result.returncode, 0, f"{build}, {arguments}: {result.stderr}")
+
     @for_each_release()
     def test_the_version_differs(self, release: Build):
         self.assertNotEqual(*(run(build.nesoid, "--version").stdout for build in (release, self.present)))
@@ -97,12 +114,13 @@ class Settings(ReleaseTest):
         """Returns a valid value for each setting in the help."""
         samples = {"IP": LOOPBACK, "PORT": "6553", "HOST:PORT": "127.0.0.1:6554", "ADDRESS": LOOPBACK,
                    "NETWORK": "10.0.0.0/8", "URL": "https://nesoi.example", "ORIGIN": "https://page.example",
-                   "FOLDER": str(self.folder), "N": "3", "SECONDS": "60", "HOURS": "24"}
+                   "FOLDER": str(self.folder), "N": "3", "SECONDS": "60", "HOURS": "24",
+                   "URL=FILE": f"https://127.0.0.1:1={self.folder}/issuer.token"}
         settings = {}
-        for name, kind, text in re.findall(r"^  --([\w-]+) ([A-Z:]+)(.*\n(?:   .*\n)*)", release.help, re.MULTILINE):
+        for name, kind, text in re.findall(r"^  --([\w-]+) ([A-Z:=]+)(.*\n(?:   .*\n)*)", release.help, re.MULTILINE):
             if default := re.search(r"Default: (\S+)\.$", text, re.MULTILINE):
                 settings[name] = default[1]
-            elif name not in ("config", "new-cluster-key", "new-secrets-key"):  # These are no settings.
+            elif name not in NO_SETTINGS:
                 settings[name] = str(self.folder / name) if kind == "FILE" else samples[kind]
         if release.has_keys and not Path(settings["cluster-key-file"]).exists():
             run(self.present.nesoid, "--new-cluster-key", settings["cluster-key-file"]).check_returncode()
@@ -110,6 +128,10 @@ class Settings(ReleaseTest):
                 "-subj", "/CN=nesoi", "-keyout", settings["tls-key"], "-out", settings["tls-cert"]).check_returncode()
         if release.has_secrets:
             run(release.nesoid, "--new-secrets-key", settings["secrets-key-file"]).check_returncode()
+        if "prometheus-ca" in settings:
+            settings |= {"prometheus-ca": settings["tls-cert"], "prometheus-proxy": "http://127.0.0.1:1"}
+            Path(settings["prometheus-headers-file"]).write_text("X-Scope-OrgID: shop\n")
+            (self.folder / "issuer.token").write_text("token-of-a-test")
         return settings
 
 
@@ -143,10 +165,11 @@ class Api(ReleaseTest):
     @for_each_release(lambda release: release.level >= 1)
     def test_dns_prometheus_and_consuls_clients_get_the_same_responses(self, release: Build):
         def read_all() -> dict[str, object]:
-            return {**{question: ask_dns(node, question) for question in DNS_QUESTIONS},
+            return {**{question: ask_dns(node, question) for question in questions},
                     **{target: read_consul(node, target) for target in CONSUL_READS},
                     "prometheus": get_json(node, "/discovery/prometheus")}
 
+        questions = DNS_QUESTIONS + (["db.one.prefer A", "db.two.prefer A"] if release.level >= 3 else [])
         with self.cluster(release, 1) as cluster:
             [node] = cluster.nodes
             Contents(self, cluster).fill()
@@ -179,6 +202,9 @@ class Api(ReleaseTest):
         if self._level >= 2:
             for number, answer in enumerate(self._use_level_2(node)):
                 yield from describe(f"request {number} of level 2", answer)
+        if self._level >= 3:
+            for number, answer in enumerate(self._use_level_3(node)):
+                yield from describe(f"request {number} of level 3", answer)
         for number, request in enumerate(FAULTY_REQUESTS):
             answer = node.ask(*request)
             yield from describe(f"{request[:2]} {number}", answer)
@@ -278,6 +304,33 @@ class Api(ReleaseTest):
         node.put("/tokens/scratch", self._make_document("/tokens/scratch"))
         yield ask(200, "POST", "/tokens/scratch/rotate", {"overlap": 60})
         for target in "/tokens/scratch", policy, own, path, f"/secrets/db/{version}?force=true":
+            yield ask(204, "DELETE", target)
+
+    def _use_level_3(self, node: Node) -> Iterator[Answer]:
+        """Uses patches, waves, urgent rollouts, acknowledgements, floors, preferred sites and health reports."""
+        ask = partial(self._ask, node)
+        path, own = "/app/sited", "/srv/sited/one"
+        node.put(f"{path}/config?format=env", b"count=1\n")
+        yield ask(400, "PATCH", path, {"for": {"eu": {"count": [2]}}})
+        yield ask(200, "PATCH", path, {"for": {"us": {"count": 2}}})
+        report(node, "sited", get_json(node, path)["updated_at"], labels=["eu"],
+               nesoi_turns=1, nesoi_sites=1, nesoi_files=1)
+        yield ask(201, "PUT", "/policies/sites", {"name": "sites", "covers": path, "waves": "eu", "wave_steps": "1",
+                                                  "auto_revert": True, "forbid_untested": True})
+        query = "&waves=eu&wave_steps=1&tolerate_sites=0&urgent=true&retry=true&document=true"
+        yield ask(201, "POST", f"{path}/rollout{SLOW_ROLLOUT}{query}",
+                  get_json(node, path) | {"for": {"eu": {"count": 3}, "us": {"count": 2}}}, {"Nesoi-Reason": "why"})
+        yield ask(200, "POST", f"{path}/rollout/abort?now=true")
+        await_rollout(node, "sited", "aborted")
+        yield node.ask("GET", f"{path}/rollout/turns?for={own}")
+        node.put(f"{path}/acknowledgement", {})
+        yield ask(200, "PUT", f"{path}/acknowledgement", {}, {"Nesoi-Reason": "why"})
+        yield ask(200, "GET", "/srv/sited?alive=true&prefer=eu")
+        yield ask(201, "PUT", "/policies/floor", {"name": "floor", "covers": "/srv/sited", "floor": "100%"})
+        yield ask(409, "PUT", f"{own}/maintenance", {})
+        yield ask(201, "PUT", f"{own}/maintenance?force=true", {})
+        yield ask(201, "PUT", f"{own}/health", {"detail": "It fails.", "duration_ms": 1000, "ttl": 300})
+        for target in f"{own}/health", f"{own}/maintenance", "/policies/floor", "/policies/sites", own, path:
             yield ask(204, "DELETE", target)
 
     def _make_document(self, path: str) -> dict:

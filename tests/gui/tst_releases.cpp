@@ -25,6 +25,7 @@
 #include <QLineEdit>
 #include <QSettings>
 #include <QSplitter>
+#include <QSslCertificate>
 #include <QTabWidget>
 #include <QTemporaryDir>
 #include <QTemporaryFile>
@@ -97,7 +98,9 @@ private Q_SLOTS:
     void credentialsAndMarksOfConnectionsAreKept_data();
     void credentialsAndMarksOfConnectionsAreKept();
     void membersTabsAndRecentCommandsAreKept();
+    void aLoginIsKept_data();
     void aLoginIsKept();
+    void theCaOfAContextFileIsKept();
     void draftsAreKept_data();
     void draftsAreKept();
     void lookAndLayoutAreKept_data() { addReleases(); }
@@ -123,7 +126,7 @@ void ReleasesTest::connectionsAreKept()
 void ReleasesTest::credentialsAndMarksOfConnectionsAreKept_data()
 {
     QTest::addColumn<QString>("release");
-    for (const char *release : {"bc0fe3e", "245f6b3", "b94ce4c"})
+    for (const char *release : {"bc0fe3e", "245f6b3", "b94ce4c", "e95ff4f"})
         QTest::newRow(release) << QString::fromLatin1(release);
 }
 
@@ -171,10 +174,20 @@ void ReleasesTest::membersTabsAndRecentCommandsAreKept()
     QCOMPARE(window.currentPage(), u"members"_s);
 }
 
+void ReleasesTest::aLoginIsKept_data()
+{
+    QTest::addColumn<QString>("release");
+    QTest::addColumn<QString>("tokenName");
+    QTest::addColumn<QString>("clientSecret");
+    QTest::newRow("b94ce4c") << u"b94ce4c"_s << QString() << QString();
+    QTest::newRow("e95ff4f") << u"e95ff4f"_s << u"ops"_s << u"client-secret-of-a-test"_s;
+}
+
 void ReleasesTest::aLoginIsKept()
 {
+    QFETCH(QString, release);
     const QTemporaryDir folder;
-    QSettings settings(copySettings(u"b94ce4c"_s, folder), QSettings::IniFormat);
+    QSettings settings(copySettings(release, folder), QSettings::IniFormat);
     const Connection connection = savedConnections(settings).value(1);
     CredentialStore store(settings);
     QCOMPARE(store.lastProvider(connection).clientId, u"console"_s);
@@ -183,6 +196,15 @@ void ReleasesTest::aLoginIsKept()
     QVERIFY(waitFor([&] { return credentials.login != nullptr; }));
     QCOMPARE(credentials.login->token(), "id-token-of-a-test"_ba);
     QVERIFY(credentials.login->canRenew());
+    QTEST(credentials.login->provider().tokenName, "tokenName");
+    QTEST(credentials.login->provider().clientSecret, "clientSecret");
+}
+
+void ReleasesTest::theCaOfAContextFileIsKept()
+{
+    const QTemporaryDir folder;
+    QSettings settings(copySettings(u"e95ff4f"_s, folder), QSettings::IniFormat);
+    QCOMPARE(QSslCertificate::fromData(savedConnections(settings).value(0).ca).size(), 1);
 }
 
 void ReleasesTest::draftsAreKept_data()
@@ -191,6 +213,7 @@ void ReleasesTest::draftsAreKept_data()
     QTest::addColumn<QString>("reason");
     QTest::newRow("245f6b3") << u"245f6b3"_s << QString();
     QTest::newRow("b94ce4c") << u"b94ce4c"_s << u"a new owner"_s;
+    QTest::newRow("e95ff4f") << u"e95ff4f"_s << u"a new owner"_s;
 }
 
 void ReleasesTest::draftsAreKept()
