@@ -63,7 +63,7 @@ void fuzzImport(QByteArrayView input)
 
 void fuzzTime(QByteArrayView input)
 {
-    if (const auto time = parseMoment(input))
+    if (const auto time = parseHistoryTime(input))
         require(time->toUpdatedAt().first(10) == input.first(10), "the day stays");
 }
 

@@ -269,7 +269,7 @@ private:
 
 std::optional<Response> stateAt(const ApiCall &call, const QByteArray &time, std::vector<QByteArray> &&paths)
 {
-    const auto at = parseMoment(time);
+    const auto at = parseHistoryTime(time);
     if (!at)
         return Response::of(badParameter("at", "a UTC time such as 2026-11-24T21:13:33Z"));
     const auto isPartial = call.target.flag("partial");
@@ -288,7 +288,7 @@ std::optional<Response> stateAt(const ApiCall &call, const QByteArray &time, std
 
 } // namespace
 
-std::optional<HybridTime> parseMoment(QByteArrayView text)
+std::optional<HybridTime> parseHistoryTime(QByteArrayView text)
 {
     constexpr qsizetype secondsSize = 19;
     constexpr qsizetype maxDigits = 6;
