@@ -78,7 +78,8 @@ QNetworkRequest plainRequest(const QUrl &url, const QByteArray &ca)
 
 void boundReply(QNetworkReply *reply, std::chrono::milliseconds timeout, qint64 maxBytes)
 {
-    const auto limit = [reply, maxBytes] { reply->setReadBufferSize(maxBytes + 1); };
+    // Qt may stop filling the buffer once half of it is used. That half must show that the body is too large.
+    const auto limit = [reply, maxBytes] { reply->setReadBufferSize(2 * (maxBytes + 1)); };
     limit();
     // A request with a body starts later, and Qt's thread gets the limit only after that.
     QMetaObject::invokeMethod(reply, limit, Qt::QueuedConnection);
@@ -91,7 +92,8 @@ void boundReply(QNetworkReply *reply, std::chrono::milliseconds timeout, qint64 
 
 bool isOutOfBounds(const QNetworkReply &reply)
 {
-    return reply.error() == QNetworkReply::OperationCanceledError || reply.bytesAvailable() >= reply.readBufferSize();
+    return reply.error() == QNetworkReply::OperationCanceledError
+        || reply.bytesAvailable() >= reply.readBufferSize() / 2;
 }
 
 } // namespace nesoi

@@ -1,8 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 #include "hookreceiver.h"
 #include "http/boundedrequest.h"
+#include "needs.h"
 #include "reservedport.h"
 #include "rollout/prometheusclient.h"
 #include "rollout/victoriametrics.h"
@@ -55,6 +58,7 @@ class TestPrometheusClient : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
+        NEEDS("openssl prometheus");
         QFile web(m_folder.filePath(u"web.yml"_s));
         QVERIFY(web.open(QFile::WriteOnly));
         web.write("tls_server_config: {cert_file: certificate.pem, key_file: key.pem}\n"
@@ -143,7 +147,11 @@ private Q_SLOTS:
         HookReceiver server;
         QVERIFY(server.start());
         QVERIFY(ask(server.url("/ok"), "1").problem.contains("status 200"));
-        QVERIFY(ask(server.url("/flood"), "1").problem.contains("1 MiB"));
+        for (int i = 0; i < 10; ++i) { // The sizes of the blocks that Qt reads differ each time.
+            const QDeadlineTimer beforeTimeout(testPatienceMs / 2);
+            QVERIFY(ask(server.url("/flood"), "1").problem.contains("1 MiB"));
+            QVERIFY(!beforeTimeout.hasExpired());
+        }
         QVERIFY(ask(server.url("/hang"), "1", 1000).problem.contains("more than 1 s"));
     }
 
