@@ -1,8 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 #include "access/clusterkeys.h"
 #include "client/transport/clusterclient.h"
+#include "needs.h"
 #include "nodeprocess.h"
 #include "prometheustext.h"
 #include "rejectingproxy.h"
@@ -81,6 +84,7 @@ private Q_SLOTS:
     void failsOverIfTheEntryNodeHangs();
     void doesNotFailOverToAnotherCluster();
     void prefersANodeThatIsNotCutOffUnlessTheUserChoosesIt();
+    void aCancelledReadDoesNotDisturbTheNextOne();
     void closesItsConnectionsToANodeThatItHasLeft();
     void leavesANodeWithoutData();
     void asksForNoTokenIfAnotherNodeAcceptsIt();
@@ -117,6 +121,7 @@ void ClusterClientTest::getsAllMembersFromOneNode()
 
 void ClusterClientTest::secureClusterNeedsCertificateAndToken()
 {
+    NEEDS("openssl");
     const QTemporaryDir folder;
     const QString keyFile = folder.filePath(u"cluster.key"_s);
     QVERIFY(createCertificate(folder.path()));
@@ -279,6 +284,22 @@ void ClusterClientTest::prefersANodeThatIsNotCutOffUnlessTheUserChoosesIt()
     QCOMPARE(client.state().node, addressOf(lonely));
 }
 
+void ClusterClientTest::aCancelledReadDoesNotDisturbTheNextOne()
+{
+    NodeProcess node;
+    QVERIFY(node.start());
+    for (int i = 0; i < 50; ++i) {
+        ClusterClient client;
+        client.connectTo({addressOf(node)});
+        QVERIFY(waitForPhase(client, Phase::Online));
+        const QSignalSpy states(&client, &ClusterClient::stateChanged);
+        client.moveTo(addressOf(node)); // Cancels the request for the rights of the token.
+        QVERIFY(waitForPhase(client, Phase::Online));
+        for (const QList<QVariant> &state : states)
+            QVERIFY(!state.first().value<ConnectionState>().reason.contains(u"not a Nesoi node"));
+    }
+}
+
 void ClusterClientTest::closesItsConnectionsToANodeThatItHasLeft()
 {
     NodeProcess first;
@@ -286,11 +307,12 @@ void ClusterClientTest::closesItsConnectionsToANodeThatItHasLeft()
     QVERIFY(first.start() && second.start());
     ClusterClient client;
     client.connectTo({addressOf(first), addressOf(second)});
-    QVERIFY(waitForPhase(client, Phase::Online));
-    client.moveTo(addressOf(first));
-    QTRY_VERIFY(client.followsEvents());
-    QVERIFY(responseTo(client, ApiRequest::get(ResourcePath::applications())).ok());
-    QVERIFY(metric(first, "nesoi_http_connections").value_or(0) > 2);
+    QVERIFY(waitFor([&] {
+        if (client.isOnline() && client.state().node != addressOf(first)) // It avoids a node that responds late.
+            client.moveTo(addressOf(first));
+        return client.followsEvents() && responseTo(client, ApiRequest::get(ResourcePath::applications())).ok()
+            && metric(first, "nesoi_http_connections") > 2.0 && client.state().node == addressOf(first);
+    }));
 
     client.moveTo(addressOf(second));
     // One connection reads the metric. The time is shorter than the --idle-timeout of the node.

@@ -159,9 +159,21 @@ void dropReply(QPointer<QNetworkReply> &reply, const QObject &receiver)
     if (!reply)
         return;
     reply->disconnect(&receiver);
-    if (reply->isRunning() && reply->error() == QNetworkReply::NoError) // A reply with an error finishes by itself.
-        reply->abort();
-    reply->deleteLater();
+    const auto end = [dropped = reply.data()] {
+        // A reply with an error finishes by itself.
+        if (dropped->isRunning() && dropped->error() == QNetworkReply::NoError)
+            dropped->abort();
+        dropped->deleteLater();
+    };
+    if (reply->isRunning() && reply->operation() == QNetworkAccessManager::GetOperation) {
+        // If a request is aborted just as its response arrives, and another one follows at once, Qt 6.8 sends that one
+        // twice and loses the body of its response. So a read gets a moment to finish.
+        constexpr int graceMs = 100;
+        reply->setParent(reply->manager());
+        QTimer::singleShot(graceMs, reply, end);
+    } else {
+        end();
+    }
     reply.clear();
 }
 
