@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long cores=0.5
+
+#include "mutantsearch.h"
 #include "simulation.h"
 
 #include <QTest>
@@ -39,31 +42,29 @@ private Q_SLOTS:
     void aBrokenRuleIsCaught_data()
     {
         QTest::addColumn<Mutant>("mutant");
+        QTest::addColumn<quint64>("firstSeed");
         QTest::addColumn<Faults>("faults");
-        const auto add = [](Mutant mutant, const char *faults, const char *violation) {
-            QTest::newRow(violation) << mutant << *faultsFromText(faults);
+        const auto add = [](Mutant mutant, const char *faults, const char *violation, quint64 firstSeed = 1) {
+            QTest::newRow(violation) << mutant << firstSeed << *faultsFromText(faults);
         };
-        add(Mutant::RollOutCutOff, "partition,absence", "no majority");
-        add(Mutant::CountTheDead, "none", "without most of its instances");
-        add(Mutant::RevertTooFar, "none", "to another version");
-        add(Mutant::RevertUnchecked, "none", "to an invalid version");
-        add(Mutant::RevertOne, "none", "without the other application");
-        add(Mutant::RevertDuringChange, "none", "while a change is under way");
-        add(Mutant::RevertByClock, "partition", "over the later write");
-        add(Mutant::ForgetRevert, "none", "after a revert");
-        add(Mutant::NeverRevert, "none", "is not reverted");
+        add(Mutant::RollOutCutOff, "partition,absence", "no majority", 6);
+        add(Mutant::CountTheDead, "none", "without most of its instances", 23);
+        add(Mutant::RevertTooFar, "none", "to another version", 4);
+        add(Mutant::RevertUnchecked, "none", "to an invalid version", 2);
+        add(Mutant::RevertOne, "none", "without the other application", 4);
+        add(Mutant::RevertDuringChange, "none", "while a change is under way", 4);
+        add(Mutant::RevertByClock, "partition", "over the later write", 89);
+        add(Mutant::ForgetRevert, "none", "after a revert", 21);
+        add(Mutant::NeverRevert, "none", "is not reverted", 21);
     }
     void aBrokenRuleIsCaught()
     {
         QFETCH(const Mutant, mutant);
+        QFETCH(const quint64, firstSeed);
         QFETCH(const Faults, faults);
-        for (quint64 seed = 1; seed <= 200; ++seed) { // Only 3 % of the seeds catch RevertByClock.
-            const Verdict verdict
-                = run({.seed = seed, .nodes = 3, .faults = faults, .mutant = mutant, .hasReverts = true});
-            if (verdict.violation.value_or(QByteArray()).contains(QTest::currentDataTag()))
-                return;
-        }
-        QFAIL("survived");
+        const Scenario scenario{.seed = firstSeed, .nodes = 3, .faults = faults, .mutant = mutant, .hasReverts = true};
+        // Only 3 % of the seeds catch RevertByClock.
+        QVERIFY(isCaught(scenario, 200, [](const QByteArray &text) { return text.contains(QTest::currentDataTag()); }));
     }
 };
 

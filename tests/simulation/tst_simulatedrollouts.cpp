@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long cores=0.5
+
+#include "mutantsearch.h"
 #include "simulatedrollouts.h"
 #include "simulation.h"
 
@@ -138,22 +141,24 @@ private Q_SLOTS:
     void aBrokenRuleIsCaught_data()
     {
         QTest::addColumn<Mutant>("mutant");
+        QTest::addColumn<quint64>("firstSeed");
         QTest::addColumn<QByteArray>("faults");
         QTest::addColumn<QByteArray>("violation");
         QTest::addColumn<bool>("isProtected");
         bool isProtected = false;
-        const auto add = [&isProtected](Mutant mutant, const char *faults, const char *violation) {
-            QTest::newRow(toText(mutant).constData())
-                << mutant << QByteArray(faults) << QByteArray(violation) << isProtected;
-        };
+        const auto add
+            = [&isProtected](Mutant mutant, const char *faults, const char *violation, quint64 firstSeed = 1) {
+                  QTest::newRow(toText(mutant).constData())
+                      << mutant << firstSeed << QByteArray(faults) << QByteArray(violation) << isProtected;
+              };
         add(Mutant::RollOutCutOff, "partition", "no majority");
         add(Mutant::TryOutOfTurn, "none", "tries it");
-        add(Mutant::ReturnOutOfTurn, "none", "returns");
-        add(Mutant::ReturnAtNextRollout, "none", "returns in the next rollout");
-        add(Mutant::NoSubstitute, "none", "without an instance that has baked");
+        add(Mutant::ReturnOutOfTurn, "none", "returns", 2);
+        add(Mutant::ReturnAtNextRollout, "none", "returns in the next rollout", 5);
+        add(Mutant::NoSubstitute, "none", "without an instance that has baked", 2);
         add(Mutant::MuteStop, "none", "is good, and fails");
         add(Mutant::MuteFailure, "none", "a wrong cause");
-        add(Mutant::FailureAsStop, "none", "step 1 with more failures");
+        add(Mutant::FailureAsStop, "none", "step 1 with more failures", 3);
         add(Mutant::TolerateMore, "none", "more failures than it tolerates");
         add(Mutant::ReportByHeartbeat, "none", "is made alive");
         isProtected = true;
@@ -162,26 +167,23 @@ private Q_SLOTS:
         add(Mutant::KeepProposalId, "none", "another candidate or base");
         add(Mutant::RebaseProposal, "none", "another candidate or base");
         add(Mutant::NeverStart, "none", "is still waiting");
-        add(Mutant::MissingAsZero, "none", "without a good reading");
+        add(Mutant::MissingAsZero, "none", "without a good reading", 8);
         add(Mutant::CachedReading, "none", "without a good reading");
-        add(Mutant::MeasureOthers, "none", "with a bad metric");
+        add(Mutant::MeasureOthers, "none", "with a bad metric", 3);
     }
     void aBrokenRuleIsCaught()
     {
         QFETCH(const Mutant, mutant);
+        QFETCH(const quint64, firstSeed);
         QFETCH(const QByteArray, faults);
         QFETCH(const QByteArray, violation);
         QFETCH(const bool, isProtected);
-        for (quint64 seed = 1; seed <= 60; ++seed) {
-            const Verdict verdict = run({.seed = seed,
-                                         .faults = *faultsFromText(faults),
-                                         .mutant = mutant,
-                                         .hasRollouts = true,
-                                         .isProtected = isProtected});
-            if (verdict.violation.value_or(QByteArray()).contains(violation))
-                return;
-        }
-        QFAIL("survived");
+        const Scenario scenario{.seed = firstSeed,
+                                .faults = *faultsFromText(faults),
+                                .mutant = mutant,
+                                .hasRollouts = true,
+                                .isProtected = isProtected};
+        QVERIFY(isCaught(scenario, 60, [&](const QByteArray &text) { return text.contains(violation); }));
     }
 };
 

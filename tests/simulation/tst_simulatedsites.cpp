@@ -1,6 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long cores=0.5
+
+#include "mutantsearch.h"
 #include "simulation.h"
 
 #include <QTest>
@@ -44,18 +47,19 @@ private Q_SLOTS:
     void aBrokenRuleIsCaught_data()
     {
         QTest::addColumn<Mutant>("mutant");
+        QTest::addColumn<quint64>("firstSeed");
         QTest::addColumn<QByteArray>("violation");
-        const auto add = [](Mutant mutant, const char *violation) {
-            QTest::newRow(toText(mutant).constData()) << mutant << QByteArray(violation);
+        const auto add = [](Mutant mutant, const char *violation, quint64 firstSeed = 1) {
+            QTest::newRow(toText(mutant).constData()) << mutant << firstSeed << QByteArray(violation);
         };
         add(Mutant::SwapWaves, "out of order");
         add(Mutant::TryOutOfTurn, "tries while");
-        add(Mutant::BlameLostSite, "is blamed for a lost link");
+        add(Mutant::BlameLostSite, "is blamed for a lost link", 10);
         add(Mutant::LoseCanary, "counts as lost");
         add(Mutant::LeaveOutMore, "leaves out more sites");
         add(Mutant::ReturnTogether, "returns while");
-        add(Mutant::LateTogether, "catches up while");
-        add(Mutant::LateForever, "does not use the application");
+        add(Mutant::LateTogether, "catches up while", 2);
+        add(Mutant::LateForever, "does not use the application", 3);
         add(Mutant::IgnoreRefusal, "has refused");
         add(Mutant::KeepWaves, "waits for a direct write");
     }
@@ -63,12 +67,10 @@ private Q_SLOTS:
     void aBrokenRuleIsCaught()
     {
         QFETCH(const Mutant, mutant);
+        QFETCH(const quint64, firstSeed);
         QFETCH(const QByteArray, violation);
-        for (quint64 seed = 1; seed <= 200; ++seed) {
-            if (run(scenarioOf(seed, {}, mutant)).violation.value_or(QByteArray()).contains(violation))
-                return;
-        }
-        QFAIL("survived");
+        QVERIFY(isCaught(scenarioOf(firstSeed, {}, mutant), 200,
+                         [&](const QByteArray &text) { return text.contains(violation); }));
     }
 };
 
