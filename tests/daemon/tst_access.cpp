@@ -383,6 +383,7 @@ void TestAccess::everyRequestNeedsItsRight_data()
 
 void TestAccess::everyRequestNeedsItsRight()
 {
+    NEEDS("long");
     QFETCH(const QByteArray, pattern);
     const Expectation expectation = expectations().at(pattern);
     const std::array<QByteArray, clients.size()> tokens{"",

@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 #include "http/httpworker.h"
+#include "needs.h"
 #include "nodeprocess.h"
 #include "rawclient.h"
 
@@ -594,6 +597,7 @@ void TestHttpWorker::afterReadingWaitsForAllBatches()
 
 void TestHttpWorker::aClientThatHasGivenUpGetsNoHandshake()
 {
+    NEEDS("openssl");
     Stage stage;
     QVERIFY(enableTls(stage));
     RawClient client = stage.connect();
@@ -608,6 +612,7 @@ void TestHttpWorker::aClientThatHasGivenUpGetsNoHandshake()
 
 void TestHttpWorker::begunHandshakesComeBeforeNewOnes()
 {
+    NEEDS("openssl");
     Stage stage;
     QVERIFY(enableTls(stage));
     RawClient begun = stage.connect(clientHello());
@@ -648,6 +653,7 @@ void TestHttpWorker::handshakesThatHaveWaitedForLongComeLast()
 
 void TestHttpWorker::afterReadingWaitsForRetriesAfterAnOverload()
 {
+    NEEDS("openssl");
     Stage stage;
     QVERIFY(enableTls(stage));
     const Clock::time_point start = Clock::now();

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 #include "client/catalog/catalog.h"
 #include "manyresources.h"
 #include "nodeprocess.h"

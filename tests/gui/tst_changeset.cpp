@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 #include "config/editing/editing.h"
 #include "editor/text/changeset.h"
 #include "editor/text/jsontext.h"

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 #include "applicationfiles.h"
 #include "config/instances/patches.h"
 #include "config/text/encoding.h"

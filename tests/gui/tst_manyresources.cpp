@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 // Tests the whole console with more resources than a page of a listing or a search returns. bench/console.cpp checks
 // its speed.
 

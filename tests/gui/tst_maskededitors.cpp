@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 #include "consolefixture.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 #include "charts/map/clustermap.h"
 #include "charts/plots/nodeplots.h"
 #include "charts/plots/timeplot.h"

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: long
+
 #include "applicationfiles.h"
 #include "editing/form/documenteditor.h"
 #include "editing/resource/mergedialog.h"
@@ -11,6 +13,7 @@
 #include "editor/mergeview.h"
 #include "editor/pane/codepane.h"
 #include "editor/text/jsontext.h"
+#include "needs.h"
 #include "pagewindow.h"
 #include "planreview.h"
 #include "reservedport.h"
@@ -588,6 +591,7 @@ void ResourceEditorTest::editingKeepsEachCharacterOfAFile()
 
 void ResourceEditorTest::curlCommandWritesALargeFile()
 {
+    NEEDS("curl");
     Fixture f;
     QVERIFY(f.begin());
     const QByteArray file = fragileFile().repeated(2'000);

@@ -10,6 +10,7 @@
 #include "filedrop.h"
 #include "keyedconsole.h"
 #include "keyfile.h"
+#include "needs.h"
 #include "pages/applications/applicationlist.h"
 #include "pages/applications/rolloutview.h"
 #include "pages/changes/changespage.h"
@@ -581,6 +582,7 @@ void TasksTest::rollOutABadChangeAndReadWhyItWasTakenBack()
 
 void TasksTest::approveAChangeAndSeeAMetricRollItBack()
 {
+    NEEDS("prometheus");
     std::optional<RunningInstance> canary;
     const RunningPrometheus prometheus([&canary] {
         const bool isBad = canary && canary->file().contains("max: 1\n");

@@ -66,7 +66,7 @@ class Setup(SituationTest):
         eventually("it meets all seeds", lambda: read_states(port) == ["alive"] * 4)
         self.assertTrue((self.folder / "with, comma; or semicolon/nesoi.db").exists())
 
-    @needs("curl", "openssl")
+    @needs("curl", "openssl", "scp")
     def test_the_steps_make_a_secure_cluster(self):
         port = free_port()
         machines = {"10.0.0.": "127.0.0.", "6553": port}

@@ -1,9 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+// Needs: cores=0.5
+
 #include "cluster.h"
 #include "faultinjector.h"
 #include "measurements.h"
+#include "needs.h"
 #include "simulation.h"
 #include "store/version.h"
 
@@ -96,6 +99,8 @@ private Q_SLOTS:
     void promisesAreKeptThroughFaults()
     {
         QFETCH(const Faults, faults);
+        if (faults && faults != faultsFromText("all"))
+            NEEDS("long");
         for (quint64 seed = 1; seed <= seedCount(); ++seed) {
             const Scenario scenario{.seed = seed, .faults = faults};
             const Verdict verdict = run(scenario);
@@ -141,6 +146,7 @@ private Q_SLOTS:
 
     void aHundredNodesConvergeOnAWriteWithinThreeSeconds()
     {
+        NEEDS("long");
         const auto curve = measureCurve({100}, 1, 5);
         QVERIFY2(curve.front().max <= 3 * second, QByteArray::number(curve.front().max));
     }

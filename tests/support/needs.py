@@ -111,6 +111,7 @@ NEEDS = PLAIN_NEEDS | {
     "python-consul": _module("consul"),
     "python-dotenv": _module("dotenv"),
     "redis": _commands("redis-server", "redis-server", "redis-cli"),
+    "scp": _commands("openssh-client", "scp"),
     "socat": _commands("socat", "socat"),
     "unbound": _commands("unbound", "unbound"),
     "victoria-metrics": _commands("victoria-metrics", "victoria-metrics"),

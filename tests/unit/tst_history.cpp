@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "needs.h"
 #include "storage/history.h"
 
 #include <QTest>
@@ -132,6 +133,7 @@ private Q_SLOTS:
 
     void aMillionChangesAndManyHostsSpareAnotherApplication()
     {
+        NEEDS("long");
         Rows rows;
         rows.budget = 64 * 1024 * 1024;
         const qint64 last = rows.add("/app/quiet", 50);
