@@ -11,7 +11,6 @@
 #include <openssl/pem.h>
 #include <openssl/ssl.h>
 
-#include <array>
 #include <ctime>
 #include <utility>
 
@@ -129,9 +128,12 @@ std::optional<QString> TlsServer::load(const QString &certificateFile, const QSt
 
 bool TlsServer::isFromSetup(const X509 *certificate)
 {
-    std::array<char, 64> name{};
-    X509_NAME_get_text_by_NID(X509_get_subject_name(certificate), NID_commonName, name.data(), name.size());
-    return qstrcmp(name.data(), nameFromSetup) == 0;
+    const X509_NAME *subject = X509_get_subject_name(certificate);
+    const int index = X509_NAME_get_index_by_NID(subject, NID_commonName, -1);
+    if (index < 0)
+        return false;
+    const ASN1_STRING *name = X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, index));
+    return QByteArrayView(ASN1_STRING_get0_data(name), ASN1_STRING_length(name)) == QByteArrayView(nameFromSetup);
 }
 
 bool TlsServer::isLoaded() const

@@ -74,13 +74,15 @@ OwnedCertificate draftCertificate(const OwnedKey &key, const QByteArray &commonN
 {
     OwnedCertificate draft(X509_new(), X509_free);
     const std::vector<unsigned char> name(commonName.begin(), commonName.end());
+    const std::unique_ptr<X509_NAME, decltype(&X509_NAME_free)> subject(X509_NAME_new(), X509_NAME_free);
     const quint64 serial = QRandomGenerator::system()->generate64() | 1U;
-    if (!key || !draft || X509_set_version(draft.get(), X509_VERSION_3) != 1
+    if (!key || !draft || !subject || X509_set_version(draft.get(), X509_VERSION_3) != 1
         || ASN1_INTEGER_set_uint64(X509_get_serialNumber(draft.get()), serial) != 1
         || X509_set_pubkey(draft.get(), key.get()) != 1
-        || X509_NAME_add_entry_by_NID(X509_get_subject_name(draft.get()), NID_commonName, MBSTRING_ASC, name.data(),
+        || X509_NAME_add_entry_by_NID(subject.get(), NID_commonName, MBSTRING_ASC, name.data(),
                                       static_cast<int>(name.size()), -1, 0)
-            != 1)
+            != 1
+        || X509_set_subject_name(draft.get(), subject.get()) != 1)
         draft.reset();
     return draft;
 }
@@ -130,10 +132,10 @@ Result<Authority, QString> Authority::parse(const QByteArray &text)
     if (!own || !ownKey || X509_check_private_key(own.get(), ownKey.get()) != 1 || X509_check_ca(own.get()) == 0
         || X509_verify(own.get(), ownKey.get()) != 1 || ASN1_TIME_to_tm(X509_get0_notAfter(own.get()), &end) != 1)
         return u"the certificate of the CA or its key is missing or damaged"_s;
-    if (X509_cmp_current_time(X509_get0_notAfter(own.get())) <= 0)
+    const QDateTime expiry = QDateTime::fromSecsSinceEpoch(timegm(&end)).toUTC();
+    if (expiry <= QDateTime::currentDateTimeUtc())
         return u"its CA has expired and must be replaced, unless the clock of this machine is wrong"_s;
-    return Authority{printPemBlock(PEM_write_bio_X509, own.get()), printPemKey(ownKey),
-                     QDateTime::fromSecsSinceEpoch(timegm(&end)).toUTC()};
+    return Authority{printPemBlock(PEM_write_bio_X509, own.get()), printPemKey(ownKey), expiry};
 }
 
 std::optional<QByteArray> Authority::issue(const QByteArray &nodeKey, const QStringList &hosts) const
