@@ -179,6 +179,10 @@ void addOptions(CLI::App &app, const std::vector<Option> &options)
     for (const Option &option : options) {
         CLI::Option *added = std::visit([&](auto *target) { return addTarget(app, option, target); }, option.target);
         added->transform(CLI::Validator([&option](std::string &value) { return convertValue(option, value); }, ""));
+#if CLI11_VERSION_MAJOR * 100 + CLI11_VERSION_MINOR >= 206
+        // Values are stored before requirements are checked, as in earlier releases. parseWordsBeforeFile() needs that.
+        added->callback_priority(CLI::CallbackPriority::PreRequirementsCheck);
+#endif
         if (option.isArgument())
             added->required(!option.isOptionalArgument());
         else if (option.isList())
