@@ -215,7 +215,8 @@ void HttpTransfer::setOptions()
     curl_easy_setopt(m_handle, CURLOPT_WRITEFUNCTION, &HttpTransfer::receive);
     curl_easy_setopt(m_handle, CURLOPT_WRITEDATA, this);
     if (m_request.certificates) {
-        curl_blob text{m_request.certificates->data(), m_request.certificates->size(), CURL_BLOB_COPY};
+        std::string pem = *m_request.certificates + '\n'; // Newer releases of libcurl do not store an empty text.
+        curl_blob text{pem.data(), pem.size(), CURL_BLOB_COPY};
         curl_easy_setopt(m_handle, CURLOPT_CAINFO_BLOB, &text);
         curl_easy_setopt(m_handle, CURLOPT_CAINFO, nullptr);
         curl_easy_setopt(m_handle, CURLOPT_CAPATH, nullptr);
