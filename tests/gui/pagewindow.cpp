@@ -13,6 +13,7 @@
 #include <QApplication>
 #include <QDir>
 #include <QLabel>
+#include <QToolButton>
 
 namespace nesoi
 {
@@ -106,7 +107,10 @@ QAbstractButton *button(const QWidget &within, const QString &text)
 {
     const QList<QAbstractButton *> all = within.findChildren<QAbstractButton *>();
     for (QAbstractButton *one : all) {
-        if (one->isVisible() && (one->objectName() == text || one->text().remove(u'&') == text))
+        // Newer versions of Qt show the text of an action on a tool button without its ellipsis.
+        const auto *tool = qobject_cast<QToolButton *>(one);
+        const bool hasAction = tool && tool->defaultAction() && tool->defaultAction()->text().remove(u'&') == text;
+        if (one->isVisible() && (one->objectName() == text || one->text().remove(u'&') == text || hasAction))
             return one;
     }
     return nullptr;
