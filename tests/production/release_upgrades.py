@@ -5,10 +5,10 @@
 
 import unittest
 
-from .. import upgrades
-from ..machines import boot
-from ..packages import (ROTATION, SETTINGS, await_new_process, await_status, describe_settings, install,
-                        join_without_cluster, list_releases, show, start_instance)
+from . import upgrades
+from .machines import boot
+from .packages import (ROTATION, SETTINGS, await_new_process, await_status, describe_settings, install,
+                       join_without_cluster, list_releases, show, start_instance)
 
 
 class RealLimits(upgrades.Upgrades):
@@ -98,7 +98,7 @@ class OtherUpgrades(unittest.TestCase):
         self.install_node(list_releases()[-1])
         self.install_node()
         join_file = self.machine.run("nesoid --init 127.0.0.1:7001 --dir other >/dev/null && cat other/nesoi.join")
-        join_without_cluster(self.machine, join_file)
+       join_without_cluster(self.machine, join_file)
         self.machine.run("sudo systemctl disable --now nesoid")
         self.install_node(list_releases()[-1])
         self.install_node()
