@@ -116,7 +116,7 @@ class Load:
             self.durations.append(time.monotonic() - begin)
 
 
-@needs("haproxy", "long", "nginx", cores=0.5)
+@needs("haproxy", "long", "nginx")
 class FleetTest(RolloutTest):
     """Each test begins with instances that respond with "first"."""
 
@@ -298,7 +298,7 @@ class FleetTest(RolloutTest):
         print("\n".join(lines), flush=True)
 
 
-@needs("openssl")
+@needs("openssl", cores=0.5)  # Scrapes and TLS handshakes have deadlines of about a second.
 class SecureFleetTest(FleetTest):
     """Its nodes have a cluster key and HTTPS."""
 
