@@ -98,7 +98,7 @@ class OtherUpgrades(unittest.TestCase):
         self.install_node(list_releases()[-1])
         self.install_node()
         join_file = self.machine.run("nesoid --init 127.0.0.1:7001 --dir other >/dev/null && cat other/nesoi.join")
-       join_without_cluster(self.machine, join_file)
+        join_without_cluster(self.machine, join_file)
         self.machine.run("sudo systemctl disable --now nesoid")
         self.install_node(list_releases()[-1])
         self.install_node()
