@@ -51,8 +51,10 @@ class Declarations(TreeTest):
         self.run_sample(77, "module")
 
     def test_a_missing_program_names_its_package(self):
-        self.assertEqual(self.expect(0, sys.executable, "tests/needs", "--check", "long", "php", PATH=str(self.root)),
-                         "There is no php. Install the package php-cli.\n")
+        with (self.root / "tests/support/needs.py").open("a") as table:
+            table.write('NEEDS["absent"] = _commands("sample", "sh", "no-such-program")')
+        self.assertEqual(self.expect(0, sys.executable, "tests/needs", "--check", "long", "absent"),
+                         "There is no no-such-program. Install the package sample.\n")
 
     def test_a_plain_run_leaves_out_a_long_test(self):
         output = self.run_sample(0, "Mixed", PLAIN_TESTS="1")
