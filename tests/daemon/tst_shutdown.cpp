@@ -227,8 +227,9 @@ void TestShutdown::refusesToStart()
     QFETCH(QString, address);
     QFETCH(QString, dataFile);
     const QTemporaryDir folder;
+    QVERIFY(QDir(folder.path()).mkdir(u"data"_s)); // The node puts its lock file beside the path that it gets.
     if (dataFile.contains(u"%1"_s))
-        dataFile = dataFile.arg(folder.path());
+        dataFile = dataFile.arg(folder.filePath(u"data"_s));
     NodeProcess node;
     QCOMPARE(node.run({u"--address"_s, address, u"--port"_s, u"0"_s, u"--data-file"_s, dataFile, u"--log-level"_s,
                        u"error"_s}),

@@ -281,8 +281,9 @@ void LookTest::followsThePortal()
 {
     NEEDS("dbus");
     QProcess bus;
-    bus.start(u"dbus-daemon"_s, {u"--session"_s, u"--nofork"_s, u"--print-address"_s});
-    QVERIFY2(bus.waitForStarted(testPatienceMs), "dbus-daemon is needed: scripts/packages install test");
+    bus.start(u"dbus-daemon"_s,
+              {u"--session"_s, u"--nofork"_s, u"--print-address"_s, u"--address=unix:dir="_s + m_folder.path()});
+    QVERIFY(bus.waitForStarted(testPatienceMs));
     QTRY_VERIFY(bus.canReadLine());
     const QString address = QString::fromUtf8(bus.readLine()).trimmed();
 

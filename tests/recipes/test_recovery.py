@@ -3,6 +3,8 @@
 
 """Follows "After the loss of all disks" in backup.md with three nodes."""
 
+import shlex
+
 from support.clocks import clock_ahead
 from support.needs import needs
 from support.patience import eventually
@@ -44,7 +46,7 @@ class Recovery(SituationTest):
         self.await_event("started", 2)
 
         lose_disks(*nodes)
-        an_hour_ago = " ".join(map("=".join, (clock_ahead(0) | {"FAKETIME": "-1h"}).items()))
+        an_hour_ago = shlex.join(["env", *map("=".join, (clock_ahead(0) | {"FAKETIME": "-1h"}).items())])
         self.session(recipe("operating/backup.md", "After the loss of all disks", replace={
             "sudo -u nesoi ": f"{an_hour_ago} ",  # The time until the start of the node does not count.
             "/etc/nesoi/": "", "/var/lib/nesoi/nesoi.db": first.data_file, "412 resources": "2 resources",

@@ -3,8 +3,20 @@
 
 """Wrong clocks for processes."""
 
+import atexit
+import functools
 import os
+import subprocess
 from pathlib import Path
+
+
+@functools.cache
+def _share_memory() -> str:
+    """Returns the names of shared memory that faketime removes in the end. A killed process would leave its own."""
+    owner = subprocess.Popen(["faketime", "-f", "+0", "sh", "-c", 'echo "$FAKETIME_SHARED"; read -r line'],
+                             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+    atexit.register(owner.communicate)
+    return owner.stdout.readline().strip()
 
 
 def clock_ahead(seconds: int) -> dict[str, str]:
@@ -13,6 +25,7 @@ def clock_ahead(seconds: int) -> dict[str, str]:
     assert libraries, "There is no libfaketime. Install the package faketime."
     return {"LD_PRELOAD": str(libraries[0]), "FAKETIME": f"+{seconds}s", "FAKETIME_DONT_FAKE_MONOTONIC": "1",
             "FAKETIME_FORCE_MONOTONIC_FIX": "0",  # That workaround disturbs Qt's timed waits for threads.
+            "FAKETIME_SHARED": _share_memory(),
             "ASAN_OPTIONS": os.environ.get("ASAN_OPTIONS", "") + ":verify_asan_link_order=0"}
 
 
