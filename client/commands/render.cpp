@@ -5,7 +5,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "commands/common/options.h"
-#include "run/secretrequest.h"
+#include "run/watches/secretrequest.h"
 #include "template/templatesource.h"
 
 #include <memory>

@@ -3,8 +3,8 @@
 
 #include "run/run.h"
 #include "commands/common/options.h"
-#include "run/dryrun.h"
-#include "run/runarguments.h"
+#include "run/options/dryrun.h"
+#include "run/options/runarguments.h"
 
 #include <memory>
 

@@ -3,7 +3,7 @@
 
 #include "run/applicationset.h"
 #include "base/output.h"
-#include "run/environment.h"
+#include "run/files/environment.h"
 
 #include <algorithm>
 #include <filesystem>

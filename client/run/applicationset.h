@@ -3,9 +3,9 @@
 
 #pragma once
 
-#include "run/admission.h"
-#include "run/applicationwatch.h"
-#include "run/templatefile.h"
+#include "run/files/templatefile.h"
+#include "run/verify/admission.h"
+#include "run/watches/applicationwatch.h"
 
 #include <functional>
 #include <list>

@@ -5,7 +5,7 @@
 
 #include "base/configuration.h"
 #include "net/nodes.h"
-#include "run/registration.h"
+#include "run/host/registration.h"
 #include "template/template.h"
 
 #include <algorithm>

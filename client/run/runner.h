@@ -7,8 +7,8 @@
 #include "rules/restartrule.h"
 #include "rules/trialrule.h"
 #include "run/applicationset.h"
+#include "run/host/rolloutreporter.h"
 #include "run/reloader.h"
-#include "run/rolloutreporter.h"
 #include "run/run.h"
 
 #include <functional>

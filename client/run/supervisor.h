@@ -5,7 +5,7 @@
 
 #include "process/changesignal.h"
 #include "process/processtree.h"
-#include "run/masterelection.h"
+#include "run/host/masterelection.h"
 #include "run/runner.h"
 
 #include <functional>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "base/document.h"
-#include "run/registration.h"
+#include "run/host/registration.h"
 
 #include <QTest>
 

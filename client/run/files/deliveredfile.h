@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/configuration.h"
+#include "net/offline.h"
+#include "run/files/filewriter.h"
+#include "run/run.h"
+
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+/// The file of an application or a template, as the program reads it.
+///
+/// While it has a candidate, or bytes that are placed for a verification, a SideFile has what it must return to. So the
+/// next start can repair it if this process is killed. Another one exists while the file waits for a reload command.
+class DeliveredFile
+{
+public:
+    /// path: empty if there is no file. Then all functions succeed without any effect.
+    DeliveredFile(EventLoop &loop, std::string path, const RunOptions &options);
+
+    /// Repairs what a killed process has left. But a service that is still running keeps its candidate, which may have
+    /// been promoted, until the first write or dropLeftover().
+    void start();
+    [[nodiscard]] bool hasLeftover() const { return m_hasLeftover; }
+    void dropLeftover();
+
+    /// Returns `isNeeded` for the writes. isStart: the program starts next. hasChanged: it lacks the new bytes.
+    [[nodiscard]] bool needsWrite(bool isStart, bool hasChanged) const;
+    /// Writes a version that is no candidate. isNeeded: false if the program has these bytes. position: optional; see
+    /// recordPosition().
+    std::optional<Error> write(const Configuration &content, bool isNeeded, const std::string &position = {});
+    /// Like write(), but keeps the good version first.
+    std::optional<Error> writeCandidate(const std::string &bytes, const Configuration &good, bool isNeeded);
+    /// Puts the good version back if the file may have a candidate or placed bytes. Returns whether it had the former.
+    bool restoreGoodFile();
+    /// The candidate has become the good version.
+    void keepCandidate() const;
+
+    /// The file is about to get a secret. It keeps its mode, because the program may read it as another user.
+    void warnIfPublic();
+
+    /// Returns whether the file has changed since the last confirmLoad(), even in an earlier run.
+    [[nodiscard]] bool owesReload() const { return m_owesReload; }
+    /// The reload command has succeeded.
+    void confirmLoad();
+    /// Return what the file had at that time, and at the start. They return nothing if it was missing.
+    [[nodiscard]] std::optional<std::string> loaded() const { return m_owesReload ? m_loaded : content(); }
+    [[nodiscard]] const std::optional<std::string> &original() const { return m_original; }
+    /// Writes one of these.
+    std::optional<Error> writeBack(const std::optional<std::string> &bytes, bool isNeeded);
+
+    /// Lets a regular file have these bytes until putBack(), or until a write that is needed.
+    std::optional<Error> place(const std::string &bytes);
+    [[nodiscard]] bool hasPlaced(const std::string &bytes) const { return m_placement && m_placement->bytes == bytes; }
+    void putBack();
+
+    /// Returns readLastFile(), unless the file may have a candidate or placed bytes.
+    [[nodiscard]] std::optional<Configuration> readLast() const;
+    [[nodiscard]] const std::string &path() const { return m_path; }
+    /// Returns whether the path names, or will name, a file that stores its content.
+    [[nodiscard]] bool isRegular() const { return !m_path.empty() && !isStream(); }
+    [[nodiscard]] bool isStream() const { return m_writer.isStream(); }
+
+private:
+    struct Placement {
+        std::optional<std::string> bytes{}; ///< Nothing if it is not known what the file has
+        std::optional<std::string> before{}; ///< Nothing if the file did not exist
+    };
+
+    [[nodiscard]] std::optional<Error> writeGood(const std::string &bytes);
+    [[nodiscard]] std::optional<Error> replace(const std::string &bytes);
+    [[nodiscard]] std::optional<std::string> content() const;
+    void removeFile() const;
+    [[nodiscard]] bool keepPlacement() const;
+    [[nodiscard]] SideFile placementFile() const { return {m_path, "placed"}; }
+    [[nodiscard]] Error copyProblem(const std::string &occasion) const;
+
+    std::string m_path;
+    const RunOptions &m_options;
+    FileWriter m_writer;
+    std::optional<Placement> m_placement;
+    bool m_hasLeftover = false;
+    bool m_owesReload = false;
+    std::optional<std::string> m_loaded; ///< content() before the reload was owed
+    std::optional<std::string> m_original; ///< Only with a reload command
+    bool m_hasWarned = false; ///< That a placement cannot be kept
+    bool m_hasCheckedMode = false;
+};
+
+/// Returns the file that exists while DeliveredFile::owesReload().
+inline SideFile reloadMarkOf(const std::string &path)
+{
+    return {path, "reload"};
+}
+
+void warnOfPublicSecret(const std::string &path);
+
+} // namespace nesoi

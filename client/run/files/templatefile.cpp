@@ -1,0 +1,195 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "run/files/templatefile.h"
+#include "base/output.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace nesoi
+{
+
+TemplateFile::TemplateFile(EventLoop &loop, TemplateSources &sources, const RunOptions::Rendering &rendering,
+                           const RunOptions &options)
+    : m_sources(sources)
+    , m_rendering(rendering)
+    , m_options(options)
+    , m_file(loop, rendering.output.file, options)
+{
+}
+
+void TemplateFile::start()
+{
+    const auto hasReference = [](const Template::Token &token) { return !findSecretReferences(token.text).empty(); };
+    if (std::ranges::any_of(m_rendering.source.tokens, hasReference))
+        log("Warning: nesoi-secret(…) in " + m_rendering.source.path
+            + " is ordinary text. Put the reference into an application, and print it as {{app/NAME/KEY}}.");
+    m_file.start();
+    m_mayHoldBack = !m_file.owesReload() && !m_file.hasLeftover();
+    m_sources.follow(m_rendering.source, m_rendering.output.file);
+    updateHosts(); // A template may have no services.
+}
+
+void TemplateFile::updateHosts()
+{
+    if (!m_sources.hasValuesFor(m_rendering.source))
+        return;
+    TemplateValues hosts = m_sources.hostsFor(m_rendering.source);
+    const auto isSame = [](const auto &a, const auto &b) { return printCompact(a.second) == printCompact(b.second); };
+    if (!m_latestHosts || !std::ranges::equal(hosts, *m_latestHosts, isSame))
+        m_latestHosts = std::make_shared<const TemplateValues>(std::move(hosts));
+}
+
+/// Returns the versions of the template's applications.
+Offers TemplateFile::ownOf(const Offers &offers) const
+{
+    Offers own = offers;
+    std::erase_if(own, [this](const auto &offer) { return !m_rendering.source.applications.contains(offer.first); });
+    return own;
+}
+
+bool TemplateFile::needsOriginal(const Offers &offers) const
+{
+    return std::ranges::any_of(ownOf(offers), [](const auto &offer) { return offer.second->isOriginal(); });
+}
+
+bool TemplateFile::canRender(const Offers &offers, const SharedHosts &hosts) const
+{
+    return hosts && ownOf(offers).size() == m_rendering.source.applications.size() && !needsOriginal(offers);
+}
+
+Result<std::string, Error> TemplateFile::render(const Offers &offers, const TemplateValues &hosts) const
+{
+    TemplateValues values = hosts;
+    for (const auto &[name, offer] : ownOf(offers))
+        values["app/" + name] = templateValueOf(offer->configuration);
+    return renderTemplate(m_rendering.source, values);
+}
+
+void TemplateFile::accept(SharedHosts hosts)
+{
+    m_hosts = std::move(hosts);
+}
+
+void TemplateFile::logFailure(const std::string &message)
+{
+    if (message != std::exchange(m_message, message))
+        log(m_file.path() + " is not replaced: " + message);
+}
+
+void TemplateFile::choose(const Offers &chosen, const Offers &good)
+{
+    if (needsOriginal(chosen)) {
+        m_chosen = Content{.bytes = m_file.original().value_or(""), .isOriginal = true};
+        m_heldBytes.reset();
+    }
+    Content content{.bytes = {}, .offers = ownOf(chosen), .hosts = m_hosts};
+    if (!canRender(chosen, m_hosts) || (m_chosen && m_chosen->offers == content.offers && m_chosen->hosts == m_hosts))
+        return;
+    Result<std::string, Error> bytes = render(chosen, *m_hosts);
+    if (!bytes) { // The good values may need an attribute that a host lacks, which has come during a rollout.
+        logFailure(bytes.error().text);
+        if (!m_chosen || !m_chosen->goodBytes || content.offers != ownOf(good))
+            return;
+        bytes = *m_chosen->goodBytes;
+    }
+    if (m_heldBytes != *bytes)
+        m_heldBytes.reset();
+    content.bytes = m_heldBytes ? m_chosen->bytes : *bytes;
+    if (needsOriginal(good)) {
+        content.goodBytes = m_file.original().value_or("");
+    } else if (content.offers != ownOf(good)) {
+        const Result<std::string, Error> goodBytes = render(good, *m_hosts);
+        content.goodBytes = goodBytes ? *goodBytes : m_chosen ? m_chosen->goodBytes.value_or(m_chosen->bytes) : *bytes;
+    }
+    if (!m_chosen || m_chosen->offers != content.offers)
+        m_message.clear();
+    m_chosen = std::move(content);
+}
+
+void TemplateFile::useLastFile()
+{
+    if (m_chosen || std::exchange(m_hasLookedForLastFile, true))
+        return;
+    m_file.dropLeftover();
+    std::optional<Configuration> last = m_file.readLast();
+    if (!last) {
+        log((m_options.hasProgram() ? "The program starts when " : "Waiting until ") + m_file.path() + " is rendered.");
+        return;
+    }
+    log("The program uses " + m_file.path() + " as it is.");
+    m_chosen = Content{.bytes = std::move(last->bytes)};
+}
+
+std::optional<Error> TemplateFile::apply(bool isStart)
+{
+    const auto asText = [](const std::string &bytes) { return Configuration{bytes, ConfigFormat::Text}; };
+    const bool isNeeded = m_file.needsWrite(isStart, hasChanged());
+    if (std::ranges::any_of(m_chosen->offers, [](const auto &one) { return !one.second->configuration.pins.empty(); }))
+        m_file.warnIfPublic();
+    std::optional<Error> problem;
+    if (m_chosen->goodBytes)
+        problem = m_file.writeCandidate(m_chosen->bytes, asText(*m_chosen->goodBytes), isNeeded);
+    else if (m_chosen->isOriginal || m_heldBytes)
+        problem = m_file.writeBack(m_heldBytes ? m_file.loaded() : m_file.original(), isNeeded);
+    else if (m_chosen->hosts)
+        problem = m_file.write(asText(m_chosen->bytes), isNeeded);
+    if (m_current && m_current->offers != m_chosen->offers)
+        m_mayHoldBack = false;
+    if (!problem)
+        m_current = m_chosen;
+    else if (m_chosen->goodBytes && m_current && !m_current->goodBytes) // A part of the file may be overwritten.
+        m_file.restoreGoodFile();
+    return problem;
+}
+
+void TemplateFile::confirmLoad()
+{
+    m_file.confirmLoad();
+    m_mayHoldBack = true;
+}
+
+bool TemplateFile::holdBack(const RefusedVersion &failure)
+{
+    if (!m_mayHoldBack || !m_file.owesReload() || !m_file.isRegular() || hasChanged())
+        return false;
+    log(failure.detail + ' ' + m_file.path() + " gets its old content until the command succeeds with the new one.");
+    m_heldBytes = std::exchange(m_chosen->bytes, m_file.loaded().value_or(""));
+    return true;
+}
+
+void TemplateFile::release()
+{
+    if (m_heldBytes)
+        m_chosen->bytes = *std::exchange(m_heldBytes, std::nullopt);
+}
+
+bool TemplateFile::withdrawSuspicion()
+{
+    if (!m_heldBytes || !m_file.owesReload())
+        return false;
+    log("The command also fails with the old content of " + m_file.path() + ", so the file gets the new one.");
+    m_mayHoldBack = false;
+    release();
+    return true;
+}
+
+bool TemplateFile::lacks(const std::string &application) const
+{
+    if (!m_chosen || !m_chosen->offers.contains(application))
+        return false;
+    return !m_current || !m_current->offers.contains(application)
+        || m_current->offers.at(application) != m_chosen->offers.at(application);
+}
+
+void TemplateFile::addVersions(Versions &versions) const
+{
+    for (const auto &[name, offer] : m_current->offers) {
+        const std::string path = "/app/" + name;
+        if (!offer->version().empty() && (!versions.contains(path) || offer->version() < versions[path]))
+            versions[path] = offer->version();
+    }
+}
+
+} // namespace nesoi

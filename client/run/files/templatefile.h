@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/offer.h"
+#include "run/files/deliveredfile.h"
+#include "run/run.h"
+#include "template/templatesource.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+using SharedHosts = std::shared_ptr<const TemplateValues>; ///< The lists of hosts of one template
+
+/// Keeps the file of one --template up to date. It has the chosen versions of its applications, and the last hosts that
+/// were accepted. Functions with the names of those of ApplicationWatch and VersionRule do the same.
+class TemplateFile
+{
+public:
+    TemplateFile(EventLoop &loop, TemplateSources &sources, const RunOptions::Rendering &rendering,
+                 const RunOptions &options);
+
+    void start();
+    /// Reads the hosts from the sources again.
+    void updateHosts();
+
+    /// Returns the latest hosts unless they are accepted or unknown.
+    [[nodiscard]] SharedHosts unaccepted() const { return m_latestHosts != m_hosts ? m_latestHosts : nullptr; }
+    /// Returns null until a rendering has been accepted.
+    [[nodiscard]] const SharedHosts &hosts() const { return m_hosts; }
+    /// Returns whether the template has hosts, and a version of each application.
+    [[nodiscard]] bool canRender(const Offers &offers, const SharedHosts &hosts) const;
+    [[nodiscard]] Result<std::string, Error> render(const Offers &offers, const TemplateValues &hosts) const;
+    void accept(SharedHosts hosts);
+    /// Logs why the file is not replaced, unless this is known.
+    void logFailure(const std::string &message);
+
+    /// Renders what apply() writes, if an input has changed. good: the versions to which candidates return.
+    void choose(const Offers &chosen, const Offers &good);
+    /// Lets the program use the existing file if no rendering is accepted.
+    void useLastFile();
+    std::optional<Error> apply(bool isStart);
+
+    void confirmLoad();
+    /// The reload has failed although no version is new. Chooses the old file until release(), or until the rendering
+    /// changes. Returns false if this file cannot be the cause.
+    bool holdBack(const RefusedVersion &failure);
+    void release();
+    [[nodiscard]] bool isHeldBack() const { return m_heldBytes.has_value(); }
+    bool withdrawSuspicion();
+
+    [[nodiscard]] const RunOptions::Rendering &rendering() const { return m_rendering; }
+    [[nodiscard]] DeliveredFile &file() { return m_file; }
+    [[nodiscard]] bool hasAsked() const { return m_latestHosts || m_sources.failureOf(m_rendering.source) != Success; }
+    [[nodiscard]] bool isAvailable() const { return m_chosen.has_value(); }
+    [[nodiscard]] bool isOriginal() const { return m_chosen && m_chosen->isOriginal; }
+    [[nodiscard]] bool isChosen(const std::string &bytes) const { return m_chosen && m_chosen->bytes == bytes; }
+    [[nodiscard]] bool hasChosenPlaced() const { return m_chosen && m_file.hasPlaced(m_chosen->bytes); }
+    [[nodiscard]] bool hasChanged() const { return !m_current || !isChosen(m_current->bytes); }
+    /// Returns whether the template uses this application, and its file lacks the chosen version.
+    [[nodiscard]] bool lacks(const std::string &application) const;
+    /// Adds to the attribute `using`. If an application is named there, the older version counts.
+    void addVersions(Versions &versions) const;
+
+private:
+    struct Content {
+        std::string bytes;
+        Offers offers{};
+        SharedHosts hosts{}; ///< Null if the bytes are from the last run
+        std::optional<std::string> goodBytes{}; ///< Set if one of the offers is a candidate
+        bool isOriginal = false; ///< One of the applications has Offer::Source::Original.
+    };
+
+    [[nodiscard]] Offers ownOf(const Offers &offers) const;
+    [[nodiscard]] bool needsOriginal(const Offers &offers) const;
+
+    TemplateSources &m_sources;
+    const RunOptions::Rendering &m_rendering;
+    const RunOptions &m_options;
+    DeliveredFile m_file;
+    SharedHosts m_latestHosts;
+    SharedHosts m_hosts;
+    std::optional<Content> m_chosen;
+    std::optional<Content> m_current;
+    std::optional<std::string> m_heldBytes; ///< The rendering, while m_chosen has the old file instead
+    bool m_mayHoldBack = false; ///< The old file has the current versions, and has not failed itself.
+    std::string m_message; ///< The last failure that was logged
+    bool m_hasLookedForLastFile = false;
+};
+
+} // namespace nesoi

@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "run/files/templatefile.h"
+#include "run/verify/verifier.h"
+#include "run/watches/applicationwatch.h"
+
+#include <deque>
+#include <functional>
+#include <list>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Accepts or refuses the new versions of applications, and the new hosts of templates.
+///
+/// It works in rounds of trials, and runs one trial at a time. A round first tries what is new since the last round, so
+/// that no refused change holds it up: the hosts of each template, and then the versions. Finally, it tries all that is
+/// not accepted together, because files may depend on each other. If a trial of several changes fails, each one is
+/// tried alone on top of what is accepted.
+class Admission
+{
+public:
+    /// changed: called soon after each update() and each result.
+    Admission(EventLoop &loop, std::list<ApplicationWatch> &watches, std::list<TemplateFile> &templates,
+              const RunOptions &options, std::function<void()> changed);
+
+    /// An application or the hosts of a template may have changed.
+    void update() { m_next.start({}); }
+    /// A refusal may have been withdrawn, so a version needs another trial although nothing is new.
+    void reconsider() { m_isRoundDue = true; }
+    /// The program is about to read its files. Until it has had the time for that, no file is placed.
+    void pause();
+    /// Like pause(), but the time begins only when this is called with false.
+    void hold(bool isHeld);
+    /// `nesoi run` is about to exit.
+    void stop();
+    /// Handles SIGCHLD.
+    void collectVerification() { m_verifier.collectResult(); }
+
+    /// Returns whether all that was there at the start is accepted or refused.
+    [[nodiscard]] bool hasSettled() const { return m_hasSettled; }
+
+private:
+    /// A version of an application, or the hosts of a template.
+    struct Change {
+        ApplicationWatch *watch = nullptr;
+        SharedOffer offer{};
+        TemplateFile *file = nullptr;
+        SharedHosts hosts{};
+
+        bool operator==(const Change &) const = default;
+    };
+    using Changes = std::vector<Change>;
+
+    void advance();
+    void dropOvertakenTrials();
+    void followHosts();
+    [[nodiscard]] bool beginRound();
+    void beginTrial();
+    [[nodiscard]] std::optional<std::vector<Verifier::File>> filesOnTrial();
+    [[nodiscard]] SharedOffer offerOnTrial(const ApplicationWatch &watch) const;
+    [[nodiscard]] SharedHosts hostsOnTrial(const TemplateFile &file) const;
+    [[nodiscard]] bool concerns(const TemplateFile &file) const;
+    [[nodiscard]] std::optional<std::vector<std::string>> variablesOnTrial() const;
+    void endTrial(const std::optional<RefusedVersion> &refusal, const std::string &file, const std::string &message);
+    void refuse(const Change &change, const RefusedVersion &refusal);
+    void cancelTrial();
+    void putBack();
+    [[nodiscard]] Changes unaccepted() const;
+    [[nodiscard]] Changes accepted() const;
+    [[nodiscard]] bool isNew(const Change &change) const;
+
+    std::list<ApplicationWatch> &m_watches;
+    std::list<TemplateFile> &m_templates;
+    const RunOptions &m_options;
+    std::function<void()> m_changed;
+    Verifier m_verifier;
+    Timer m_next;
+    Timer m_pause;
+    Timer m_retry;
+    Timer m_patience; ///< Runs while the trial has not taken unusually long.
+    Clock::time_point m_trialStart;
+    Clock::duration m_longestSuccess{}; ///< Of a trial
+    std::deque<Changes> m_trials; ///< What is left of the round
+    bool m_isVerifying = false; ///< The first of m_trials has begun.
+    bool m_placesFiles = false; ///< The first of m_trials does, as soon as the pause is over.
+    Changes m_renderedHosts; ///< Of the templates in the trial
+    Changes m_tried; ///< The changes of the last round
+    Changes m_basis; ///< What was accepted when that round refused its first change, or else when it began
+    bool m_isRoundDue = false; ///< Even if nothing has changed, because the last one was cut short or is long ago
+    bool m_hasRefused = false; ///< In this round
+    unsigned m_rounds = 0;
+    bool m_hasSettled = false;
+    bool m_isHeld = false;
+    bool m_isStopped = false;
+};
+
+} // namespace nesoi
