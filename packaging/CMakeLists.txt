@@ -51,7 +51,8 @@ install(CODE "
         set(root \"\${CMAKE_MATCH_1}\")
         file(INSTALL DESTINATION \"\${root}/etc/nesoi\" TYPE DIRECTORY FILES \"\")
         file(INSTALL DESTINATION \"\${root}/etc/logrotate.d\" TYPE DIRECTORY FILES \"\")
-        file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.service\" DESTINATION \"\${root}/usr/lib/systemd/system\")
+        file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.service\"
+            \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid-boot.target\" DESTINATION \"\${root}/usr/lib/systemd/system\")
         # A package must not contain these files, or it would overwrite them. Its postinst creates them.
         if(NOT CMAKE_INSTALL_COMPONENT AND NOT EXISTS \"\$ENV{DESTDIR}\${root}/etc/nesoi/nesoid.conf\")
             file(INSTALL \"${CMAKE_CURRENT_SOURCE_DIR}/nesoid.conf\" DESTINATION \"\${root}/etc/nesoi\")

@@ -38,7 +38,7 @@ def describe_settings(machine: Machine) -> str:
 
 
 def shorten_job_limit(machine: Machine) -> None:
-    """Takes effect when systemd reloads its units."""
+    """Ends a wait for the node early. Takes effect when systemd reloads its units."""
     machine.run(f"sudo install -D --mode=644 /dev/stdin {JOB_LIMIT}", "[Unit]\nJobRunningTimeoutSec=3\n")
 
 

@@ -10,10 +10,19 @@ from support.patience import eventually
 from support.recipes import ROOT
 
 from .machines import Machine, boot
-from .packages import (ROTATION, SETTINGS, await_new_process, await_status, describe_settings, install,
+from .packages import (JOB_LIMIT, ROTATION, SETTINGS, await_new_process, await_status, describe_settings, install,
                        join_without_cluster, list_releases, shorten_job_limit, show, start_instance)
 
 NESOI = "nesoi --context-file admin.context"
+BOOT = "nesoid-boot.target"
+DEPENDENT = """[Unit]
+Requires=nesoid.service
+After=nesoid.service
+[Service]
+ExecStart=sleep infinity
+[Install]
+WantedBy=nesoid.service
+"""
 
 
 class Upgrades(unittest.TestCase):
@@ -41,6 +50,8 @@ class Upgrades(unittest.TestCase):
             first.run("sudo nft delete table inet cut")
             eventually("the node joins by itself", lambda: show(second, "ActiveState") == "active")
             self.assertEqual((show(second, "MainPID"), show(second, "StatusText")), (process, ""))
+            for unit in ("dependent", BOOT):
+                eventually(f"{unit} follows the late node", lambda: show(second, "ActiveState", unit) == "active")
             self.check_notices(first)
             self.check_removal(first)
 
@@ -68,7 +79,13 @@ class Upgrades(unittest.TestCase):
 
     def check_reboot(self, waiting: Machine, member: Machine):
         """A node that waits keeps neither the boot from finishing, nor a host on its machine from being drained."""
-        self.assertEqual(show(member, "JobRunningTimeoutUSec"), "40s")
+        self.assertEqual(show(member, "JobTimeoutUSec", BOOT), "40s")
+        self.assertEqual(show(member, "ActiveState", BOOT), "active")
+        self.assertEqual(show(member, "JobRunningTimeoutUSec"), "infinity")
+        if not self.has_real_limits:
+            waiting.run(f"sudo rm {JOB_LIMIT} && sudo install -D --mode=644 /dev/stdin "
+                        f"/etc/systemd/system/{BOOT}.d/limit.conf", "[Unit]\nJobTimeoutSec=3\n")
+        waiting.run("sudo tee /etc/systemd/system/dependent.service && sudo systemctl enable dependent", DEPENDENT)
 
         def is_registered() -> bool:
             return member.try_command(f"{NESOI} get /srv/shop/{waiting.name}").returncode == 0
@@ -81,6 +98,7 @@ class Upgrades(unittest.TestCase):
             waiting.power_on()
             waiting.await_boot()
             self.assertEqual(show(waiting, "ActiveState"), "activating")
+            self.assertIn("timed out", waiting.run(f"sudo journalctl --boot --unit {BOOT}").lower())
 
     def check_notices(self, machine: Machine):
         for package in ("nesoid", "nesoi-client"):
