@@ -22,17 +22,20 @@ constexpr int retriesPerExamination = 5;
 
 void ReloadRule::expectStart(bool isOwed, Time now)
 {
-    if (!m_options.interrupts && !m_isHealthy && (m_options.hasChecks || isOwed))
+    if (!m_options.interrupts && m_health == Health::Unknown && (m_options.hasChecks || isOwed))
         m_startEnd = now + (m_options.hasChecks ? maxCheckedStart : maxUncheckedStart);
 }
 
 void ReloadRule::processCheck(bool isHealthy, Time now)
 {
-    if (!m_options.hasChecks || std::exchange(m_isHealthy, isHealthy) || !isHealthy)
+    if (!isHealthy)
+        m_health = Health::Unknown;
+    if (!isHealthy || !m_options.hasChecks || m_health != Health::Unknown)
         return;
+    m_health = Health::Healthy;
     m_startEnd = {};
     if (m_retryAt && !m_options.interrupts) {
-        m_hasBecomeHealthy = true;
+        m_health = Health::Recovered;
         m_retryAt = now;
     }
 }
@@ -50,7 +53,7 @@ bool ReloadRule::fail(bool hasOldFiles, Time now)
     const bool canRecover = m_options.hasChecks && !m_options.interrupts && m_options.fallback > Duration();
     m_awaitsRecovery = canRecover && hasOldFiles && !m_awaitsRecovery;
     if (m_awaitsRecovery) {
-        m_isHealthy = false; // The next check that passes ends the wait.
+        m_health = Health::Unknown; // The next check that passes ends the wait.
         m_startEnd = now + std::min(maxCheckedStart, m_options.fallback);
     }
     return m_awaitsRecovery;
@@ -66,10 +69,13 @@ void ReloadRule::scheduleRetry(bool isNeeded, Time now)
 ReloadRule::Retry ReloadRule::retry()
 {
     ++m_retries;
-    if (m_options.interrupts && m_isHealthy) // No retry interrupts a service that works.
+    if (m_health == Health::Unknown)
+        return Retry::Run;
+    if (m_options.interrupts) // No retry interrupts a service that works.
         return Retry::Skip;
-    const bool isDue = std::exchange(m_hasBecomeHealthy, false) || m_retries % retriesPerExamination == 0;
-    return m_isHealthy && isDue ? Retry::Reexamine : Retry::Run;
+    const bool isDue = m_health == Health::Recovered || m_retries % retriesPerExamination == 0;
+    m_health = Health::Healthy;
+    return isDue ? Retry::Reexamine : Retry::Run;
 }
 
 } // namespace nesoi

@@ -53,12 +53,17 @@ public:
     [[nodiscard]] Retry retry();
 
 private:
+    enum class Health {
+        Unknown, ///< The health check fails, or there is none.
+        Recovered, ///< It has begun to pass since the last retry.
+        Healthy,
+    };
+
     Options m_options;
     Time m_startEnd; ///< Until then, the service may be starting.
     bool m_isExcused = false; ///< The last command has begun before that.
     bool m_awaitsRecovery = false; ///< That start is with the old files.
-    bool m_isHealthy = false; ///< Always false without a health check
-    bool m_hasBecomeHealthy = false; ///< Since the last retry
+    Health m_health = Health::Unknown;
     int m_retries = 0;
     std::optional<Time> m_retryAt;
 };

@@ -29,7 +29,7 @@ void TrialRule::programStarted(Time now, bool isMeasurable)
 {
     setCandidate(nullptr, now);
     m_startedAt = now;
-    m_isStartMeasurable = isMeasurable;
+    m_exactStart = isMeasurable ? std::optional(now) : std::nullopt;
     m_healthyAt.reset();
 }
 
@@ -52,8 +52,8 @@ TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
     if (m_lapses.count() > maxCheckLapses) { // The successes in between would keep the host alive.
         m_failsAt = now;
     } else if (isHealthy) {
-        if (!m_healthyAt && m_isStartMeasurable)
-            m_startTime = now - m_startedAt;
+        if (!m_healthyAt && m_exactStart)
+            m_startTime = now - *m_exactStart;
         m_healthyAt = now;
         m_healthyCandidate = m_candidate;
         m_failures = 0;
@@ -77,7 +77,8 @@ TrialRule::Time TrialRule::deadline() const
         return m_startedAt + std::chrono::ceil<Duration>(std::chrono::duration<double>(*m_candidate->timeout));
     // Without a measured start, the program gets as much time as the leader gives it.
     const Duration usual = std::chrono::seconds(defaultRolloutTimeout);
-    const Duration unmeasured = m_candidate->isCandidate() ? usual : std::min(usual, m_fallback);
+    const Duration unmeasured
+        = m_candidate->isCandidate() || m_fallback == Duration() ? usual : std::min(usual, m_fallback);
     return std::max(m_startedAt, earliest) + std::max(m_ttl, m_startTime ? 3 * *m_startTime : unmeasured);
 }
 

@@ -45,7 +45,7 @@ private:
     int m_failures = 0; ///< Checks with the candidate since the last success
     std::bitset<60> m_lapses; ///< Which of the last checks with the candidate have failed right after a success
     Time m_startedAt;
-    bool m_isStartMeasurable = true;
+    std::optional<Time> m_exactStart; ///< m_startedAt, unless the program may have started earlier
     std::optional<Time> m_healthyAt; ///< The last success since the start
     std::optional<Duration> m_startTime; ///< From a start to its first success, the last time there was one
     Time m_recoveryEnd; ///< Until then, the program may be on its way back from a candidate.

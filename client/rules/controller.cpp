@@ -1,0 +1,358 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rules/controller.h"
+
+#include <algorithm>
+#include <cassert>
+#include <utility>
+
+namespace nesoi
+{
+
+using namespace std::chrono_literals;
+
+namespace
+{
+
+/// A bad version may have arrived during an outage, which has made the earlier one fail, too.
+constexpr Controller::Duration maxAcquittalTime = 5min;
+
+} // namespace
+
+Controller::Controller(Options options)
+    : m_options(options)
+    , m_trial(options.ttl.value_or(0s), options.fallback)
+    , m_reloads({.interrupts = options.notice == Notice::RestartCommand,
+                 .hasChecks = options.hasHealthCheck,
+                 .fallback = options.hasChild ? Duration() : options.fallback})
+{
+}
+
+Ledger &Controller::addLedger(Ledger::Options options, Ledger::Memory memory)
+{
+    options.probation = m_options.fallback;
+    return m_ledgers.emplace_back(options, std::move(memory));
+}
+
+void Controller::advanceTo(Time now)
+{
+    // A latecomer tries all its applications in one turn, because they may depend on each other.
+    const bool hasTurn = std::ranges::count(m_ledgers, std::optional(LateState::Trying), &Ledger::lateState) > 0;
+    for (Ledger &ledger : m_ledgers) {
+        ledger.advanceTo(now);
+        if (hasTurn)
+            ledger.shareTurn();
+    }
+    if (!isRunning() || isReloading() || isWriteDue(now))
+        return;
+    if (now >= m_trial.failsAt().value_or(Time::max())) {
+        m_trial.setCandidate(nullptr, now);
+        const RefusedVersion failure{HostCause::Check, "The health check has been failing since the change."};
+        if (m_program == Program::Running && !blame(failure, now) && isLoaded())
+            acquit(failure, now);
+    }
+    if (now >= m_acquittalsEnd.value_or(Time::max())) {
+        for (Ledger &ledger : m_ledgers) {
+            ledger.endAcquittals(HostCause::Check);
+            ledger.endAcquittals(HostCause::Reload);
+        }
+        m_acquittalsEnd.reset();
+    }
+}
+
+Controller::Plan Controller::plan(Files renderings, Duration splay, Time now)
+{
+    Plan plan{.versions = wantedVersions()};
+    if (isReloading())
+        return plan;
+    if (m_program == Program::Waiting || m_program == Program::Prepared)
+        plan.action = planStart(renderings, now);
+    else if (isRunning())
+        plan.action = planChange(renderings, splay, now);
+    if (plan.action != Action::Wait || !isRunning())
+        return plan;
+    if (isLoaded()) // Only names may have changed, as at the promotion of a candidate.
+        load(false, now);
+    if (isLoaded() && renderings != Files::HeldBack)
+        m_reloads.scheduleRetry(false, now);
+    followTrial(now);
+    return plan;
+}
+
+Controller::Action Controller::planStart(Files renderings, Time now)
+{
+    const Files files = compareFiles(renderings);
+    if (m_program == Program::Waiting) {
+        if (files == Files::Unavailable || now < m_writeAt.value_or(now))
+            return Action::Wait;
+        m_program = Program::Prepared;
+        hurry();
+        return Action::Prepare;
+    }
+    if (files <= Files::Changed && isWriteDue(now)) // A candidate could not be written.
+        return Action::Prepare;
+    // A child can start with the files that it had. A service beside this process has them anyway.
+    const Files least = m_options.hasChild ? Files::Changed : Files::Renamed;
+    if (files >= least && std::ranges::all_of(m_ledgers, &Ledger::canStart))
+        return Action::Start;
+    m_program = Program::Waiting;
+    m_writeAt = now + 10s;
+    return Action::Abort;
+}
+
+Controller::Action Controller::planChange(Files renderings, Duration splay, Time now)
+{
+    const Files files = compareFiles(renderings);
+    if (now >= m_reloads.retryAt().value_or(Time::max()) && retryReload(now))
+        return Action::Retry;
+    if (files <= Files::Changed) {
+        const bool isDue = isWriteDue(now);
+        m_writeAt = m_writeAt.value_or(now + splay);
+        return isDue ? Action::Write : Action::Wait;
+    }
+    m_writeAt.reset();
+    if (files == Files::Renamed)
+        return Action::Write;
+    if (m_delivery != Delivery::Written)
+        return Action::Wait;
+    m_program = Program::Running; // It has outlived any signal to exit.
+    announce();
+    return Action::Announce;
+}
+
+/// Returns false if this attempt is left out.
+bool Controller::retryReload(Time now)
+{
+    const ReloadRule::Retry decision = m_reloads.retry();
+    m_reloads.scheduleRetry(true, now);
+    if (decision == ReloadRule::Retry::Skip)
+        return false;
+    for (Ledger &ledger : m_ledgers) {
+        if (decision == ReloadRule::Retry::Reexamine)
+            ledger.endAcquittals(HostCause::Reload);
+    }
+    if (m_delivery == Delivery::Failed)
+        m_delivery = Delivery::Written;
+    m_writeAt = m_writeAt.value_or(now);
+    return true;
+}
+
+/// Adds the applications that the program gets itself.
+Controller::Files Controller::compareFiles(Files renderings) const
+{
+    Files files = renderings;
+    for (const Ledger &ledger : m_ledgers) {
+        if (ledger.m_options.content == Ledger::Content::OnlyTemplates)
+            continue;
+        if (!ledger.wanted())
+            return Files::Unavailable;
+        if (ledger.wanted() != ledger.written())
+            files = std::min(files, ledger.hasChanged() ? Files::Changed : Files::Renamed);
+    }
+    return files;
+}
+
+std::vector<SharedOffer> Controller::wantedVersions() const
+{
+    std::vector<SharedOffer> versions(m_ledgers.size());
+    std::ranges::transform(m_ledgers, versions.begin(), &Ledger::wanted);
+    return versions;
+}
+
+std::optional<Controller::Time> Controller::dueTime() const
+{
+    std::vector<std::optional<Time>> times;
+    if (isRunning() && !isReloading())
+        times = {m_writeAt, m_trial.failsAt(), m_reloads.retryAt(), m_acquittalsEnd};
+    else if (m_program == Program::Waiting && !isReloading())
+        times = {m_writeAt};
+    for (const Ledger &ledger : m_ledgers)
+        times.push_back(ledger.probationEnd());
+    std::erase(times, std::nullopt);
+    return times.empty() ? std::nullopt : std::ranges::min(times);
+}
+
+void Controller::written(Ledger &ledger, const SharedOffer &offer, Time now)
+{
+    assert(!isReloading());
+    if (ledger.m_options.content != Ledger::Content::OnlyTemplates && ledger.hasChanged())
+        m_delivery = Delivery::Written;
+    ledger.write(offer, now);
+}
+
+void Controller::writeFailed(const Plan &plan, Time now)
+{
+    if (plan.versions == wantedVersions()) // Otherwise a candidate is refused, and the good version is due at once.
+        m_writeAt = now + 10s;
+    if (isRunning() && m_options.notice == Notice::None) // The program may watch the other files.
+        loaded(now);
+}
+
+void Controller::started(bool owesReload, Time now)
+{
+    assert(m_program == Program::Prepared);
+    m_program = Program::Running;
+    m_delivery = owesReload ? Delivery::Written : Delivery::Loaded;
+    m_reloads.expectStart(owesReload, now);
+    if (!owesReload)
+        load(true, now);
+}
+
+void Controller::loaded(Time now)
+{
+    m_delivery = Delivery::Loaded;
+    load(false, now);
+    followTrial(now);
+}
+
+void Controller::load(bool isStart, Time now)
+{
+    for (Ledger &ledger : m_ledgers) {
+        if (!m_options.hasChild && m_firstCheck == Check::Passed) // The service was healthy before any change.
+            ledger.proveOriginal();
+        ledger.load(isStart, now);
+        if (!m_options.ttl) // Without checks, a program is healthy while it runs.
+            ledger.check(true, now);
+    }
+}
+
+void Controller::reloadSucceeded(Time now)
+{
+    assert(isReloading());
+    if (m_reloads.succeed())
+        std::ranges::for_each(m_ledgers, &Ledger::retrySuspect);
+    m_reloads.scheduleRetry(true, now); // For renderings that are held back
+    loaded(now);
+}
+
+Controller::Verdict Controller::reloadFailed(const RefusedVersion &failure, bool isConclusive, Time now)
+{
+    assert(isReloading());
+    m_delivery = Delivery::Failed;
+    m_reloads.scheduleRetry(true, now);
+    if (m_reloads.fail(std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload), now))
+        return Verdict::Excused;
+    if (!isConclusive || !isRunning())
+        return Verdict::Ignored;
+    if (!blame(failure, now) && !acquit(failure, now))
+        return Verdict::Unexplained;
+    hurry();
+    return Verdict::OtherFiles;
+}
+
+void Controller::beginChecks(bool isJustStarted, Time now)
+{
+    m_trial.programStarted(now, isJustStarted);
+    followTrial(now);
+}
+
+Controller::Duration Controller::checked(bool isHealthy, Time now)
+{
+    const Check check = isHealthy ? Check::Passed : Check::Failed;
+    if (m_firstCheck == Check::None)
+        m_firstCheck = check;
+    // A program that is exiting may fail its checks. One that is reloading does not fail because of its old version.
+    if (m_program == Program::Running && (isHealthy || !isReloading())) {
+        m_lastCheck = check;
+        for (Ledger &ledger : m_ledgers)
+            ledger.check(isHealthy, now);
+    }
+    followTrial(now);
+    m_reloads.processCheck(isHealthy, now);
+    return m_trial.processCheck(isHealthy, now);
+}
+
+/// Lets the health checks decide on a candidate, or else on any version that is in doubt.
+void Controller::followTrial(Time now)
+{
+    SharedOffer watched;
+    for (const Ledger &ledger : m_ledgers) {
+        if (SharedOffer offer = ledger.watched();
+            offer && (!watched || (offer->isCandidate() && !watched->isCandidate())))
+            watched = std::move(offer);
+    }
+    if (m_delivery != Delivery::Announced)
+        m_trial.setCandidate(watched, now);
+}
+
+void Controller::exited(const RefusedVersion &failure, Time now)
+{
+    if (m_program != Program::Running)
+        return halt(m_program == Program::Restarting ? m_program : Program::Stopping, now);
+    // A reload may have killed the program, and the failure of its command may already have brought the old files back.
+    const bool wasReloading = hasCommand() && !isLoaded() && m_options.fallback > Duration();
+    const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
+    if (isExplained || blame(failure, now) || wasReloading)
+        return restart(now);
+    acquit(failure, now);
+    stop(now);
+}
+
+/// Blames all candidates, or else all stored versions on trial. Returns false if there is none.
+bool Controller::blame(const RefusedVersion &failure, Time now)
+{
+    for (const Ledger::Kind lastKind : {Ledger::Kind::Late, Ledger::Kind::Stored}) {
+        bool isExplained = false;
+        for (Ledger &ledger : m_ledgers)
+            isExplained |= ledger.blame(failure, lastKind, now);
+        if (isExplained) {
+            hurry();
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Call it only if no version is to blame, or two applications would bring each other's refused version back.
+bool Controller::acquit(const RefusedVersion &failure, Time now)
+{
+    bool hasAcquitted = false;
+    for (Ledger &ledger : m_ledgers)
+        hasAcquitted |= ledger.acquit(failure, now);
+    if (hasAcquitted)
+        m_acquittalsEnd = now + maxAcquittalTime;
+    return hasAcquitted;
+}
+
+void Controller::readyToRestart()
+{
+    assert(m_program == Program::Restarting);
+    m_program = Program::Waiting;
+    hurry();
+}
+
+void Controller::askedToExit()
+{
+    if (m_program == Program::Running)
+        m_program = Program::AskedToExit;
+    else if (m_program == Program::Restarting)
+        m_program = Program::Stopping;
+}
+
+void Controller::judgeStop(Time now)
+{
+    const RefusedVersion failure{HostCause::Check, "It was stopped while its health check was failing."};
+    for (Ledger &ledger : m_ledgers) {
+        if (isRunning() && !isHealthy())
+            ledger.blame(failure, Ledger::Kind::Candidate, now);
+    }
+}
+
+void Controller::halt(Program next, Time now)
+{
+    m_program = next;
+    if (!m_options.hasChild) // The service keeps running, and so does its reload command.
+        return;
+    m_delivery = Delivery::Written;
+    m_lastCheck = Check::None;
+    m_reloads.processCheck(false, now);
+    std::ranges::for_each(m_ledgers, &Ledger::stop);
+}
+
+bool Controller::isTrying() const
+{
+    return std::ranges::any_of(m_ledgers, &Ledger::isTrying);
+}
+
+} // namespace nesoi

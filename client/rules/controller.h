@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rules/ledger.h"
+#include "rules/reloadrule.h"
+#include "rules/trialrule.h"
+
+#include <chrono>
+#include <list>
+#include <optional>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Makes the decisions of `nesoi run`: what the files should hold, what happens next, and which version is to blame
+/// for a failure. It has a Ledger for each application, and no I/O and no clock.
+///
+/// After each event, also one of a ledger, and at dueTime(), call advanceTo() and plan() until the action is Wait.
+/// Store Ledger::memory() before each action.
+class Controller
+{
+public:
+    using Time = Ledger::Time;
+    using Duration = Ledger::Duration;
+
+    /// How the program learns of new files. Direct is a signal to the child, or its restart.
+    enum class Notice { None, Direct, ReloadCommand, RestartCommand };
+    struct Options {
+        Notice notice = Notice::None;
+        bool hasChild = true;
+        bool hasHealthCheck = false; ///< Otherwise each check passes.
+        std::optional<std::chrono::seconds> ttl{}; ///< Nothing without a host. Then there are no checks at all.
+        Duration fallback{};
+    };
+
+    enum class Program {
+        Waiting, ///< For its configuration
+        Prepared, ///< Its files are written, as far as possible.
+        Running,
+        AskedToExit, ///< It has got a signal such as SIGINT since its last change, so no version is blamed.
+        Restarting, ///< Until all its processes have exited
+        Stopping,
+    };
+
+    /// How files compare with what they should hold. Of several, the first in this list counts.
+    enum class Files {
+        Unavailable, ///< A first rendering or verification is pending.
+        Unwritten,
+        Changed,
+        Renamed, ///< Only the names of versions differ.
+        HeldBack, ///< New hosts wait for Action::Retry.
+        Current,
+    };
+
+    enum class Action {
+        Wait,
+        Prepare, ///< Like Write, but also for unchanged files, because the program starts next.
+        Start, ///< Call started().
+        Abort, ///< The program cannot start. Unless you call stop(), there is another attempt later.
+        Write, ///< Call written() or Ledger::writeFailed() for each version, and writeFailed() if any file has failed.
+        Announce, ///< Tell the program of its files. Then call loaded(), restart() or the functions for a reload.
+        Retry, ///< Release the renderings that are held back.
+    };
+    struct Plan {
+        Action action = Action::Wait;
+        std::vector<SharedOffer> versions{}; ///< What the files should hold, in the order of addLedger()
+    };
+
+    enum class Verdict {
+        Excused, ///< The service may not have started yet.
+        Ignored, ///< `nesoi run` is being stopped.
+        OtherFiles,
+        Unexplained, ///< No version is to blame. If a rendering is, replace it and call hurry().
+    };
+
+    explicit Controller(Options options);
+    /// Sets the probation. The reference stays valid.
+    Ledger &addLedger(Ledger::Options options, Ledger::Memory memory);
+
+    void advanceTo(Time now);
+    /// renderings: the state of the files of templates. splay: the delay for a change that is seen for the first time.
+    [[nodiscard]] Plan plan(Files renderings, Duration splay, Time now);
+    [[nodiscard]] std::optional<Time> dueTime() const;
+
+    void written(Ledger &ledger, const SharedOffer &offer, Time now);
+    void renderingChanged() { m_delivery = Delivery::Written; }
+    void writeFailed(const Plan &plan, Time now);
+    /// The next write does not wait for --splay.
+    void hurry() { m_writeAt = Time(); }
+
+    /// owesReload: a service that was already running may lack the files.
+    void started(bool owesReload, Time now);
+    void loaded(Time now);
+    /// A reload command is due outside a plan, because files were repaired.
+    void announce() { m_delivery = Delivery::Announced; }
+    void reloadStarted(Time now) { m_reloads.commandStarted(now); }
+    void reloadSucceeded(Time now);
+    /// isConclusive: false if the command may only have waited for the stop of this process.
+    Verdict reloadFailed(const RefusedVersion &failure, bool isConclusive, Time now);
+
+    /// isJustStarted: false if the program may have been running for a while.
+    void beginChecks(bool isJustStarted, Time now);
+    /// Returns an upper limit for the time until the next check.
+    Duration checked(bool isHealthy, Time now);
+
+    /// The program has exited, or cannot be started. Afterwards it is Restarting or Stopping.
+    void exited(const RefusedVersion &failure, Time now);
+    /// All processes of the program that is Restarting have exited.
+    void readyToRestart();
+    void askedToExit();
+    /// The program was told to exit. A liveness probe does that, too, so this refuses a candidate that is not healthy.
+    void judgeStop(Time now);
+    void restart(Time now) { halt(Program::Restarting, now); }
+    void stop(Time now) { halt(Program::Stopping, now); }
+
+    [[nodiscard]] Program program() const { return m_program; }
+    [[nodiscard]] bool isRunning() const { return m_program == Program::Running || m_program == Program::AskedToExit; }
+    /// Returns whether the last health check has passed, and the program has not been stopped since.
+    [[nodiscard]] bool isHealthy() const { return m_lastCheck == Check::Passed; }
+    /// Returns whether the program has what is written.
+    [[nodiscard]] bool isLoaded() const { return m_delivery == Delivery::Loaded; }
+    /// Returns whether a reload command is due or running. The files must not change meanwhile.
+    [[nodiscard]] bool isReloading() const { return hasCommand() && m_delivery == Delivery::Announced; }
+    [[nodiscard]] bool isTrying() const;
+
+private:
+    enum class Delivery { Loaded, Written, Announced, Failed };
+    enum class Check { None, Failed, Passed };
+
+    [[nodiscard]] Action planStart(Files renderings, Time now);
+    [[nodiscard]] Action planChange(Files renderings, Duration splay, Time now);
+    [[nodiscard]] bool retryReload(Time now);
+    void load(bool isStart, Time now);
+    void followTrial(Time now);
+    bool blame(const RefusedVersion &failure, Time now);
+    bool acquit(const RefusedVersion &failure, Time now);
+    void halt(Program next, Time now);
+    [[nodiscard]] Files compareFiles(Files renderings) const;
+    [[nodiscard]] std::vector<SharedOffer> wantedVersions() const;
+    [[nodiscard]] bool hasCommand() const { return m_options.notice >= Notice::ReloadCommand; }
+    [[nodiscard]] bool isWriteDue(Time now) const { return m_writeAt && now >= *m_writeAt; }
+
+    Options m_options;
+    std::list<Ledger> m_ledgers;
+    TrialRule m_trial;
+    ReloadRule m_reloads;
+    Program m_program = Program::Waiting;
+    Delivery m_delivery = Delivery::Loaded;
+    Check m_firstCheck = Check::None;
+    Check m_lastCheck = Check::None;
+    std::optional<Time> m_writeAt; ///< Set while a change waits for --splay, or for another attempt
+    std::optional<Time> m_acquittalsEnd;
+};
+
+} // namespace nesoi

@@ -1,0 +1,385 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Where versions come from, and which one the program gets. ledgertrial.cpp has what happens after that.
+
+#include "rules/ledger.h"
+
+#include <cassert>
+#include <iterator>
+#include <memory>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns an offer that no program may get, for a version of which only the refusal is known.
+SharedOffer offerWithoutContent(const RefusedVersion &refusal)
+{
+    return std::make_shared<const Offer>(
+        Offer{.configuration = {.version = refusal.version}, .failure = "Its content is unknown."});
+}
+
+} // namespace
+
+Ledger::Ledger(Options options, Memory memory)
+    : m_options(options)
+{
+    if (const std::optional<RefusedVersion> &refusal = memory.candidateRefusal)
+        m_entries.push_back({offerWithoutContent(*refusal), Kind::Candidate, Barred, *refusal});
+    if (memory.versions.empty())
+        return;
+    const std::size_t maxVersions = m_options.probation == Duration() ? 1 : 3;
+    while (memory.versions.size() > maxVersions)
+        memory.versions.erase(memory.versions.end() - 2);
+    m_memory = std::move(memory);
+}
+
+/// Enters the versions of the last run. From now on, the program can start with them.
+void Ledger::recall()
+{
+    if (!m_memory)
+        return;
+    const auto &[versions, refusal, refused, candidateRefusal] = *m_memory;
+    const auto next = m_entries.begin();
+    for (const SharedOffer &offer : versions) {
+        const VersionState unproven = offer == versions.back() ? OnTrial : Healthy;
+        m_entries.insert(next, {offer, Kind::Stored, offer == versions.front() ? Proven : unproven});
+    }
+    if (refusal)
+        m_entries.insert(next, {refused ? refused : offerWithoutContent(*refusal), Kind::Stored, Refused, *refusal});
+    m_memory.reset();
+}
+
+void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatches)
+{
+    if (m_memory && m_memory->refusal && m_memory->refusal->version == offer->version())
+        recall();
+    const SharedOffer wantedBefore = wanted();
+    const bool isRepeated = m_stored && m_stored->version() == offer->version() && m_stored->failure.empty();
+    // A version that changes only the patches of other instances ends neither a refusal nor the wait for a turn.
+    const Entry *known = hasOtherPatches && m_stored && !differ(*m_stored, *offer) ? storedEntry() : nullptr;
+    m_stored = offer;
+    m_restoredVersion.reset();
+    known = known ? known : storedEntry();
+    const bool wasLate = known && known->kind == Kind::Late;
+    if (wasLate && isRepeated)
+        return;
+    const bool hasVerdict = known && hasFailedTrial(known->state);
+    for (Entry &entry : m_entries) {
+        if (entry.kind == Kind::Candidate || (hasVerdict && &entry == known))
+            continue;
+        if (entry.state == Waiting || entry.state == Unverified)
+            apply(entry, Superseded);
+        if (entry.kind == Kind::Late) // Now it is a candidate that no rollout offers.
+            entry.kind = Kind::Candidate;
+    }
+    if (hasVerdict) {
+        keepVerdict(*known);
+    } else if (!offer->failure.empty()) {
+        fail(m_entries.emplace_back(Entry{offer}), FailsVerification, {offer->failureCause, offer->failure});
+    } else if ((takesTurns || wasLate) && !isRepeated && m_written && differ(*offer, *wantedBefore)) {
+        m_entries.push_back({offer, Kind::Late, Waiting});
+        m_turn = {};
+    } else {
+        m_entries.push_back({offer});
+    }
+    settle();
+}
+
+/// Lets an entry stand for the stored version, which is the same for this instance.
+void Ledger::keepVerdict(const Entry &entry)
+{
+    m_entries.splice(m_entries.end(), m_entries, positionOf(entry));
+    if (m_stored->failure.empty())
+        rename(entry, entry.kind == Kind::Late ? storedAsCandidate() : m_stored);
+    m_entries.back().failure.version = entry.offer->version();
+    for (const Entry &other : m_entries) {
+        if (other.offer->version().empty() && other.state != Proven && has(Proven))
+            apply(other, Superseded); // A local copy has only served until a node responded.
+    }
+}
+
+void Ledger::setRollout(std::string base, SharedOffer candidate)
+{
+    m_base = std::move(base);
+    const Entry *known = findLast([&candidate](const Entry &entry) {
+        return candidate && entry.kind == Kind::Candidate && entry.offer->version() == candidate->version()
+            && (entry.offer == candidate || hasFailedTrial(entry.state));
+    });
+    m_offered = known ? known->offer : std::move(candidate);
+    if (m_offered && !known) {
+        m_entries.push_back({m_offered, Kind::Candidate});
+        if (!m_offered->failure.empty())
+            fail(m_entries.back(), FailsFinally, {m_offered->failureCause, m_offered->failure});
+    }
+    settle();
+}
+
+void Ledger::observePlace(const LatePlace &place, bool isHealthy, Time now)
+{
+    if (place.version.empty() || place.version != awaitedVersion())
+        return;
+    m_turn.observe(place, isHealthy, now);
+    if (m_turn.state() == LateState::Trying)
+        beginTurn();
+}
+
+void Ledger::shareTurn()
+{
+    if (!awaitedVersion().empty() && m_turn.shareTurn())
+        beginTurn();
+}
+
+void Ledger::beginTurn()
+{
+    for (const Entry &entry : m_entries) {
+        if (entry.kind == Kind::Candidate) // Its refusal would hide the result.
+            apply(entry, Dismissed);
+        if (entry.kind == Kind::Late)
+            rename(entry, storedAsCandidate());
+        apply(entry, GetsTurn);
+    }
+    settle();
+}
+
+/// As a candidate, the version is rolled back if the program fails, even without --fallback.
+SharedOffer Ledger::storedAsCandidate() const
+{
+    Offer offer = *m_stored;
+    offer.source = Offer::Source::Rollout;
+    offer.timeout = std::chrono::duration<double>(m_turn.place().timeout).count();
+    return std::make_shared<const Offer>(std::move(offer));
+}
+
+void Ledger::useLocalCopy(const SharedOffer &copy)
+{
+    if (good())
+        return;
+    addCopy(copy);
+    settle();
+}
+
+void Ledger::keepFiles(const SharedOffer &copy)
+{
+    assert(!m_written);
+    if (const Entry *entry = addCopy(copy))
+        m_written = entry->offer;
+    settle();
+}
+
+/// Returns the entry with the content of a local copy, which may be refused. Returns null if there is no copy.
+const Ledger::Entry *Ledger::addCopy(const SharedOffer &copy)
+{
+    recall();
+    const Entry *known = findLast([&](const Entry &entry) {
+        return copy && entry.kind == Kind::Stored && (isEstablished(entry.state) || entry.state == Refused)
+            && !differ(*entry.offer, *copy);
+    });
+    if (known || !copy)
+        return known;
+    const Entry *last = findLast([](const Entry &entry) { return isEstablished(entry.state); });
+    return &*m_entries.insert(last ? std::next(positionOf(*last)) : m_entries.begin(), {copy, Kind::Stored, Accepted});
+}
+
+void Ledger::keepAfterRecovery(std::string restoredVersion)
+{
+    m_restoredVersion = std::move(restoredVersion);
+    if (!m_stored)
+        m_stored = good();
+    settle();
+}
+
+void Ledger::verified(const std::optional<RefusedVersion> &failure)
+{
+    const Entry *entry = entryToVerify();
+    assert(entry);
+    if (failure)
+        fail(*entry, entry->kind == Kind::Stored ? FailsVerification : FailsFinally, *failure);
+    else
+        accept(*entry);
+    settle();
+}
+
+void Ledger::accept(const Entry &entry)
+{
+    recall();
+    apply(entry, Verified);
+    const Entry *written = entryOf(m_written);
+    Entry *twin = nullptr;
+    for (Entry &other : m_entries) {
+        if (other.kind == Kind::Candidate && hasFailedTrial(other.state))
+            supersede(other, entry);
+        if (other.kind != Kind::Stored || entry.kind != Kind::Stored || &other == &entry)
+            continue;
+        if (twin || !(isEstablished(other.state) || (&other == written && isUsable(other.state))))
+            supersede(other, entry);
+        else if (isEstablished(other.state) && !differ(*other.offer, *entry.offer))
+            twin = &other;
+    }
+    if (twin) { // An undo continues where its content was, and the versions in between are gone.
+        twin->aliases.insert(twin->aliases.end(), entry.aliases.begin(), entry.aliases.end());
+        rename(*twin, entry.offer);
+        m_entries.erase(positionOf(entry));
+    }
+}
+
+/// A node that is behind sends an older version. That ends no refusal of a newer one.
+void Ledger::supersede(const Entry &entry, const Entry &successor)
+{
+    const bool isRefusal = entry.kind == Kind::Candidate || entry.state == Refused;
+    if (!isRefusal || entry.offer->version() <= successor.offer->version())
+        apply(entry, Superseded);
+}
+
+void Ledger::apply(const Entry &entry, VersionEvent event)
+{
+    const VersionState from = entry.state;
+    positionOf(entry)->state = stateAfter(from, event);
+    if (entry.state != from)
+        m_transitions.push_back({from, entry});
+}
+
+/// Takes the steps that need no event, and drops the entries that no longer matter.
+void Ledger::settle()
+{
+    const Entry *stored = storedEntry();
+    if (stored && stored->kind == Kind::Late && stateAfter(stored->state, LosesTurn) != stored->state
+        && candidateEntry() != stored) {
+        apply(*stored, LosesTurn);
+        m_turn = {};
+    }
+    for (const Entry *entry = entryToVerify(); entry && entry->state == Unverified; entry = entryToVerify()) {
+        if (m_options.verifies && (!good() || (differ(*entry->offer, *good()) && differ(*entry->offer, *wanted()))))
+            break;
+        accept(*entry);
+    }
+    const std::vector inUse{entryOf(m_written), entryOf(m_loaded), entryOf(m_replacedCandidate), entryOf(m_offered)};
+    m_entries.remove_if([&inUse](const Entry &entry) {
+        const bool isOver = entry.state == Withdrawn || (entry.kind == Kind::Candidate && !hasFailedTrial(entry.state));
+        return isOver && std::ranges::count(inUse, &entry) == 0;
+    });
+    checkInvariants();
+}
+
+void Ledger::checkInvariants() const
+{
+    assert(std::ranges::count(m_entries, Proven, &Entry::state) <= 1);
+    assert(!m_written || good()); // The program always has a version to return to.
+    assert(!m_written || entryOf(m_written));
+    for ([[maybe_unused]] const Entry &entry : m_entries) {
+        assert(!isUsable(entry.state) || entry.offer->failure.empty());
+        assert(!isUsable(entry.state) || entry.offer->isCandidate() == (entry.kind != Kind::Stored));
+        assert(entry.kind != Kind::Late || &entry == storedEntry());
+        assert(entry.kind == Kind::Late || entry.state != Waiting);
+        assert(entry.kind == Kind::Stored || (entry.state != Proven && entry.state != Rejected));
+        assert(entry.kind != Kind::Stored || !isEstablished(entry.state) || has(Proven));
+    }
+}
+
+SharedOffer Ledger::wanted() const
+{
+    if (const Entry *candidate = candidateEntry(); candidate && isUsable(candidate->state))
+        return candidate->offer;
+    if (!isTrying())
+        return good();
+    // The next stored version may be the promoted candidate. The good one must not come in between.
+    const Entry *stored = storedEntry();
+    const bool isPending = stored && (stored->state == Waiting || stored->state == Unverified)
+        && (stored->kind == Kind::Stored || m_written->version() < m_stored->version());
+    return isPending || m_base > m_stored->version() ? m_written : good();
+}
+
+SharedOffer Ledger::good() const
+{
+    const Entry *entry = findLast([](const Entry &one) { return one.kind == Kind::Stored && isUsable(one.state); });
+    return entry ? entry->offer : nullptr;
+}
+
+/// Returns what the instance is to try: the candidate of the rollout, or else the late version in its turn.
+const Ledger::Entry *Ledger::candidateEntry() const
+{
+    const auto isOpen = [](const Entry *one) { return one && (one->state == Unverified || isUsable(one->state)); };
+    const Entry *stored = storedEntry();
+    if (!m_stored || !good() || (stored && stored->kind == Kind::Stored && stored->state == Unverified))
+        return nullptr;
+    if (const Entry *offered = entryOf(m_offered); isOpen(offered)) {
+        // A rollout from before a recovery may have had the restored version as its base, too.
+        const bool followsRecovery = m_base == m_restoredVersion && m_offered->version() > m_stored->version();
+        if (followsRecovery || m_base == m_stored->version())
+            return offered;
+    }
+    return isOpen(stored) && stored->kind == Kind::Late ? stored : nullptr;
+}
+
+const Ledger::Entry *Ledger::entryToVerify() const
+{
+    const Entry *candidate = candidateEntry();
+    const Entry *entry = candidate ? candidate : storedEntry();
+    const bool isOpen = entry && (entry->state == Unverified || entry->state == Rejected);
+    return isOpen && entry->offer->failure.empty() ? entry : nullptr;
+}
+
+SharedOffer Ledger::toVerify() const
+{
+    const Entry *entry = entryToVerify();
+    return entry ? entry->offer : nullptr;
+}
+
+std::string Ledger::awaitedVersion() const
+{
+    return has(Waiting) ? m_stored->version() : std::string();
+}
+
+bool Ledger::differ(const Offer &a, const Offer &b) const
+{
+    if (&a == &b)
+        return false;
+    if (a.isOriginal() != b.isOriginal() || !a.failure.empty() || !b.failure.empty())
+        return true;
+    const bool usesFile = m_options.content == Content::File || m_options.content == Content::FileAndValues;
+    if (usesFile && a.configuration.bytes != b.configuration.bytes)
+        return true;
+    return m_options.content != Content::File
+        && (a.configuration.storedFormat != b.configuration.storedFormat
+            || !areSameForPrograms(a.configuration.values, b.configuration.values));
+}
+
+/// Gives an entry another offer with the same content.
+void Ledger::rename(const Entry &entry, SharedOffer offer)
+{
+    std::vector<SharedOffer> &aliases = positionOf(entry)->aliases;
+    aliases.push_back(std::exchange(positionOf(entry)->offer, std::move(offer)));
+    std::erase_if(aliases, [this](const SharedOffer &alias) {
+        return alias != m_written && alias != m_loaded && alias != m_replacedCandidate;
+    });
+}
+
+/// Returns null for null.
+const Ledger::Entry *Ledger::entryOf(const SharedOffer &offer) const
+{
+    return findLast(
+        [&offer](const Entry &entry) { return entry.offer == offer || std::ranges::count(entry.aliases, offer) > 0; });
+}
+
+const Ledger::Entry *Ledger::storedEntry() const
+{
+    return findLast([this](const Entry &entry) {
+        return m_stored && entry.kind != Kind::Candidate && entry.state != Withdrawn
+            && entry.offer->version() == m_stored->version();
+    });
+}
+
+std::list<Ledger::Entry>::iterator Ledger::positionOf(const Entry &entry)
+{
+    return std::ranges::find_if(m_entries, [&entry](const Entry &other) { return &other == &entry; });
+}
+
+bool Ledger::has(VersionState state) const
+{
+    return std::ranges::count(m_entries, state, &Entry::state) > 0;
+}
+
+} // namespace nesoi

@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/offer.h"
+#include "config/rollout/latecomerrule.h"
+#include "rules/versionstate.h"
+
+#include <algorithm>
+#include <chrono>
+#include <list>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The versions of one application on one instance, each with its VersionState. It has no I/O and no clock.
+///
+/// The program gets the candidate of a rollout, or else the last usable version that was stored. A version is first
+/// *wanted*, then *written* to the files, and then *loaded*. Names of versions are times, and empty for a local copy.
+/// checkInvariants() states what is always true.
+class Ledger
+{
+public:
+    using Time = std::chrono::steady_clock::time_point;
+    using Duration = std::chrono::steady_clock::duration;
+
+    enum class Content { File, Values, FileAndValues, OnlyTemplates }; ///< What the program gets
+    struct Options {
+        Content content = Content::File;
+        bool verifies = false; ///< New content must be verified or rendered before it is accepted.
+        bool waitsForStart = false; ///< A running program gets no changes, because it has only variables.
+        Duration probation{}; ///< With 0, a stored version is proven as soon as it is loaded.
+    };
+
+    /// Late is the stored version until it has passed the rollout that the instance has missed.
+    enum class Kind { Candidate, Late, Stored };
+    struct Entry {
+        SharedOffer offer;
+        Kind kind = Kind::Stored;
+        VersionState state = VersionState::Unverified;
+        RefusedVersion failure{}; ///< The last one
+        int retries = 0; ///< Calls of retrySuspect()
+        std::vector<SharedOffer> aliases{}; ///< Earlier offers of this entry that the files or the program still have
+    };
+    struct Transition {
+        VersionState from;
+        Entry to;
+    };
+
+    /// What the next start of `nesoi run` needs.
+    struct Memory {
+        std::vector<SharedOffer> versions{}; ///< The proven one, and up to two later ones on probation
+        std::optional<RefusedVersion> refusal{}; ///< The program has returned from this one to the last of `versions`.
+        SharedOffer refused{}; ///< Its content, if that is known
+        std::optional<RefusedVersion> candidateRefusal{};
+
+        bool operator==(const Memory &) const = default;
+    };
+
+    Ledger(Options options, Memory memory);
+
+    // Where versions come from
+
+    /// A node has sent this version. takesTurns: its rollout had waves. hasOtherPatches: it has changed `for`.
+    void store(const SharedOffer &offer, bool takesTurns = false, bool hasOtherPatches = false);
+    /// base: the version of the application that the rollout changes. candidate: null unless this host is to try it.
+    void setRollout(std::string base, SharedOffer candidate);
+    /// A node has sent the host's place among the latecomers.
+    void observePlace(const LatePlace &place, bool isHealthy, Time now);
+    /// No stored version is available, so the program needs what the last run has left. copy: may be null.
+    void useLocalCopy(const SharedOffer &copy);
+    /// The nodes were restored to a version that is older than good(). Their rollouts build on that.
+    void keepAfterRecovery(std::string restoredVersion);
+    /// Names the files from before the first version, to which a reload command can return.
+    void setOriginal(SharedOffer original) { m_original = std::move(original); }
+
+    // The trial
+
+    /// toVerify() has passed, or has this failure.
+    void verified(const std::optional<RefusedVersion> &failure);
+    /// A file with wanted() cannot be written. That refuses a candidate, but a stored version stays wanted.
+    void writeFailed();
+    /// The first write has failed, and the files still have this. The program may start with it unless it is refused.
+    void keepFiles(const SharedOffer &copy);
+
+    // Answers
+
+    /// Returns what the files should hold, or null if the program cannot start yet.
+    [[nodiscard]] SharedOffer wanted() const;
+    /// Returns the version to which the program returns from a candidate, or null.
+    [[nodiscard]] SharedOffer good() const;
+    /// Returns the version that needs verified(), or else a rejected one that may pass another time, or null.
+    [[nodiscard]] SharedOffer toVerify() const;
+    [[nodiscard]] const SharedOffer &written() const { return m_written; }
+    /// Returns whether wanted() differs from written() for the program.
+    [[nodiscard]] bool hasChanged() const { return !m_written || differ(*wanted(), *m_written); }
+    /// Returns whether two versions differ for the program.
+    [[nodiscard]] bool differ(const Offer &a, const Offer &b) const;
+    /// Returns whether written() is a candidate or late, and has not failed.
+    [[nodiscard]] bool isTrying() const;
+    /// Return what the host reports.
+    [[nodiscard]] std::string usedVersion() const;
+    [[nodiscard]] std::optional<RefusedVersion> refusal() const;
+    [[nodiscard]] std::optional<LateState> lateState() const;
+    /// Returns the version for which the instance needs observePlace(), or an empty string.
+    [[nodiscard]] std::string awaitedVersion() const;
+    [[nodiscard]] const LatecomerRule &turn() const { return m_turn; }
+    [[nodiscard]] Memory memory() const;
+    /// Returns the changes of states since the last call.
+    [[nodiscard]] std::vector<Transition> takeTransitions() { return std::exchange(m_transitions, {}); }
+
+private:
+    using enum VersionState;
+    using enum VersionEvent;
+    friend class Controller; // It has the events that concern all applications of a program.
+
+    void shareTurn();
+    void write(const SharedOffer &offer, Time now);
+    void proveOriginal();
+    void load(bool isStart, Time now);
+    void check(bool isHealthy, Time now);
+    void stop() { m_loadedAt.reset(); }
+    void advanceTo(Time now);
+    bool blame(const RefusedVersion &failure, Kind lastKind, Time now);
+    bool acquit(const RefusedVersion &failure, Time now);
+    void retrySuspect();
+    void endAcquittals(HostCause::Kind cause);
+    [[nodiscard]] bool has(VersionState state) const;
+    [[nodiscard]] bool hasReturnedFromReload() const;
+    [[nodiscard]] bool canStart() const;
+    [[nodiscard]] SharedOffer watched() const;
+    [[nodiscard]] std::optional<Time> probationEnd() const;
+
+    void apply(const Entry &entry, VersionEvent event);
+    void fail(const Entry &entry, VersionEvent event, RefusedVersion failure);
+    void rename(const Entry &entry, SharedOffer offer);
+    void recall();
+    const Entry *addCopy(const SharedOffer &copy);
+    void keepVerdict(const Entry &entry);
+    void beginTurn();
+    void accept(const Entry &entry);
+    void supersede(const Entry &entry, const Entry &successor);
+    void settle();
+    void checkInvariants() const;
+    [[nodiscard]] std::list<Entry>::iterator positionOf(const Entry &entry);
+    [[nodiscard]] const Entry *entryOf(const SharedOffer &offer) const;
+    [[nodiscard]] const Entry *storedEntry() const;
+    [[nodiscard]] const Entry *candidateEntry() const;
+    [[nodiscard]] const Entry *entryToVerify() const;
+    [[nodiscard]] const Entry *culprit(const HostCause &cause) const;
+    [[nodiscard]] bool isReported(const Entry &entry) const;
+    [[nodiscard]] SharedOffer storedAsCandidate() const;
+
+    /// Returns null if no entry matches.
+    [[nodiscard]] const Entry *findLast(const auto &matches) const
+    {
+        const auto entry = std::find_if(m_entries.rbegin(), m_entries.rend(), matches);
+        return entry != m_entries.rend() ? &*entry : nullptr;
+    }
+
+    Options m_options;
+    std::list<Entry> m_entries; ///< In the order of their arrival
+    std::vector<Transition> m_transitions;
+    std::optional<Memory> m_memory; ///< Of the last run, until the nodes have had their chance to replace it
+
+    // What the nodes have said
+    SharedOffer m_stored;
+    std::optional<std::string> m_restoredVersion; ///< See keepAfterRecovery(); until a node sends another version
+    std::string m_base;
+    SharedOffer m_offered;
+    LatecomerRule m_turn;
+
+    // What the files and the program have
+    SharedOffer m_original;
+    SharedOffer m_unwritable;
+    SharedOffer m_written;
+    SharedOffer m_loaded;
+    std::optional<Time> m_loadedAt; ///< The start of the trial of m_loaded; nothing while the program is stopped
+    SharedOffer m_replacedCandidate; ///< A program does not say when it has stopped using it.
+    Time m_replacedAt;
+};
+
+} // namespace nesoi

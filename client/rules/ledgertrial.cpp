@@ -1,0 +1,341 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// What becomes of a version once it is written, and what the instance reports and remembers of that.
+
+#include "rules/ledger.h"
+
+#include <cassert>
+#include <iterator>
+#include <ranges>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr std::chrono::seconds maxReloadTime{30}; ///< How long a running program may keep a candidate that was replaced
+
+bool hasFailedReload(const Ledger::Entry &entry, VersionState state)
+{
+    return entry.state == state && entry.failure.cause == HostCause::Reload;
+}
+
+/// Returns whether the failure is one of the program, which no verification would find again.
+bool isOfProgram(const RefusedVersion &failure)
+{
+    return failure.cause == HostCause::Exit || failure.cause == HostCause::Check || failure.cause == HostCause::Reload;
+}
+
+/// Returns whether the earlier version has failed in the same way. An exit always counts.
+bool isAcquittedOf(const Ledger::Entry &entry, const HostCause &cause)
+{
+    return entry.state == VersionState::Acquitted && cause != HostCause::Exit
+        && (cause == HostCause::Reload) == (entry.failure.cause == HostCause::Reload);
+}
+
+/// Returns whether the health of the program with an earlier version decides on this one.
+bool awaitsCheck(const Ledger::Entry &entry)
+{
+    return entry.kind != Ledger::Kind::Candidate && entry.failure.cause != HostCause::Reload
+        && (entry.state == VersionState::Suspect || entry.state == VersionState::Shelved);
+}
+
+} // namespace
+
+void Ledger::write(const SharedOffer &offer, Time now)
+{
+    assert(offer == wanted());
+    if (m_written && entryOf(m_written)->kind != Kind::Stored && m_written != offer) {
+        m_replacedCandidate = hasChanged() ? m_written : nullptr;
+        m_replacedAt = now;
+    }
+    m_written = offer;
+    m_unwritable.reset();
+    settle();
+}
+
+void Ledger::writeFailed()
+{
+    if (const Entry *entry = entryOf(wanted()); entry->kind == Kind::Stored)
+        m_unwritable = entry->offer;
+    else
+        fail(*entry, FailsFinally, {HostCause::Write, "The file cannot be written."});
+    settle();
+}
+
+/// Lets the first version return to the files from before it.
+void Ledger::proveOriginal()
+{
+    if (m_original && !has(Proven) && m_written && !m_written->version().empty())
+        m_entries.push_front({m_original, Kind::Stored, Proven});
+}
+
+/// The program has got what is written. Does nothing if it had that before, unless it has just started.
+void Ledger::load(bool isStart, Time now)
+{
+    const Entry *entry = entryOf(m_written);
+    if (!entry || (m_options.waitsForStart && !isStart))
+        return;
+    if (hasFailedReload(*entry, Acquitted))
+        apply(*entry, Retried);
+    if (isStart || entry != entryOf(m_loaded) || entry->state == Accepted) {
+        apply(*entry, Loaded);
+        m_loadedAt = now;
+    }
+    m_loaded = m_written;
+    if (isStart)
+        m_replacedCandidate.reset();
+    for (const Entry &other : m_entries) {
+        if (&other != entry && hasFailedReload(other, Suspect))
+            apply(other, EarlierWorks);
+    }
+    // A failure returns to the last version that was healthy, and from there to the proven one.
+    int healthy = 0;
+    for (const Entry &earlier : std::ranges::subrange(std::reverse_iterator(positionOf(*entry)), m_entries.rend())) {
+        if (entry->kind != Kind::Stored || !isUsable(entry->state) || earlier.kind != Kind::Stored)
+            continue;
+        healthy += earlier.state == Healthy ? 1 : 0;
+        if (earlier.state != Proven && (earlier.state != Healthy || healthy > 1))
+            supersede(earlier, *entry);
+    }
+    advanceTo(now);
+}
+
+void Ledger::check(bool isHealthy, Time now)
+{
+    advanceTo(now);
+    const Entry *loaded = entryOf(m_loaded);
+    if (!loaded)
+        return;
+    apply(*loaded, isHealthy ? CheckPasses : CheckFails);
+    for (const Entry &entry : m_entries) {
+        if (isHealthy && awaitsCheck(entry) && isUsable(loaded->state))
+            apply(entry, EarlierWorks);
+    }
+    if (m_turn.processCheck(loaded->kind == Kind::Late && loaded->state == Healthy, now)) {
+        positionOf(*loaded)->kind = Kind::Stored;
+        rename(*loaded, m_stored);
+        apply(*loaded, EndsBake);
+        accept(*loaded);
+    }
+    advanceTo(now);
+}
+
+/// Returns nothing unless only time has to pass.
+std::optional<Ledger::Time> Ledger::probationEnd() const
+{
+    const Entry *loaded = entryOf(m_loaded);
+    if (!loaded || loaded->kind != Kind::Stored || stateAfter(loaded->state, EndsProbation) == loaded->state)
+        return std::nullopt;
+    if (!has(Proven)) // The first version has nothing to return to.
+        return m_loadedAt;
+    if (!m_loadedAt || loaded->offer->version().empty()) // A local copy may be an edit, so it replaces no proven one.
+        return std::nullopt;
+    const bool hasPassed = loaded->state == Healthy || m_options.probation == Duration();
+    return hasPassed ? std::optional(*m_loadedAt + m_options.probation) : std::nullopt;
+}
+
+void Ledger::advanceTo(Time now)
+{
+    if (const std::optional<Time> end = probationEnd(); end && now >= *end) {
+        const Entry &loaded = *entryOf(m_loaded);
+        for (const Entry &earlier : std::ranges::subrange(m_entries.begin(), positionOf(loaded))) {
+            if (earlier.kind == Kind::Stored)
+                supersede(earlier, loaded);
+        }
+        apply(loaded, EndsProbation);
+    }
+    if (now >= m_replacedAt + maxReloadTime)
+        m_replacedCandidate.reset();
+    settle();
+}
+
+/// Returns the version with which a failing health check matters, or null.
+SharedOffer Ledger::watched() const
+{
+    if (const Entry *entry = culprit(HostCause::Check))
+        return entry->offer;
+    return findLast(awaitsCheck) ? good() : nullptr;
+}
+
+/// Returns the version that may have caused a failure and can be replaced, or null. It may have failed before.
+const Ledger::Entry *Ledger::culprit(const HostCause &cause) const
+{
+    const Entry *loaded = entryOf(m_loaded);
+    const Entry *written = m_options.waitsForStart ? loaded : entryOf(m_written);
+    if (!written)
+        return nullptr;
+    const bool isNew = !isEstablished(written->state) && (!loaded || differ(*m_written, *m_loaded));
+    const Entry *entry = loaded;
+    if (cause == HostCause::Reload)
+        entry = isNew && written != loaded ? written : nullptr;
+    else if (cause == HostCause::Exit && written->kind == Kind::Stored && m_replacedCandidate)
+        entry = entryOf(m_replacedCandidate);
+    else if (written->kind != Kind::Stored || (cause == HostCause::Exit && isNew))
+        entry = written;
+    if (!entry || isAcquittedOf(*entry, cause) || (cause == HostCause::Check && !isUsable(entry->state)))
+        return nullptr;
+    const bool isOnProbation = entry->state != Proven && m_options.probation > Duration() && has(Proven);
+    return entry->kind != Kind::Stored || cause == HostCause::Reload || isOnProbation ? entry : nullptr;
+}
+
+/// Returns true if a version of a kind up to lastKind explains the failure. Then another one is wanted.
+bool Ledger::blame(const RefusedVersion &failure, Kind lastKind, Time now)
+{
+    advanceTo(now);
+    const bool isReload = failure.cause == HostCause::Reload;
+    for (const Entry &entry : m_entries) {
+        if (isReload && entry.kind == Kind::Candidate && hasFailedReload(entry, Suspect))
+            apply(entry, Dismissed); // The old files fail, too. But its rollout rolls back in any case.
+    }
+    const Entry *entry = culprit(failure.cause);
+    if (!entry || entry->kind > lastKind)
+        return false;
+    if (entry->kind == Kind::Stored)
+        proveOriginal();
+    if (entry->kind == Kind::Stored && !has(Proven))
+        return false;
+    fail(*entry, entry->kind == Kind::Candidate && !isReload ? FailsFinally : Fails, failure);
+    settle();
+    return true;
+}
+
+/// The first cause of a refusal stays. Only the last refusal of a candidate, and of a stored version, is of interest.
+void Ledger::fail(const Entry &entry, VersionEvent event, RefusedVersion failure)
+{
+    if (stateAfter(entry.state, event) == entry.state && entry.state != Rejected)
+        return;
+    failure.version = entry.offer->version();
+    positionOf(entry)->failure = std::move(failure);
+    apply(entry, event);
+    for (const Entry &other : std::ranges::subrange(m_entries.begin(), positionOf(entry))) {
+        if (other.kind == entry.kind && (other.state == entry.state || other.state == Barred) && other.state != Suspect)
+            supersede(other, entry);
+    }
+}
+
+/// No version explains the failure. Returns true if this shows that the earlier version is no better than a later one.
+bool Ledger::acquit(const RefusedVersion &failure, Time now)
+{
+    const Entry *loaded = entryOf(m_loaded);
+    const bool isReturning = findLast(awaitsCheck) && loaded && isUsable(loaded->state);
+    bool hasAcquitted = false;
+    for (const Entry &entry : m_entries) {
+        // Without --fallback, only a late version is refused for an exit or a health check.
+        const bool wasLate = m_options.probation == Duration() && entry.failure.cause != HostCause::Reload;
+        const Duration patience = wasLate ? std::chrono::seconds(defaultRolloutTimeout) : m_options.probation;
+        const bool isEarlyExit = failure.cause == HostCause::Exit && m_loadedAt && now < *m_loadedAt + patience;
+        const bool isCleared
+            = failure.cause == HostCause::Reload ? hasFailedReload(entry, Suspect) : isReturning || isEarlyExit;
+        if (!isCleared || entry.kind == Kind::Candidate || !isOfProgram(entry.failure)
+            || stateAfter(entry.state, EarlierFails) == entry.state)
+            continue;
+        const bool isAvailable
+            = entry.offer->failure.empty() && (!m_stored || entry.offer->version() <= m_stored->version());
+        positionOf(entry)->failure.cause = failure.cause;
+        apply(entry, isAvailable ? EarlierFails : Superseded);
+        hasAcquitted = true;
+    }
+    settle();
+    return hasAcquitted;
+}
+
+/// Returns whether a stored version has failed to load, and the files have the version before it.
+bool Ledger::hasReturnedFromReload() const
+{
+    return findLast([](const Entry &entry) { return entry.kind != Kind::Candidate && hasFailedReload(entry, Suspect); })
+        && m_written == good() && !m_written->isOriginal();
+}
+
+/// The service was down, and has come up with the earlier version. So the suspect gets one more trial.
+void Ledger::retrySuspect()
+{
+    for (Entry &entry : m_entries) {
+        if (entry.kind != Kind::Candidate && hasFailedReload(entry, Suspect) && entry.retries == 0) {
+            ++entry.retries;
+            apply(entry, Retried);
+        }
+    }
+}
+
+/// The common cause of these failures may have gone, so the earlier version is worth another look.
+void Ledger::endAcquittals(HostCause::Kind cause)
+{
+    for (const Entry &entry : m_entries) {
+        if (isAcquittedOf(entry, cause))
+            apply(entry, cause == HostCause::Reload ? Retried : KeepsFailing);
+    }
+}
+
+bool Ledger::canStart() const
+{
+    return m_written ? isUsable(entryOf(m_written)->state) : m_options.content == Content::OnlyTemplates;
+}
+
+bool Ledger::isTrying() const
+{
+    const Entry *written = entryOf(m_written);
+    return written && written->kind != Kind::Stored && isUsable(written->state);
+}
+
+std::string Ledger::usedVersion() const
+{
+    if (const SharedOffer &offer = m_options.waitsForStart ? m_written : m_loaded)
+        return offer->version();
+    const Memory last = memory();
+    return last.versions.empty() ? std::string() : last.versions.back()->version();
+}
+
+std::optional<RefusedVersion> Ledger::refusal() const
+{
+    std::optional<RefusedVersion> last;
+    if (m_unwritable && m_unwritable == m_stored && m_unwritable == good())
+        last = {HostCause::Write, "The file cannot be written.", m_stored->version()};
+    for (const Entry &entry : m_entries) {
+        if (isReported(entry) && (!last || last->version <= entry.failure.version))
+            last = entry.failure;
+    }
+    const bool isOvertaken = last && isTrying() && last->version < m_written->version();
+    return isOvertaken ? std::nullopt : last;
+}
+
+bool Ledger::isReported(const Entry &entry) const
+{
+    if (entry.kind == Kind::Candidate)
+        return entry.state == Suspect || entry.state == Refused || (entry.state == Barred && entry.offer == m_offered);
+    // A reload fails for many reasons, so a mere suspicion must not cause an automatic revert.
+    const bool isRefused = entry.state == Rejected || entry.state == Refused
+        || (entry.state == Suspect && !hasFailedReload(entry, Suspect));
+    const std::string &version = entry.offer->version();
+    return isRefused && !version.empty() && (!m_stored || version <= m_stored->version())
+        && (&entry == storedEntry() || !good() || version > good()->version());
+}
+
+std::optional<LateState> Ledger::lateState() const
+{
+    const Entry *stored = storedEntry();
+    return stored && stored->kind == Kind::Late && !isReported(*stored) ? std::optional(m_turn.state()) : std::nullopt;
+}
+
+Ledger::Memory Ledger::memory() const
+{
+    Memory memory = m_memory.value_or(Memory());
+    for (const Entry &entry : m_entries) {
+        const bool isKept = isEstablished(entry.state) || (entry.state == Acquitted && &entry == entryOf(m_loaded));
+        if (entry.kind == Kind::Stored && isKept && (entry.state == Proven || !entry.offer->version().empty()))
+            memory.versions.push_back(entry.offer);
+        if (!isOfProgram(entry.failure) || !(isReported(entry) || entry.state == Refused || entry.state == Barred))
+            continue;
+        if (entry.kind == Kind::Candidate) {
+            memory.candidateRefusal = entry.failure;
+        } else if (!memory.refusal || memory.refusal->version < entry.failure.version) {
+            memory.refusal = entry.failure;
+            memory.refused = entry.kind == Kind::Late ? m_stored : entry.offer;
+        }
+    }
+    return memory;
+}
+
+} // namespace nesoi
