@@ -5,6 +5,7 @@
 #include "run/files/environment.h"
 
 #include <algorithm>
+#include <cassert>
 #include <chrono>
 #include <utility>
 
@@ -27,7 +28,7 @@ Admission::Admission(EventLoop &loop, std::list<ApplicationWatch> &watches, std:
     , m_pause(loop, [this] { advance(); })
     , m_retry(loop,
               [this] {
-                  m_isRoundDue = true;
+                  m_round = Round::Outdated;
                   advance();
               })
     , m_patience(loop, [this] { advance(); })
@@ -37,11 +38,11 @@ Admission::Admission(EventLoop &loop, std::list<ApplicationWatch> &watches, std:
 void Admission::pause()
 {
     m_pause.start(1s);
-    if (m_placesFiles) {
-        cancelTrial();
+    if (placesFiles()) {
+        stopTrial(Trial::Paused);
         update(); // The trial may have placed only what is written next.
     }
-    if (!m_isVerifying)
+    if (!isVerifying())
         putBack();
 }
 
@@ -53,18 +54,21 @@ void Admission::hold(bool isHeld)
 
 void Admission::stop()
 {
-    cancelTrial();
-    m_isStopped = true;
+    stopTrial(Trial::Pending);
+    m_phase = Phase::Stopped;
 }
 
 void Admission::advance()
 {
-    if (m_isStopped)
+    assert(m_trial == Trial::Pending || (!m_trials.empty() && m_phase != Phase::Stopped));
+    assert(m_trial != Trial::VerifyingPlaced || (!m_isHeld && !m_pause.isActive()));
+    assert(isVerifying() || !m_patience.isActive());
+    if (m_phase == Phase::Stopped)
         return;
     dropOvertakenTrials();
     followHosts();
     m_changed(); // A trial builds on the renderings of what is chosen.
-    if (m_isVerifying)
+    if (isVerifying())
         return;
     putBack();
     if (!std::ranges::all_of(m_watches, &ApplicationWatch::hasAsked)
@@ -72,9 +76,9 @@ void Admission::advance()
         return;
     // Hosts that keep changing must not delay the start, so one round after the first one is enough.
     const bool hasTrial = !m_trials.empty() || beginRound();
-    if (!m_hasSettled && (!hasTrial || m_rounds > 2)) {
+    if (m_phase == Phase::Starting && (!hasTrial || m_rounds > 2)) {
         std::ranges::for_each(m_templates, &TemplateFile::useLastFile);
-        m_hasSettled = true;
+        m_phase = Phase::Settled;
         m_changed();
     }
     if (hasTrial)
@@ -88,17 +92,15 @@ void Admission::dropOvertakenTrials()
             trial, [](const Change &one) { return one.watch && one.watch->rule().unaccepted() != one.offer; });
     };
     // Hosts may change faster than a command runs. So other changes overtake only versions that take unusually long.
-    const bool isSlow = m_isVerifying && m_hasSettled && !m_patience.isActive() && m_trials.front().back().watch;
+    const bool isSlow = isVerifying() && hasSettled() && !m_patience.isActive() && m_trials.front().back().watch;
     const bool yields = isSlow && std::ranges::any_of(unaccepted(), [this](const Change &one) { return isNew(one); });
     const auto first = yields ? m_trials.begin() : std::ranges::find_if(m_trials, hasOutdatedVersion);
     if (first == m_trials.end())
         return;
-    if (first == m_trials.begin()) {
-        cancelTrial();
-        m_placesFiles = false;
-    }
+    if (first == m_trials.begin())
+        stopTrial(Trial::Pending);
     m_trials.erase(first, m_trials.end());
-    m_isRoundDue = true;
+    m_round = Round::Outdated;
 }
 
 /// Accepts the hosts that need no command. They wait while files are placed, because the program would read those.
@@ -107,7 +109,7 @@ void Admission::followHosts()
     const Offers chosen = offersOf(m_watches, &VersionRule::chosen);
     for (TemplateFile &file : m_templates) {
         const SharedHosts hosts = file.unaccepted();
-        const bool isReady = !m_placesFiles && file.hosts() && file.rendering().output.verifyCommand.empty();
+        const bool isReady = !placesFiles() && file.hosts() && file.rendering().output.verifyCommand.empty();
         if (isReady && file.canRender(chosen, hosts) && file.render(chosen, *hosts))
             file.accept(hosts);
     }
@@ -128,7 +130,7 @@ bool Admission::beginRound()
     }
     if (!versions.empty())
         m_trials.push_back(std::move(versions));
-    if (changes.empty() || (m_trials.empty() && !m_isRoundDue && accepted() == m_basis))
+    if (changes.empty() || (m_trials.empty() && m_round != Round::Outdated && accepted() == m_basis))
         return false;
     if (m_trials.empty() || m_trials.front() != changes)
         m_trials.push_back(changes);
@@ -136,8 +138,7 @@ bool Admission::beginRound()
     ++m_rounds;
     m_tried = changes;
     m_basis = accepted();
-    m_hasRefused = false;
-    m_isRoundDue = false;
+    m_round = Round::Accepting;
     return true;
 }
 
@@ -147,7 +148,7 @@ void Admission::beginTrial()
     std::erase_if(trial, [](const Change &change) { return change.file && !change.file->unaccepted(); });
     if (trial.empty()) {
         m_trials.pop_front();
-        m_placesFiles = false;
+        m_trial = Trial::Pending;
         update();
         return;
     }
@@ -155,19 +156,21 @@ void Admission::beginTrial()
     if (!files)
         return;
     // Any other file may include one that is placed. But the hosts of a template concern only its own command.
-    const auto isNewAndPlaced = [](const Verifier::File &file) { return file.isNew && file.isPlaced(); };
+    const auto isNewAndPlaced = [](const Verifier::File &file) { return file.isNew() && file.isPlaced(); };
     const bool concernsAll = trial.back().watch && std::ranges::any_of(*files, isNewAndPlaced);
     std::optional<std::vector<std::string>> variables = variablesOnTrial();
     for (Verifier::File &file : *files)
-        file.needsCommand = !file.output->verifyCommand.empty() && (file.isNew || concernsAll);
+        file.needsCommand = !file.output->verifyCommand.empty() && (file.isNew() || concernsAll);
     if (std::ranges::none_of(*files, &Verifier::File::needsCommand))
         files->clear();
     else if (!variables)
         return;
-    m_placesFiles = std::ranges::any_of(*files, &Verifier::File::isPlaced);
-    if (m_placesFiles && (m_isHeld || m_pause.isActive()))
+    const bool isAnyPlaced = std::ranges::any_of(*files, &Verifier::File::isPlaced);
+    if (isAnyPlaced && (m_isHeld || m_pause.isActive())) {
+        m_trial = Trial::Paused;
         return;
-    m_isVerifying = true;
+    }
+    m_trial = isAnyPlaced ? Trial::VerifyingPlaced : Trial::Verifying;
     m_trialStart = Clock::now();
     m_patience.start(2 * m_longestSuccess + 1s);
     m_verifier.start(*std::move(files), std::move(variables).value_or(std::vector<std::string>()));
@@ -176,6 +179,7 @@ void Admission::beginTrial()
 /// Ends the trial and returns nothing if a template cannot be rendered.
 std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
 {
+    using enum Verifier::Content;
     std::vector<Verifier::File> files;
     Offers offers;
     for (ApplicationWatch &watch : m_watches) {
@@ -184,11 +188,11 @@ std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
             continue;
         offers.emplace(watch.application().name, offer);
         const bool differs = !watch.isAvailable() || watch.rule().differ(*offer, *watch.rule().chosen());
+        const Verifier::Content content = differs ? New : watch.rule().hasChanged() ? Accepted : Written;
         files.push_back({.output = &watch.application(),
                          .file = &watch.file(),
                          .bytes = offer->configuration.bytes,
-                         .isNew = differs,
-                         .isUnwritten = differs || watch.rule().hasChanged()});
+                         .content = content});
     }
     m_renderedHosts.clear();
     for (TemplateFile &file : m_templates) {
@@ -204,11 +208,9 @@ std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
             return std::nullopt;
         }
         const bool differs = !file.isChosen(*bytes);
-        files.push_back({.output = &file.rendering().output,
-                         .file = &file.file(),
-                         .bytes = *std::move(bytes),
-                         .isNew = differs,
-                         .isUnwritten = differs || file.hasChanged()});
+        const Verifier::Content content = differs ? New : file.hasChanged() ? Accepted : Written;
+        files.push_back(
+            {.output = &file.rendering().output, .file = &file.file(), .bytes = *std::move(bytes), .content = content});
         m_renderedHosts.push_back({.file = &file, .hosts = hosts});
     }
     return files;
@@ -260,9 +262,8 @@ std::optional<std::vector<std::string>> Admission::variablesOnTrial() const
 void Admission::endTrial(const std::optional<RefusedVersion> &refusal, const std::string &file,
                          const std::string &message)
 {
-    m_isVerifying = false;
-    m_placesFiles = false;
-    m_patience.stop();
+    assert(refusal || isVerifying());
+    stopTrial(Trial::Pending);
     const Changes trial = std::move(m_trials.front());
     m_trials.pop_front();
     update();
@@ -296,8 +297,10 @@ void Admission::refuse(const Change &change, const RefusedVersion &refusal)
 {
     if (change.watch && change.watch->rule().unaccepted() == change.offer)
         change.watch->refuse(*change.offer, refusal);
-    if (!std::exchange(m_hasRefused, true))
+    if (m_round == Round::Accepting) {
+        m_round = Round::Refused;
         m_basis = accepted();
+    }
     // The cause may lie outside the configuration and go away, as a name that did not resolve.
     const bool isOfTemplate = !change.watch || m_options.isInTemplate(change.watch->application());
     if ((isOfTemplate && refusal.cause != HostCause::Template) || (change.watch && change.watch->rule().needsRetry()))
@@ -305,11 +308,11 @@ void Admission::refuse(const Change &change, const RefusedVersion &refusal)
 }
 
 /// The trial stays in the round.
-void Admission::cancelTrial()
+void Admission::stopTrial(Trial next)
 {
     m_verifier.cancel();
     m_patience.stop();
-    m_isVerifying = false;
+    m_trial = next;
 }
 
 /// Ends the placements. A file that is accepted stays if the program is about to get it.

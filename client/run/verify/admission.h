@@ -33,7 +33,7 @@ public:
     /// An application or the hosts of a template may have changed.
     void update() { m_next.start({}); }
     /// A refusal may have been withdrawn, so a version needs another trial although nothing is new.
-    void reconsider() { m_isRoundDue = true; }
+    void reconsider() { m_round = Round::Outdated; }
     /// The program is about to read its files. Until it has had the time for that, no file is placed.
     void pause();
     /// Like pause(), but the time begins only when this is called with false.
@@ -43,10 +43,23 @@ public:
     /// Handles SIGCHLD.
     void collectVerification() { m_verifier.collectResult(); }
 
-    /// Returns whether all that was there at the start is accepted or refused.
-    [[nodiscard]] bool hasSettled() const { return m_hasSettled; }
+    /// Returns whether all that was there at the start is accepted or refused. Returns false after stop().
+    [[nodiscard]] bool hasSettled() const { return m_phase == Phase::Settled; }
 
 private:
+    enum class Phase { Starting, Settled, Stopped };
+    enum class Round {
+        Accepting, ///< It has refused nothing so far.
+        Refused,
+        Outdated, ///< It was cut short or is long ago, so another one is due even if nothing has changed.
+    };
+    enum class Trial {
+        Pending, ///< It has not begun, or there is none.
+        Paused, ///< It places files as soon as the pause is over.
+        Verifying,
+        VerifyingPlaced, ///< Like Verifying, but it places files.
+    };
+
     /// A version of an application, or the hosts of a template.
     struct Change {
         ApplicationWatch *watch = nullptr;
@@ -70,8 +83,10 @@ private:
     [[nodiscard]] std::optional<std::vector<std::string>> variablesOnTrial() const;
     void endTrial(const std::optional<RefusedVersion> &refusal, const std::string &file, const std::string &message);
     void refuse(const Change &change, const RefusedVersion &refusal);
-    void cancelTrial();
+    void stopTrial(Trial next);
     void putBack();
+    [[nodiscard]] bool isVerifying() const { return m_trial == Trial::Verifying || m_trial == Trial::VerifyingPlaced; }
+    [[nodiscard]] bool placesFiles() const { return m_trial == Trial::Paused || m_trial == Trial::VerifyingPlaced; }
     [[nodiscard]] Changes unaccepted() const;
     [[nodiscard]] Changes accepted() const;
     [[nodiscard]] bool isNew(const Change &change) const;
@@ -88,17 +103,14 @@ private:
     Clock::time_point m_trialStart;
     Clock::duration m_longestSuccess{}; ///< Of a trial
     std::deque<Changes> m_trials; ///< What is left of the round
-    bool m_isVerifying = false; ///< The first of m_trials has begun.
-    bool m_placesFiles = false; ///< The first of m_trials does, as soon as the pause is over.
+    Trial m_trial = Trial::Pending; ///< The state of the first of m_trials
     Changes m_renderedHosts; ///< Of the templates in the trial
     Changes m_tried; ///< The changes of the last round
     Changes m_basis; ///< What was accepted when that round refused its first change, or else when it began
-    bool m_isRoundDue = false; ///< Even if nothing has changed, because the last one was cut short or is long ago
-    bool m_hasRefused = false; ///< In this round
+    Round m_round = Round::Accepting; ///< The state of that round
     unsigned m_rounds = 0;
-    bool m_hasSettled = false;
+    Phase m_phase = Phase::Starting;
     bool m_isHeld = false;
-    bool m_isStopped = false;
 };
 
 } // namespace nesoi

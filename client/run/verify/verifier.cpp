@@ -49,7 +49,7 @@ void Verifier::placeFiles()
         const std::optional<Error> problem = one.isPlaced() ? one.file->place(one.bytes) : std::nullopt;
         if (problem && one.output->verifiesInPlace) { // For other files, the later write reports the problem.
             log(problem->text);
-            finish(RefusedVersion{HostCause::Write, "The file cannot be written."}, one.output->file);
+            m_done(RefusedVersion{HostCause::Write, "The file cannot be written."}, one.output->file);
             return;
         }
     }
@@ -60,7 +60,7 @@ void Verifier::placeFiles()
 void Verifier::verifyNext()
 {
     if (m_files.empty()) {
-        finish(std::nullopt, {});
+        m_done(std::nullopt, {});
         return;
     }
     const File &next = m_files.front();
@@ -73,7 +73,7 @@ void Verifier::verifyNext()
     } else if (const auto copy = m_copies.find(next.output); copy != m_copies.end()) {
         if (const std::optional<Error> problem = copy->second.create(next.bytes)) {
             log(problem->text);
-            finish(RefusedVersion{HostCause::Write, "The file for --verify cannot be written."}, next.output->file);
+            m_done(RefusedVersion{HostCause::Write, "The file for --verify cannot be written."}, next.output->file);
             return;
         }
         temporaryFile = copy->second.path();
@@ -88,15 +88,9 @@ void Verifier::processResult(const std::optional<BackgroundCommand::Fault> &fail
     m_files.pop_front();
     cancel();
     if (failure)
-        finish(RefusedVersion{HostCause::Verify, "The --verify command " + failure->text, {}, failure->exitCode}, file);
+        m_done(RefusedVersion{HostCause::Verify, "The --verify command " + failure->text, {}, failure->exitCode}, file);
     else
         verifyNext();
-}
-
-void Verifier::finish(std::optional<RefusedVersion> refusal, const std::string &file)
-{
-    cancel();
-    m_done(std::move(refusal), file);
 }
 
 } // namespace nesoi

@@ -27,19 +27,24 @@ namespace nesoi
 class Verifier
 {
 public:
+    enum class Content {
+        New, ///< The program would get something else than what is accepted.
+        Accepted, ///< The program has not got it yet.
+        Written,
+    };
     /// An application or the result of a template.
     struct File {
         const RunOptions::Application *output;
         DeliveredFile *file;
         std::string bytes;
-        bool isNew; ///< The program would get something else than what is accepted.
-        bool isUnwritten; ///< It is new, or the program has not got what is accepted.
+        Content content;
         bool needsCommand = false;
 
+        [[nodiscard]] bool isNew() const { return content == Content::New; }
         [[nodiscard]] bool isPlaced() const
         {
-            return isUnwritten && file->isRegular()
-                && (!isNew || output->verifyCommand.empty() || output->verifiesInPlace);
+            return content != Content::Written && file->isRegular()
+                && (!isNew() || output->verifyCommand.empty() || output->verifiesInPlace);
         }
     };
     /// refusal: nothing if all commands have succeeded. file: the path of the one that is refused; may be empty.
@@ -59,7 +64,6 @@ private:
     void placeFiles();
     void verifyNext();
     void processResult(const std::optional<BackgroundCommand::Fault> &failure);
-    void finish(std::optional<RefusedVersion> refusal, const std::string &file);
 
     Clock::duration m_timeout;
     Done m_done;
