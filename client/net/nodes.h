@@ -187,6 +187,7 @@ public:
     void setPath(const std::string &path) { m_path = path; } ///< For the next request
     void setCompanion(Companion companion) { m_companion = std::move(companion); }
     void start() { sendRequest(); }
+    [[nodiscard]] bool isActive() const { return m_timer.isActive() || m_request.isInFlight(); }
     /// Returns whether the last response has told the companion something.
     [[nodiscard]] bool servesCompanion() const { return m_servesCompanion; }
     void stop();

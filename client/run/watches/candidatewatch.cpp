@@ -6,6 +6,7 @@
 #include "base/output.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cstdlib>
 #include <tuple>
 #include <utility>
@@ -55,15 +56,9 @@ ResourceWatch::Companion CandidateWatch::companion()
     return {query, [this](const HttpResponse &response) { return receiveAnnouncement(response); }};
 }
 
-void CandidateWatch::start()
-{
-    fetch(false);
-}
-
 bool CandidateWatch::receiveAnnouncement(const HttpResponse &response)
 {
-    m_hasAnnouncement = !response.rolloutTag.empty();
-    m_needsWatch = !m_hasAnnouncement;
+    m_announcement = response.rolloutTag.empty() ? Announcement::Unusable : Announcement::Received;
     // After a break, a tag that no part has makes the next node respond at once, which ends the second long poll.
     m_announcedTag = response.status == 0 ? "unknown" : response.rolloutTag;
     chooseRequest();
@@ -78,17 +73,18 @@ bool CandidateWatch::hasAnnouncedPart() const
 
 void CandidateWatch::chooseRequest()
 {
-    const bool watches = m_needsWatch && !m_pause.isActive();
-    if (m_isWatching && !watches) {
-        m_isWatching = false;
+    if (m_announcement != Announcement::Unusable || m_pause.isActive())
         m_watch.stop();
-    }
     if (m_request.isInFlight() || m_pause.isActive())
         return;
-    if (watches && !std::exchange(m_isWatching, true))
+    if (m_announcement == Announcement::Unusable && !m_watch.isActive()) {
         m_watch.resume(m_etag);
-    else if (std::exchange(m_hasAnnouncement, false) && !hasAnnouncedPart())
-        fetch(true);
+    } else if (m_announcement == Announcement::Received) {
+        assert(!m_announcedTag.empty());
+        m_announcement = Announcement::Awaited;
+        if (!hasAnnouncedPart())
+            fetch(true);
+    }
 }
 
 void CandidateWatch::fetch(bool isConditional)
@@ -99,10 +95,8 @@ void CandidateWatch::fetch(bool isConditional)
     if (isConditional && m_etag && !m_etag->empty())
         request.fields.push_back("If-None-Match: " + *m_etag);
     m_request.send(std::move(request), [this](const HttpResponse &response) {
-        if (response.status != 200 && response.status != 304 && response.status != 404) {
-            m_needsWatch = true; // It repeats the request.
-            m_hasAnnouncement = false;
-        }
+        if (response.status != 200 && response.status != 304 && response.status != 404)
+            m_announcement = Announcement::Unusable; // The watch repeats the request.
         receive(response);
     });
 }
@@ -154,11 +148,10 @@ void CandidateWatch::followRule()
         std::ignore = m_lastFailure.write(m_storedFailure);
     if (std::exchange(m_parsedVersion, m_rule.candidate()) != m_rule.candidate())
         m_candidate = m_parsedVersion.empty() ? nullptr : parseCandidate();
-    const bool hasWatchedTurns = std::exchange(m_watchesTurns, m_rule.awaitsTurn());
-    if (!m_watchesTurns) {
+    if (!m_rule.awaitsTurn()) {
         m_turnsWatch.stop();
         m_rollout = {};
-    } else if (!hasWatchedTurns) {
+    } else if (!m_turnsWatch.isActive()) {
         m_turnsWatch.resume(std::nullopt);
     }
 }

@@ -31,7 +31,7 @@ public:
 
     /// Returns what the watch of the application needs to announce changes.
     [[nodiscard]] ResourceWatch::Companion companion();
-    void start();
+    void start() { fetch(false); }
     /// See CandidateRule::skipQueue(). It does not call the function.
     void skipQueue();
 
@@ -40,6 +40,12 @@ public:
     [[nodiscard]] const SharedOffer &candidate() const { return m_candidate; }
 
 private:
+    enum class Announcement {
+        Awaited,
+        Received, ///< It has not been compared with m_etag yet.
+        Unusable, ///< There is none, or the part could not be read. So m_watch is needed.
+    };
+
     [[nodiscard]] bool receiveAnnouncement(const HttpResponse &response);
     [[nodiscard]] bool hasAnnouncedPart() const;
     void chooseRequest();
@@ -56,13 +62,10 @@ private:
     std::function<void()> m_changed;
     NodeRequest m_request; ///< Reads the part once.
     ResourceWatch m_watch;
-    bool m_needsWatch = false;
-    bool m_isWatching = false;
+    Announcement m_announcement = Announcement::Awaited;
     std::string m_announcedTag; ///< For the next long poll of the application; empty if its node announces nothing
-    bool m_hasAnnouncement = false; ///< It has not been compared with m_etag yet.
     std::optional<std::string> m_etag; ///< Of the last response; empty if there is no rollout
     ResourceWatch m_turnsWatch;
-    bool m_watchesTurns = false;
     Timer m_pause;
     Timer m_ruleTimer;
     Timer m_refreshTimer;

@@ -73,7 +73,6 @@ void SecretRequest::requestNextPart()
     while (!m_pending.empty() && m_part.size() < maxPinsPerRequest)
         m_part.insert(m_pending.extract(m_pending.begin()));
     m_failedNodes = 0;
-    m_failure = {};
     askNode();
 }
 
