@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <random>
 #include <sstream>
@@ -62,15 +63,8 @@ std::optional<Error> MasterElection::writeRole()
     return m_writer.write(m_rule.isMaster() ? "master\n" : "standby\n");
 }
 
-void MasterElection::start()
-{
-    m_isStarted = true;
-    checkRights();
-}
-
 void MasterElection::stop()
 {
-    m_isStarted = false;
     m_request.cancel();
     m_requestTimer.stop();
     m_rule.programStops(Clock::now());
@@ -137,7 +131,7 @@ void MasterElection::processHosts(const HttpResponse &response, Clock::time_poin
     const auto master = std::ranges::find_if(m_hosts, [this](const MasterRule::Host &host) {
         return host.state == MasterRule::State::Master && host.instance != m_rule.self().instance;
     });
-    if (!m_isMaster && master != m_hosts.end())
+    if (!actsAsMaster() && master != m_hosts.end())
         logStatus("The master of " + m_service + " is " + master->name
                   + (master->instance.empty() ? ", which has set `master` without --elect." : "."));
 }
@@ -165,19 +159,22 @@ void MasterElection::processHeartbeat(const HttpResponse &response, Clock::time_
 void MasterElection::update()
 {
     m_rule.advanceTo(Clock::now());
-    if (m_isMaster != m_rule.isMaster())
+    const MasterRule::State before = m_announced;
+    if (actsAsMaster() != m_rule.isMaster())
         changeRole();
-    const MasterRule::State state = m_rule.self().state;
-    if (state != std::exchange(m_announced, state))
+    assert(actsAsMaster() == m_rule.isMaster());
+    m_announced = m_rule.self().state;
+    if (m_announced != before)
         m_registration.checkSoon();
 
-    if (state == MasterRule::State::Standby) {
+    if (m_announced == MasterRule::State::Standby) {
         m_leaseTimer.stop();
         m_heartbeatRetry.stop();
     } else {
         m_leaseTimer.start(m_rule.leaseEnd() - Clock::now());
     }
-    if (m_isStarted && !m_isMaster && m_checkedAt < m_rule.waitEnd())
+    const bool isStarted = m_request.isInFlight() || m_requestTimer.isActive();
+    if (isStarted && !actsAsMaster() && m_checkedAt < m_rule.waitEnd())
         m_waitTimer.start(m_rule.waitEnd() - Clock::now());
     else
         m_waitTimer.stop();
@@ -186,7 +183,7 @@ void MasterElection::update()
 void MasterElection::changeRole()
 {
     const std::optional<Error> problem = writeRole();
-    if (problem && !m_isMaster) { // Another instance can do better.
+    if (problem && !actsAsMaster()) { // Another instance can do better.
         logStatus("This instance cannot become the master of " + m_service + ": " + problem->text);
         m_rule.declineRole(problem->text, Clock::now());
         return;
@@ -195,10 +192,10 @@ void MasterElection::changeRole()
         const bool isRemoved = !m_writer.isStream() && unlink(m_roleFile.c_str()) == 0;
         log(problem->text + (isRemoved ? " It is removed, because it says master." : " It may still say master."));
     }
-    m_isMaster = !m_isMaster;
+    m_announced = m_rule.self().state;
     m_roleChanged();
-    logStatus(m_isMaster ? "This instance is the master of " + m_service + '.'
-                         : "This instance is no longer the master of " + m_service + ". " + m_rule.reason());
+    logStatus(actsAsMaster() ? "This instance is the master of " + m_service + '.'
+                             : "This instance is no longer the master of " + m_service + ". " + m_rule.reason());
 }
 
 void MasterElection::logStatus(const std::string &status)

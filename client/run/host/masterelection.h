@@ -28,7 +28,7 @@ public:
     std::optional<Error> writeRole();
 
     /// The program has started.
-    void start();
+    void start() { checkRights(); }
     /// Gives up the role. Call this before the host is deleted.
     void stop();
 
@@ -42,6 +42,7 @@ private:
     void changeRole();
     void logStatus(const std::string &status);
     [[nodiscard]] JsonMembers attributes();
+    [[nodiscard]] bool actsAsMaster() const { return m_announced == MasterRule::State::Master; }
 
     Registration &m_registration;
     std::string m_service; ///< "/srv/SERVICE"
@@ -55,9 +56,7 @@ private:
     Timer m_waitTimer;
     Timer m_leaseTimer;
     Timer m_heartbeatRetry;
-    bool m_isStarted = false;
-    bool m_isMaster = false; ///< What the program was told
-    MasterRule::State m_announced = MasterRule::State::Standby; ///< The state for which a heartbeat was requested
+    MasterRule::State m_announced = MasterRule::State::Standby; ///< What the program and the heartbeats were told
     Clock::time_point m_checkedAt; ///< When checkRights() was last called
     std::vector<MasterRule::Host> m_hosts; ///< Of the last response
     std::string m_etag; ///< Of m_hosts; empty if the next request must not wait

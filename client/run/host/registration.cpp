@@ -164,28 +164,6 @@ void Registration::start(Versions versions, std::vector<std::string> variables)
     check();
 }
 
-void Registration::setVersions(Versions versions)
-{
-    if (versions == m_versions)
-        return;
-    m_versions = std::move(versions);
-    checkSoon();
-}
-
-void Registration::setRefusals(Refusals refusals)
-{
-    if (refusals == m_refusals)
-        return;
-    m_refusals = std::move(refusals);
-    checkSoon();
-}
-
-void Registration::setLateStates(const Versions &states)
-{
-    if (std::exchange(m_lateStates, states) != states)
-        checkSoon();
-}
-
 void Registration::checkSoon()
 {
     if (m_checkTimer.isActive())

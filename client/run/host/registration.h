@@ -72,14 +72,14 @@ public:
     void collectCheck() { m_check.collectResult(); }
 
     /// Sets the attribute `using`: the versions of the applications that the program uses.
-    void setVersions(Versions versions);
+    void setVersions(Versions versions) { setAttribute(m_versions, std::move(versions)); }
 
     /// Call it before start() or setVersions(). In a trial, the attribute `nesoi_trial` identifies this process.
     void setTrial(bool isTrial) { m_isTrial = isTrial; }
     /// Sets the attribute `refused`: the versions that the program does not use, and why.
-    void setRefusals(Refusals refusals);
+    void setRefusals(Refusals refusals) { setAttribute(m_refusals, std::move(refusals)); }
     /// Sets the attribute `nesoi_late`.
-    void setLateStates(const Versions &states);
+    void setLateStates(const Versions &states) { setAttribute(m_lateStates, states); }
 
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
     void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }
@@ -99,6 +99,13 @@ public:
     void finish() { m_health.finish(); }
 
 private:
+    void setAttribute(auto &attribute, auto value)
+    {
+        if (value == attribute)
+            return;
+        attribute = std::move(value);
+        checkSoon();
+    }
     void check();
     void processCheck(const std::optional<HealthCheck::Fault> &failure);
     [[nodiscard]] HttpRequest makeRequest() const;
