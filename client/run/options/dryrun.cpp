@@ -189,12 +189,14 @@ void DryRun::checkFile(const std::string &path, const std::string *bytes, const 
         m_knowsAllFiles = false;
         return;
     }
-    const bool changes = file->isStream || readRegularFile(path) != *bytes;
+    using enum WritableFile::Kind;
+    const bool exists = file->kind != Created;
+    const bool changes = file->kind == Stream || readRegularFile(path) != *bytes;
     m_needsReload = m_needsReload || changes || reloadMarkOf(path).read();
-    const char *effect = !file->exists ? " would be created: " : changes ? " would be changed: " : " is unchanged: ";
-    printLines({file->isStream ? path + " would be written: " + source + '.'
-                               : path + effect + source + ", " + file->permissions + '.'});
-    if (hasSecrets && file->isPublic)
+    const char *effect = !exists ? " would be created: " : changes ? " would be changed: " : " is unchanged: ";
+    printLines({file->kind == Stream ? path + " would be written: " + source + '.'
+                                     : path + effect + source + ", " + file->permissions + '.'});
+    if (hasSecrets && file->kind == Public)
         warnOfPublicSecret(path);
 }
 

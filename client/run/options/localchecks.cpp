@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <cassert>
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
@@ -89,6 +90,7 @@ Result<WritableFile, Error> checkWritable(const std::string &file)
     const Result<WriteTarget, Error> target = WriteTarget::checked(file);
     if (!target)
         return target.error();
+    using enum WritableFile::Kind;
     using Status = struct stat;
     Status status{};
     Status folder{};
@@ -98,7 +100,7 @@ Result<WritableFile, Error> checkWritable(const std::string &file)
     if (error != 0 && (isStream || (exists && error != EACCES)))
         return writeProblem(file, error);
     if (isStream)
-        return WritableFile{.exists = true, .isStream = true};
+        return WritableFile{Stream};
     if (error != 0) { // It takes a new file.
         if (const int folderError = accessError(target->path.parent_path(), W_OK | X_OK); folderError != 0)
             return writeProblem(file, folderError);
@@ -114,8 +116,9 @@ Result<WritableFile, Error> checkWritable(const std::string &file)
     std::ostringstream permissions;
     permissions << "owner " << accountName("/etc/passwd", status.st_uid) << ':'
                 << accountName("/etc/group", status.st_gid) << ", mode " << std::oct << (status.st_mode & 0777U);
-    return WritableFile{
-        .exists = exists, .isPublic = (status.st_mode & S_IROTH) != 0, .permissions = permissions.str()};
+    const WritableFile::Kind kind = (status.st_mode & S_IROTH) != 0 ? Public : Restricted;
+    assert(exists || kind != Public);
+    return WritableFile{exists ? kind : Created, permissions.str()};
 }
 
 } // namespace nesoi

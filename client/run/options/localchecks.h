@@ -17,9 +17,14 @@ Result<std::string, Error> findExecutable(const std::string &word);
 
 /// What a file is like after a write.
 struct WritableFile {
-    bool exists = false; ///< Before the write
-    bool isStream = false;
-    bool isPublic = false; ///< All users can read it.
+    enum class Kind {
+        Created, ///< It does not exist before the write. Only its owner can read it.
+        Restricted,
+        Public, ///< All users can read it.
+        Stream,
+    };
+
+    Kind kind;
     std::string permissions{}; ///< Such as "owner root:www-data, mode 640"; empty for a stream
 };
 
