@@ -36,6 +36,7 @@ public:
 
     /// Handles SIGCHLD.
     void collectResult();
+    [[nodiscard]] bool isRunning() const { return m_failureTimer.isActive(); }
     /// Returns 0 if no command is in flight.
     [[nodiscard]] pid_t process() const { return m_keeper.program; }
 

@@ -184,8 +184,11 @@ const Ledger::Entry *Ledger::addCopy(const SharedOffer &copy)
     return &*m_entries.insert(last ? std::next(positionOf(*last)) : m_entries.begin(), {copy, Kind::Stored, Accepted});
 }
 
-void Ledger::keepAfterRecovery(std::string restoredVersion)
+void Ledger::keepAfterRecovery(const SharedOffer &kept, std::string restoredVersion)
 {
+    useLocalCopy(kept);
+    if (good()->version().empty() && !differ(*good(), *kept))
+        rename(*entryOf(good()), kept);
     m_restoredVersion = std::move(restoredVersion);
     if (!m_stored)
         m_stored = good();

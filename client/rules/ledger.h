@@ -74,8 +74,9 @@ public:
     void observePlace(const LatePlace &place, bool isHealthy, Time now);
     /// No stored version is available, so the program needs what the last run has left. copy: may be null.
     void useLocalCopy(const SharedOffer &copy);
-    /// The nodes were restored to a version that is older than good(). Their rollouts build on that.
-    void keepAfterRecovery(std::string restoredVersion);
+    /// The nodes were restored to an older version, on which their rollouts build. kept: good() or the local copy,
+    /// named.
+    void keepAfterRecovery(const SharedOffer &kept, std::string restoredVersion);
     /// Names the files from before the first version, to which a reload command can return.
     void setOriginal(SharedOffer original) { m_original = std::move(original); }
 

@@ -16,23 +16,6 @@ namespace nesoi
 namespace
 {
 
-/// Returns whether the program gets the application itself, and not only through templates.
-bool isDelivered(const ApplicationWatch &watch)
-{
-    return !watch.application().isOnlyInTemplates;
-}
-
-/// Leaves out the applications whose version is empty.
-Versions versionsOf(const std::list<ApplicationWatch> &watches, std::string (ApplicationWatch::*versionOf)() const)
-{
-    Versions versions;
-    for (const ApplicationWatch &watch : watches) {
-        if (std::string version = (watch.*versionOf)(); !version.empty())
-            versions[watch.path()] = std::move(version);
-    }
-    return versions;
-}
-
 /// Calls a member function of each element. Returns whether any call has returned true.
 bool callAll(auto &elements, auto function, const auto &...arguments)
 {
@@ -44,19 +27,20 @@ bool callAll(auto &elements, auto function, const auto &...arguments)
 
 } // namespace
 
-ApplicationSet::ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, std::function<void()> changed)
+ApplicationSet::ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, Controller &controller,
+                               std::function<void()> changed)
     : m_options(options)
-    , m_changed(std::move(changed))
+    , m_controller(controller)
     , m_sources(loop, nodes,
                 [this] {
                     std::ranges::for_each(m_templates, &TemplateFile::updateHosts);
                     m_admission.update();
                 })
-    , m_admission(loop, m_watches, m_templates, options, [this] { processChange(); })
+    , m_admission(loop, m_watches, m_templates, options, std::move(changed))
 {
     for (const RunOptions::Application &application : options.applications)
         m_watches.emplace_back(
-            loop, nodes, application, options, [this] { processChoice(); },
+            loop, nodes, application, options, controller, [this] { m_admission.update(); },
             [this, &application] { pollOthers(application.name); });
     for (ApplicationWatch &watch : m_watches)
         m_files.push_back(&watch.file());
@@ -74,11 +58,12 @@ void ApplicationSet::start()
 bool ApplicationSet::finish()
 {
     m_admission.stop();
+    std::ranges::for_each(m_watches, &ApplicationWatch::follow);
     // A promotion may not be applied yet, because another change waits for --splay.
-    const auto needsReturn = [](const VersionRule &rule) {
-        return rule.current() && rule.current()->isCandidate() && rule.differ(*rule.current(), *rule.good());
+    const auto needsReturn = [](const Ledger &ledger) {
+        return ledger.written() && ledger.written()->isCandidate() && ledger.differ(*ledger.written(), *ledger.good());
     };
-    if (triedCandidate() && std::ranges::none_of(m_watches, needsReturn, &ApplicationWatch::rule))
+    if (m_controller.isTrying() && std::ranges::none_of(m_watches, needsReturn, &ApplicationWatch::ledger))
         std::ranges::for_each(m_files, &DeliveredFile::keepCandidate);
     return callAll(m_files, &DeliveredFile::restoreGoodFile);
 }
@@ -100,159 +85,74 @@ void ApplicationSet::pollOthers(const std::string &name)
     }
 }
 
-/// A latecomer tries all its applications in one turn, because they may depend on each other.
-void ApplicationSet::processChoice()
+Controller::Files ApplicationSet::follow()
 {
-    const auto hasTurn = [](const VersionRule &rule) { return rule.isDeferred() && rule.deferredTrial(); };
-    if (std::ranges::any_of(m_watches, hasTurn, &ApplicationWatch::rule))
-        std::ranges::for_each(m_watches, &ApplicationWatch::shareLateTurn);
-    m_admission.update();
-}
-
-void ApplicationSet::processChange()
-{
+    m_admission.hold(m_controller.isReloading());
+    std::ranges::for_each(m_watches, &ApplicationWatch::follow);
     chooseRenderings();
-    m_changed();
+    Controller::Files files = m_admission.hasSettled() ? Controller::Files::Current : Controller::Files::Unavailable;
+    for (const TemplateFile &file : m_templates)
+        files = std::min(files, file.state());
+    return files;
 }
 
 void ApplicationSet::chooseRenderings()
 {
-    const Offers chosen = offersOf(m_watches, &VersionRule::chosen);
-    const Offers good = offersOf(m_watches, &VersionRule::good);
+    const Offers chosen = offersOf(m_watches, &Ledger::wanted);
+    const Offers good = offersOf(m_watches, &Ledger::good);
     for (TemplateFile &file : m_templates)
         file.choose(chosen, good);
 }
 
-ApplicationSet::Applied ApplicationSet::apply(bool isStart)
+void ApplicationSet::write(const Controller::Plan &plan)
 {
-    chooseRenderings();
-    if (isStart || hasChanged())
+    const bool isStart = plan.action == Controller::Action::Prepare;
+    const auto isNew = [](const ApplicationWatch &watch) { return watch.isDelivered() && watch.ledger().hasChanged(); };
+    if (isStart || std::ranges::any_of(m_watches, isNew) || std::ranges::any_of(m_templates, &TemplateFile::hasChanged))
         m_admission.pause();
-    Applied applied;
-    for (ApplicationWatch &watch : m_watches) {
-        if (!isDelivered(watch))
-            continue;
-        const SharedOffer before = watch.rule().current();
-        if (const std::optional<Error> problem = watch.apply(isStart)) {
-            log(problem->text);
-            applied.isWritten = false;
-        } else {
-            applied.hasChanged |= !before || watch.rule().differ(*before, *watch.rule().current());
-        }
+    bool isWritten = true;
+    for (auto version = plan.versions.begin(); ApplicationWatch & watch : m_watches) {
+        isWritten &= !watch.isDelivered() || watch.write(*version, isStart);
+        ++version;
     }
-    if (applyTemplates(isStart, applied))
-        return applied;
-    const Applied again = apply(isStart);
-    return {again.isWritten, applied.hasChanged || again.hasChanged};
+    if (!writeTemplates(isStart) || !isWritten)
+        m_controller.writeFailed(plan, Clock::now());
 }
 
-/// Returns false if it has refused a candidate, so that all files need the good version again.
-bool ApplicationSet::applyTemplates(bool isStart, Applied &applied)
+bool ApplicationSet::writeTemplates(bool isStart)
 {
-    chooseRenderings(); // A candidate whose own file cannot be written is no longer chosen.
+    chooseRenderings(); // A candidate whose own file cannot be written is no longer wanted.
+    bool isWritten = true;
     for (TemplateFile &file : m_templates) {
         const bool hasChanged = file.hasChanged();
         if (const std::optional<Error> problem = file.apply(isStart)) {
             log(problem->text);
-            applied.isWritten = false;
-        } else {
-            applied.hasChanged |= hasChanged;
+            isWritten = false;
+        } else if (hasChanged) {
+            m_controller.renderingChanged();
         }
     }
-    bool hasRefused = false;
     for (ApplicationWatch &watch : m_watches) {
-        const auto lacksIt = [&watch](const TemplateFile &file) { return file.lacks(watch.application().name); };
-        if (std::ranges::any_of(m_templates, lacksIt))
-            hasRefused |= watch.failDelivery();
-        else if (!isDelivered(watch) && watch.isAvailable())
-            watch.apply(isStart);
+        const SharedOffer wanted = watch.ledger().wanted();
+        const auto hasIt = [&wanted](const TemplateFile &file) { return file.has(wanted); };
+        if (std::ranges::any_of(m_templates, [&wanted](const TemplateFile &file) { return file.lacks(wanted); }))
+            watch.ledger().writeFailed();
+        else if (!watch.isDelivered() && std::ranges::any_of(m_templates, hasIt))
+            watch.write(wanted, isStart);
     }
-    return !hasRefused;
-}
-
-void ApplicationSet::setHealthy(bool isHealthy)
-{
-    for (ApplicationWatch &watch : m_watches)
-        watch.setHealthy(isHealthy);
-}
-
-bool ApplicationSet::refuseTriedCandidates(const RefusedVersion &refusal)
-{
-    return callAll(m_watches, &ApplicationWatch::refuseTriedCandidate, refusal);
-}
-
-bool ApplicationSet::blame(const RefusedVersion &failure, bool isLoaded)
-{
-    m_admission.update();
-    // A program that has not reloaded since a rollback may still exit because of the candidate.
-    if ((failure.cause == HostCause::Exit || triedCandidate()) && refuseTriedCandidates(failure))
-        return true;
-    // No acquittal follows, or two applications would bring each other's refused version back without end.
-    if (callAll(m_watches, &ApplicationWatch::fallBack, failure))
-        return true;
-    if (!isLoaded)
-        return false;
-    for (ApplicationWatch &watch : m_watches)
-        watch.acquit(failure);
-    m_admission.reconsider();
-    return false;
+    return isWritten;
 }
 
 void ApplicationSet::confirmLoad()
 {
-    if (!m_options.reloads())
-        return;
-    std::ranges::for_each(m_watches, &ApplicationWatch::confirmLoad);
+    std::ranges::for_each(m_files, &DeliveredFile::confirmLoad);
     std::ranges::for_each(m_templates, &TemplateFile::confirmLoad);
 }
 
-void ApplicationSet::trustOriginals()
+bool ApplicationSet::blameRenderings(const RefusedVersion &failure)
 {
-    std::ranges::for_each(m_watches, &ApplicationWatch::trustOriginal);
-}
-
-bool ApplicationSet::blameReload(const RefusedVersion &failure)
-{
-    m_admission.update();
-    if (std::ranges::any_of(m_watches, &ApplicationWatch::hasSuspect))
-        m_admission.reconsider();
-    return callAll(m_watches, &ApplicationWatch::refuseUnloadedCandidate, failure)
-        || callAll(m_watches, &ApplicationWatch::suspectUnloadedVersion, failure)
-        || callAll(m_watches, &ApplicationWatch::withdrawSuspicion)
-        || callAll(m_templates, &TemplateFile::withdrawSuspicion)
+    return callAll(m_templates, &TemplateFile::withdrawSuspicion)
         || callAll(m_templates, &TemplateFile::holdBack, failure);
-}
-
-void ApplicationSet::forgetAcquittals()
-{
-    std::ranges::for_each(m_watches, &ApplicationWatch::forgetAcquittal);
-}
-
-void ApplicationSet::retrySuspects()
-{
-    std::ranges::for_each(m_watches, &ApplicationWatch::retrySuspect);
-    m_admission.reconsider();
-    chooseRenderings();
-}
-
-bool ApplicationSet::hasReturned() const
-{
-    return std::ranges::any_of(m_watches, &ApplicationWatch::hasReturned);
-}
-
-bool ApplicationSet::holdsRenderings() const
-{
-    return std::ranges::any_of(m_templates, &TemplateFile::isHeldBack);
-}
-
-void ApplicationSet::releaseRenderings()
-{
-    std::ranges::for_each(m_templates, &TemplateFile::release);
-}
-
-bool ApplicationSet::owesReload() const
-{
-    return std::ranges::any_of(m_files, &DeliveredFile::owesReload);
 }
 
 bool ApplicationSet::hasFiles() const
@@ -263,47 +163,14 @@ bool ApplicationSet::hasFiles() const
     });
 }
 
-bool ApplicationSet::isAvailable() const
-{
-    const auto isReady = [](const ApplicationWatch &watch) { return watch.isAvailable() || !isDelivered(watch); };
-    return m_admission.hasSettled() && std::ranges::all_of(m_watches, isReady)
-        && std::ranges::all_of(m_templates, &TemplateFile::isAvailable);
-}
-
-bool ApplicationSet::hasChanged() const
-{
-    const auto isNew = [](const ApplicationWatch &watch) { return isDelivered(watch) && watch.rule().hasChanged(); };
-    return std::ranges::any_of(m_watches, isNew) || std::ranges::any_of(m_templates, &TemplateFile::hasChanged);
-}
-
-SharedOffer ApplicationSet::triedCandidate() const
-{
-    const auto watch = std::ranges::find_if(m_watches, &VersionRule::isTrying, &ApplicationWatch::rule);
-    return watch != m_watches.end() ? watch->rule().current() : nullptr;
-}
-
-bool ApplicationSet::isUnhealthyWithCandidate() const
-{
-    return triedCandidate() && !std::ranges::all_of(m_watches, &ApplicationWatch::isHealthy);
-}
-
-SharedOffer ApplicationSet::versionOnProbation() const
-{
-    for (const ApplicationWatch &watch : m_watches) {
-        if (SharedOffer offer = watch.versionOnProbation())
-            return offer;
-    }
-    return nullptr;
-}
-
 std::vector<std::string> ApplicationSet::variables() const
 {
     if (!m_options.environmentPrefix)
         return {};
     Environment environment(*m_options.environmentPrefix);
     for (const ApplicationWatch &watch : m_watches) {
-        if (isDelivered(watch))
-            environment.add(watch.path(), watch.rule().current()->configuration);
+        if (watch.isDelivered())
+            environment.add(watch.path(), watch.ledger().written()->configuration);
     }
     environment.logOmissions(m_options.command);
     return environment.variablesFor(m_options.command);
@@ -311,40 +178,30 @@ std::vector<std::string> ApplicationSet::variables() const
 
 Versions ApplicationSet::versions() const
 {
-    Versions versions;
-    for (const ApplicationWatch &watch : m_watches) {
-        if (isDelivered(watch) && !watch.rule().current()->version().empty())
-            versions[watch.path()] = watch.rule().current()->version();
-    }
+    Versions versions = collect(&ApplicationWatch::usedVersion);
     for (const TemplateFile &file : m_templates)
-        file.addVersions(versions);
+        file.limitVersions(versions);
     return versions;
-}
-
-Versions ApplicationSet::settledVersions() const
-{
-    return versionsOf(m_watches, &ApplicationWatch::settledVersion);
 }
 
 Refusals ApplicationSet::refusals() const
 {
     Refusals refusals;
     for (const ApplicationWatch &watch : m_watches) {
-        // A refusal that may still be withdrawn must not cause an automatic revert.
-        if (const std::optional<RefusedVersion> refusal = watch.rule().refusal(); refusal && !watch.hasSuspect())
+        if (const std::optional<RefusedVersion> refusal = watch.ledger().refusal())
             refusals[watch.path()] = *refusal;
     }
     return refusals;
 }
 
-Versions ApplicationSet::lateStates() const
+Versions ApplicationSet::collect(std::string (ApplicationWatch::*textOf)() const) const
 {
-    return versionsOf(m_watches, &ApplicationWatch::lateState);
-}
-
-Versions ApplicationSet::rolloutsToReport() const
-{
-    return versionsOf(m_watches, &ApplicationWatch::rolloutToReport);
+    Versions texts;
+    for (const ApplicationWatch &watch : m_watches) {
+        if (std::string text = (watch.*textOf)(); !text.empty())
+            texts[watch.path()] = std::move(text);
+    }
+    return texts;
 }
 
 } // namespace nesoi

@@ -3,9 +3,7 @@
 
 #pragma once
 
-#include "run/files/templatefile.h"
 #include "run/verify/admission.h"
-#include "run/watches/applicationwatch.h"
 
 #include <functional>
 #include <list>
@@ -15,20 +13,19 @@
 namespace nesoi
 {
 
-/// All applications and templates of a program. The functions of ApplicationWatch and VersionRule with the same names
-/// apply to each of them.
+/// All applications and templates of a program, and their files.
 class ApplicationSet
 {
 public:
-    struct Applied {
-        bool isWritten = true; ///< False if a file cannot be written. The reason is logged.
-        bool hasChanged = false; ///< Whether the program has got something new
-    };
-
-    /// changed: called if apply() may have something to do, or a refusal may have changed.
-    ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, std::function<void()> changed);
+    /// changed: called if the controller may have another plan.
+    ApplicationSet(EventLoop &loop, Nodes &nodes, const RunOptions &options, Controller &controller,
+                   std::function<void()> changed);
 
     void start();
+    /// Does ApplicationWatch::follow(), and renders the templates. Returns the state of their files.
+    Controller::Files follow();
+    /// Carries out Action::Prepare or Action::Write.
+    void write(const Controller::Plan &plan);
     /// `nesoi run` is about to exit. Leaves nothing in the files that is not known to be good. Returns whether one of
     /// them had a candidate.
     bool finish();
@@ -37,62 +34,30 @@ public:
     void collectVerification() { m_admission.collectVerification(); }
     /// The program is about to read its files, so none may have bytes that are placed for a verification.
     void prepareReload() { m_admission.pause(); }
-    Applied apply(bool isStart);
-    void setHealthy(bool isHealthy);
-    /// Returns false if the program runs no candidate.
-    bool refuseTriedCandidates(const RefusedVersion &refusal);
-    /// The program has failed. Returns true if apply() returns from a candidate, or from a version on probation.
-    /// isLoaded: false if it has not got the current files, so that its failure says nothing about an earlier version.
-    bool blame(const RefusedVersion &failure, bool isLoaded = true);
 
-    /// Like prepareReload(), for as long as the reload command is due or running.
-    void setReloading(bool isReloading) { m_admission.hold(isReloading); }
     void confirmLoad();
-    void trustOriginals();
-    /// The reload command has failed. Returns true if apply() has other files for it.
-    bool blameReload(const RefusedVersion &failure);
-    void forgetAcquittals();
-    void retrySuspects();
-    [[nodiscard]] bool hasReturned() const;
-    /// See TemplateFile::holdBack().
-    [[nodiscard]] bool holdsRenderings() const;
-    void releaseRenderings();
-    [[nodiscard]] bool owesReload() const;
+    /// The reload command has failed, and no version is to blame. Returns true if a template has another file for it.
+    bool blameRenderings(const RefusedVersion &failure);
+    void releaseRenderings() { std::ranges::for_each(m_templates, &TemplateFile::release); }
+    [[nodiscard]] bool owesReload() const { return std::ranges::any_of(m_files, &DeliveredFile::owesReload); }
     /// Returns whether all files exist, whatever they contain.
     [[nodiscard]] bool hasFiles() const;
 
-    /// Returns whether the program can start for the first time.
-    [[nodiscard]] bool isAvailable() const;
-    [[nodiscard]] bool hasChanged() const;
-    /// Returns a candidate that the program tries, or null.
-    [[nodiscard]] SharedOffer triedCandidate() const;
-    /// Returns whether the program has a candidate, and its last health check has not succeeded.
-    [[nodiscard]] bool isUnhealthyWithCandidate() const;
-    /// Returns a version that --fallback watches, or null.
-    [[nodiscard]] SharedOffer versionOnProbation() const;
-
-    /// Returns the environment variables of the current versions.
+    /// Returns the environment variables of the written versions.
     [[nodiscard]] std::vector<std::string> variables() const;
-    /// Returns the attribute `using` of the host.
+    /// Return the attributes `using` and `refused` of the host.
     [[nodiscard]] Versions versions() const;
-    /// Returns it while the program does not have the current versions.
-    [[nodiscard]] Versions settledVersions() const;
-    /// Returns the attribute `refused` of the host.
     [[nodiscard]] Refusals refusals() const;
-    /// Returns the attribute `nesoi_late` of the host.
-    [[nodiscard]] Versions lateStates() const;
-    /// Returns the versions of the rollouts whose leader needs to know if the program stops or fails.
-    [[nodiscard]] Versions rolloutsToReport() const;
+    /// Returns a text of each application that has one.
+    [[nodiscard]] Versions collect(std::string (ApplicationWatch::*textOf)() const) const;
 
 private:
     void pollOthers(const std::string &name);
-    void processChoice();
-    void processChange();
     void chooseRenderings();
-    [[nodiscard]] bool applyTemplates(bool isStart, Applied &applied);
+    [[nodiscard]] bool writeTemplates(bool isStart);
 
     const RunOptions &m_options;
-    std::function<void()> m_changed;
+    Controller &m_controller;
     std::list<ApplicationWatch> m_watches;
     TemplateSources m_sources;
     std::list<TemplateFile> m_templates;

@@ -54,6 +54,8 @@ struct RunOptions {
     [[nodiscard]] bool hasProgram() const { return !command.empty(); }
     [[nodiscard]] bool hasHealthCheck() const { return host && !host->check.isEmpty(); }
     [[nodiscard]] bool reloads() const { return !reloadCommand.empty(); }
+    /// Returns whether the program can return from any stored version to the one before.
+    [[nodiscard]] bool keepsVersions() const { return fallback > 0 || reloads(); }
     [[nodiscard]] std::string reloadOption() const { return reloadInterrupts ? "--restart" : "--reload"; }
 
     [[nodiscard]] bool isInTemplate(const Application &application) const

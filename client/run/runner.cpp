@@ -11,15 +11,30 @@ namespace nesoi
 
 using namespace std::chrono_literals;
 
+namespace
+{
+
+Controller::Options controllerOptionsOf(const RunOptions &options)
+{
+    using enum Controller::Notice;
+    const Controller::Notice command = options.reloadInterrupts ? RestartCommand : ReloadCommand;
+    const Controller::Notice other = options.onChange == RunOptions::OnChange::Nothing ? None : Direct;
+    return {.notice = options.reloads() ? command : other,
+            .hasChild = options.hasProgram(),
+            .hasHealthCheck = options.hasHealthCheck(),
+            .ttl = options.host ? std::optional(1s * options.host->ttl) : std::nullopt,
+            .fallback = toDuration(options.fallback)};
+}
+
+} // namespace
+
 Runner::Runner(Nodes nodes, RunOptions options)
     : m_nodes(std::move(nodes))
     , m_options(std::move(options))
-    , m_applications(m_loop, m_nodes, m_options, [this] { processChange(); })
-    , m_reloader(
-          m_loop, m_options, m_applications, [this](bool hasOtherFiles) { processEndOfReload(hasOtherFiles); },
-          [this] { retryReload(); })
-    , m_trialFailure(m_loop, [this] { processFailedTrial(); })
-    , m_splay(m_loop, [this] { m_restartRule.isRunning() ? applyChange() : processChange(); })
+    , m_controller(controllerOptionsOf(m_options))
+    , m_applications(m_loop, m_nodes, m_options, m_controller, [this] { reconcile(); })
+    , m_reloader(m_loop, m_options, m_controller, m_applications, [this] { reconcile(); })
+    , m_nextStep(m_loop, [this] { reconcile(); })
 {
     // Instances with a short ttl leave a node soon, so they also come back soon.
     if (m_options.spreads)
@@ -28,8 +43,11 @@ Runner::Runner(Nodes nodes, RunOptions options)
         return;
     m_registration.emplace(m_loop, m_nodes, *m_options.host);
     m_reporter.emplace(m_loop, m_nodes, m_options.host->path(), m_applications);
-    m_trialRule.emplace(std::chrono::seconds(m_options.host->ttl), toDuration(m_options.fallback));
-    m_registration->setCheckObserver([this](bool isHealthy) { return processCheck(isHealthy); });
+    m_registration->setCheckObserver([this](bool isHealthy) {
+        afterCheck(isHealthy);
+        reconcileSoon();
+        return m_controller.checked(isHealthy, Clock::now());
+    });
 }
 
 void Runner::processEvents()
@@ -57,133 +75,70 @@ void Runner::collectCommands()
     m_reloader.collectResult();
 }
 
-/// A file can be written, or a version was refused.
-void Runner::processChange()
+void Runner::reconcile()
 {
-    publishRefusals();
-    if (m_reloader.isBusy())
-        return;
-    if (m_restartRule.state() == State::Waiting && m_applications.isAvailable() && !m_splay.isActive()) {
-        start();
-    } else if (m_restartRule.isRunning() && !m_applications.hasChanged()) {
-        applyChange(); // Only versions change, as at the promotion of a candidate.
-    } else if (m_restartRule.isRunning() && !m_splay.isActive()) {
-        m_splay.start(randomDelay(toDuration(m_options.splay)));
-    } // If the program is being restarted, its start writes the files.
-}
-
-void Runner::applyChange()
-{
-    if (!m_restartRule.isRunning() || m_reloader.isBusy() || !writeFiles(false))
-        return;
-    if (std::exchange(m_hasPendingChange, false)) {
-        m_restartRule.configurationChanged();
-        announceChange();
-    } else if (!isAnnouncing() && !m_reloader.isOwed()) {
+    Controller::Plan plan;
+    do {
+        m_controller.advanceTo(Clock::now());
+        const Controller::Files renderings = m_applications.follow();
+        plan = m_controller.plan(renderings, randomDelay(toDuration(m_options.splay)), Clock::now());
+        carryOut(plan);
+    } while (plan.action != Controller::Action::Wait);
+    m_nextStep.setDue(m_controller.dueTime());
+    const bool isCurrent = m_controller.isRunning() && m_controller.isLoaded();
+    if (isCurrent)
         m_applications.confirmLoad();
-        publishVersions();
-    }
+    if (m_registration)
+        publish(isCurrent);
+    advance();
 }
 
-void Runner::processEndOfReload(bool hasOtherFiles)
+void Runner::publish(bool hasCurrentVersions)
 {
-    if (hasOtherFiles)
-        applyChange();
-    else if (m_restartRule.isRunning() && !m_reloader.isOwed())
-        publishVersions();
-    publishRefusals();
-    afterReload();
-    if (m_trialRule && m_trialRule->failsAt() && *m_trialRule->failsAt() <= Clock::now())
-        processFailedTrial();
-    processChange();
-}
-
-void Runner::retryReload()
-{
-    m_hasPendingChange |= m_reloader.isOwed();
-    if (!m_splay.isActive())
-        applyChange();
-}
-
-/// Returns an upper limit for the time until the next check.
-Clock::duration Runner::processCheck(bool isHealthy)
-{
-    // A program that is exiting may fail its checks. One that is reloading does not fail because of its old version.
-    if (m_restartRule.blamesConfiguration() && (isHealthy || !m_reloader.isBusy()))
-        m_applications.setHealthy(isHealthy);
-    if (!isAnnouncing())
-        noteCandidate(); // A probation may have ended.
-    const Clock::duration interval = m_trialRule->processCheck(isHealthy, Clock::now());
-    m_trialFailure.setDue(m_trialRule->failsAt());
-    m_reloader.noteCheck(isHealthy);
-    afterCheck(isHealthy);
-    return interval;
-}
-
-void Runner::processFailedTrial()
-{
-    if (m_reloader.isBusy()) // See processEndOfReload().
-        return;
-    m_trialRule->setCandidate(nullptr, Clock::now());
-    if (m_restartRule.blamesConfiguration()
-        && m_applications.blame({HostCause::Check, "The health check has been failing since the change."},
-                                !m_reloader.isOwed()))
-        applyChange();
-}
-
-void Runner::publishVersions()
-{
-    if (!m_registration)
-        return;
-    noteCandidate();
-    m_registration->setVersions(m_applications.versions());
-}
-
-void Runner::noteCandidate()
-{
-    const SharedOffer candidate = m_applications.triedCandidate();
-    m_trialRule->setCandidate(candidate ? candidate : m_applications.versionOnProbation(), Clock::now());
-    m_trialFailure.setDue(m_trialRule->failsAt());
-    m_registration->setTrial(candidate != nullptr);
-}
-
-void Runner::publishRefusals()
-{
-    if (!m_registration)
-        return;
+    if (hasCurrentVersions)
+        m_registration->setVersions(m_applications.versions(), m_controller.isTrying());
     m_registration->setRefusals(m_applications.refusals());
-    m_registration->setLateStates(m_applications.lateStates());
+    m_registration->setLateStates(m_applications.collect(&ApplicationWatch::lateState));
     m_reporter->update();
 }
 
-/// The program was told to exit. A liveness probe does that, too, so a rollout must know whether it was healthy.
-void Runner::noteStop()
+void Runner::carryOut(const Controller::Plan &plan)
 {
-    if (!m_reporter)
-        return;
-    if (m_restartRule.isRunning() && m_applications.isUnhealthyWithCandidate())
-        m_applications.refuseTriedCandidates({HostCause::Check, "It was stopped while its health check was failing."});
-    m_reporter->noteStop();
+    using enum Controller::Action;
+    switch (plan.action) {
+    case Prepare:
+    case Write:
+        return m_applications.write(plan);
+    case Start:
+        return start();
+    case Abort:
+        return abortStart();
+    case Announce:
+        return announceChange();
+    case Retry:
+        return m_applications.releaseRenderings();
+    case Wait:
+        m_applications.follow(); // A promotion needs no other action.
+    }
 }
 
-bool Runner::writeFiles(bool isStart)
+void Runner::noteStop(bool mayHaveFailed)
 {
-    const ApplicationSet::Applied applied = m_applications.apply(isStart);
-    m_hasPendingChange |= applied.hasChanged;
-    if (!applied.isWritten)
-        m_splay.start(10s);
-    publishRefusals();
-    return applied.isWritten;
+    if (mayHaveFailed)
+        m_controller.judgeStop(Clock::now());
+    if (m_reporter)
+        m_reporter->noteStop();
+    reconcileSoon();
 }
 
-void Runner::registerHost(Versions versions, std::vector<std::string> variables, bool isJustStarted)
+void Runner::registerHost(std::vector<std::string> variables, bool isJustStarted)
 {
     if (!m_registration)
         return;
     m_reporter->setUnlisted(false);
-    m_trialRule->programStarted(Clock::now(), isJustStarted);
-    noteCandidate();
-    m_registration->start(std::move(versions), std::move(variables));
+    m_controller.beginChecks(isJustStarted, Clock::now());
+    publish(true);
+    m_registration->start(std::move(variables));
 }
 
 void Runner::deleteHost(std::function<void()> done)

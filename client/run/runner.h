@@ -4,8 +4,6 @@
 #pragma once
 
 #include "net/preferrednode.h"
-#include "rules/restartrule.h"
-#include "rules/trialrule.h"
 #include "run/applicationset.h"
 #include "run/host/rolloutreporter.h"
 #include "run/reloader.h"
@@ -19,7 +17,7 @@
 namespace nesoi
 {
 
-/// Brings changes to a program, judges them by its health, and keeps its host up to date. The subclasses add the life
+/// Carries out the plans of the Controller, and keeps the host up to date. The subclasses add the life
 /// cycle: Supervisor starts the program itself, and Sidecar runs beside one that something else has started.
 class Runner
 {
@@ -28,16 +26,15 @@ public:
     virtual ~Runner() = default;
 
 protected:
-    using State = RestartRule::State;
+    using Program = Controller::Program;
 
-    /// The first configuration is available.
+    /// Carry out Controller::Action::Start, Abort and Announce.
     virtual void start() = 0;
-    /// The files have changed.
+    virtual void abortStart() = 0;
     virtual void announceChange() = 0;
-    /// Returns whether announceChange() has not reached the program yet.
-    [[nodiscard]] virtual bool isAnnouncing() const { return m_reloader.isBusy(); }
     virtual void afterCheck(bool /*isHealthy*/) { }
-    virtual void afterReload() { }
+    /// Takes the next step of a reload, a restart or a stop, when the controller has nothing more to do.
+    virtual void advance() { }
 
     /// Handles events until there is an exit code.
     void processEvents();
@@ -46,40 +43,31 @@ protected:
     /// Handles SIGCHLD.
     void collectCommands();
 
-    /// Returns false if a file cannot be written. It is then tried again later.
-    [[nodiscard]] bool writeFiles(bool isStart);
-    /// The program has got the current versions.
-    void publishVersions();
-    void publishRefusals();
+    /// Takes all steps that are due. Within such a step, call only reconcileSoon().
+    void reconcile();
+    void reconcileSoon() { m_nextStep.start({}); }
     /// isJustStarted: false if the program may have been running for a while.
-    void registerHost(Versions versions, std::vector<std::string> variables, bool isJustStarted);
+    void registerHost(std::vector<std::string> variables, bool isJustStarted);
     void deleteHost(std::function<void()> done);
-    void noteStop();
+    /// The program was told to exit. mayHaveFailed: see Controller::judgeStop().
+    void noteStop(bool mayHaveFailed = true);
 
     Nodes m_nodes;
     RunOptions m_options;
     EventLoop m_loop;
+    Controller m_controller;
     ApplicationSet m_applications;
     std::optional<Registration> m_registration;
     std::optional<RolloutReporter> m_reporter;
     Reloader m_reloader;
-    RestartRule m_restartRule;
-    bool m_hasPendingChange = false; ///< A configuration was applied, and not announced yet.
     std::optional<int> m_exitCode;
 
 private:
-    void processChange();
-    void applyChange();
-    void processEndOfReload(bool hasOtherFiles);
-    void retryReload();
-    Clock::duration processCheck(bool isHealthy);
-    void processFailedTrial();
-    void noteCandidate();
+    void carryOut(const Controller::Plan &plan);
+    void publish(bool hasCurrentVersions);
 
     std::optional<PreferredNode> m_preferredNode;
-    std::optional<TrialRule> m_trialRule;
-    Timer m_trialFailure;
-    Timer m_splay;
+    Timer m_nextStep;
 };
 
 } // namespace nesoi

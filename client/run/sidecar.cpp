@@ -21,12 +21,10 @@ Sidecar::Sidecar(Nodes nodes, RunOptions options)
     : Runner(std::move(nodes), std::move(options))
     , m_readinessLimit(m_loop, [this] { stopWaiting(); })
     , m_earlyCheck(m_loop, [this] { checkHost(); })
-    , m_drain(m_loop,
-              [this] {
-                  m_host = Host::Deleted;
-                  advance();
-              })
-    , m_next(m_loop, [this] { advance(); })
+    , m_drain(m_loop, [this] {
+        m_host = Host::Deleted;
+        advance();
+    })
 {
 }
 
@@ -40,9 +38,9 @@ int Sidecar::exec()
         m_earlyCheck.start(500ms);
 
     processEvents();
-    if (m_registration && m_host == Host::Checked) {
-        if (m_hasRestoredFiles && !m_reloader.isOwed())
-            m_registration->setVersions(m_applications.settledVersions());
+    if (m_registration && m_host > Host::Unknown && m_host < Host::Draining) {
+        if (m_stop == Stop::RolledBack && m_controller.isLoaded())
+            m_registration->setVersions(m_applications.collect(&ApplicationWatch::goodVersion), false);
         m_registration->leaveHost(m_loop);
         m_reporter->setUnlisted(true);
     }
@@ -59,53 +57,41 @@ void Sidecar::handleSignal(int signal)
     if (signal == SIGXFSZ || (signal == SIGHUP && isSignalIgnored(SIGHUP)))
         return;
     // Taking a candidate back with a restart makes the service unavailable. So the rollout must not go on without it.
-    if (signal == SIGQUIT || !m_options.reloadInterrupts || !m_applications.triedCandidate())
-        reportStop();
-    m_reloader.noteStop(signal == SIGQUIT); // During a shutdown, each reload fails.
+    const bool isFailing = m_host == Host::Down || m_host == Host::Failing;
+    if (signal == SIGQUIT || !m_options.reloadInterrupts || !m_controller.isTrying())
+        noteStop(isFailing && !m_controller.isReloading()); // A service that is being restarted has not failed.
+    m_reloader.noteStop();
     m_readinessLimit.stop();
-    if (signal == SIGQUIT) {
+    m_stop = std::max(m_stop, Stop::Asked);
+    if (signal == SIGQUIT || m_isTerminating) // During a shutdown, each reload fails.
+        m_controller.stop(Clock::now());
+    if (signal == SIGQUIT)
         m_isLeaving = true;
-        m_restartRule.stop();
-    } else if (std::exchange(m_isTerminating, true)) {
-        m_restartRule.stop();
+    else if (m_isTerminating)
         m_exitCode = 0;
-    }
+    else
+        m_isTerminating = true;
     advance();
-}
-
-void Sidecar::reportStop()
-{
-    if (m_isHealthy == false && !m_reloader.isBusy())
-        noteStop();
-    else if (m_reporter) // A service that is being restarted has not failed.
-        m_reporter->noteStop();
 }
 
 void Sidecar::start()
 {
-    const bool isWritten = writeFiles(true);
-    if (!isWritten && !m_applications.hasFiles()) {
-        m_restartRule.stop();
-        m_exitCode = 1;
-        return;
-    }
     m_readinessLimit.stop();
     m_readiness.announce();
-    if (!isWritten)
-        return;
-    m_restartRule.programStarted();
-    m_hasPendingChange = false;
-    m_reloader.expectStart();
-    if (m_applications.owesReload()) {
-        announceChange();
-    } else {
-        if (m_options.reloads())
-            log("The files are unchanged, so the " + m_options.reloadOption() + " command does not run.");
-        m_applications.confirmLoad();
-        publishVersions();
-    }
+    m_controller.started(m_applications.owesReload(), Clock::now());
+    if (m_options.reloads() && m_controller.isLoaded())
+        log("The files are unchanged, so the " + m_options.reloadOption() + " command does not run.");
     if (m_host == Host::Unknown)
         checkHost();
+}
+
+void Sidecar::abortStart()
+{
+    m_readinessLimit.stop();
+    if (m_applications.hasFiles())
+        return m_readiness.announce();
+    m_controller.stop(Clock::now());
+    m_exitCode = 1;
 }
 
 /// The machine must boot even if no configuration comes.
@@ -114,61 +100,53 @@ void Sidecar::stopWaiting()
     const bool hasChanged = m_applications.dropLeftovers();
     m_readiness.announce();
     if (hasChanged && m_options.reloads())
-        announceChange();
+        m_controller.announce();
+    reconcile();
 }
 
 void Sidecar::announceChange()
 {
-    if (!m_options.reloads())
-        return publishVersions();
-    m_reloader.prepare();
-    m_next.start({});
+    if (!m_options.reloads()) // Otherwise advance() runs the command.
+        m_controller.loaded(Clock::now());
 }
 
 void Sidecar::afterCheck(bool isHealthy)
 {
-    if (!std::exchange(m_wasChecked, true) && isHealthy)
-        m_applications.trustOriginals();
-    m_mayHaveClients |= isHealthy;
-    if (!std::exchange(m_isHealthy, isHealthy).has_value())
-        m_next.start({});
+    const Host failing = m_host <= Host::Down ? Host::Down : Host::Failing;
+    m_host = isHealthy ? Host::Passing : failing;
 }
 
-/// Takes the next step of a reload, a restart or a stop.
 void Sidecar::advance()
 {
     // The first check tells whether the service has started, and whether it has clients.
-    const bool awaitsCheck
-        = m_registration && m_host == Host::Checked && !m_isHealthy.has_value() && m_reloader.isBusy();
+    const bool awaitsCheck = m_registration && m_host == Host::Unchecked && m_controller.isReloading();
     if (m_exitCode || m_host == Host::Draining || (awaitsCheck && !m_isLeaving))
         return;
-    if (m_host != Host::Deleted && (m_isLeaving || (m_options.reloadInterrupts && m_reloader.isBusy())))
+    if (m_host != Host::Deleted && (m_isLeaving || (m_options.reloadInterrupts && m_controller.isReloading())))
         return drainHost();
     m_reloader.run();
-    if (m_reloader.isBusy())
+    if (m_controller.isReloading())
         return;
     if (m_host == Host::Deleted && !m_isLeaving)
         checkHost();
-    if (m_hasFinalFiles)
+    if (m_stop > Stop::Asked)
         m_exitCode = 0;
-    else if (m_isTerminating || m_isLeaving)
+    else if (m_stop == Stop::Asked)
         restoreFiles();
 }
 
 void Sidecar::checkHost()
 {
     m_earlyCheck.stop();
-    const bool isRestarted = std::exchange(m_host, Host::Checked) == Host::Deleted;
-    const bool isCurrent = m_restartRule.isRunning() && !m_reloader.isOwed();
-    registerHost(isCurrent ? m_applications.versions() : m_applications.settledVersions(), {},
-                 isRestarted && isCurrent);
+    const bool isRestarted = m_host == Host::Deleted;
+    m_host = Host::Unchecked;
+    registerHost({}, isRestarted && m_controller.isRunning() && m_controller.isLoaded());
 }
 
 void Sidecar::drainHost()
 {
-    const bool mayHaveClients = std::exchange(m_mayHaveClients, false) || !m_isHealthy.has_value();
+    const bool mayHaveClients = m_host != Host::Down;
     m_host = Host::Draining;
-    m_isHealthy.reset();
     m_earlyCheck.stop();
     if (m_registration && mayHaveClients)
         log("The host " + m_options.host->path() + " leaves discovery, because the service is about to "
@@ -181,12 +159,10 @@ void Sidecar::drainHost()
 /// No process would watch a candidate after this one, so the service gets its good files back.
 void Sidecar::restoreFiles()
 {
-    m_restartRule.stop();
-    m_reloader.noteStop(true);
-    m_hasFinalFiles = true;
-    m_hasRestoredFiles = m_applications.finish();
-    if (m_hasRestoredFiles && m_options.reloads())
-        m_reloader.prepare();
+    m_controller.stop(Clock::now());
+    m_stop = m_applications.finish() ? Stop::RolledBack : Stop::Finished;
+    if (m_stop == Stop::RolledBack && m_options.reloads())
+        m_controller.announce();
     advance();
 }
 

@@ -6,8 +6,6 @@
 #include "process/readiness.h"
 #include "run/runner.h"
 
-#include <optional>
-
 namespace nesoi
 {
 
@@ -23,20 +21,28 @@ public:
 private:
     enum class Host {
         Unknown, ///< An earlier process may have left it.
-        Checked, ///< It is registered while the health check passes.
+        Unchecked, ///< It is registered while the health check passes, but no check has ended yet.
+        Down, ///< No check has passed, so it has no clients.
+        Failing,
+        Passing,
         Draining,
         Deleted,
     };
+    enum class Stop {
+        None,
+        Asked,
+        Finished, ///< restoreFiles() was called.
+        RolledBack, ///< It has replaced a candidate.
+    };
 
     void start() override;
+    void abortStart() override;
     void announceChange() override;
     void afterCheck(bool isHealthy) override;
-    void afterReload() override { advance(); }
+    void advance() override;
 
     void handleSignal(int signal);
-    void reportStop();
     void stopWaiting();
-    void advance();
     void checkHost();
     void drainHost();
     void restoreFiles();
@@ -45,15 +51,10 @@ private:
     Timer m_readinessLimit;
     Timer m_earlyCheck;
     Timer m_drain;
-    Timer m_next; ///< Calls advance().
     Host m_host = Host::Unknown;
-    std::optional<bool> m_isHealthy; ///< Nothing while no check has ended since checkHost()
-    bool m_wasChecked = false;
-    bool m_mayHaveClients = false; ///< A check has passed since the last drain.
+    Stop m_stop = Stop::None;
     bool m_isTerminating = false; ///< SIGTERM or the like has come.
     bool m_isLeaving = false; ///< SIGQUIT has come: the service is about to stop.
-    bool m_hasFinalFiles = false; ///< restoreFiles() was called.
-    bool m_hasRestoredFiles = false; ///< It has taken a candidate back.
 };
 
 } // namespace nesoi

@@ -23,7 +23,7 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
     : Runner(std::move(nodes), std::move(options))
     , m_tree(
           m_loop, [this](int code) { processEndOfProgram(code); }, [this] { restartOrExit(); })
-    , m_changeSignal(m_loop, m_tree, m_options.signal, "configuration", [this] { publishVersions(); })
+    , m_changeSignal(m_loop, m_tree, m_options.signal, "configuration", [this] { processLoad(); })
     , m_roleSignal(m_loop, m_tree, m_options.roleSignal, "role", [] {})
     , m_drain(m_loop, [this] { m_tree.terminate(); })
 {
@@ -62,10 +62,11 @@ void Supervisor::handleSignal(const signalfd_siginfo &info)
     // SIGXFSZ comes from this process. A script with `trap 'kill 0' EXIT` returns the SIGTERM that it has received.
     if (sender == getpid() || (signal == SIGTERM && m_tree.isBeingTerminated(sender)))
         return;
-    const bool isHangUp = signal == SIGHUP && (m_restartRule.state() == State::Waiting || info.ssi_code == SI_KERNEL);
+    const bool isHangUp
+        = signal == SIGHUP && (m_controller.program() == Program::Waiting || info.ssi_code == SI_KERNEL);
     const bool asksToEnd = signal == SIGINT || signal == SIGQUIT || (isHangUp && !isSignalIgnored(SIGHUP));
     if (asksToEnd) {
-        m_restartRule.askedToExit();
+        m_controller.askedToExit();
         m_changeSignal.forgetLast();
         m_roleSignal.forgetLast();
     }
@@ -107,12 +108,13 @@ void Supervisor::suspend(bool hasProgramSignal)
 void Supervisor::terminate()
 {
     const bool isRepeated = std::exchange(m_isTerminating, true);
-    m_restartRule.cancelRestart();
     if (!isRepeated)
         noteStop();
-    if (m_restartRule.state() == State::Waiting)
+    const Program before = m_controller.program();
+    m_controller.stop(Clock::now());
+    if (before == Program::Waiting)
         exitWith(128 + SIGTERM);
-    else if (m_restartRule.isRunning())
+    else if (before == Program::Running || before == Program::AskedToExit)
         stopProgram();
     else if (isRepeated) // Waits no longer for clients.
         m_drain.start(0s);
@@ -120,66 +122,59 @@ void Supervisor::terminate()
 
 void Supervisor::processEndOfProgram(int code)
 {
-    if (m_restartRule.isRunning() && m_changeSignal.mayHaveCaused(code)) {
+    if (m_controller.isRunning() && m_changeSignal.mayHaveCaused(code)) {
         log("The program exited on the --on-change signal, so it is restarted. Use --on-change restart for this "
             "program.");
-        m_restartRule.restart();
-    } else if (m_restartRule.isRunning() && m_roleSignal.mayHaveCaused(code)) {
+        m_controller.restart(Clock::now());
+    } else if (m_controller.isRunning() && m_roleSignal.mayHaveCaused(code)) {
         log("The program exited on the --on-role signal, so it is restarted. Handle the signal in the program, or omit "
             "--on-role.");
-        m_restartRule.restart();
-    } else if (m_restartRule.blamesConfiguration() && blameExit(code)) {
-        m_restartRule.restart();
-    } else if (m_restartRule.isRunning() && !m_restartRule.blamesConfiguration()) {
+        m_controller.restart(Clock::now());
+    } else if (m_controller.program() == Program::AskedToExit) {
         noteStop();
     }
-    m_programExitCode = code;
-    m_restartRule.stop();
-    m_drain.stop();
-    publishRefusals();
-    removeHost([] {});
-}
-
-/// Returns whether the program is to be started again.
-bool Supervisor::blameExit(int code)
-{
-    // A reload may have killed the program, and the failure of its command may already have brought the old files back.
-    const bool wasReloading = m_options.fallback > 0 && m_reloader.isOwed();
-    if (wasReloading)
-        m_applications.confirmLoad();
     // Compat(0.3.0): Client and console match "with exit code N." at the end.
     const std::string detail = "The program exited with exit code " + std::to_string(code) + '.';
-    return m_applications.blame({HostCause::Exit, detail, {}, code}) || wasReloading;
+    m_controller.exited({HostCause::Exit, detail, {}, code}, Clock::now());
+    m_programExitCode = code;
+    m_drain.stop();
+    reconcile();
+    removeHost([] {});
 }
 
 void Supervisor::restartOrExit()
 {
     removeHost([this] {
-        if (m_restartRule.restarts())
-            start();
+        if (m_controller.program() == Program::Restarting)
+            m_controller.readyToRestart();
         else
             m_exitCode = m_programExitCode;
+        reconcile();
     });
 }
 
 void Supervisor::announceChange()
 {
-    if (m_options.onChange == RunOptions::OnChange::Restart) {
+    if (m_options.onChange == RunOptions::OnChange::Restart)
         restartProgram();
-    } else if (m_options.onChange == RunOptions::OnChange::Signal) {
+    else if (m_options.onChange == RunOptions::OnChange::Signal)
         m_changeSignal.send();
-    } else if (m_options.reloads()) {
-        m_reloader.prepare();
+    else if (m_options.reloads())
         m_reloader.run();
-    } else {
-        publishVersions();
-    }
+    else
+        processLoad();
+}
+
+void Supervisor::processLoad()
+{
+    m_controller.loaded(Clock::now());
+    reconcileSoon();
 }
 
 void Supervisor::restartProgram()
 {
     log("The configuration has changed. The program is restarted.");
-    m_restartRule.restart();
+    m_controller.restart(Clock::now());
     m_tree.killAfter(toDuration(m_options.drain) + ProcessTree::maxStopTime);
     stopProgram();
 }
@@ -189,7 +184,7 @@ void Supervisor::signalRole()
     if (m_options.roleSignal == 0)
         return;
     m_applications.prepareReload();
-    if (m_restartRule.isRunning())
+    if (m_controller.isRunning())
         m_roleSignal.send();
     else // Without a handler, the signal would end the program before its SIGTERM.
         std::ignore = m_tree.sendToHandlers(m_options.roleSignal);
@@ -197,10 +192,7 @@ void Supervisor::signalRole()
 
 void Supervisor::start()
 {
-    if (!writeFiles(true) && m_restartRule.state() == State::Waiting) { // A restart can use the files that exist.
-        exitWith(1);
-        return;
-    }
+    m_controller.started(false, Clock::now());
     std::vector<std::string> variables = m_applications.variables();
     ProgramStart program{.command = m_options.command, .variables = variables, .defaultSignals = {SIGTERM}};
     if (m_options.onChange == RunOptions::OnChange::Signal)
@@ -208,19 +200,16 @@ void Supervisor::start()
     if (m_options.roleSignal != 0)
         program.defaultSignals.push_back(m_options.roleSignal);
     if (const std::optional<StartFailure> failure = m_tree.start(std::move(program))) {
-        if (m_applications.blame({HostCause::Exit, "The program cannot be started."}))
-            start();
+        m_controller.exited({HostCause::Exit, "The program cannot be started."}, Clock::now());
+        if (m_controller.program() == Program::Restarting)
+            m_controller.readyToRestart();
         else
             exitWith(*failure);
         return;
     }
-    m_restartRule.programStarted();
-    m_hasPendingChange = false;
     m_changeSignal.forgetLast();
     m_roleSignal.forgetLast();
-    m_applications.confirmLoad();
-    m_reloader.expectStart();
-    registerHost(m_applications.versions(), std::move(variables), true);
+    registerHost(std::move(variables), true);
     if (m_election)
         m_election->start();
 }
@@ -228,13 +217,12 @@ void Supervisor::start()
 /// Deletes the host, waits until clients have noticed this, and ends the program.
 void Supervisor::stopProgram()
 {
-    m_restartRule.stop();
     removeHost([this] { m_drain.start(toDuration(m_options.drain)); });
 }
 
 void Supervisor::exitWith(int code)
 {
-    m_restartRule.stop();
+    m_controller.stop(Clock::now());
     removeHost([this, code] { m_exitCode = code; });
 }
 
@@ -245,7 +233,6 @@ void Supervisor::removeHost(std::function<void()> done)
     if (m_election)
         m_election->stop();
     m_reloader.cancel();
-    m_applications.setHealthy(false);
     deleteHost(std::move(done));
 }
 

@@ -26,14 +26,14 @@ public:
 private:
     void start() override;
     void announceChange() override;
-    [[nodiscard]] bool isAnnouncing() const override { return Runner::isAnnouncing() || m_changeSignal.isPending(); }
+    void abortStart() override { exitWith(m_programExitCode != 0 ? m_programExitCode : 1); }
 
     void handleSignal(const signalfd_siginfo &info);
     void forwardSignal(const signalfd_siginfo &info);
     void suspend(bool hasProgramSignal);
     void terminate();
     void processEndOfProgram(int code);
-    [[nodiscard]] bool blameExit(int code);
+    void processLoad();
     void restartOrExit();
     void restartProgram();
     void signalRole();

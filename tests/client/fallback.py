@@ -3,28 +3,16 @@
 
 """nesoi run --fallback."""
 
-import json
-import os
 import signal
 
 from support.needs import needs
 from support.patience import eventually
 
-from .fragile import FILE, HASTY, PATIENT, FragileTest
+from .fragile import FILE, HASTY, PATIENT, RELOADED, RESTARTED, FragileTest
 from .running import SHOP, await_end
-
-RESTARTED = "--on-change restart --fallback 1h"
-RELOADED = "--on-change HUP --fallback 1h"
 
 
 class Fallback(FragileTest):
-    def crash(self) -> None:
-        (self.folder / "healthy").unlink(missing_ok=True)
-        os.kill(self.pid(), signal.SIGKILL)
-
-    def state(self) -> dict:
-        return json.loads((self.folder / ".shop.json.nesoi-fallback").read_text())
-
     def test_a_program_that_exits_gets_the_last_good_version_until_a_repair_is_stored(self):
         self.run_fragile(f"{FILE} {PATIENT} {RESTARTED}")
         self.await_refusal(self.store("crash"), "exit")

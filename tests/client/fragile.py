@@ -4,6 +4,8 @@
 """A program that fails as its configuration says, for the tests of nesoi run."""
 
 import json
+import os
+import signal
 
 from support.patience import eventually
 from support.processes import Client
@@ -34,6 +36,8 @@ FILE = "--app shop=shop.json"
 CHECKED = "--srv shop/web1 --check-command 'test -e healthy'"
 PATIENT = f"{CHECKED} --ttl 600"  # No health check fails because the machine is slow.
 HASTY = f"{CHECKED} --ttl 3"
+RESTARTED = "--on-change restart --fallback 1h"
+RELOADED = "--on-change HUP --fallback 1h"
 
 
 class FragileTest(CandidateTest):
@@ -69,3 +73,10 @@ class FragileTest(CandidateTest):
 
     def pid(self) -> int:
         return int((self.folder / "pid").read_text())
+
+    def crash(self) -> None:
+        (self.folder / "healthy").unlink(missing_ok=True)
+        os.kill(self.pid(), signal.SIGKILL)
+
+    def state(self) -> dict:
+        return json.loads((self.folder / ".shop.json.nesoi-fallback").read_text())

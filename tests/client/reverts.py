@@ -6,6 +6,7 @@
 from support.needs import needs
 from support.patience import eventually
 from support.policies import EMERGENCY, PROPOSAL, PolicyTest
+from support.processes import Client
 from support.rollouts import NEW, OLD, ROLLOUT_LIMIT
 
 HOSTS = "web1", "web2", "web3"
@@ -44,12 +45,13 @@ class Reverts(PolicyTest):
     def await_reverted(self, *names: str) -> None:
         self.await_entries("version-reverted", "by", dict.fromkeys(names, "nesoi"))
 
-    def start_instance(self, host: str) -> None:
-        self.start_client(self.node, "run", "--app", "shop", "--env", "SHOP_", "--srv", f"shop/{host}", "--drain", 0,
-                          "--on-change", "restart", "--fallback", "1h", "--", "sh", "-c", PROGRAM, self.folder, host,
-                          environment={"NESOI_TOKEN": self.secrets["web"], "XDG_CACHE_HOME": str(self.folder / host)})
+    def start_instance(self, host: str) -> Client:
+        return self.start_client(
+            self.node, "run", "--app", "shop", "--env", "SHOP_", "--srv", f"shop/{host}", "--drain", 0,
+            "--on-change", "restart", "--fallback", "1h", "--", "sh", "-c", PROGRAM, self.folder, host,
+            environment={"NESOI_TOKEN": self.secrets["web"], "XDG_CACHE_HOME": str(self.folder / host)})
 
-    def start_fleet(self) -> None:
+    def start_fleet(self) -> list[Client]:
         """Its password is "good"."""
         for host in self.node.alive_hosts():
             self.ask("admin", 204, "DELETE", f"/srv/shop/{host}")
@@ -59,9 +61,9 @@ class Reverts(PolicyTest):
         self.git.mkdir()
         (self.git / "shop.yaml").write_text("password: nesoi-secret(db)\n")
         self.nesoi_as("admin", "apply", self.git)
-        for host in HOSTS:
-            self.start_instance(host)
+        instances = [self.start_instance(host) for host in HOSTS]
         self.await_starts(HOSTS, "good")
+        return instances
 
     def await_starts(self, hosts: tuple[str, ...], *passwords: str) -> None:
         """Waits until these hosts have had these passwords, and run the stored version."""
@@ -98,6 +100,22 @@ class Reverts(PolicyTest):
         self.assertIn("already been reverted", undo.stderr)
         self.nesoi_as("dev", "acknowledge", "/app/shop")
         self.assertEqual(self.node.get("/status?path=/app")["entries"], [])
+
+    def test_a_crash_after_an_undo_does_not_bring_the_undone_version_back(self):
+        instances = self.start_fleet()
+        self.nesoi_as("admin", "policy", "set", "prod", "--covers", "/app/shop", "--auto-revert")
+        self.write("shop", {"password": "wrong"})
+        self.await_starts(HOSTS, "good", "wrong")
+        self.nesoi_as("admin", "undo", "/app/shop", "--emergency", "--reason", "A mistake")
+        self.await_starts(HOSTS, "good", "wrong", "good")
+        stored = self.node.get("/app/shop")
+        (self.folder / "good").touch()
+        self.assertEqual([instance.exit_code() for instance in instances], [3, 3, 3])
+        (self.folder / "good").unlink()
+        for host in HOSTS:
+            self.start_instance(host)
+        self.await_starts(HOSTS, "good", "wrong", "good", "good")
+        self.assertEqual(self.node.get("/app/shop"), stored)
 
     def test_a_refused_version_can_be_tried_again_under_a_policy(self):
         self.start_fleet()

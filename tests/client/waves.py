@@ -116,6 +116,28 @@ class Latecomers(TurnTest):
         self.await_current()
         self.await_starts("a 2000", "a 20", "a 2000", "b 2000")
 
+    def test_a_failed_repair_does_not_bring_the_refused_version_back(self):
+        self.hold_back()
+        (self.folder / "broken").touch()
+        self.file.write_bytes(NEW + b"repair: yes\n")
+        self.expect(1, "rollout", SHOP, self.file, "--waves", "eu", "--bake", "1h")
+
+        def is_held_back() -> bool:
+            place = self.node.get(f"{SHOP}/rollout/turns?for=/srv/shop/b")
+            return not place["paused"] and place.get("refused_by") == "/srv/shop/a"
+
+        eventually("the refusal still holds b back", is_held_back)
+        self.assertNotIn("nesoi_late", self.node.get("/srv/shop/a"))
+        self.await_starts("a 2000", "a 20", "a 2000", "a 20")
+
+    def test_a_refusal_outlasts_nesoi(self):
+        self.hold_back()[1].stop()
+        self.start_instance("a").await_output("is still refused")
+        self.await_starts("a 2000", "a 20", "a 20")
+        self.assertEqual(self.node.get("/srv/shop/a")["refused"][SHOP]["version"], self.node.get(SHOP)["updated_at"])
+        put_file(self.node, NEW, "yaml")
+        self.await_current()
+
     def test_a_direct_change_of_another_site_releases_none_of_them(self):
         waiting = self.hold_back()[0]
         self.expect(0, "set", SHOP, "--for", "asia", "pool.max=1")

@@ -48,7 +48,7 @@ bool DeliveredFile::needsWrite(bool isStart, bool hasChanged) const
 
 std::optional<Error> DeliveredFile::write(const Configuration &content, bool isNeeded, const std::string &position)
 {
-    if (m_path.empty() || (m_placement && !isNeeded))
+    if (m_path.empty())
         return std::nullopt;
     if (std::optional<Error> problem = isNeeded ? writeGood(content.bytes) : std::nullopt)
         return problem;

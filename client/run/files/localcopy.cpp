@@ -29,16 +29,26 @@ std::vector<std::string> cacheKeysOf(const Nodes &nodes, const RunOptions::Appli
     return keys;
 }
 
+/// Returns a document without a version for a local copy, which may become the proven version.
+std::string documentOf(const SharedOffer &offer)
+{
+    if (offer->source != Offer::Source::File)
+        return offer->document;
+    const Configuration &content = offer->configuration;
+    const DecodedText decoded = decodeText(content.bytes);
+    const ConfigFile file{content.format, decoded.encoding, decoded.text};
+    return printCompact(jsonObject({{"config", content.values}, {"config_file", file.toMember(content.values)}}));
+}
+
 } // namespace
 
 LocalCopy::LocalCopy(DeliveredFile &file, const Nodes &nodes, const RunOptions::Application &application,
                      const RunOptions &options)
     : m_file(file)
-    , m_name(application.name)
-    , m_instance(options.instance)
+    , m_application(application)
+    , m_options(options)
     , m_cache(application.name, cacheKeysOf(nodes, application, options))
     , m_cachedPosition("version", {m_cache.path()})
-    , m_hasWarned(application.isOnlyInTemplates) // The rendered file suffices for a start.
 {
 }
 
@@ -49,12 +59,15 @@ SharedOffer LocalCopy::read() const
         std::optional<Configuration> last = m_file.readLast();
         return last ? std::make_shared<const Offer>(Offer{*std::move(last), Offer::Source::File}) : nullptr;
     }
-    std::optional<Configuration> cached
-        = keptConfigurationFor(m_instance, m_cache.read().value_or(""), !m_file.path().empty());
-    if (!cached)
-        return nullptr;
-    cached->version.clear(); // The attribute `using` names only versions that a node has sent.
-    return std::make_shared<const Offer>(Offer{*std::move(cached), Offer::Source::Cache});
+    return offerIn(m_cache.read().value_or(""), Offer::Source::Cache);
+}
+
+SharedOffer LocalCopy::offerIn(const std::string &document, Offer::Source source) const
+{
+    std::optional<Configuration> kept = keptConfigurationFor(m_options.instance, document, !m_file.path().empty());
+    if (kept && source == Offer::Source::Cache)
+        kept->version.clear(); // The program may never have had this version.
+    return kept ? std::make_shared<const Offer>(Offer{*std::move(kept), source, document}) : nullptr;
 }
 
 std::string LocalCopy::position() const
@@ -65,16 +78,98 @@ std::string LocalCopy::position() const
     return !position.empty() && (m_file.hasLeftover() || read()) ? position : std::string();
 }
 
-void LocalCopy::cache(const Offer &application)
+Ledger::Memory LocalCopy::readMemory()
 {
-    if (m_file.isRegular() || application.document.empty()) // The latter has come from this copy.
+    memoryFile(!m_options.keepsVersions()).remove(); // It would be outdated when the other options are used again.
+    const ConfigValue stored = parseResponse(memoryFile(m_options.keepsVersions()).read().value_or(""));
+    if (stored.at("application").text != m_application.name)
+        return {};
+    for (const ConfigValue &document : stored.at("earlier").children)
+        m_memory.versions.push_back(offerIn(document.text));
+    m_memory.versions.push_back(offerIn(stored.at("current").text));
+    std::erase(m_memory.versions, nullptr);
+    m_memory.refused = offerIn(stored.at("refused_document").text);
+    if (const ConfigValue *refusal = stored.find("refused"))
+        m_memory.refusal = RefusedVersion::parse(*refusal);
+    if (const ConfigValue *refusal = stored.find("refused_candidate"))
+        m_memory.candidateRefusal = RefusedVersion::parse(*refusal);
+    return m_memory;
+}
+
+void LocalCopy::keep(const Ledger &ledger)
+{
+    Ledger::Memory memory = ledger.memory();
+    if (ledger.good() && !(m_options.reloads() && memory.versions.empty()))
+        cache(m_options.reloads() ? memory.versions.back() : ledger.good());
+    if (!m_options.keepsVersions() && !memory.refusal)
+        memory.versions.clear();
+    if (memory == m_memory || writeMemory(memory))
+        m_memory = std::move(memory);
+    else if (!memory.versions.empty())
+        warnOnce("The last good version of /app/" + m_application.name
+                 + " cannot be kept, so it is lost when nesoi is restarted. Set XDG_CACHE_HOME to a folder of this "
+                   "user with free space.");
+}
+
+void LocalCopy::cache(const SharedOffer &offer)
+{
+    if (offer == m_cached)
         return;
-    if (m_cache.write(application.document))
-        std::ignore = m_cachedPosition.write(application.position);
-    else if (!std::exchange(m_hasWarned, true))
-        log("No copy of /app/" + m_name
-            + " can be kept for a start while no node is reachable. To keep one, set XDG_CACHE_HOME to a folder of "
-              "this user with free space, or use --app NAME=FILE.");
+    m_cached = offer;
+    if (m_file.isRegular() || offer->source != Offer::Source::Application)
+        return;
+    if (m_cache.write(offer->document))
+        std::ignore = offer->position.empty() || m_cachedPosition.write(offer->position);
+    else if (!m_application.isOnlyInTemplates) // The rendered file suffices for a start.
+        warnOnce("No copy of /app/" + m_application.name
+                 + " can be kept for a start while no node is reachable. To keep one, set XDG_CACHE_HOME to a folder "
+                   "of this user with free space, or use --app NAME=FILE.");
+}
+
+/// If this fails, the old file stays, because it has a proven version.
+bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
+{
+    const SideFile file = memoryFile(m_options.keepsVersions());
+    if (memory == Ledger::Memory()) {
+        file.remove();
+        return true;
+    }
+    JsonMembers members{{"application", jsonString(m_application.name)}};
+    std::vector<std::string> earlier;
+    for (const SharedOffer &offer : memory.versions) {
+        members["earlier"] = jsonArray(earlier);
+        members["current"] = jsonString(earlier.emplace_back(documentOf(offer)));
+    }
+    if (memory.refusal)
+        members["refused"] = refusalEntry(*memory.refusal);
+    if (memory.refused)
+        members["refused_document"] = jsonString(documentOf(memory.refused));
+    if (memory.candidateRefusal)
+        members["refused_candidate"] = refusalEntry(*memory.candidateRefusal);
+    return file.write(printCompact(jsonObject(members)));
+}
+
+/// hasAllVersions: otherwise the file exists only while a rollout has left a refusal.
+SideFile LocalCopy::memoryFile(bool hasAllVersions) const
+{
+    const std::string kind = hasAllVersions ? "fallback" : "refusal";
+    if (m_file.isRegular())
+        return {m_file.path(), kind};
+    for (const auto &[source, output] : m_options.renderings) {
+        std::error_code error;
+        const bool isStream = std::filesystem::is_other(output.file, error) || output.file.starts_with("/dev/");
+        if (source.applications.contains(m_application.name) && !isStream)
+            return {output.file, kind + '-' + m_application.name};
+    }
+    // Several programs on one machine may use the same application.
+    const std::string &name = m_options.hasProgram() ? m_options.command.front() : m_application.file;
+    return SideFile(CacheEntry(kind, {"/app/" + m_application.name, m_options.host ? m_options.host->path() : name}));
+}
+
+void LocalCopy::warnOnce(const std::string &text)
+{
+    if (m_warnings.insert(text).second)
+        log(text);
 }
 
 } // namespace nesoi

@@ -3,18 +3,20 @@
 
 #pragma once
 
-#include "base/offer.h"
 #include "net/nodes.h"
 #include "net/offline.h"
+#include "rules/ledger.h"
 #include "run/files/deliveredfile.h"
 #include "run/run.h"
 
+#include <set>
 #include <string>
 
 namespace nesoi
 {
 
-/// What a start without nodes has of an application: the file of the program, or else a copy in the cache.
+/// What one run leaves of an application for the next one: the memory of its ledger, and for a start without nodes the
+/// file of the program, or else a copy in the cache.
 class LocalCopy
 {
 public:
@@ -27,17 +29,27 @@ public:
     [[nodiscard]] const std::string &source() const { return m_file.isRegular() ? m_file.path() : m_cache.path(); }
     /// Returns the position of what read() returns, or an empty string.
     [[nodiscard]] std::string position() const;
+    /// Returns an empty memory if its file is missing or damaged.
+    [[nodiscard]] Ledger::Memory readMemory();
 
-    /// Keeps an accepted version of the application in the cache, unless a regular file will have it.
-    void cache(const Offer &application);
+    /// Writes what has changed since the last call.
+    void keep(const Ledger &ledger);
 
 private:
+    void cache(const SharedOffer &offer);
+    [[nodiscard]] bool writeMemory(const Ledger::Memory &memory) const;
+    [[nodiscard]] SideFile memoryFile(bool hasAllVersions) const;
+    [[nodiscard]] SharedOffer offerIn(const std::string &document, Offer::Source source = {}) const;
+    void warnOnce(const std::string &text);
+
     DeliveredFile &m_file;
-    std::string m_name;
-    const Instance &m_instance;
+    const RunOptions::Application &m_application;
+    const RunOptions &m_options;
     CacheEntry m_cache; ///< Has the document if no regular file has the configuration
     CacheEntry m_cachedPosition; ///< Of the document in m_cache
-    bool m_hasWarned = false; ///< That the cache cannot be written, or no warning is needed
+    SharedOffer m_cached;
+    Ledger::Memory m_memory; ///< As it is stored
+    std::set<std::string> m_warnings;
 };
 
 } // namespace nesoi

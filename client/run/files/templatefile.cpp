@@ -67,11 +67,6 @@ Result<std::string, Error> TemplateFile::render(const Offers &offers, const Temp
     return renderTemplate(m_rendering.source, values);
 }
 
-void TemplateFile::accept(SharedHosts hosts)
-{
-    m_hosts = std::move(hosts);
-}
-
 void TemplateFile::logFailure(const std::string &message)
 {
     if (message != std::exchange(m_message, message))
@@ -81,7 +76,8 @@ void TemplateFile::logFailure(const std::string &message)
 void TemplateFile::choose(const Offers &chosen, const Offers &good)
 {
     if (needsOriginal(chosen)) {
-        m_chosen = Content{.bytes = m_file.original().value_or(""), .isOriginal = true};
+        m_chosen = Content{.bytes = m_file.original().value_or(""), .offers = ownOf(chosen)};
+        std::erase_if(m_chosen->offers, [](const auto &offer) { return !offer.second->isOriginal(); });
         m_heldBytes.reset();
     }
     Content content{.bytes = {}, .offers = ownOf(chosen), .hosts = m_hosts};
@@ -110,7 +106,7 @@ void TemplateFile::choose(const Offers &chosen, const Offers &good)
 
 void TemplateFile::useLastFile()
 {
-    if (m_chosen || std::exchange(m_hasLookedForLastFile, true))
+    if (m_chosen)
         return;
     m_file.dropLeftover();
     std::optional<Configuration> last = m_file.readLast();
@@ -131,7 +127,7 @@ std::optional<Error> TemplateFile::apply(bool isStart)
     std::optional<Error> problem;
     if (m_chosen->goodBytes)
         problem = m_file.writeCandidate(m_chosen->bytes, asText(*m_chosen->goodBytes), isNeeded);
-    else if (m_chosen->isOriginal || m_heldBytes)
+    else if (isOriginal() || m_heldBytes)
         problem = m_file.writeBack(m_heldBytes ? m_file.loaded() : m_file.original(), isNeeded);
     else if (m_chosen->hosts)
         problem = m_file.write(asText(m_chosen->bytes), isNeeded);
@@ -142,12 +138,6 @@ std::optional<Error> TemplateFile::apply(bool isStart)
     else if (m_chosen->goodBytes && m_current && !m_current->goodBytes) // A part of the file may be overwritten.
         m_file.restoreGoodFile();
     return problem;
-}
-
-void TemplateFile::confirmLoad()
-{
-    m_file.confirmLoad();
-    m_mayHoldBack = true;
 }
 
 bool TemplateFile::holdBack(const RefusedVersion &failure)
@@ -175,20 +165,26 @@ bool TemplateFile::withdrawSuspicion()
     return true;
 }
 
-bool TemplateFile::lacks(const std::string &application) const
+Controller::Files TemplateFile::state() const
 {
-    if (!m_chosen || !m_chosen->offers.contains(application))
-        return false;
-    return !m_current || !m_current->offers.contains(application)
-        || m_current->offers.at(application) != m_chosen->offers.at(application);
+    using enum Controller::Files;
+    if (!m_current)
+        return m_chosen ? Unwritten : Unavailable;
+    if (hasChanged() || m_current->offers != m_chosen->offers)
+        return hasChanged() ? Changed : Renamed;
+    return m_heldBytes ? HeldBack : Current;
 }
 
-void TemplateFile::addVersions(Versions &versions) const
+bool TemplateFile::contains(const std::optional<Content> &content, const SharedOffer &offer)
 {
-    for (const auto &[name, offer] : m_current->offers) {
-        const std::string path = "/app/" + name;
-        if (!offer->version().empty() && (!versions.contains(path) || offer->version() < versions[path]))
-            versions[path] = offer->version();
+    return content && std::ranges::count(content->offers, offer, &Offers::value_type::second) > 0;
+}
+
+void TemplateFile::limitVersions(Versions &versions) const
+{
+    for (const auto &[name, offer] : m_current ? m_current->offers : Offers()) {
+        if (const auto used = versions.find("/app/" + name); used != versions.end() && !offer->version().empty())
+            used->second = std::min(used->second, offer->version());
     }
 }
 

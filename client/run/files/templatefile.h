@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "base/offer.h"
+#include "rules/controller.h"
 #include "run/files/deliveredfile.h"
 #include "run/run.h"
 #include "template/templatesource.h"
@@ -18,7 +18,7 @@ namespace nesoi
 using SharedHosts = std::shared_ptr<const TemplateValues>; ///< The lists of hosts of one template
 
 /// Keeps the file of one --template up to date. It has the chosen versions of its applications, and the last hosts that
-/// were accepted. Functions with the names of those of ApplicationWatch and VersionRule do the same.
+/// were accepted.
 class TemplateFile
 {
 public:
@@ -36,7 +36,7 @@ public:
     /// Returns whether the template has hosts, and a version of each application.
     [[nodiscard]] bool canRender(const Offers &offers, const SharedHosts &hosts) const;
     [[nodiscard]] Result<std::string, Error> render(const Offers &offers, const TemplateValues &hosts) const;
-    void accept(SharedHosts hosts);
+    void accept(SharedHosts hosts) { m_hosts = std::move(hosts); }
     /// Logs why the file is not replaced, unless this is known.
     void logFailure(const std::string &message);
 
@@ -46,26 +46,27 @@ public:
     void useLastFile();
     std::optional<Error> apply(bool isStart);
 
-    void confirmLoad();
+    void confirmLoad() { m_mayHoldBack = true; }
     /// The reload has failed although no version is new. Chooses the old file until release(), or until the rendering
     /// changes. Returns false if this file cannot be the cause.
     bool holdBack(const RefusedVersion &failure);
     void release();
-    [[nodiscard]] bool isHeldBack() const { return m_heldBytes.has_value(); }
+    /// The reload has failed with the old file, too. Returns false unless this file was held back.
     bool withdrawSuspicion();
 
     [[nodiscard]] const RunOptions::Rendering &rendering() const { return m_rendering; }
     [[nodiscard]] DeliveredFile &file() { return m_file; }
     [[nodiscard]] bool hasAsked() const { return m_latestHosts || m_sources.failureOf(m_rendering.source) != Success; }
-    [[nodiscard]] bool isAvailable() const { return m_chosen.has_value(); }
-    [[nodiscard]] bool isOriginal() const { return m_chosen && m_chosen->isOriginal; }
+    [[nodiscard]] Controller::Files state() const;
+    [[nodiscard]] bool isOriginal() const { return m_chosen && needsOriginal(m_chosen->offers); }
     [[nodiscard]] bool isChosen(const std::string &bytes) const { return m_chosen && m_chosen->bytes == bytes; }
     [[nodiscard]] bool hasChosenPlaced() const { return m_chosen && m_file.hasPlaced(m_chosen->bytes); }
     [[nodiscard]] bool hasChanged() const { return !m_current || !isChosen(m_current->bytes); }
-    /// Returns whether the template uses this application, and its file lacks the chosen version.
-    [[nodiscard]] bool lacks(const std::string &application) const;
-    /// Adds to the attribute `using`. If an application is named there, the older version counts.
-    void addVersions(Versions &versions) const;
+    /// Return whether the file has this version, and whether it should have it but has not.
+    [[nodiscard]] bool has(const SharedOffer &offer) const { return contains(m_current, offer); }
+    [[nodiscard]] bool lacks(const SharedOffer &offer) const { return contains(m_chosen, offer) && !has(offer); }
+    /// Corrects the attribute `using` if this file has older versions.
+    void limitVersions(Versions &versions) const;
 
 private:
     struct Content {
@@ -73,9 +74,9 @@ private:
         Offers offers{};
         SharedHosts hosts{}; ///< Null if the bytes are from the last run
         std::optional<std::string> goodBytes{}; ///< Set if one of the offers is a candidate
-        bool isOriginal = false; ///< One of the applications has Offer::Source::Original.
     };
 
+    [[nodiscard]] static bool contains(const std::optional<Content> &content, const SharedOffer &offer);
     [[nodiscard]] Offers ownOf(const Offers &offers) const;
     [[nodiscard]] bool needsOriginal(const Offers &offers) const;
 
@@ -90,7 +91,6 @@ private:
     std::optional<std::string> m_heldBytes; ///< The rendering, while m_chosen has the old file instead
     bool m_mayHoldBack = false; ///< The old file has the current versions, and has not failed itself.
     std::string m_message; ///< The last failure that was logged
-    bool m_hasLookedForLastFile = false;
 };
 
 } // namespace nesoi

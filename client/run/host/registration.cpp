@@ -155,13 +155,18 @@ Registration::Registration(EventLoop &loop, Nodes &nodes, HostOptions options)
 {
 }
 
-void Registration::start(Versions versions, std::vector<std::string> variables)
+void Registration::start(std::vector<std::string> variables)
 {
     m_check.setVariables(std::move(variables));
-    m_versions = std::move(versions);
     m_startedAt = Clock::now();
     m_etag.clear();
     check();
+}
+
+void Registration::setVersions(Versions versions, bool isTrial)
+{
+    m_isTrial = isTrial;
+    setAttribute(m_versions, std::move(versions));
 }
 
 void Registration::checkSoon()

@@ -67,15 +67,13 @@ public:
 
     /// The program has started. Checks it from now on, and registers the host after the first success.
     /// variables: the program's additional environment.
-    void start(Versions versions, std::vector<std::string> variables);
+    void start(std::vector<std::string> variables);
     /// Handles SIGCHLD.
     void collectCheck() { m_check.collectResult(); }
 
     /// Sets the attribute `using`: the versions of the applications that the program uses.
-    void setVersions(Versions versions) { setAttribute(m_versions, std::move(versions)); }
-
-    /// Call it before start() or setVersions(). In a trial, the attribute `nesoi_trial` identifies this process.
-    void setTrial(bool isTrial) { m_isTrial = isTrial; }
+    /// In a trial, the attribute `nesoi_trial` identifies this process.
+    void setVersions(Versions versions, bool isTrial);
     /// Sets the attribute `refused`: the versions that the program does not use, and why.
     void setRefusals(Refusals refusals) { setAttribute(m_refusals, std::move(refusals)); }
     /// Sets the attribute `nesoi_late`.

@@ -26,7 +26,7 @@ RolloutReporter::RolloutReporter(EventLoop &loop, Nodes &nodes, const std::strin
 
 void RolloutReporter::update()
 {
-    const Versions rollouts = m_applications.rolloutsToReport();
+    const Versions rollouts = m_applications.collect(&ApplicationWatch::rolloutToReport);
     Refusals refusals = m_applications.refusals();
     std::erase_if(refusals, [&rollouts](const auto &refusal) {
         return !rollouts.contains(refusal.first) || rollouts.at(refusal.first) != refusal.second.version;
@@ -46,7 +46,7 @@ void RolloutReporter::update()
 
 void RolloutReporter::noteStop()
 {
-    m_rolloutsAtStop = m_applications.rolloutsToReport();
+    m_rolloutsAtStop = m_applications.collect(&ApplicationWatch::rolloutToReport);
     update();
 }
 

@@ -48,8 +48,9 @@ void Admission::pause()
 
 void Admission::hold(bool isHeld)
 {
+    if (m_isHeld != isHeld)
+        pause();
     m_isHeld = isHeld;
-    pause();
 }
 
 void Admission::stop()
@@ -89,7 +90,7 @@ void Admission::dropOvertakenTrials()
 {
     const auto hasOutdatedVersion = [](const Changes &trial) {
         return std::ranges::any_of(
-            trial, [](const Change &one) { return one.watch && one.watch->rule().unaccepted() != one.offer; });
+            trial, [](const Change &one) { return one.watch && one.watch->ledger().toVerify() != one.offer; });
     };
     // Hosts may change faster than a command runs. So other changes overtake only versions that take unusually long.
     const bool isSlow = isVerifying() && hasSettled() && !m_patience.isActive() && m_trials.front().back().watch;
@@ -106,7 +107,7 @@ void Admission::dropOvertakenTrials()
 /// Accepts the hosts that need no command. They wait while files are placed, because the program would read those.
 void Admission::followHosts()
 {
-    const Offers chosen = offersOf(m_watches, &VersionRule::chosen);
+    const Offers chosen = offersOf(m_watches, &Ledger::wanted);
     for (TemplateFile &file : m_templates) {
         const SharedHosts hosts = file.unaccepted();
         const bool isReady = !placesFiles() && file.hosts() && file.rendering().output.verifyCommand.empty();
@@ -187,8 +188,8 @@ std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
         if (!offer)
             continue;
         offers.emplace(watch.application().name, offer);
-        const bool differs = !watch.isAvailable() || watch.rule().differ(*offer, *watch.rule().chosen());
-        const Verifier::Content content = differs ? New : watch.rule().hasChanged() ? Accepted : Written;
+        const bool differs = !watch.ledger().wanted() || watch.ledger().differ(*offer, *watch.ledger().wanted());
+        const Verifier::Content content = differs ? New : watch.ledger().hasChanged() ? Accepted : Written;
         files.push_back({.output = &watch.application(),
                          .file = &watch.file(),
                          .bytes = offer->configuration.bytes,
@@ -220,7 +221,7 @@ std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
 SharedOffer Admission::offerOnTrial(const ApplicationWatch &watch) const
 {
     const auto change = std::ranges::find(m_trials.front(), &watch, &Change::watch);
-    return change != m_trials.front().end() ? change->offer : watch.rule().chosen();
+    return change != m_trials.front().end() ? change->offer : watch.ledger().wanted();
 }
 
 /// Returns null if the template's file is not in this trial.
@@ -250,7 +251,7 @@ std::optional<std::vector<std::string>> Admission::variablesOnTrial() const
     for (const ApplicationWatch &watch : m_watches) {
         if (watch.application().isOnlyInTemplates)
             continue;
-        const SharedOffer offer = offerOnTrial(watch) ? offerOnTrial(watch) : watch.rule().unaccepted();
+        const SharedOffer offer = offerOnTrial(watch) ? offerOnTrial(watch) : watch.ledger().toVerify();
         if (!offer)
             return std::nullopt;
         environment.add(watch.path(), offer->configuration);
@@ -272,8 +273,8 @@ void Admission::endTrial(const std::optional<RefusedVersion> &refusal, const std
         for (const Change &change : m_renderedHosts)
             change.file->accept(change.hosts);
         for (const Change &change : trial) {
-            if (change.watch && change.watch->rule().unaccepted() == change.offer)
-                change.watch->accept(change.offer);
+            if (change.watch && change.watch->ledger().toVerify() == change.offer)
+                change.watch->ledger().verified(std::nullopt);
         }
         followHosts(); // The trial may have had older ones.
         return;
@@ -295,15 +296,18 @@ void Admission::endTrial(const std::optional<RefusedVersion> &refusal, const std
 
 void Admission::refuse(const Change &change, const RefusedVersion &refusal)
 {
-    if (change.watch && change.watch->rule().unaccepted() == change.offer)
-        change.watch->refuse(*change.offer, refusal);
+    if (change.watch && change.watch->ledger().toVerify() == change.offer) {
+        change.watch->ledger().verified(refusal);
+        change.watch->loadLocalCopy();
+    }
     if (m_round == Round::Accepting) {
         m_round = Round::Refused;
         m_basis = accepted();
     }
     // The cause may lie outside the configuration and go away, as a name that did not resolve.
     const bool isOfTemplate = !change.watch || m_options.isInTemplate(change.watch->application());
-    if ((isOfTemplate && refusal.cause != HostCause::Template) || (change.watch && change.watch->rule().needsRetry()))
+    if ((isOfTemplate && refusal.cause != HostCause::Template) || refusal.cause == HostCause::Write
+        || (change.watch && !change.watch->ledger().good()))
         m_retry.start(10s);
 }
 
@@ -320,9 +324,9 @@ void Admission::putBack()
 {
     const bool keepsAccepted = m_options.splay <= 0;
     for (ApplicationWatch &watch : m_watches) {
-        const VersionRule &rule = watch.rule();
-        const bool isDue = keepsAccepted && rule.chosen() && rule.hasChanged();
-        if (!isDue || !watch.file().hasPlaced(rule.chosen()->configuration.bytes))
+        const Ledger &ledger = watch.ledger();
+        const bool isDue = keepsAccepted && ledger.wanted() && ledger.hasChanged();
+        if (!isDue || !watch.file().hasPlaced(ledger.wanted()->configuration.bytes))
             watch.file().putBack();
     }
     for (TemplateFile &file : m_templates) {
@@ -340,7 +344,7 @@ Admission::Changes Admission::unaccepted() const
             changes.push_back({.file = &file, .hosts = std::move(hosts)});
     }
     for (ApplicationWatch &watch : m_watches) {
-        if (SharedOffer offer = watch.rule().unaccepted())
+        if (SharedOffer offer = watch.ledger().toVerify())
             changes.push_back({.watch = &watch, .offer = std::move(offer)});
     }
     return changes;
@@ -352,7 +356,7 @@ Admission::Changes Admission::accepted() const
     for (TemplateFile &file : m_templates)
         changes.push_back({.file = &file, .hosts = file.hosts()});
     for (ApplicationWatch &watch : m_watches)
-        changes.push_back({.watch = &watch, .offer = watch.rule().chosen()});
+        changes.push_back({.watch = &watch, .offer = watch.ledger().wanted()});
     return changes;
 }
 

@@ -32,8 +32,6 @@ public:
 
     /// An application or the hosts of a template may have changed.
     void update() { m_next.start({}); }
-    /// A refusal may have been withdrawn, so a version needs another trial although nothing is new.
-    void reconsider() { m_round = Round::Outdated; }
     /// The program is about to read its files. Until it has had the time for that, no file is placed.
     void pause();
     /// Like pause(), but the time begins only when this is called with false.

@@ -130,7 +130,7 @@ void CandidateWatch::receiveTurns(const HttpResponse &response)
 void CandidateWatch::skipQueue()
 {
     m_rule.skipQueue();
-    followRule();
+    processChange();
 }
 
 void CandidateWatch::processChange()

@@ -32,7 +32,7 @@ public:
     /// Returns what the watch of the application needs to announce changes.
     [[nodiscard]] ResourceWatch::Companion companion();
     void start() { fetch(false); }
-    /// See CandidateRule::skipQueue(). It does not call the function.
+    /// See CandidateRule::skipQueue().
     void skipQueue();
 
     [[nodiscard]] const CandidateRule &rule() const { return m_rule; }

@@ -1,18 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "offers.h"
-#include "rules/versionrule.h"
+#include "controllerdriver.h"
 
 #include <QTest>
 
 #include <chrono>
-#include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
-namespace tst_versionrule
+namespace tst_ledger
 {
 
 using namespace nesoi;
@@ -21,112 +18,65 @@ using namespace std::chrono_literals;
 namespace
 {
 
-constexpr VersionRule::Options plain{.usesFile = true, .reloadTime = 30s};
-constexpr VersionRule::Options verified{.usesFile = true, .verifies = true, .reloadTime = 30s};
+using Driver = ControllerDriver;
 
-/// Returns the file of a version, or "none".
-std::string textOf(const SharedOffer &offer)
+constexpr Controller::Options signalled{.notice = Controller::Notice::Direct, .hasHealthCheck = true, .ttl = 10s};
+constexpr Controller::Options guarded{.notice = Controller::Notice::Direct, .fallback = 1min};
+constexpr Ledger::Options plain{};
+constexpr Ledger::Options verified{.verifies = true};
+
+using Names = std::vector<std::string>;
+
+/// Returns the versions that have reached a state since the last call.
+Names takeVersions(Driver &instance, VersionState state)
 {
-    return offer ? offer->configuration.bytes : "none";
+    Names versions;
+    for (const Ledger::Transition &transition : instance.ledger.takeTransitions()) {
+        if (transition.to.state == state)
+            versions.push_back(transition.to.offer->version());
+    }
+    return versions;
 }
 
-/// Sends a rule the events of one instance.
-struct Driver {
-    VersionRule rule;
-    VersionRule::Choice choice{};
-    VersionRule::Time now{1h};
-
-    void choose() { choice = rule.choose(); }
-    void put(const std::string &version, const std::string &text)
-    {
-        rule.setApplication(makeOffer(Offer::Source::Application, version, text));
-        choose();
-    }
-    void rollOut(const std::string &version, const std::string &text, const std::string &base = "v1")
-    {
-        rule.setRollout(base, makeOffer(Offer::Source::Rollout, version, text));
-        choose();
-    }
-    void rollBack(const std::string &base = "v1")
-    {
-        rule.setRollout(base, nullptr);
-        choose();
-    }
-    void findLocalCopy()
-    {
-        rule.setLocalCopy(makeOffer(Offer::Source::File, "", "local"));
-        choose();
-    }
-    void passVerification()
-    {
-        rule.accept(rule.toVerify());
-        choose();
-    }
-    /// Returns whether the refusal is new.
-    bool failVerification(const std::string &cause = "verify")
-    {
-        const RefusedVersion refusal{HostCause(cause), "", rule.toVerify()->version()};
-        const bool isNew
-            = rule.toVerify()->isCandidate() ? rule.refuseCandidate(refusal) : rule.refuseApplication(refusal);
-        choose();
-        return isNew;
-    }
-    void start()
-    {
-        rule.prepareStart();
-        rule.confirmDelivery(true, now);
-    }
-    void reload() { rule.confirmDelivery(false, now); }
-    void crash() { rule.refuseCandidate({HostCause::Exit, "", blamed()}); }
-
-    [[nodiscard]] std::string chosen() const { return textOf(rule.chosen()); }
-    [[nodiscard]] std::string toVerify() const { return textOf(rule.toVerify()); }
-    [[nodiscard]] std::string blamed() const { return rule.versionToBlame(now).value_or("none"); }
-    [[nodiscard]] std::string refused() const
-    {
-        const std::optional<RefusedVersion> refusal = rule.refusal();
-        return refusal ? refusal->version + ' ' + refusal->cause.name() : "none";
-    }
-};
-
 /// Returns an instance whose program runs the file "good" of version v1.
-Driver running(VersionRule::Options options = plain)
+Driver running(Ledger::Options options = plain, Controller::Options program = signalled)
 {
-    Driver instance{VersionRule(options)};
+    Driver instance(program, options);
     instance.put("v1", "good");
     if (options.verifies)
         instance.passVerification();
-    instance.start();
+    instance.act();
+    instance.check(true);
+    takeVersions(instance, VersionState::Accepted);
     return instance;
 }
 
 /// Returns an instance whose program has reloaded the candidate "new" of version v2.
-Driver trying(VersionRule::Options options = plain)
+Driver trying(Ledger::Options options = plain)
 {
     Driver instance = running(options);
     instance.rollOut("v2", "new");
     if (options.verifies)
         instance.passVerification();
-    instance.reload();
+    instance.act();
     return instance;
 }
 
 /// Returns an instance whose program has exited with the file "bad" of version v2, and runs "good" again.
 Driver fallenBack()
 {
-    Driver instance = running(verified);
-    const SharedOffer good = instance.rule.current();
+    Driver instance = running(verified, guarded);
     instance.put("v2", "bad");
     instance.passVerification();
-    instance.reload();
-    instance.rule.fallBack(good, {HostCause::Exit, "", "v2"});
-    instance.start();
+    instance.act();
+    instance.crash();
+    instance.act();
     return instance;
 }
 
 } // namespace
 
-class VersionRuleTest : public QObject
+class LedgerTest : public QObject
 {
     Q_OBJECT
 
@@ -135,31 +85,30 @@ private Q_SLOTS:
 
     void programCannotStartWithoutAConfiguration()
     {
-        Driver instance{VersionRule(plain)};
-        instance.choose();
-        QCOMPARE(instance.chosen(), "none");
+        Driver instance(signalled, plain);
+        QCOMPARE(instance.wanted(), "none");
+        QCOMPARE(instance.plan().action, Controller::Action::Wait);
     }
 
     void eachVersionOfTheApplicationIsAcceptedOnceAndChosen()
     {
         Driver instance = running();
         instance.put("v2", "next");
-        QCOMPARE(instance.choice.accepted, std::vector{instance.rule.application()});
-        QCOMPARE(instance.chosen(), "next");
-        QVERIFY(instance.rule.hasChanged());
-        instance.reload();
-        QVERIFY(!instance.rule.hasChanged());
-        instance.choose();
-        QVERIFY(instance.choice.accepted.empty());
+        QCOMPARE(takeVersions(instance, VersionState::Accepted), Names{"v2"});
+        QCOMPARE(instance.wanted(), "next");
+        QVERIFY(instance.ledger.hasChanged());
+        instance.act();
+        QVERIFY(!instance.ledger.hasChanged());
+        QVERIFY(takeVersions(instance, VersionState::Accepted).empty());
     }
 
     void newVersionOfTheSameFileChangesOnlyWhatTheHostReports()
     {
         Driver instance = running();
         instance.put("v2", "good");
-        QVERIFY(!instance.rule.hasChanged());
-        instance.reload();
-        QCOMPARE(instance.rule.current()->version(), "v2");
+        QVERIFY(!instance.ledger.hasChanged());
+        instance.act();
+        QCOMPARE(instance.ledger.usedVersion(), "v2");
     }
 
     void versionsDifferOnlyInWhatTheProgramGets()
@@ -168,9 +117,9 @@ private Q_SLOTS:
         const Offer otherBytes{{.bytes = "a=1", .values = jsonNumber(1)}};
         const Offer otherValues{{.bytes = "a = 1", .values = jsonNumber(2)}};
         const Offer otherNames{{.bytes = "a = 1", .values = jsonNumber(1), .storedFormat = ConfigFormat::Env}};
-        const VersionRule file({.usesFile = true});
-        const VersionRule variables({.usesValues = true});
-        const VersionRule both({.usesFile = true, .usesValues = true});
+        const Ledger file({Ledger::Content::File}, {});
+        const Ledger variables({Ledger::Content::Values}, {});
+        const Ledger both({Ledger::Content::FileAndValues}, {});
         QVERIFY(file.differ(one, otherBytes) && !variables.differ(one, otherBytes) && both.differ(one, otherBytes));
         for (const Offer &other : {otherValues, otherNames})
             QVERIFY(!file.differ(one, other) && variables.differ(one, other) && both.differ(one, other));
@@ -178,21 +127,21 @@ private Q_SLOTS:
 
     void localCopyServesUntilANodeResponds()
     {
-        Driver instance{VersionRule(plain)};
+        Driver instance(signalled, plain);
         instance.findLocalCopy();
-        QCOMPARE(instance.chosen(), "local");
+        QCOMPARE(instance.wanted(), "local");
         instance.put("v1", "good");
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
     }
 
     void applicationThatCannotBeWrittenIsReportedUntilTheWriteSucceeds()
     {
         Driver instance = running();
         instance.put("v2", "next");
-        instance.rule.failDelivery({HostCause::Write, "", "v2"});
+        instance.failWrite();
         QCOMPARE(instance.refused(), "v2 write");
-        QCOMPARE(instance.chosen(), "next");
-        instance.reload();
+        QCOMPARE(instance.wanted(), "next");
+        instance.wait(10s);
         QCOMPARE(instance.refused(), "none");
     }
 
@@ -200,20 +149,20 @@ private Q_SLOTS:
     {
         Driver instance = running();
         instance.put("v2", "bad");
-        instance.reload();
-        QCOMPARE(instance.blamed(), "none");
+        instance.act();
+        QVERIFY(!instance.crash());
     }
 
     // --verify
 
     void firstVersionIsExpectedButNotChosenBeforeItIsVerified()
     {
-        Driver instance{VersionRule(verified)};
+        Driver instance(signalled, verified);
         instance.put("v1", "good");
         QCOMPARE(instance.toVerify(), "good");
-        QCOMPARE(instance.chosen(), "none");
+        QCOMPARE(instance.wanted(), "none");
         instance.passVerification();
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.toVerify(), "none");
     }
 
@@ -222,7 +171,7 @@ private Q_SLOTS:
         Driver instance = running(verified);
         instance.put("v2", "next");
         QCOMPARE(instance.toVerify(), "next");
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
     }
 
     void newerVersionOvertakesTheOneInVerification()
@@ -239,16 +188,16 @@ private Q_SLOTS:
         instance.put("v2", "slow");
         instance.put("v3", "good");
         QCOMPARE(instance.toVerify(), "none");
-        QCOMPARE(instance.rule.chosen()->version(), "v3");
+        QCOMPARE(instance.ledger.wanted()->version(), "v3");
     }
 
     void refusedVersionIsReportedUntilALaterOneIsAccepted()
     {
         Driver instance = running(verified);
         instance.put("v2", "bad");
-        QVERIFY(instance.failVerification());
-        instance.reload();
-        QCOMPARE(instance.chosen(), "good");
+        instance.failVerification();
+        instance.act();
+        QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.toVerify(), "none");
         instance.put("v3", "fixed");
         QCOMPARE(instance.refused(), "v2 verify");
@@ -261,46 +210,49 @@ private Q_SLOTS:
         Driver instance = running(verified);
         instance.put("v2", "bad");
         instance.failVerification();
-        QVERIFY(!instance.rule.needsRetry());
+        QCOMPARE(instance.toVerify(), "none");
         instance.put("v3", "bad");
         QCOMPARE(instance.toVerify(), "bad");
-        QVERIFY(instance.failVerification());
+        instance.failVerification();
+        QCOMPARE(instance.refused(), "v3 verify");
     }
 
     void withoutAnyConfigurationARefusedVersionIsVerifiedAgain()
     {
-        Driver instance{VersionRule(verified)};
+        Driver instance(signalled, verified);
         instance.put("v1", "bad");
         instance.failVerification();
-        QVERIFY(instance.rule.needsRetry());
-        QCOMPARE(textOf(instance.rule.unaccepted()), "bad");
-        QVERIFY(!instance.rule.refuseApplication({HostCause::Verify, "", "v1"}));
+        QCOMPARE(takeVersions(instance, VersionState::Rejected), Names{"v1"});
+        QCOMPARE(instance.toVerifyAgain(), "bad");
+        instance.failVerification();
+        QVERIFY(takeVersions(instance, VersionState::Rejected).empty());
     }
 
     void localCopyTakesThePlaceOfARefusedFirstVersion()
     {
-        Driver instance{VersionRule(verified)};
+        Driver instance(signalled, verified);
         instance.put("v1", "bad");
         instance.failVerification();
         instance.findLocalCopy();
-        instance.start();
-        QCOMPARE(instance.chosen(), "local");
+        instance.act();
+        QCOMPARE(instance.wanted(), "local");
         QCOMPARE(instance.refused(), "v1 verify");
-        QVERIFY(!instance.rule.needsRetry());
+        QCOMPARE(instance.toVerify(), "none");
     }
 
     void verificationWhoseFileCannotBeWrittenIsRetried()
     {
         Driver instance = running(verified);
         instance.put("v2", "next");
-        instance.failVerification("write");
-        QVERIFY(instance.rule.needsRetry());
+        instance.failVerification(HostCause::Write);
+        QCOMPARE(instance.refused(), "v2 write");
+        QCOMPARE(instance.toVerifyAgain(), "next");
     }
 
     void retryLeavesAnAcceptedApplicationAlone()
     {
         Driver instance = running(verified);
-        QCOMPARE(textOf(instance.rule.unaccepted()), "none");
+        QVERIFY(!instance.ledger.toVerify());
     }
 
     // Rollouts
@@ -309,42 +261,42 @@ private Q_SLOTS:
     {
         Driver instance = running();
         instance.rollOut("v2", "new");
-        QCOMPARE(instance.choice.accepted, std::vector{instance.rule.chosen()});
-        QCOMPARE(instance.chosen(), "new");
-        QCOMPARE(textOf(instance.rule.good()), "good");
-        QVERIFY(!instance.rule.isTrying());
-        instance.reload();
-        QVERIFY(instance.rule.isTrying());
+        QCOMPARE(takeVersions(instance, VersionState::Accepted), Names{"v2"});
+        QCOMPARE(instance.wanted(), "new");
+        QCOMPARE(instance.good(), "good");
+        QVERIFY(!instance.ledger.isTrying());
+        instance.act();
+        QVERIFY(instance.ledger.isTrying());
     }
 
     void candidateWaitsForTheApplicationThatItChanges()
     {
         Driver instance = running();
         instance.rollOut("v3", "new", "v2");
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
         instance.put("v2", "base");
-        QCOMPARE(instance.chosen(), "new");
-        QCOMPARE(textOf(instance.rule.good()), "base");
+        QCOMPARE(instance.wanted(), "new");
+        QCOMPARE(instance.good(), "base");
     }
 
     void candidateIsNotTriedWithoutAVersionToReturnTo()
     {
-        Driver instance{VersionRule(verified)};
+        Driver instance(signalled, verified);
         instance.rollOut("v2", "new");
         instance.put("v1", "bad");
         instance.failVerification();
         QCOMPARE(instance.toVerify(), "none");
-        QCOMPARE(instance.chosen(), "none");
+        QCOMPARE(instance.wanted(), "none");
     }
 
     void applicationIsVerifiedBeforeItsCandidate()
     {
-        Driver instance{VersionRule(verified)};
+        Driver instance(signalled, verified);
         instance.rollOut("v2", "new");
         instance.put("v1", "good");
         QCOMPARE(instance.toVerify(), "good");
         instance.passVerification();
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.toVerify(), "new");
     }
 
@@ -352,9 +304,9 @@ private Q_SLOTS:
     {
         Driver instance = running(verified);
         instance.rollOut("v2", "bad");
-        QCOMPARE(instance.chosen(), "good");
-        QVERIFY(instance.failVerification());
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
+        instance.failVerification();
+        QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.toVerify(), "none");
         QCOMPARE(instance.refused(), "v2 verify");
     }
@@ -372,18 +324,18 @@ private Q_SLOTS:
         Driver instance = trying(verified);
         instance.put("v3", "new");
         QCOMPARE(instance.toVerify(), "none");
-        QVERIFY(!instance.rule.hasChanged());
-        instance.reload();
-        QCOMPARE(instance.rule.current()->version(), "v3");
-        QVERIFY(!instance.rule.isTrying());
-        QCOMPARE(instance.blamed(), "none");
+        QVERIFY(!instance.ledger.hasChanged());
+        instance.act();
+        QCOMPARE(instance.ledger.usedVersion(), "v3");
+        QVERIFY(!instance.ledger.isTrying());
+        QVERIFY(!instance.crash());
     }
 
     void rollbackReturnsToTheGoodVersionAndRefusesNothing()
     {
         Driver instance = trying();
         instance.rollBack();
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.refused(), "none");
     }
 
@@ -392,9 +344,9 @@ private Q_SLOTS:
         Driver instance = trying(verified);
         instance.put("v3", "other");
         instance.rollBack();
-        QCOMPARE(instance.chosen(), "new");
+        QCOMPARE(instance.wanted(), "new");
         instance.passVerification();
-        QCOMPARE(instance.chosen(), "other");
+        QCOMPARE(instance.wanted(), "other");
     }
 
     void refusedWriteDuringATrialReturnsToTheGoodVersion()
@@ -402,16 +354,15 @@ private Q_SLOTS:
         Driver instance = trying(verified);
         instance.put("v3", "bad");
         instance.failVerification();
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
     }
 
     void candidateStaysIfTheNextRolloutArrivesBeforeThePromotion()
     {
         Driver instance = trying();
-        instance.rule.setRollout("v3", nullptr);
-        instance.choose();
-        QCOMPARE(instance.chosen(), "new");
-        QVERIFY(!instance.rule.hasChanged());
+        instance.ledger.setRollout("v3", nullptr);
+        QCOMPARE(instance.wanted(), "new");
+        QVERIFY(!instance.ledger.hasChanged());
     }
 
     void candidateCanFixARefusedApplication()
@@ -421,11 +372,11 @@ private Q_SLOTS:
         instance.failVerification();
         instance.rollOut("v3", "fixed", "v2");
         instance.passVerification();
-        instance.reload();
+        instance.act();
         QCOMPARE(instance.refused(), "none");
         instance.rollBack("v2");
-        instance.reload();
-        QCOMPARE(instance.chosen(), "good");
+        instance.act();
+        QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.refused(), "v2 verify");
     }
 
@@ -450,12 +401,11 @@ private Q_SLOTS:
         instance.put("v2", "half");
         instance.failVerification();
         QCOMPARE(instance.toVerify(), "none");
-        QCOMPARE(textOf(instance.rule.unaccepted()), "half");
-        instance.rule.accept(instance.rule.unaccepted());
-        instance.choose();
-        QCOMPARE(instance.chosen(), "half");
+        QCOMPARE(instance.toVerifyAgain(), "half");
+        instance.passVerification();
+        QCOMPARE(instance.wanted(), "half");
         QCOMPARE(instance.refused(), "none");
-        QVERIFY(!instance.rule.unaccepted());
+        QVERIFY(!instance.ledger.toVerify());
     }
 
     void refusedCandidateIsNotVerifiedAgain()
@@ -463,7 +413,7 @@ private Q_SLOTS:
         Driver instance = running(verified);
         instance.rollOut("v2", "new");
         instance.failVerification();
-        QVERIFY(!instance.rule.unaccepted());
+        QVERIFY(!instance.ledger.toVerify());
     }
 
     // --fallback
@@ -471,9 +421,9 @@ private Q_SLOTS:
     void fallbackMakesTheEarlierVersionTheGoodOne()
     {
         const Driver instance = fallenBack();
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.refused(), "v2 exit");
-        QVERIFY(!instance.rule.unaccepted());
+        QVERIFY(!instance.ledger.toVerify());
     }
 
     void laterVersionEndsAFallback()
@@ -482,19 +432,18 @@ private Q_SLOTS:
         instance.put("v3", "bad");
         QCOMPARE(instance.toVerify(), "bad");
         instance.passVerification();
-        QCOMPARE(instance.chosen(), "bad");
+        QCOMPARE(instance.wanted(), "bad");
         QCOMPARE(instance.refused(), "none");
     }
 
     void fallbackKeepsALaterVersionThatIsAccepted()
     {
-        Driver instance = running();
-        const SharedOffer good = instance.rule.current();
+        Driver instance = running(plain, guarded);
         instance.put("v2", "bad");
-        instance.reload();
+        instance.act();
         instance.put("v3", "repair");
-        instance.rule.fallBack(good, {HostCause::Exit, "", "v2"});
-        QCOMPARE(instance.chosen(), "repair");
+        instance.crash();
+        QCOMPARE(instance.wanted(), "repair");
         QCOMPARE(instance.refused(), "none");
     }
 
@@ -503,21 +452,21 @@ private Q_SLOTS:
         Driver instance = fallenBack();
         instance.rollOut("v3", "repair", "v2");
         instance.passVerification();
-        instance.reload();
-        QCOMPARE(instance.chosen(), "repair");
+        instance.act();
+        QCOMPARE(instance.wanted(), "repair");
         QCOMPARE(instance.refused(), "none");
         instance.rollBack("v2");
-        instance.reload();
-        QCOMPARE(instance.chosen(), "good");
+        instance.act();
+        QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.refused(), "v2 exit");
     }
 
     void cancelledFallbackBringsTheApplicationBack()
     {
         Driver instance = fallenBack();
-        instance.rule.cancelFallback();
-        instance.passVerification();
-        QCOMPARE(instance.chosen(), "bad");
+        instance.crash();
+        QVERIFY(!instance.ledger.toVerify());
+        QCOMPARE(instance.wanted(), "bad");
         QCOMPARE(instance.refused(), "none");
     }
 
@@ -525,21 +474,24 @@ private Q_SLOTS:
 
     void candidateIsBlamedOnlyAfterTheProgramHasGotIt()
     {
-        Driver instance = running();
-        instance.rollOut("v2", "new");
-        QCOMPARE(instance.blamed(), "none");
-        instance.reload();
-        instance.now += 1000h;
-        QCOMPARE(instance.blamed(), "v2");
+        Driver early = running();
+        early.rollOut("v2", "new");
+        QVERIFY(!early.crash());
+        QCOMPARE(early.refused(), "none");
+
+        Driver late = trying();
+        late.wait(1000h);
+        QVERIFY(late.crash());
+        QCOMPARE(late.refused(), "v2 exit");
     }
 
     void failedProgramReturnsToTheGoodVersionWithoutANode()
     {
         Driver instance = trying();
         instance.crash();
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
         QCOMPARE(instance.refused(), "v2 exit");
-        QVERIFY(!instance.rule.isTrying());
+        QVERIFY(!instance.ledger.isTrying());
     }
 
     void refusedCandidateIsNotTriedAgainButTheNextOneIs()
@@ -547,9 +499,9 @@ private Q_SLOTS:
         Driver instance = trying();
         instance.crash();
         instance.rollOut("v2", "new");
-        QCOMPARE(instance.chosen(), "good");
+        QCOMPARE(instance.wanted(), "good");
         instance.rollOut("v3", "new");
-        QCOMPARE(instance.chosen(), "new");
+        QCOMPARE(instance.wanted(), "new");
         QCOMPARE(instance.refused(), "none");
     }
 
@@ -557,17 +509,17 @@ private Q_SLOTS:
     {
         Driver instance = trying();
         instance.crash();
-        instance.start();
+        instance.act();
         instance.put("v3", "new");
-        QCOMPARE(instance.chosen(), "new");
+        QCOMPARE(instance.wanted(), "new");
         QCOMPARE(instance.refused(), "none");
     }
 
     void firstCauseOfARefusalStays()
     {
         Driver instance = trying();
-        QVERIFY(instance.rule.refuseCandidate({HostCause::Check, "", "v2"}));
-        QVERIFY(!instance.rule.refuseCandidate({HostCause::Exit, "", "v2"}));
+        instance.failChecks();
+        QVERIFY(instance.crash());
         QCOMPARE(instance.refused(), "v2 check");
     }
 
@@ -577,42 +529,41 @@ private Q_SLOTS:
         instance.rollOut("v3", "newer");
         instance.crash();
         QCOMPARE(instance.refused(), "v2 exit");
-        QCOMPARE(instance.chosen(), "newer");
+        QCOMPARE(instance.wanted(), "newer");
     }
 
     void candidateIsBlamedForThirtySecondsAfterAReloadOfTheGoodVersion()
     {
-        Driver instance = trying();
-        instance.rollBack();
-        instance.reload();
-        instance.now += 30s - 1ms;
-        instance.reload();
-        QCOMPARE(instance.blamed(), "v2");
-        instance.now += 1ms;
-        QCOMPARE(instance.blamed(), "none");
+        for (const bool isInTime : {true, false}) {
+            Driver instance = trying();
+            instance.rollBack();
+            instance.act();
+            instance.wait(isInTime ? 30s - 1ms : 30s);
+            QCOMPARE(instance.crash(), isInTime);
+            QCOMPARE(instance.refused(), isInTime ? "v2 exit" : "none");
+        }
     }
 
     void failureAfterARestartWithTheGoodVersionIsFinal()
     {
         Driver instance = trying();
         instance.crash();
-        instance.start();
-        QCOMPARE(instance.blamed(), "none");
+        instance.act();
+        QVERIFY(!instance.crash());
     }
 
     void failureIsFinalIfTheGoodVersionCannotBeWrittenForTheRestart()
     {
         Driver instance = trying();
         instance.crash();
-        instance.rule.prepareStart();
-        instance.rule.failDelivery({HostCause::Write, "", "v1"});
-        QCOMPARE(instance.blamed(), "none");
+        instance.failWrite();
+        QCOMPARE(instance.plan().action, Controller::Action::Abort);
         QCOMPARE(instance.refused(), "v2 exit");
     }
 };
 
-QTEST_APPLESS_MAIN(VersionRuleTest)
+QTEST_APPLESS_MAIN(LedgerTest)
 
-} // namespace tst_versionrule
+} // namespace tst_ledger
 
-#include "tst_versionrule.moc"
+#include "tst_ledger.moc"

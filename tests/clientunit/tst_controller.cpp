@@ -1,0 +1,278 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "controllerdriver.h"
+
+#include <QTest>
+
+#include <chrono>
+#include <string>
+
+namespace tst_controller
+{
+
+using namespace nesoi;
+using namespace std::chrono_literals;
+
+namespace
+{
+
+using Driver = ControllerDriver;
+using Notice = Controller::Notice;
+using Verdict = Controller::Verdict;
+
+constexpr Controller::Options signalled{.notice = Notice::Direct, .hasHealthCheck = true, .ttl = 10s};
+constexpr Controller::Options guarded{.notice = Notice::Direct, .hasHealthCheck = true, .ttl = 10s, .fallback = 1min};
+constexpr Controller::Options reloaded{.notice = Notice::ReloadCommand};
+constexpr Controller::Options beside{
+    .notice = Notice::ReloadCommand, .hasChild = false, .hasHealthCheck = true, .ttl = 10s, .fallback = 1min};
+
+SharedOffer stored(const std::string &version, const std::string &text)
+{
+    return makeOffer(Offer::Source::Application, version, text);
+}
+
+/// Returns an instance whose program is healthy with the file "good" of version v1, for each application.
+Driver running(Controller::Options options = signalled, int applications = 1)
+{
+    Driver instance(options);
+    for (int i = 1; i < applications; ++i)
+        instance.addApplication().store(stored("v1", "good"));
+    instance.deliver("v1", "good");
+    instance.check(true);
+    return instance;
+}
+
+Driver trying()
+{
+    Driver instance = running();
+    instance.rollOut("v2", "new");
+    instance.act();
+    return instance;
+}
+
+/// Returns an instance that has missed the rollout of the file "late" of version v2, and tries it in its turn.
+Driver latecomer(Controller::Options options = signalled)
+{
+    Driver instance = running(options);
+    instance.ledger.store(stored("v2", "late"), true);
+    instance.ledger.observePlace({.version = "v2", .timeout = 1min, .bake = 5s}, false, instance.now);
+    instance.act();
+    return instance;
+}
+
+} // namespace
+
+class ControllerTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    // Restarts
+
+    void onlyTheFailureOfARunningProgramIsBlamedOnItsConfiguration()
+    {
+        Driver waiting(signalled);
+        QVERIFY(!waiting.crash());
+        for (const bool isRunning : {true, false}) {
+            Driver instance = trying();
+            if (!isRunning)
+                instance.controller.restart(instance.now);
+            instance.crash();
+            QCOMPARE(instance.refused(), isRunning ? "v2 exit" : "none");
+        }
+    }
+
+    void programThatExitsByItselfIsNotRestarted() { QVERIFY(!running().crash()); }
+
+    void programThatIsStoppedForAChangeStartsAgainOnce()
+    {
+        Driver instance = running();
+        instance.controller.restart(instance.now);
+        QVERIFY(instance.crash());
+        instance.act();
+        QVERIFY(instance.controller.isRunning());
+        QVERIFY(!instance.crash());
+    }
+
+    void signalToExitCancelsARestart()
+    {
+        for (const bool isForwarded : {true, false}) {
+            Driver instance = running();
+            instance.controller.restart(instance.now);
+            isForwarded ? instance.controller.askedToExit() : instance.controller.stop(instance.now);
+            QVERIFY(!instance.crash());
+        }
+    }
+
+    void programThatWasAskedToExitIsNotBlamedUntilItsNextChange()
+    {
+        for (const bool hasChanged : {false, true}) {
+            Driver instance = trying();
+            instance.controller.askedToExit();
+            QVERIFY(instance.controller.isRunning());
+            if (hasChanged)
+                instance.rollOut("v3", "newer");
+            instance.act();
+            QCOMPARE(instance.crash(), hasChanged);
+            QCOMPARE(instance.refused(), hasChanged ? "v3 exit" : "none");
+        }
+    }
+
+    void programThatHasOutlivedASignalToExitCanBeRestarted()
+    {
+        Driver instance = trying();
+        instance.controller.askedToExit();
+        instance.controller.restart(instance.now);
+        QVERIFY(instance.crash());
+        instance.act();
+        instance.crash();
+        QCOMPARE(instance.refused(), "v2 exit");
+    }
+
+    // Several applications
+
+    void candidateIsBlamedBeforeAVersionOnProbation()
+    {
+        Driver instance = running(guarded, 2);
+        Ledger &other = *instance.ledgers[1];
+        other.store(stored("v2", "next"));
+        instance.rollOut("v3", "new");
+        instance.act();
+        QVERIFY(instance.crash());
+        QVERIFY(!other.refusal());
+        instance.act();
+        QVERIFY(instance.crash());
+        QVERIFY(other.refusal());
+        QCOMPARE(instance.refused(), "v3 exit");
+    }
+
+    void allApplicationsOnProbationFallBack()
+    {
+        Driver instance = running(guarded, 3);
+        instance.ledgers[1]->store(stored("v2", "next"));
+        instance.deliver("v3", "bad");
+        QVERIFY(instance.crash());
+        QVERIFY(instance.ledger.refusal() && instance.ledgers[1]->refusal() && !instance.ledgers[2]->refusal());
+    }
+
+    void failureThatAnotherApplicationExplainsAcquitsNothing()
+    {
+        Driver instance = running(guarded, 2);
+        instance.deliver("v2", "bad");
+        instance.crash();
+        instance.ledgers[1]->store(stored("v3", "bad"));
+        instance.act();
+        QVERIFY(instance.crash());
+        QCOMPARE(instance.refused(), "v2 exit");
+    }
+
+    // Reload commands
+
+    void suspectIsRefusedOnlyWhenTheOldFilesHaveLoaded()
+    {
+        Driver instance = running(reloaded, 2);
+        instance.deliver("v2", "bad");
+        QCOMPARE(instance.failReload(), Verdict::OtherFiles);
+        QCOMPARE(instance.wanted(), "good");
+        QCOMPARE(instance.refused(), "none");
+        QVERIFY(!instance.ledger.memory().refusal);
+        instance.passReload();
+        QCOMPARE(instance.refused(), "v2 reload");
+        QVERIFY(!instance.ledgers[1]->refusal());
+    }
+
+    void suspectIsAcquittedIfTheOldFilesFailToo()
+    {
+        Driver instance = running(reloaded);
+        instance.deliver("v2", "next");
+        instance.failReload();
+        QCOMPARE(instance.failReload(), Verdict::OtherFiles);
+        QCOMPARE(instance.failReload(), Verdict::Unexplained);
+        QCOMPARE(instance.wanted(), "next");
+        QCOMPARE(instance.ledger.usedVersion(), "v1");
+        instance.wait(1s);
+        instance.passReload();
+        QCOMPARE(instance.ledger.usedVersion(), "v2");
+    }
+
+    void suspectGetsOneMoreAttemptIfTheServiceWasDown()
+    {
+        Driver instance = running(beside);
+        instance.deliver("v2", "bad");
+        for (const char *next : {"bad", "good"}) {
+            QCOMPARE(instance.failReload(), Verdict::OtherFiles);
+            QCOMPARE(instance.failReload(), Verdict::Excused);
+            instance.check(true);
+            instance.act();
+            instance.passReload();
+            QCOMPARE(instance.wanted(), next);
+        }
+        QCOMPARE(instance.refused(), "v2 reload");
+    }
+
+    void rolloutRollsBackEvenIfTheOldFilesFailToo()
+    {
+        Driver instance = running(reloaded);
+        instance.rollOut("v2", "new");
+        instance.act();
+        instance.failReload();
+        instance.failReload();
+        QCOMPARE(instance.wanted(), "good");
+        QCOMPARE(instance.refused(), "v2 reload");
+        instance.rollBack();
+        QCOMPARE(instance.refused(), "none");
+    }
+
+    // Latecomers
+
+    void failedRepairDoesNotBringARefusedLateVersionBack()
+    {
+        Driver instance = latecomer();
+        QVERIFY(instance.crash());
+        instance.act();
+        instance.check(true);
+        instance.rollOut("v3", "repair", "v2");
+        instance.act();
+        QVERIFY(instance.crash());
+        instance.rollBack("v2");
+        instance.act();
+        QCOMPARE(instance.wanted(), "good");
+        QVERIFY(instance.ledger.awaitedVersion().empty());
+        QVERIFY(instance.ledger.refusal());
+    }
+
+    void lateVersionIsAcquittedIfTheEarlierOneFailsToo()
+    {
+        Driver instance = latecomer();
+        for (const char *next : {"good", "late"}) {
+            instance.failChecks();
+            instance.act();
+            QCOMPARE(instance.wanted(), next);
+        }
+        QCOMPARE(instance.refused(), "none");
+    }
+
+    // The next run
+
+    void refusalsOfALateVersionAndOfACandidateSurviveARestart()
+    {
+        Driver instance = latecomer();
+        instance.crash();
+        instance.rollOut("v3", "repair", "v2");
+        instance.act();
+        instance.crash();
+        Driver next = instance.nextRun();
+        next.put("v2", "late");
+        QCOMPARE(next.refused(), "v2 exit");
+        next.rollOut("v3", "repair", "v2");
+        QCOMPARE(next.refused(), "v3 exit");
+        QCOMPARE(next.wanted(), "good");
+    }
+};
+
+QTEST_APPLESS_MAIN(ControllerTest)
+
+} // namespace tst_controller
+
+#include "tst_controller.moc"
