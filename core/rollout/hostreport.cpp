@@ -82,9 +82,10 @@ ReportedVersions::Map ReportedVersions::parse(const Record &host)
 
 bool ReportedVersions::refuses(const Record &application) const
 {
-    // A host names only its last refusal, which may be that of a later candidate.
+    // A host names only its last refusal, which may be that of a later candidate. A latecomer has an earlier version
+    // for another reason.
     const qint64 version = application.time.toMicroseconds();
-    return refused == version || (refused > version && used < version);
+    return refused == version || (refused > version && used < version && !lateState);
 }
 
 std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePath &application)

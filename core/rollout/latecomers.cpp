@@ -3,6 +3,7 @@
 
 #include "rollout/latecomers.h"
 
+#include "rollout/refusals.h"
 #include "rollout/watchedhost.h"
 #include "store/recordfields.h"
 
@@ -108,6 +109,8 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
         Member &member = queue.members.try_emplace(host.text(), Member{host}).first->second;
         if (std::exchange(member.changedAt, record->changedAt) != record->changedAt) {
             member.report = HostReport::parse(*record, path);
+            member.hasRefused
+                = mayHaveRefusals(*record) && ReportedVersions::parse(*record)[path].refuses(*application);
             if (member.report)
                 member.group = &queue.groups[{host.collection(), queue.labels.siteOf(member.report->labels).label}];
         }
@@ -139,11 +142,11 @@ void Latecomers::count(Queue &queue, Member &member) const
     if (!isChanging && (isDeleted || !m_isAlive(host)))
         return;
     ++group.size;
-    const bool hasRefused = asStd(report.refusedVersion) == queue.common.version;
-    const bool hasMissedRollback = !hasRefused && !report.lateState && asStd(report.usedVersion) > queue.common.version;
+    const bool hasMissedRollback
+        = !member.hasRefused && !report.lateState && asStd(report.usedVersion) > queue.common.version;
     if (isChanging || hasMissedRollback)
         ++group.changing;
-    else if (hasRefused)
+    else if (member.hasRefused)
         group.refusedBy = host.text().toStdString();
     else if (report.lateState)
         member.waitersAhead = group.waiting++;

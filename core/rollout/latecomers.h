@@ -45,6 +45,7 @@ private:
         HybridTime changedAt{};
         std::optional<HostReport> report{};
         Group *group = nullptr; ///< Set if it has a report.
+        bool hasRefused = false; ///< It has refused the stored version.
         WriterCheck writer{};
         qint64 seenAt = 0;
         std::optional<size_t> waitersAhead{};

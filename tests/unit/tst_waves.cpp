@@ -4,6 +4,7 @@
 #include "config/formats/format.h"
 #include "config/rollout/rolloutpart.h"
 #include "rollout/latecomers.h"
+#include "rollout/refusals.h"
 #include "rolloutnode.h"
 #include "store/recordfields.h"
 
@@ -309,6 +310,41 @@ private Q_SLOTS:
         QCOMPARE(placeOf("b2").refusedBy, "");
         sites.start(application("3"));
         QVERIFY(placeOf("b2").isPaused);
+    }
+
+    void theRefusalOfALaterCandidateCanStandForThatOfTheStoredVersion_data()
+    {
+        QTest::addColumn<bool>("usesStored");
+        QTest::addColumn<bool>("isLate");
+        QTest::addColumn<bool>("hasRefused");
+        QTest::newRow("it has returned to the earlier version") << false << false << true;
+        QTest::newRow("it has returned to the stored version") << true << false << false;
+        QTest::newRow("it is still late") << false << true << false;
+    }
+
+    void theRefusalOfALaterCandidateCanStandForThatOfTheStoredVersion()
+    {
+        QFETCH(const bool, usesStored);
+        QFETCH(const bool, isLate);
+        QFETCH(const bool, hasRefused);
+        const QByteArray late = ", 'nesoi_late': {'/app/shop': 'waiting'}";
+        Sites sites("a1 b1 b2");
+        sites.begin();
+        sites.promote();
+        sites.run(3);
+        const RecordPointer stored = sites.store.find(shop);
+        QCOMPARE(typeOf(sites.start(application("3"))), "done");
+        if (usesStored)
+            sites.used["b1"] = stored->time.toUpdatedAt();
+        const QByteArray refusal = ", 'refused': {'/app/shop': {'version': '" + sites.rollout().version() + "'}}";
+        sites.beat("b1", refusal + (isLate ? late : QByteArray()));
+        sites.beat("b2", late);
+
+        Latecomers latecomers(sites.store, sites.isAlive());
+        const LatePlace place = latecomers.placeOf(shop, pathOf("/srv/web/b2"), sites.now()).value();
+        QCOMPARE(place.refusedBy, hasRefused ? "/srv/web/b1" : "");
+        QCOMPARE(place.batchesAhead, isLate ? 1U : 0U);
+        QCOMPARE(RefusalTally::of(sites.store, sites.isAlive(), *stored).returned, hasRefused ? 1 : 0);
     }
 
     void onlyAPromotionThatCanWaitHasRulesForLatecomers()
