@@ -4,9 +4,8 @@
 #pragma once
 
 #include "base/document.h"
+#include "base/offer.h"
 #include "config/editing/secretvalues.h"
-#include "config/formats/configfile.h"
-#include "config/values/secretreferences.h"
 
 #include <optional>
 #include <string>
@@ -20,20 +19,6 @@ namespace nesoi
 struct Instance {
     std::vector<std::string> labels; ///< The patch of a later label overrides those of earlier ones.
     std::string host;
-};
-
-/// What one instance gets of an application.
-struct Configuration {
-    std::string bytes{}; ///< The file
-    ConfigFormat format = ConfigFormat::Json;
-    ConfigValue values{}; ///< With their spelling
-    ConfigFormat storedFormat = format; ///< EffectiveFile::storedFormat, which decides the names of variables
-    std::string version{}; ///< `updated_at` of the document; empty if it is unknown
-    std::string warning{}; ///< Sentences for the user; usually empty
-    SecretPins pins{}; ///< Of the secrets that the values refer to. Only withSecrets() replaces the references.
-    SecretNames marks{}; ///< Of the references with an encoding that are resolved
-    std::vector<std::string> secretWarnings{}; ///< About values in the file that a common reader would get wrong
-    ConfigFile file{}; ///< The source of the bytes, as long as there are references to replace
 };
 
 /// Returns the configuration of an application for one instance. This is the application's file, unless the patches
@@ -54,12 +39,5 @@ Result<Configuration, Error> withSecrets(Configuration configuration, const Secr
 /// Does configurationFor() and withSecrets() for a text of documentToKeep(). Returns nothing if it is damaged, or if it
 /// lacks a secret.
 std::optional<Configuration> keptConfigurationFor(const Instance &instance, std::string_view kept, bool needsFile);
-
-/// Returns a string, number or boolean for a variable. A decimal number keeps the `+` and the leading zeros that its
-/// file has.
-[[nodiscard]] std::string variableValue(const ConfigValue &scalar);
-
-/// Returns whether two values are the same for variables and templates, including the order of their keys.
-[[nodiscard]] bool areSameForPrograms(const ConfigValue &a, const ConfigValue &b);
 
 } // namespace nesoi

@@ -3,17 +3,40 @@
 
 #pragma once
 
-#include "base/configuration.h"
+#include "config/formats/configfile.h"
 #include "config/rollout/hostcause.h"
+#include "config/values/secretreferences.h"
 
 #include <chrono>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace nesoi
 {
+
+/// What one instance gets of an application.
+struct Configuration {
+    std::string bytes{}; ///< The file
+    ConfigFormat format = ConfigFormat::Json;
+    ConfigValue values{}; ///< With their spelling
+    ConfigFormat storedFormat = format; ///< EffectiveFile::storedFormat, which decides the names of variables
+    std::string version{}; ///< `updated_at` of the document; empty if it is unknown
+    std::string warning{}; ///< Sentences for the user; usually empty
+    SecretPins pins{}; ///< Of the secrets that the values refer to. Only withSecrets() replaces the references.
+    SecretNames marks{}; ///< Of the references with an encoding that are resolved
+    std::vector<std::string> secretWarnings{}; ///< About values in the file that a common reader would get wrong
+    ConfigFile file{}; ///< The source of the bytes, as long as there are references to replace
+};
+
+/// Returns a string, number or boolean for a variable. A decimal number keeps the `+` and the leading zeros that its
+/// file has.
+[[nodiscard]] std::string variableValue(const ConfigValue &scalar);
+
+/// Returns whether two values are the same for variables and templates, including the order of their keys.
+[[nodiscard]] bool areSameForPrograms(const ConfigValue &a, const ConfigValue &b);
 
 /// A version of a configuration that `nesoi run` can give to its program.
 struct Offer {

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "base/offer.h"
+#include "base/configuration.h"
 #include "run/watches/secretrequest.h"
 
 #include <functional>
