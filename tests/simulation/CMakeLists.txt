@@ -34,6 +34,7 @@ add_library(nesoi-simulation STATIC
     simulatedprometheus.cpp
     simulatedreverts.cpp
     simulatedrollouts.cpp
+    simulatedrunner.cpp
     simulatedsites.cpp
     simulatedwrites.cpp
     simulation.cpp
@@ -47,7 +48,8 @@ add_library(nesoi-simulation STATIC
 nesoi_target(nesoi-simulation)
 nesoi_optimize(nesoi-simulation)
 target_include_directories(nesoi-simulation PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(nesoi-simulation PUBLIC nesoi-core nesoi-daemon)
+# Core comes first, because the client also has a rollout/rollout.h.
+target_link_libraries(nesoi-simulation PUBLIC nesoi-core nesoi-daemon nesoi-rules)
 
 add_executable(nesoi-sim main.cpp)
 nesoi_target(nesoi-sim)

@@ -73,6 +73,18 @@ void InstanceChecker::failed(const ResourcePath &host, int candidate, const QByt
         m_instances.at(host).countsFrom.reset();
 }
 
+bool InstanceChecker::hasRefused(const ResourcePath &host, const QByteArray &version) const
+{
+    const auto versions = m_refusals.find(host);
+    return versions != m_refusals.end() && versions->second.contains(version);
+}
+
+void InstanceChecker::starts(const ResourcePath &host, const QByteArray &version, int config)
+{
+    if (hasRefused(host, version))
+        violated(config, "starts again on " + host.text() + " after its refusal there");
+}
+
 void InstanceChecker::stopped(const ResourcePath &host)
 {
     m_instances.at(host) = {.healthyAt = m_instances.at(host).healthyAt, .stoppedAt = now()};

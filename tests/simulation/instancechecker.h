@@ -40,6 +40,11 @@ public:
     void recovers(const ResourcePath &host, int candidate);
     /// The leader may name this cause. isRefusal: the instance knows of the failure.
     void failed(const ResourcePath &host, int candidate, const QByteArray &cause, bool isRefusal);
+    /// An instance has seen its program fail with this version. Earlier versions never fail, so it is not acquitted.
+    void refuses(const ResourcePath &host, const QByteArray &version) { m_refusals[host].insert(version); }
+    void mayForgetRefusals(const ResourcePath &host) { m_refusals.erase(host); }
+    [[nodiscard]] bool hasRefused(const ResourcePath &host, const QByteArray &version) const;
+    void starts(const ResourcePath &host, const QByteArray &version, int config);
     void stopped(const ResourcePath &host);
     /// An instance still runs a candidate. since: when it last received news of the rollback.
     void lingers(const ResourcePath &host, int candidate, VirtualTime since);
@@ -74,6 +79,7 @@ private:
     int m_firstLimited = 0;
     std::map<ResourcePath, Instance> m_instances;
     std::map<int, Candidate> m_candidates;
+    std::map<ResourcePath, std::set<QByteArray>> m_refusals; ///< The versions, by their hosts.
 };
 
 } // namespace nesoi::simulation

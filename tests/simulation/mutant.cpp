@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 69> mutantNames{{
+const std::array<MutantName, 70> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -51,6 +51,7 @@ const std::array<MutantName, 69> mutantNames{{
     {"mute-stop", Mutant::MuteStop},
     {"mute-failure", Mutant::MuteFailure},
     {"failure-as-stop", Mutant::FailureAsStop},
+    {"forget-refusal", Mutant::ForgetRefusal},
     {"tolerate-more", Mutant::TolerateMore},
     {"report-by-heartbeat", Mutant::ReportByHeartbeat},
     {"skip-policy", Mutant::SkipPolicy},

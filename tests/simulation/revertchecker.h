@@ -27,6 +27,8 @@ public:
     struct Claim {
         RecordPointer used{};
         RecordPointer refused{};
+
+        bool operator==(const Claim &) const = default;
     };
     using Claims = std::array<Claim, 2>;
 
@@ -35,6 +37,7 @@ public:
     [[nodiscard]] static const std::array<ResourcePath, 2> &applications();
     [[nodiscard]] static ResourcePath service();
     [[nodiscard]] Document add(size_t application, const Config &config);
+    [[nodiscard]] const Config &config(size_t number) const { return m_configs.at(number); }
     [[nodiscard]] const Config &configIn(QByteArrayView text) const;
     /// Returns the body of a host.
     [[nodiscard]] QByteArray print(const ResourcePath &host, const Claims &claims);

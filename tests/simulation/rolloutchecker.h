@@ -23,7 +23,7 @@ struct SimulatedConfig {
         Exit, ///< The program ends. The instance restarts it with the last good one, and refuses this one.
         Check, ///< The check fails. Later the instance does the same.
         Stall, ///< The check never succeeds. After the rollout's timeout, the instance does the same.
-        Hang, ///< The check fails, and the instance does nothing about it.
+        Hang, ///< The check hangs, so the instance does nothing about it.
         Deaf, ///< The instance never gets it.
     };
 

@@ -22,13 +22,18 @@ namespace
 using Flaw = SimulatedConfig::Flaw;
 
 constexpr VirtualTime instanceTick = 200 * millisecond;
-constexpr VirtualTime instanceTtl = 3 * second;
-constexpr VirtualTime failedCheckTime = 1400 * millisecond; // Until the instance gives up. Its host is still alive.
 
 /// Returns an attribute of a host that has a value for the application.
 QByteArray attributeOfShop(const char *name, const QByteArray &value)
 {
     return jsonString(name) + ": {" + jsonString(RolloutChecker::application().text()) + ": " + value + '}';
+}
+
+QByteArray refusedAttribute(const RefusedVersion &refusal)
+{
+    return attributeOfShop(host_attribute::refused,
+                           R"({"cause": )" + jsonString(toByteArray(refusal.cause.name())) + R"(, "version": )"
+                               + jsonString(toByteArray(refusal.version)) + '}');
 }
 
 /// Replaces known, and returns whether the record is another one. Both may be null.
@@ -49,11 +54,20 @@ SimulatedInstance::SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts,
     , m_random(cluster.random().split())
     , m_host(std::move(host))
     , m_isOld(isOld)
-    , m_process{.rule = CandidateRule(m_host.text().toStdString(), {}), .trialId = "0"}
+    , m_process(newProcess({}, {Ledger::Memory()}))
     , m_nextStop(m_random.between(10 * second, sites ? 15 * minute : 2 * minute))
 {
     m_checker.add(m_host);
     m_cluster.timeline().after(m_random.between(0, second), [this] { tick(); });
+}
+
+SimulatedInstance::Process SimulatedInstance::newProcess(const std::string &lastFailure,
+                                                         const std::vector<Ledger::Memory> &memories) const
+{
+    return {.rule = CandidateRule(m_host.text().toStdString(), lastFailure),
+            .runner
+            = std::make_unique<SimulatedRunner>(m_cluster, SimulatedRunner::Options{.verifies = true}, memories),
+            .trialId = QByteArray::number(now())};
 }
 
 void SimulatedInstance::tick()
@@ -69,17 +83,22 @@ void SimulatedInstance::tick()
         read();
     if (!m_application)
         return;
-    if (m_process.failsAt && now() >= *m_process.failsAt)
-        fail();
-    follow();
+    if (isFailing())
+        showFlaw();
+    if (m_process.application != m_application)
+        receiveApplication();
+    offerCandidate();
+    askForPlace();
+    verify();
+    followPlan();
     if (isHealthy())
         m_checker.healthy(m_host, runningCandidate());
     if (!m_isHealed && now() >= m_nextStop) {
         stop();
         return;
     }
-    if (isHealthy() && now() >= m_nextHeartbeat)
-        sendHeartbeat();
+    if (now() >= m_nextCheck)
+        check();
     sendReport(false);
 }
 
@@ -93,9 +112,9 @@ void SimulatedInstance::read()
     static const ResourcePath turns = rollout.part(ResourceKind::Turns);
     const Store &store = m_node->store();
     const RecordPointer stored = store.find(application);
-    if (stored && (!m_application || m_isHealed || supersedes(*stored, *m_application))
-        && exchangeRecord(m_application, stored))
-        receiveApplication();
+    if (stored && !haveSameVersion(stored, m_application)
+        && (!m_application || m_isHealed || supersedes(*stored, *m_application)))
+        m_application = stored;
     const bool hasRolloutChanged = exchangeRecord(m_process.rollout, store.find(rollout));
     const bool haveTurnsChanged = exchangeRecord(m_process.nodeTurns, store.find(turns));
     // One node in three sends the whole record, like a node of 0.2.0.
@@ -115,15 +134,13 @@ void SimulatedInstance::read()
 
 void SimulatedInstance::receiveApplication()
 {
-    const Program last
-        = std::exchange(m_stored, {m_application->time.toUpdatedAt(), RolloutChecker::numberIn(m_application->body())});
-    if (!std::exchange(m_process.late, std::nullopt))
-        m_process.kept = last;
-    const Program &running = m_process.running;
-    if (m_isOld || !hasLatecomerRules(*m_application) || running.version.isEmpty() || running.config == m_stored.config)
+    const SharedOffer offer = SimulatedRunner::offerOf(*m_application);
+    m_process.application = m_application;
+    m_stored = programOf(*offer);
+    ledger().store(offer, !m_isOld && hasLatecomerRules(*m_application));
+    if (ledger().awaitedVersion().empty())
         return;
     trace("is late for", m_stored.config);
-    m_process.late.emplace();
     m_sites->checker().waits(m_host, *m_application);
 }
 
@@ -163,88 +180,107 @@ void SimulatedInstance::readRollout(const RecordPointer &record, const ConfigVal
     if (!m_process.rule.observe(response, ruleTime()))
         return;
     const Rollout &rollout = m_rollouts.rolloutIn(*record);
-    m_process.offered = {rollout.version(), RolloutChecker::numberIn(rollout.candidate.text), true};
+    m_process.offered = SimulatedRunner::offerOf(rollout.version(), rollout.candidate.text);
+    m_process.offered.source = Offer::Source::Rollout;
+    m_process.offered.timeout = double(InstanceChecker::timeout) / second;
     if (m_process.running.isCandidate && (rollout.isRolledBack() || rollout.version() > m_process.running.version))
         m_process.rollbackSeenAt = m_process.rollbackSeenAt.value_or(now());
 }
 
-/// Lets the program run what the rule says.
-void SimulatedInstance::follow()
+void SimulatedInstance::offerCandidate()
 {
     CandidateRule &rule = m_process.rule;
-    const Program &running = m_process.running;
+    const std::string_view running = asStd(m_process.running.version);
     if (!has(Mutant::NoReturnTimer))
         rule.advanceTo(ruleTime());
-    if (!isHealthy() || asStd(running.version) != rule.candidate() || has(Mutant::ReturnOutOfTurn)
-        || (has(Mutant::ReturnAtNextRollout) && m_process.offered.version != running.version))
+    if (!isHealthy() || running != rule.candidate() || has(Mutant::ReturnOutOfTurn)
+        || (has(Mutant::ReturnAtNextRollout) && m_process.offered.version() != running))
         rule.skipQueue();
-    if (rule.candidate() != asStd(m_process.candidate.version))
-        m_process.candidate = rule.candidate().empty() ? Program() : m_process.offered;
 
-    const Program &candidate = m_process.candidate;
-    bool tries = candidate.isCandidate && candidate.version != m_process.refusedVersion
-        && rule.base() == asStd(m_stored.version);
-    const Flaw flaw = tries ? flawOf(candidate) : Flaw::None;
-    if (flaw == Flaw::Verify)
-        refuse(candidate, "verify");
-    else if (flaw == Flaw::Deaf)
-        m_checker.failed(m_host, candidate.config, "silent", false);
-    tries = tries && flaw != Flaw::Verify && flaw != Flaw::Deaf;
-    if (tries && m_process.late)
-        m_process.late.emplace();
-    const Program wanted = tries ? candidate : m_sites ? followAsLatecomer() : m_stored;
-    if (wanted.version != running.version || wanted.isCandidate != running.isCandidate)
-        use(wanted);
-    else if (m_process.rollbackSeenAt && !m_sites) // With waves, it may wait for its turn in the next rollout.
-        m_checker.lingers(m_host, running.config, *m_process.rollbackSeenAt);
+    SharedOffer &candidate = m_process.candidate;
+    if (rule.candidate().empty()) {
+        candidate.reset();
+    } else if (!candidate || candidate->version() != rule.candidate()) {
+        if (const std::optional<CandidateRule::Duration> timeout = rule.timeout())
+            m_process.offered.dueAt = ruleTime() + *timeout;
+        candidate = std::make_shared<const Offer>(m_process.offered);
+    }
+    const bool isDeaf = candidate && flawOf(programOf(*candidate)) == Flaw::Deaf;
+    if (isDeaf)
+        m_checker.failed(m_host, programOf(*candidate).config, "silent", false);
+    ledger().setRollout(rule.base(), isDeaf ? nullptr : candidate);
 }
 
-/// Returns what the program must run unless a rollout has a candidate for it.
-SimulatedInstance::Program SimulatedInstance::followAsLatecomer()
+void SimulatedInstance::askForPlace()
 {
-    const Program &running = m_process.running;
-    std::optional<LatecomerRule> &late = m_process.late;
-    // Like the VersionRule, it does not leave a candidate for a version that is outdated already.
-    const bool mayStay = running.isCandidate && running.version != m_process.refusedVersion;
-    if (mayStay && !m_isHealed && m_process.rule.base() > asStd(m_stored.version))
-        return running;
-    if (!late)
-        return m_stored;
-    if (m_process.refusedVersion == m_stored.version) {
-        late.emplace();
-        if (m_isHealed) // The cause has gone.
-            m_process.refusedVersion.clear();
-        return m_process.kept;
-    }
-    if (const LateState before = late->state(); m_node && before != LateState::Trying && now() >= m_process.asksAt) {
-        if (const auto place = m_sites->placeOf(*m_node, m_host); place && place->version == asStd(m_stored.version))
-            late->observe(*place, isHealthy(), ruleTime());
-        m_process.asksAt = now() + late->pause().count() * second;
-        if (late->state() == LateState::Trying)
-            m_sites->checker().triesLate(m_host, m_stored.config);
-    }
-    if (late->state() != LateState::Trying)
-        return mayStay && running.version < m_stored.version ? running : m_process.kept;
-    if (late->processCheck(isHealthy() && running.version == m_stored.version, ruleTime()))
-        late.reset();
-    return {m_stored.version, m_stored.config, late.has_value()};
+    if (!m_node || now() < m_process.asksAt || ledger().awaitedVersion().empty())
+        return;
+    if (const std::optional<LatePlace> place = m_sites->placeOf(*m_node, m_host))
+        ledger().observePlace(*place, controller().isHealthy(), ruleTime());
+    m_process.asksAt = now() + ledger().turn().pause().count() * second;
 }
 
 // ---- The program
 
-void SimulatedInstance::use(const Program &program)
+void SimulatedInstance::verify()
+{
+    while (const SharedOffer offer = ledger().toVerify()) {
+        const Program program = programOf(*offer);
+        if (flawOf(program) != Flaw::Verify) {
+            ledger().verified(std::nullopt);
+            continue;
+        }
+        trace("cannot verify", program.config);
+        m_checker.failed(m_host, program.config, "verify", m_process.rule.timeout().has_value());
+        ledger().verified(RefusedVersion{HostCause::Verify, "It is invalid."});
+    }
+}
+
+void SimulatedInstance::followPlan()
+{
+    const bool hasStarted = m_process.runner->followPlan();
+    if (!controller().isRunning())
+        return m_cluster.writeChecker().violated(m_host.text() + " runs no program");
+    const Program &running = m_process.running;
+    const std::optional<RefusedVersion> refusal = ledger().refusal();
+    if (refusal != m_process.refusal || ledger().lateState() != m_process.lateState)
+        m_nextCheck = 0;
+    m_process.refusal = refusal;
+    m_process.lateState = ledger().lateState();
+    // The Controller decides how long a health check may fail.
+    if (isFailing() && m_process.flaw != Flaw::Exit && refusal && refusal->version == asStd(running.version))
+        noteFailure("check");
+
+    const Program written = programOf(*ledger().written());
+    if (hasStarted)
+        start(written);
+    else if (written != running && written.config == running.config)
+        rename(written);
+    else if (m_process.rollbackSeenAt && !m_sites) // With waves, it may wait for its turn in the next rollout.
+        m_checker.lingers(m_host, running.config, *m_process.rollbackSeenAt);
+}
+
+/// What the program runs is now known as this version.
+void SimulatedInstance::rename(const Program &program)
+{
+    m_process.running = program;
+    m_process.rollbackSeenAt.reset();
+    m_process.flaw = m_process.flaw == Flaw::None ? Flaw::None : flawOf(program);
+    m_clockAhead.reset();
+    m_nextCheck = 0;
+}
+
+void SimulatedInstance::start(const Program &program)
 {
     const bool wasHealthy = isHealthy();
-    const Program last = std::exchange(m_process.running, program);
-    const bool isRolledBack = std::exchange(m_process.rollbackSeenAt, std::nullopt).has_value();
-    m_clockAhead.reset();
-    m_nextHeartbeat = 0;
-    // A flawed application, which a client has forced, would end the run. So only candidates do harm.
-    m_process.failsAt.reset();
-    if (!last.version.isEmpty() && last.config == program.config && !program.isCandidate)
-        return;
+    const bool isRolledBack = m_process.rollbackSeenAt.has_value();
+    const Program last = m_process.running;
+    rename(program);
     trace("starts with", program.config);
     restartProgram();
+    m_checker.starts(m_host, program.version, program.config);
+    if (m_sites && program.isCandidate && program.version == m_stored.version)
+        m_sites->checker().triesLate(m_host, program.config);
     if (m_sites)
         m_sites->checker().restarts(m_host, m_process.readyAt, wasHealthy,
                                     program.isCandidate ? program.config : last.config,
@@ -258,7 +294,8 @@ void SimulatedInstance::use(const Program &program)
         m_checker.takesTurn(m_host, program.config, "tries it");
     else if (wasHealthy && isRolledBack) // Otherwise it has come back from a stop too late for its step.
         m_checker.takesTurn(m_host, last.config,
-                            m_process.offered.version == last.version ? "returns" : "returns in the next rollout");
+                            m_process.offered.version() == asStd(last.version) ? "returns"
+                                                                               : "returns in the next rollout");
     else if (!wasHealthy && last.isCandidate)
         m_checker.recovers(m_host, last.config);
 }
@@ -267,62 +304,78 @@ void SimulatedInstance::restartProgram()
 {
     unregister();
     const Flaw flaw = flawOf(m_process.running);
-    m_process.startedAt = now();
+    m_process.flaw = flaw;
     m_process.readyAt = now() + m_random.between(300 * millisecond, 2 * second);
     if (flaw == Flaw::Stall)
         m_process.failsAt = now();
     else if (flaw != Flaw::None)
         m_process.failsAt = m_process.readyAt + m_random.between(-300 * millisecond, maxFlawDelay);
     if (flaw != Flaw::None && m_random.chance(0.3)) // A liveness probe stops it.
-        m_nextStop = std::min(m_nextStop, m_process.failsAt.value_or(0) + m_random.between(0, second));
+        m_nextStop = std::min(m_nextStop, m_process.failsAt + m_random.between(0, second));
 }
 
 bool SimulatedInstance::isHealthy() const
 {
-    return !m_process.running.version.isEmpty() && now() >= m_process.readyAt
-        && (!m_process.failsAt || now() < *m_process.failsAt);
+    return !m_process.running.version.isEmpty() && now() >= m_process.readyAt && !isFailing();
 }
 
-/// Called at each tick while the flaw of the candidate shows.
-void SimulatedInstance::fail()
+bool SimulatedInstance::isFailing() const
 {
-    const Program &running = m_process.running;
-    const Flaw flaw = flawOf(running);
+    return m_process.flaw != Flaw::None && now() >= m_process.failsAt;
+}
+
+void SimulatedInstance::showFlaw()
+{
     m_checker.unhealthy(m_host);
-    const VirtualTime givesUpAt = m_isRegistered ? m_process.failsAt.value_or(0) + failedCheckTime
-                                                 : m_process.startedAt + InstanceChecker::timeout;
-    if (flaw == Flaw::Exit)
-        refuse(running, "exit");
-    else if (flaw == Flaw::Hang)
-        m_checker.failed(m_host, running.config, m_isRegistered ? "expired" : "silent", false);
-    else if (now() >= givesUpAt)
-        refuse(running, "check");
+    if (m_process.flaw == Flaw::Exit) {
+        noteFailure("exit");
+        controller().exited({HostCause::Exit, "The program has exited."}, ruleTime());
+    } else if (m_process.flaw == Flaw::Hang) {
+        m_checker.failed(m_host, m_process.running.config, m_isRegistered ? "expired" : "silent", false);
+    }
 }
 
-void SimulatedInstance::refuse(const Program &program, const char *cause)
+/// Tells the checker that the instance must refuse what its program runs.
+void SimulatedInstance::noteFailure(const char *cause)
 {
-    trace("refuses", program.config);
-    m_process.refusedVersion = program.version;
-    m_process.cause = cause;
-    m_nextHeartbeat = 0;
-    m_checker.failed(m_host, program.config, cause, m_process.rule.timeout().has_value());
+    trace("fails with", m_process.running.config);
+    m_checker.failed(m_host, m_process.running.config, cause, m_process.rule.timeout().has_value());
+    m_checker.refuses(m_host, m_process.running.version);
+}
+
+/// Runs the health check. A heartbeat follows each success.
+void SimulatedInstance::check()
+{
+    if (isFailing() && m_process.flaw == Flaw::Hang)
+        return;
+    const Controller::Duration pause
+        = std::min<Controller::Duration>(controller().checked(isHealthy(), ruleTime()), SimulatedRunner::ttl / 3);
+    if (isHealthy())
+        sendHeartbeat();
+    if (m_isRegistered && m_node)
+        m_nextCheck = now() + pause / std::chrono::microseconds(1);
 }
 
 /// A supervisor or an autoscaler stops the instance. It comes back later.
 void SimulatedInstance::stop()
 {
     trace("is stopped with", m_process.running.config);
-    if (m_process.running.isCandidate && !isHealthy())
-        refuse(m_process.running, "check");
-    if (has(Mutant::FailureAsStop))
-        m_process.refusedVersion.clear();
+    if (m_process.running.isCandidate && m_process.running.version != m_stored.version && !isHealthy())
+        noteFailure("check");
+    controller().checked(isHealthy(), ruleTime()); // It knows as much as a liveness probe.
+    controller().judgeStop(ruleTime());
+    controller().stop(ruleTime());
+    m_process.refusal = has(Mutant::FailureAsStop) ? std::nullopt : ledger().refusal();
     unregister();
     sendReport(!has(Mutant::MuteStop));
     m_checker.stopped(m_host);
     if (m_sites)
         m_sites->checker().stopped(m_host);
-    m_process = {.rule = CandidateRule(m_host.text().toStdString(), m_process.rule.lastFailure()),
-                 .trialId = QByteArray::number(now())};
+    if (m_isOld)
+        m_checker.mayForgetRefusals(m_host);
+    const bool forgets = m_isOld || has(Mutant::ForgetRefusal);
+    m_process = newProcess(m_process.rule.lastFailure(),
+                           forgets ? std::vector<Ledger::Memory>(1) : m_process.runner->memories());
     m_nextStart = now() + m_random.between(0, m_isOld || m_random.chance(0.4) ? second : 20 * second);
     m_nextStop = m_nextStart + m_random.between(10 * second, m_sites ? 15 * minute : 2 * minute);
 }
@@ -341,41 +394,40 @@ void SimulatedInstance::sendHeartbeat()
     if (!m_node)
         return;
     QByteArray body = R"({"endpoints": {}, "nesoi_rollout": 1, "reap": 3600, "ttl": )"
-        + QByteArray::number(instanceTtl / second) + R"(, "name": )" + jsonString(m_host.name()) + ", "
-        + attributeOfShop(host_attribute::used, jsonString(m_process.running.version));
+        + QByteArray::number(SimulatedRunner::ttl.count()) + R"(, "name": )" + jsonString(m_host.name()) + ", "
+        + attributeOfShop(host_attribute::used, jsonString(toByteArray(ledger().usedVersion())));
     if (!m_isOld)
         body += R"(, "nesoi_turns": 1)";
-    if (m_process.running.isCandidate)
+    if (controller().isTrying())
         body += R"(, "nesoi_trial": )" + jsonString(m_process.trialId);
-    if (!m_process.refusedVersion.isEmpty() && !has(Mutant::MuteFailure))
-        body += ", " + refusedAttribute();
-    const bool hasRefusedStored = m_process.refusedVersion == m_stored.version;
+    if (m_process.refusal && !has(Mutant::MuteFailure))
+        body += ", " + refusedAttribute(*m_process.refusal);
     if (m_sites) {
+        const bool hasRefusedStored = m_checker.hasRefused(m_host, m_stored.version);
         body += R"(, "labels": [)" + jsonString(QByteArray(1, siteOf(m_host))) + ']';
         m_sites->checker().beats(m_host, m_process.running.config,
                                  hasRefusedStored ? std::optional(m_stored.config) : std::nullopt);
     }
-    if (m_process.late && !hasRefusedStored)
+    if (m_process.lateState)
         body += ", "
             + attributeOfShop(host_attribute::late,
-                              jsonString(QByteArrayView(lateStateNames.at(size_t(m_process.late->state())))));
+                              jsonString(QByteArrayView(lateStateNames.at(size_t(*m_process.lateState)))));
     noteClock();
     if (m_isOld)
         m_node->write(m_host, body + '}');
     else
         m_node->heartbeat(m_host, body + '}', m_heartbeats);
     m_isRegistered = true;
-    m_nextHeartbeat = now() + instanceTtl / 3;
 }
 
 void SimulatedInstance::sendReport(bool isStopped)
 {
-    if (!m_node || m_isOld || (!isStopped && m_process.refusedVersion.isEmpty()))
+    if (!m_node || m_isOld || (!isStopped && !m_process.refusal))
         return;
     const QByteArray rollout = toByteArray(m_process.rule.versionToReport());
     QByteArrayList attributes;
-    if (!rollout.isEmpty() && m_process.refusedVersion == rollout && !has(Mutant::MuteFailure))
-        attributes.append(refusedAttribute());
+    if (m_process.refusal && m_process.refusal->version == asStd(rollout) && !has(Mutant::MuteFailure))
+        attributes.append(refusedAttribute(*m_process.refusal));
     if (!rollout.isEmpty() && isStopped)
         attributes.append(attributeOfShop(host_attribute::stopped, jsonString(rollout)));
     const QByteArray report = attributes.join(", ");
@@ -384,13 +436,6 @@ void SimulatedInstance::sendReport(bool isStopped)
     m_node->write(m_host.part(ResourceKind::Report), '{' + report + '}');
     if (has(Mutant::ReportByHeartbeat) && !isStopped)
         sendHeartbeat();
-}
-
-QByteArray SimulatedInstance::refusedAttribute() const
-{
-    return attributeOfShop(host_attribute::refused,
-                           R"({"cause": )" + jsonString(m_process.cause) + R"(, "version": )"
-                               + jsonString(m_process.refusedVersion) + '}');
 }
 
 void SimulatedInstance::noteClock()
@@ -402,19 +447,18 @@ void SimulatedInstance::noteClock()
         m_rollouts.config(m_process.running.config).hasMetWrongClock = true;
 }
 
+/// A flawed application, which a client has forced, would end the run. So only candidates and late trials do harm.
 Flaw SimulatedInstance::flawOf(const Program &program)
 {
     const SimulatedConfig &known = m_rollouts.config(program.config);
     if (!program.isCandidate || std::ranges::count(known.hits, m_host) == 0)
         return Flaw::None;
-    if (program.version > m_stored.version || !m_process.late)
-        return known.flaw;
-    return m_isHealed ? Flaw::None : Flaw::Exit;
+    return program.version == m_stored.version ? Flaw::Exit : known.flaw;
 }
 
-CandidateRule::Time SimulatedInstance::ruleTime() const
+SimulatedInstance::Program SimulatedInstance::programOf(const Offer &offer)
 {
-    return CandidateRule::Time(std::chrono::microseconds(now()));
+    return {toByteArray(offer.version()), std::stoi(offer.configuration.bytes), offer.isCandidate()};
 }
 
 void SimulatedInstance::trace(const char *what, int config)

@@ -5,22 +5,26 @@
 
 #include "config/rollout/candidaterule.h"
 #include "instancechecker.h"
+#include "simulatedrunner.h"
 #include "simulatedsites.h"
 
+#include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace nesoi::simulation
 {
 
-/// A small replacement for `nesoi run --on-change restart` and its program, with the real CandidateRule and
-/// LatecomerRule. It follows the application and its rollout through any node.
+/// A program under `nesoi run`, which follows the application and its rollout through any node. It only observes and
+/// acts: the real CandidateRule and Controller decide. The checkers are told what really happens to the program.
 class SimulatedInstance
 {
 public:
     static constexpr VirtualTime maxFlawDelay = second; ///< A flaw shows within this time after the start-up.
 
-    /// isOld: it behaves like release 0.2.0, which takes no turns and writes no reports. sites: may be null.
+    /// isOld: it behaves like release 0.2.0, which takes no turns, writes no reports and stores no refusals.
+    /// sites: may be null.
     SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts, InstanceChecker &checker, SimulatedSites *sites,
                       ResourcePath host, bool isOld);
     Q_DISABLE_COPY_MOVE(SimulatedInstance)
@@ -41,55 +45,65 @@ private:
     struct Program {
         QByteArray version{};
         int config = 0;
-        bool isCandidate = false;
+        bool isCandidate = false; ///< Also during the trial of a latecomer.
+
+        bool operator==(const Program &) const = default;
     };
     /// What a stop loses.
     struct Process {
         CandidateRule rule;
+        std::unique_ptr<SimulatedRunner> runner;
         QByteArray trialId{};
+        RecordPointer application{}; ///< The last one that the ledger has got.
         RecordPointer rollout{}; ///< The last one that the node has had.
         RecordPointer nodeTurns{}; ///< The same.
         std::string meaning{}; ///< Of the last part that a node has sent; empty after a whole record.
         std::optional<CandidateRule::Time> refreshTime{}; ///< The last one at which it has read its part.
         RecordPointer turns{}; ///< The last one that a node has sent.
-        Program offered{}; ///< In the last rollout that the rule has accepted.
-        Program candidate{}; ///< Of the rule.
+        Offer offered{}; ///< In the last rollout that the rule has accepted.
+        SharedOffer candidate{}; ///< Of the rule; may be null.
         Program running{};
-        std::optional<LatecomerRule> late{}; ///< Set until it has passed its trial of the stored version.
-        Program kept{}; ///< The last stored version that it was not late for.
         VirtualTime asksAt = 0; ///< For its place as a latecomer.
         std::optional<VirtualTime> rollbackSeenAt{}; ///< Or its last turns.
-        QByteArray refusedVersion{};
-        QByteArray cause{};
+        std::optional<RefusedVersion> refusal{}; ///< What the host reports.
+        std::optional<LateState> lateState{}; ///< The same.
         QByteArray report{}; ///< The last one that was sent.
-        VirtualTime startedAt = 0;
         VirtualTime readyAt = 0;
-        std::optional<VirtualTime> failsAt{};
+        SimulatedConfig::Flaw flaw = SimulatedConfig::Flaw::None;
+        VirtualTime failsAt = 0; ///< Only valid with a flaw.
     };
 
+    [[nodiscard]] Process newProcess(const std::string &lastFailure, const std::vector<Ledger::Memory> &memories) const;
     void tick();
     void read();
     [[nodiscard]] RolloutTurns givenTurns(const RecordPointer &record) const;
     void readPart(bool hasChanged);
     void readRollout(const RecordPointer &record, const ConfigValue &response);
     void receiveApplication();
-    void follow();
-    [[nodiscard]] Program followAsLatecomer();
-    void use(const Program &program);
+    void offerCandidate();
+    void askForPlace();
+    void verify();
+    void followPlan();
+    void start(const Program &program);
+    void rename(const Program &program);
     void restartProgram();
-    void fail();
-    void refuse(const Program &program, const char *cause);
+    void showFlaw();
+    void noteFailure(const char *cause);
+    void check();
     void stop();
     void unregister();
     void sendHeartbeat();
     void sendReport(bool isStopped);
     void noteClock();
-    [[nodiscard]] QByteArray refusedAttribute() const;
     [[nodiscard]] bool isHealthy() const;
+    [[nodiscard]] bool isFailing() const;
+    [[nodiscard]] static Program programOf(const Offer &offer);
+    [[nodiscard]] Controller &controller() { return m_process.runner->controller(); }
+    [[nodiscard]] Ledger &ledger() { return m_process.runner->ledger(); }
     [[nodiscard]] bool has(Mutant mutant) const { return m_cluster.world().mutant == mutant; }
     [[nodiscard]] SimulatedConfig::Flaw flawOf(const Program &program);
     [[nodiscard]] VirtualTime now() const { return m_cluster.timeline().now(); }
-    [[nodiscard]] CandidateRule::Time ruleTime() const;
+    [[nodiscard]] CandidateRule::Time ruleTime() const { return m_process.runner->now(); }
     void trace(const char *what, int config);
 
     Cluster &m_cluster;
@@ -104,7 +118,7 @@ private:
     Program m_stored; ///< Of m_application.
     Process m_process;
     std::optional<qint64> m_clockAhead; ///< Of its first heartbeat with the running version.
-    VirtualTime m_nextHeartbeat = 0;
+    VirtualTime m_nextCheck = 0;
     HeartbeatState m_heartbeats;
     VirtualTime m_nextStop = 0;
     VirtualTime m_nextStart = 0;

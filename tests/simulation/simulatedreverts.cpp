@@ -17,6 +17,8 @@ namespace
 {
 
 constexpr double meanChangePause = 8 * second;
+constexpr VirtualTime maxExitDelay = 2 * second;
+constexpr std::chrono::seconds fallbackTime{4}; // An instance has noticed the exit by then.
 
 bool isRevertDecision(const LeaderWrites &decision)
 {
@@ -44,8 +46,12 @@ SimulatedReverts::SimulatedReverts(Cluster &cluster)
     };
     setUp(cluster.node(0));
     drive();
-    for (size_t index = 0; index < m_instances.size(); ++index)
+    for (size_t index = 0; index < m_instances.size(); ++index) {
+        Instance &instance = m_instances.at(index);
+        instance.watches.resize(index + 2 < m_instances.size() ? 2 : 1);
+        startRunner(instance, std::vector<Ledger::Memory>(instance.watches.size()));
         tick(index);
+    }
     cluster.timeline().after(5 * second, [this] { act(); });
 }
 
@@ -135,48 +141,74 @@ void SimulatedReverts::tick(size_t index)
         instance.silentUntil = now + m_random.between(0, 30 * second);
     if (!instance.node || !instance.node->isServing() || instance.node->isLeaving() || m_random.chance(0.03))
         instance.node = m_cluster.anyLive();
-    if (!instance.node || (now < instance.silentUntil && !m_isHealed))
-        return;
-    receive(instance, 0);
-    if (index + 2 < m_instances.size())
-        receive(instance, 1);
-    if (now >= instance.probationEnd)
-        endProbation(index);
-    const ResourcePath host = *RevertChecker::service().member(QByteArray::number(index).prepend('w'));
-    if (instance.body.isEmpty())
-        instance.body = m_checker.print(host, instance.claims);
-    instance.node->heartbeat(host, instance.body, instance.heartbeats);
+    const bool hasLink = instance.node && (now >= instance.silentUntil || m_isHealed);
+    for (size_t application = 0; hasLink && application < instance.watches.size(); ++application)
+        receive(instance, application);
+    runProgram(index);
+    if (hasLink && instance.runner->controller().isRunning())
+        sendHeartbeat(index);
+}
+
+void SimulatedReverts::startRunner(Instance &instance, const std::vector<Ledger::Memory> &memories)
+{
+    instance.runner
+        = std::make_unique<SimulatedRunner>(m_cluster, SimulatedRunner::Options{.fallback = fallbackTime}, memories);
+    for (size_t application = 0; application < instance.watches.size(); ++application) {
+        if (const RecordPointer &seen = instance.watches[application].seen)
+            instance.runner->ledger(application).store(SimulatedRunner::offerOf(*seen));
+    }
 }
 
 void SimulatedReverts::receive(Instance &instance, size_t application)
 {
     const RecordPointer stored = instance.node->store().find(RevertChecker::applications().at(application));
-    RecordPointer &seen = instance.seen.at(application);
-    if (!stored || (seen && !supersedes(*stored, *seen)))
+    Watch &watch = instance.watches.at(application);
+    if (!stored || (watch.seen && !supersedes(*stored, *watch.seen)))
         return;
-    seen = stored;
-    const RecordPointer used = std::exchange(instance.claims.at(application), {.used = stored}).used;
-    instance.body.clear();
-    if (!used || &m_checker.configIn(used->body()) == &m_checker.configIn(stored->body()))
-        return;
-    if (RecordPointer &good = instance.good.at(application); !good)
-        good = used;
-    instance.probationEnd = m_cluster.timeline().now() + m_random.between(0, 2 * second);
+    const SharedOffer offer = SimulatedRunner::offerOf(*stored);
+    watch.seen = watch.versions[offer->version()] = stored;
+    watch.lie.reset();
+    instance.runner->ledger(application).store(offer);
 }
 
-/// If one application fails, all that are on probation fall back.
-void SimulatedReverts::endProbation(size_t index)
+/// The program is healthy while it runs, but exits soon if one of its configurations hits it.
+void SimulatedReverts::runProgram(size_t index)
 {
     Instance &instance = m_instances.at(index);
-    const std::array<RecordPointer, 2> good = std::exchange(instance.good, {});
-    const auto fails = [&](size_t application) {
-        return good.at(application) && index < m_checker.configIn(instance.seen.at(application)->body()).hits;
-    };
-    for (size_t application = 0; application < good.size() && (fails(0) || fails(1)); ++application) {
-        if (good.at(application))
-            instance.claims.at(application) = {good.at(application), instance.seen.at(application)};
-        instance.body.clear();
+    const VirtualTime now = m_cluster.timeline().now();
+    if (instance.exitsAt && now >= *instance.exitsAt)
+        instance.runner->controller().exited({HostCause::Exit, "The program has exited."}, instance.runner->now());
+    if (instance.runner->controller().program() == Controller::Program::Stopping) // A supervisor starts it again.
+        startRunner(instance, instance.runner->memories());
+    SimulatedRunner &runner = *instance.runner;
+    if (runner.followPlan()) {
+        instance.exitsAt.reset();
+        for (size_t application = 0; application < instance.watches.size(); ++application) {
+            if (index < m_checker.config(std::stoul(runner.ledger(application).written()->configuration.bytes)).hits)
+                instance.exitsAt = now + m_random.between(0, maxExitDelay);
+        }
     }
+    if (runner.controller().isRunning())
+        runner.controller().checked(true, runner.now());
+}
+
+void SimulatedReverts::sendHeartbeat(size_t index)
+{
+    Instance &instance = m_instances.at(index);
+    RevertChecker::Claims claims;
+    for (size_t application = 0; application < instance.watches.size(); ++application) {
+        const Watch &watch = instance.watches[application];
+        const Ledger &ledger = instance.runner->ledger(application);
+        RevertChecker::Claim truth{.used = watch.versions.at(ledger.usedVersion())};
+        if (const std::optional<RefusedVersion> refusal = ledger.refusal())
+            truth.refused = watch.versions.at(refusal->version);
+        claims.at(application) = watch.lie.value_or(truth);
+    }
+    const ResourcePath host = *RevertChecker::service().member(QByteArray::number(index).prepend('w'));
+    if (claims != instance.claims)
+        instance.body = m_checker.print(host, claims);
+    instance.claims = claims;
+    instance.node->heartbeat(host, instance.body, instance.heartbeats);
 }
 
 /// Lets all instances claim that they have refused their version, and run the one before it or an older one.
@@ -184,12 +216,12 @@ void SimulatedReverts::lie(size_t application)
 {
     const quint64 further = m_random.below(2);
     for (Instance &instance : m_instances) {
-        const RecordPointer &seen = instance.seen.at(application);
+        const RecordPointer seen
+            = application < instance.watches.size() ? instance.watches[application].seen : RecordPointer();
         if (!seen || seen->replaces == HybridTime())
             continue;
         if (const RecordPointer earlier = m_checker.versionAt(seen->path(), {seen->replaces.ticks - further}))
-            instance.claims.at(application) = {earlier, seen};
-        instance.body.clear();
+            instance.watches[application].lie = {earlier, seen};
     }
 }
 

@@ -4,11 +4,14 @@
 #pragma once
 
 #include "revertchecker.h"
+#include "simulatedrunner.h"
 
 #include <array>
 #include <map>
 #include <memory>
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace nesoi::simulation
 {
@@ -27,14 +30,20 @@ public:
     [[nodiscard]] qsizetype count() const { return m_checker.count(); }
 
 private:
-    /// Like `nesoi run --fallback`, but it ignores candidates.
+    /// What an instance has received of one application.
+    struct Watch {
+        RecordPointer seen{};
+        std::map<std::string, RecordPointer> versions{}; ///< By their names in the ledger.
+        std::optional<RevertChecker::Claim> lie{}; ///< It lasts until the next version.
+    };
+    /// A program under `nesoi run --fallback` that is offered no candidates.
     struct Instance {
         SimulatedNode *node = nullptr;
-        std::array<RecordPointer, 2> seen{};
-        std::array<RecordPointer, 2> good{}; ///< Not null during a probation.
-        VirtualTime probationEnd = 0;
+        std::vector<Watch> watches{};
+        std::unique_ptr<SimulatedRunner> runner{};
+        std::optional<VirtualTime> exitsAt{};
         RevertChecker::Claims claims{};
-        QByteArray body{}; ///< Empty after a change of the claims.
+        QByteArray body{}; ///< With these claims.
         HeartbeatState heartbeats{};
         VirtualTime silentUntil = 0;
     };
@@ -49,8 +58,10 @@ private:
     void revert(SimulatedNode &node, LeaderWrites &&reverts);
 
     void tick(size_t index);
-    void receive(Instance &instance, size_t application);
-    void endProbation(size_t index);
+    void startRunner(Instance &instance, const std::vector<Ledger::Memory> &memories);
+    static void receive(Instance &instance, size_t application);
+    void runProgram(size_t index);
+    void sendHeartbeat(size_t index);
     void lie(size_t application);
 
     void setUp(SimulatedNode &node);

@@ -5,6 +5,7 @@
 
 #include "rollout/startrequest.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace nesoi::simulation
@@ -300,6 +301,19 @@ void SimulatedRollouts::heal()
         instance.heal();
 }
 
+/// A latecomer that has refused the stored version stays with an earlier one, and holds its neighbours back.
+bool SimulatedRollouts::hasSettled(const SimulatedInstance &instance, const QByteArray &stored) const
+{
+    if (instance.version().isEmpty())
+        return false;
+    if (m_instanceChecker.hasRefused(instance.host(), stored))
+        return !instance.runningCandidate();
+    return instance.version() == stored || std::ranges::any_of(m_instances, [&](const SimulatedInstance &other) {
+               return areNeighbours(instance.host(), other.host())
+                   && m_instanceChecker.hasRefused(other.host(), stored);
+           });
+}
+
 std::optional<QByteArray> SimulatedRollouts::trouble()
 {
     const std::vector<SimulatedNode *> nodes = m_cluster.live();
@@ -318,7 +332,7 @@ std::optional<QByteArray> SimulatedRollouts::trouble()
     }
     const RecordPointer current = nodes.front()->store().find(application);
     for (const SimulatedInstance &instance : m_instances) {
-        if (current && instance.version() != current->time.toUpdatedAt())
+        if (current && !hasSettled(instance, current->time.toUpdatedAt()))
             return m_checker.trouble().value_or(instance.host().text() + " does not use the application");
     }
     return m_checker.trouble();

@@ -64,6 +64,7 @@ private:
     void apply(SimulatedNode &node, LeaderWrites &&writes);
     void act();
     void interfere(SimulatedNode &node, const Rollout &rollout);
+    [[nodiscard]] bool hasSettled(const SimulatedInstance &instance, const QByteArray &stored) const;
 
     Cluster &m_cluster;
     Random m_random;

@@ -15,11 +15,6 @@ namespace
 
 constexpr VirtualTime maxBeatPause = 2 * second;
 
-bool areNeighbours(const ResourcePath &one, const ResourcePath &other)
-{
-    return one != other && one.collection() == other.collection() && siteOf(one) == siteOf(other);
-}
-
 ResourcePath pathOfEntry(const RolloutHost &entry)
 {
     return *ResourcePath::parse(toByteArray(entry.path));

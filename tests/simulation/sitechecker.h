@@ -17,6 +17,11 @@ namespace nesoi::simulation
     return host.name().front();
 }
 
+[[nodiscard]] inline bool areNeighbours(const ResourcePath &one, const ResourcePath &other)
+{
+    return one != other && one.collection() == other.collection() && siteOf(one) == siteOf(other);
+}
+
 /// Compares waves, lost sites and latecomers with what really happens in the sites (docs/internals/sites.md).
 ///
 /// In each service and site, one instance may be unavailable. Configurations are the numbers of RolloutChecker::add().

@@ -157,8 +157,9 @@ private Q_SLOTS:
         add(Mutant::ReturnAtNextRollout, "none", "returns in the next rollout", 5);
         add(Mutant::NoSubstitute, "none", "without an instance that has baked", 2);
         add(Mutant::MuteStop, "none", "is good, and fails");
-        add(Mutant::MuteFailure, "none", "a wrong cause");
-        add(Mutant::FailureAsStop, "none", "step 1 with more failures", 3);
+        add(Mutant::MuteFailure, "none", "a wrong cause", 2);
+        add(Mutant::FailureAsStop, "none", "step 1 with more failures", 6);
+        add(Mutant::ForgetRefusal, "none", "starts again", 2);
         add(Mutant::TolerateMore, "none", "more failures than it tolerates");
         add(Mutant::ReportByHeartbeat, "none", "is made alive");
         isProtected = true;

@@ -58,9 +58,10 @@ private Q_SLOTS:
         add(Mutant::LoseCanary, "counts as lost");
         add(Mutant::LeaveOutMore, "leaves out more sites");
         add(Mutant::ReturnTogether, "returns while");
-        add(Mutant::LateTogether, "catches up while", 2);
+        add(Mutant::LateTogether, "catches up while", 3);
         add(Mutant::LateForever, "does not use the application", 3);
         add(Mutant::IgnoreRefusal, "has refused");
+        add(Mutant::ForgetRefusal, "starts again");
         add(Mutant::KeepWaves, "waits for a direct write");
     }
 
