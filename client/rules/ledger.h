@@ -154,6 +154,7 @@ private:
     [[nodiscard]] const Entry *candidateEntry() const;
     [[nodiscard]] const Entry *entryToVerify() const;
     [[nodiscard]] const Entry *culprit(const HostCause &cause) const;
+    [[nodiscard]] bool isReturning() const;
     [[nodiscard]] bool isReported(const Entry &entry) const;
     [[nodiscard]] SharedOffer storedAsCandidate() const;
 

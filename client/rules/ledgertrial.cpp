@@ -157,7 +157,13 @@ SharedOffer Ledger::watched() const
 {
     if (const Entry *entry = culprit(HostCause::Check))
         return entry->offer;
-    return findLast(awaitsCheck) ? good() : nullptr;
+    return isReturning() ? m_loaded : nullptr;
+}
+
+/// Returns whether the program has an earlier version, whose health decides on a later one.
+bool Ledger::isReturning() const
+{
+    return findLast(awaitsCheck) && m_loaded && isUsable(entryOf(m_loaded)->state);
 }
 
 /// Returns the version that may have caused a failure and can be replaced, or null. It may have failed before.
@@ -219,16 +225,15 @@ void Ledger::fail(const Entry &entry, VersionEvent event, RefusedVersion failure
 /// No version explains the failure. Returns true if this shows that the earlier version is no better than a later one.
 bool Ledger::acquit(const RefusedVersion &failure, Time now)
 {
-    const Entry *loaded = entryOf(m_loaded);
-    const bool isReturning = findLast(awaitsCheck) && loaded && isUsable(loaded->state);
     bool hasAcquitted = false;
     for (const Entry &entry : m_entries) {
         // Without --fallback, only a late version is refused for an exit or a health check.
         const bool wasLate = m_options.probation == Duration() && entry.failure.cause != HostCause::Reload;
         const Duration patience = wasLate ? std::chrono::seconds(defaultRolloutTimeout) : m_options.probation;
         const bool isEarlyExit = failure.cause == HostCause::Exit && m_loadedAt && now < *m_loadedAt + patience;
-        const bool isCleared
-            = failure.cause == HostCause::Reload ? hasFailedReload(entry, Suspect) : isReturning || isEarlyExit;
+        const bool isCleared = failure.cause == HostCause::Reload
+            ? hasFailedReload(entry, Suspect)
+            : (awaitsCheck(entry) && isReturning()) || isEarlyExit;
         if (!isCleared || entry.kind == Kind::Candidate || !isOfProgram(entry.failure)
             || stateAfter(entry.state, EarlierFails) == entry.state)
             continue;

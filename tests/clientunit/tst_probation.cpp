@@ -242,6 +242,32 @@ private Q_SLOTS:
         next.findLocalCopy("v2");
         QCOMPARE(next.wanted(), "v1");
     }
+
+    void earlierVersionGetsItsFullTimeAfterItIsLoaded()
+    {
+        Guarded program;
+        program.reload("v2");
+        program.failChecks();
+        program.failWrite();
+        program.check(false);
+        program.check(false);
+        program.wait(10s);
+        QCOMPARE(program.ledger.usedVersion(), "v1");
+        QCOMPARE(program.refusedVersion(), "v2");
+    }
+
+    void outageDoesNotAcquitAVersionWhoseRefusalWasConfirmed()
+    {
+        Guarded program;
+        program.reload("v2");
+        program.check(true);
+        program.reload("v3");
+        QCOMPARE(program.fail(), "v2");
+        program.check(true);
+        QCOMPARE(program.fail("check"), "v1");
+        QCOMPARE(program.fail("check"), "v2");
+        QCOMPARE(program.refusedVersion(), "v3");
+    }
 };
 
 QTEST_APPLESS_MAIN(ProbationTest)
