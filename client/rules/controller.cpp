@@ -310,7 +310,7 @@ bool Controller::acquit(const RefusedVersion &failure, Time now)
     bool hasAcquitted = false;
     for (Ledger &ledger : m_ledgers)
         hasAcquitted |= ledger.acquit(failure, now);
-    if (hasAcquitted)
+    if (hasAcquitted && !m_acquittalsEnd)
         m_acquittalsEnd = now + maxAcquittalTime;
     return hasAcquitted;
 }

@@ -268,6 +268,18 @@ private Q_SLOTS:
         QCOMPARE(program.fail("check"), "v2");
         QCOMPARE(program.refusedVersion(), "v3");
     }
+
+    void furtherAcquittalDoesNotPostponeTheExamination()
+    {
+        Guarded program;
+        program.reload("v2");
+        program.fail("check");
+        program.fail("check");
+        const auto due = program.controller.dueTime();
+        QCOMPARE(program.fail("exit"), "v1");
+        QCOMPARE(program.fail("check"), "acquitted");
+        QVERIFY(due && program.controller.dueTime() == due);
+    }
 };
 
 QTEST_APPLESS_MAIN(ProbationTest)
