@@ -237,6 +237,7 @@ Controller::Verdict Controller::reloadFailed(const RefusedVersion &failure, bool
         return Verdict::Ignored;
     if (!blame(failure, now) && !acquit(failure, now))
         return Verdict::Unexplained;
+    m_delivery = Delivery::Written; // The next version needs its own attempt, even if it has the same content.
     hurry();
     return Verdict::OtherFiles;
 }

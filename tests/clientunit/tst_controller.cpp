@@ -224,6 +224,18 @@ private Q_SLOTS:
         QCOMPARE(instance.refused(), "none");
     }
 
+    void fileThatIsStoredAgainDuringItsFailingReloadIsRefused()
+    {
+        Driver instance = running(reloaded);
+        instance.deliver("v2", "bad");
+        instance.put("v3", "bad");
+        instance.failReload();
+        QVERIFY(instance.controller.isReloading());
+        instance.failReload();
+        instance.passReload();
+        QCOMPARE(instance.refused(), "v3 reload");
+    }
+
     // Latecomers
 
     void failedRepairDoesNotBringARefusedLateVersionBack()
