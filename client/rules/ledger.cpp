@@ -181,7 +181,8 @@ const Ledger::Entry *Ledger::addCopy(const SharedOffer &copy)
     if (known || !copy)
         return known;
     const Entry *last = findLast([](const Entry &entry) { return isEstablished(entry.state); });
-    return &*m_entries.insert(last ? std::next(positionOf(*last)) : m_entries.begin(), {copy, Kind::Stored, Accepted});
+    const VersionState state = last && last == storedEntry() ? Withdrawn : Accepted;
+    return &*m_entries.insert(last ? std::next(positionOf(*last)) : m_entries.begin(), {copy, Kind::Stored, state});
 }
 
 void Ledger::keepAfterRecovery(const SharedOffer &kept, std::string restoredVersion)

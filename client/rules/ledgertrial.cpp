@@ -211,7 +211,7 @@ bool Ledger::blame(const RefusedVersion &failure, Kind lastKind, Time now)
 /// The first cause of a refusal stays. Only the last refusal of a candidate, and of a stored version, is of interest.
 void Ledger::fail(const Entry &entry, VersionEvent event, RefusedVersion failure)
 {
-    if (stateAfter(entry.state, event) == entry.state && entry.state != Rejected)
+    if (hasFailedTrial(entry.state) && entry.state != Acquitted)
         return;
     failure.version = entry.offer->version();
     positionOf(entry)->failure = std::move(failure);
@@ -274,9 +274,13 @@ void Ledger::endAcquittals(HostCause::Kind cause)
     }
 }
 
+/// Returns whether the program may start with what is written, even if another version is wanted.
 bool Ledger::canStart() const
 {
-    return m_written ? isUsable(entryOf(m_written)->state) : m_options.content == Content::OnlyTemplates;
+    const Entry *written = entryOf(m_written);
+    if (!written)
+        return m_options.content == Content::OnlyTemplates;
+    return isUsable(written->state) || !isOfProgram(written->failure);
 }
 
 bool Ledger::isTrying() const

@@ -281,6 +281,24 @@ private Q_SLOTS:
         QCOMPARE(next.refused(), "v3 exit");
         QCOMPARE(next.wanted(), "good");
     }
+
+    void fileThatCannotBeReplacedServesOnlyUntilItCan()
+    {
+        for (const bool crashes : {false, true}) {
+            Driver next = running(guarded).nextRun();
+            next.put("v1", "good");
+            next.failWrite();
+            next.ledger.keepFiles(makeOffer(Offer::Source::File, "", "edited"));
+            next.act();
+            QVERIFY(next.controller.isRunning());
+            QCOMPARE(next.wanted(), "good");
+            if (crashes) {
+                next.crash();
+                next.failWrite();
+                QCOMPARE(next.plan().action, Controller::Action::Abort);
+            }
+        }
+    }
 };
 
 QTEST_APPLESS_MAIN(ControllerTest)
