@@ -59,14 +59,15 @@ void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatch
         recall();
     const SharedOffer wantedBefore = wanted();
     const bool isRepeated = m_stored && m_stored->version() == offer->version() && m_stored->failure.empty();
+    const Entry *last = storedEntry();
+    if (isRepeated && last && last->kind == Kind::Late)
+        return;
     // A version that changes only the patches of other instances ends neither a refusal nor the wait for a turn.
-    const Entry *known = hasOtherPatches && m_stored && !differ(*m_stored, *offer) ? storedEntry() : nullptr;
+    const bool isSame = hasOtherPatches && last && !differ(*m_stored, *offer);
     m_stored = offer;
     m_restoredVersion.reset();
-    known = known ? known : storedEntry();
+    const Entry *known = isSame && !storedEntry() ? last : storedEntry();
     const bool wasLate = known && known->kind == Kind::Late;
-    if (wasLate && isRepeated)
-        return;
     const bool hasVerdict = known && hasFailedTrial(known->state);
     for (Entry &entry : m_entries) {
         if (entry.kind == Kind::Candidate || (hasVerdict && &entry == known))

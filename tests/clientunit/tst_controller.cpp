@@ -265,6 +265,16 @@ private Q_SLOTS:
         QCOMPARE(instance.refused(), "none");
     }
 
+    void lateVersionPassesEvenIfItArrivesAgainWithAFailure()
+    {
+        Driver instance = latecomer();
+        instance.check(true);
+        instance.ledger.store(unpatchableOffer("v2", Offer::Source::Application), true);
+        instance.wait(5s);
+        instance.check(true);
+        QCOMPARE(instance.good(), "late");
+    }
+
     // The next run
 
     void refusalsOfALateVersionAndOfACandidateSurviveARestart()
@@ -298,6 +308,17 @@ private Q_SLOTS:
                 QCOMPARE(next.plan().action, Controller::Action::Abort);
             }
         }
+    }
+
+    void nodeThatIsBehindEndsNoRefusal()
+    {
+        Driver instance = running(guarded);
+        instance.deliver("v3", "bad");
+        instance.crash();
+        Driver next = instance.nextRun();
+        next.put("v2", "bad");
+        next.ledger.store(stored("v3", "bad"), false, true);
+        QCOMPARE(next.refused(), "v3 exit");
     }
 };
 
