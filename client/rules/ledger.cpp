@@ -221,7 +221,7 @@ void Ledger::accept(const Entry &entry)
             continue;
         if (twin || !(isEstablished(other.state) || (&other == written && isUsable(other.state))))
             supersede(other, entry);
-        else if (isEstablished(other.state) && !differ(*other.offer, *entry.offer))
+        else if (!differ(*other.offer, *entry.offer))
             twin = &other;
     }
     if (twin) { // An undo continues where its content was, and the versions in between are gone.
@@ -375,6 +375,17 @@ const Ledger::Entry *Ledger::storedEntry() const
         return m_stored && entry.kind != Kind::Candidate && entry.state != Withdrawn
             && entry.offer->version() == m_stored->version();
     });
+}
+
+/// Returns the stored versions that a usable stored one can replace, the newest first.
+std::vector<const Ledger::Entry *> Ledger::storedBefore(const Entry &entry) const
+{
+    std::vector<const Entry *> entries;
+    for (auto earlier = m_entries.begin(); &*earlier != &entry; ++earlier) {
+        if (earlier->kind == Kind::Stored && entry.kind == Kind::Stored && isUsable(entry.state))
+            entries.insert(entries.begin(), &*earlier);
+    }
+    return entries;
 }
 
 std::list<Ledger::Entry>::iterator Ledger::positionOf(const Entry &entry)

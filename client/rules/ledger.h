@@ -150,6 +150,7 @@ private:
     void checkInvariants() const;
     [[nodiscard]] std::list<Entry>::iterator positionOf(const Entry &entry);
     [[nodiscard]] const Entry *entryOf(const SharedOffer &offer) const;
+    [[nodiscard]] std::vector<const Entry *> storedBefore(const Entry &entry) const;
     [[nodiscard]] const Entry *storedEntry() const;
     [[nodiscard]] const Entry *candidateEntry() const;
     [[nodiscard]] const Entry *entryToVerify() const;

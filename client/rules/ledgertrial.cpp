@@ -6,7 +6,6 @@
 #include "rules/ledger.h"
 
 #include <cassert>
-#include <iterator>
 #include <ranges>
 
 namespace nesoi
@@ -53,6 +52,10 @@ void Ledger::write(const SharedOffer &offer, Time now)
     }
     m_written = offer;
     m_unwritable.reset();
+    for (const Entry *earlier : storedBefore(*entryOf(offer))) {
+        if (isUsable(earlier->state) && !isEstablished(earlier->state) && earlier != entryOf(m_loaded))
+            apply(*earlier, Superseded); // The program has never had it, so it cannot return to it.
+    }
     settle();
 }
 
@@ -93,12 +96,10 @@ void Ledger::load(bool isStart, Time now)
     }
     // A failure returns to the last version that was healthy, and from there to the proven one.
     int healthy = 0;
-    for (const Entry &earlier : std::ranges::subrange(std::reverse_iterator(positionOf(*entry)), m_entries.rend())) {
-        if (entry->kind != Kind::Stored || !isUsable(entry->state) || earlier.kind != Kind::Stored)
-            continue;
-        healthy += earlier.state == Healthy ? 1 : 0;
-        if (earlier.state != Proven && (earlier.state != Healthy || healthy > 1))
-            supersede(earlier, *entry);
+    for (const Entry *earlier : storedBefore(*entry)) {
+        healthy += earlier->state == Healthy ? 1 : 0;
+        if (earlier->state != Proven && (earlier->state != Healthy || healthy > 1))
+            supersede(*earlier, *entry);
     }
     advanceTo(now);
 }
@@ -141,10 +142,8 @@ void Ledger::advanceTo(Time now)
 {
     if (const std::optional<Time> end = probationEnd(); end && now >= *end) {
         const Entry &loaded = *entryOf(m_loaded);
-        for (const Entry &earlier : std::ranges::subrange(m_entries.begin(), positionOf(loaded))) {
-            if (earlier.kind == Kind::Stored)
-                supersede(earlier, loaded);
-        }
+        for (const Entry *earlier : storedBefore(loaded))
+            supersede(*earlier, loaded);
         apply(loaded, EndsProbation);
     }
     if (now >= m_replacedAt + maxReloadTime)

@@ -224,16 +224,38 @@ private Q_SLOTS:
         QCOMPARE(instance.refused(), "none");
     }
 
-    void fileThatIsStoredAgainDuringItsFailingReloadIsRefused()
+    void fileThatIsStoredAgainDuringItsReloadIsNoVersionToReturnTo()
+    {
+        Driver instance = running({.notice = Notice::ReloadCommand, .fallback = 1min});
+        instance.deliver("v2", "bad");
+        instance.put("v3", "bad");
+        instance.passReload();
+        instance.crash();
+        QCOMPARE(instance.wanted(), "good");
+    }
+
+    void candidateThatIsPromotedDuringItsFailingReloadIsRefused()
     {
         Driver instance = running(reloaded);
-        instance.deliver("v2", "bad");
+        instance.rollOut("v2", "bad");
+        instance.act();
         instance.put("v3", "bad");
         instance.failReload();
         QVERIFY(instance.controller.isReloading());
         instance.failReload();
         instance.passReload();
         QCOMPARE(instance.refused(), "v3 reload");
+    }
+
+    void oldFilesAreThoseThatWereLastLoaded()
+    {
+        Driver instance = running(reloaded);
+        instance.deliver("v2", "bad");
+        for (int i = 0; i < 3; ++i)
+            instance.failReload();
+        instance.deliver("v3", "worse");
+        instance.failReload();
+        QCOMPARE(instance.wanted(), "good");
     }
 
     // Latecomers
