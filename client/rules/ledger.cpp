@@ -50,6 +50,7 @@ void Ledger::recall()
     }
     if (refusal)
         m_entries.insert(next, {refused ? refused : offerWithoutContent(*refusal), Kind::Stored, Refused, *refusal});
+    m_loaded = versions.back();
     m_memory.reset();
 }
 

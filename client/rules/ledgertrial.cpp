@@ -83,7 +83,7 @@ void Ledger::load(bool isStart, Time now)
         return;
     if (hasFailedReload(*entry, Acquitted))
         apply(*entry, Retried);
-    if (isStart || entry != entryOf(m_loaded) || entry->state == Accepted) {
+    if (!m_loadedAt || entry != entryOf(m_loaded) || entry->state == Accepted) {
         apply(*entry, Loaded);
         m_loadedAt = now;
     }
@@ -292,8 +292,7 @@ std::string Ledger::usedVersion() const
 {
     if (const SharedOffer &offer = m_options.waitsForStart ? m_written : m_loaded)
         return offer->version();
-    const Memory last = memory();
-    return last.versions.empty() ? std::string() : last.versions.back()->version();
+    return m_memory ? m_memory->versions.back()->version() : std::string();
 }
 
 std::optional<RefusedVersion> Ledger::refusal() const

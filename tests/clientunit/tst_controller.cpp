@@ -342,6 +342,23 @@ private Q_SLOTS:
         next.ledger.store(stored("v3", "bad"), false, true);
         QCOMPARE(next.refused(), "v3 exit");
     }
+
+    void probationContinuesWhileAReloadIsPending()
+    {
+        Driver instance = running(beside);
+        instance.deliver("v2", "bad");
+        instance.passReload();
+        Driver next = instance.nextRun();
+        next.put("v2", "bad");
+        next.write(next.plan());
+        next.controller.started(true, next.now);
+        next.controller.beginChecks(false, next.now);
+        next.act();
+        next.failReload();
+        next.now += 1min;
+        next.failChecks();
+        QCOMPARE(next.wanted(), "good");
+    }
 };
 
 QTEST_APPLESS_MAIN(ControllerTest)
