@@ -182,7 +182,10 @@ const Ledger::Entry *Ledger::culprit(const HostCause &cause) const
         entry = written;
     if (!entry || isAcquittedOf(*entry, cause) || (cause == HostCause::Check && !isUsable(entry->state)))
         return nullptr;
-    const bool isOnProbation = entry->state != Proven && m_options.probation > Duration() && has(Proven);
+    const Entry *proven = findLast([](const Entry &one) { return one.state == Proven; });
+    if (entry->kind == Kind::Late && proven && !differ(*proven->offer, *entry->offer))
+        return nullptr; // An undo
+    const bool isOnProbation = proven && entry != proven && m_options.probation > Duration();
     return entry->kind != Kind::Stored || cause == HostCause::Reload || isOnProbation ? entry : nullptr;
 }
 

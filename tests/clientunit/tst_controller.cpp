@@ -297,6 +297,18 @@ private Q_SLOTS:
         QCOMPARE(instance.good(), "late");
     }
 
+    void crashAfterALateUndoDoesNotBringTheUndoneVersionBack()
+    {
+        Driver instance = running(guarded);
+        instance.deliver("v2", "wrong");
+        instance.check(true);
+        instance.ledger.store(stored("v3", "good"), true);
+        instance.ledger.observePlace({.version = "v3"}, false, instance.now);
+        instance.act();
+        QVERIFY(!instance.crash());
+        QCOMPARE(instance.refused(), "none");
+    }
+
     // The next run
 
     void refusalsOfALateVersionAndOfACandidateSurviveARestart()
