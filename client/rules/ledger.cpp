@@ -73,7 +73,8 @@ void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatch
     for (Entry &entry : m_entries) {
         if (entry.kind == Kind::Candidate || (hasVerdict && &entry == known))
             continue;
-        if (entry.state == Waiting || entry.state == Unverified)
+        const bool hasRecovered = &entry == known && !entry.offer->failure.empty() && offer->failure.empty();
+        if (entry.state == Waiting || entry.state == Unverified || hasRecovered)
             apply(entry, Superseded);
         if (entry.kind == Kind::Late) // Now it is a candidate that no rollout offers.
             entry.kind = Kind::Candidate;

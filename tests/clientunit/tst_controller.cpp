@@ -6,6 +6,7 @@
 #include <QTest>
 
 #include <chrono>
+#include <memory>
 #include <string>
 
 namespace tst_controller
@@ -307,6 +308,17 @@ private Q_SLOTS:
         instance.act();
         QVERIFY(!instance.crash());
         QCOMPARE(instance.refused(), "none");
+    }
+
+    void latecomerWhoseSecretHasArrivedHoldsNoOthersBack()
+    {
+        Driver instance = running();
+        instance.ledger.store(
+            std::make_shared<const Offer>(Offer{.configuration = {.version = "v2"}, .failure = "No secret."}), true);
+        QCOMPARE(instance.refused(), "v2 secret");
+        instance.ledger.store(stored("v2", "late"), true);
+        QCOMPARE(instance.refused(), "none");
+        QCOMPARE(instance.ledger.awaitedVersion(), "v2");
     }
 
     // The next run
