@@ -63,6 +63,9 @@ void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatch
     const Entry *last = storedEntry();
     if (isRepeated && last && last->kind == Kind::Late)
         return;
+    if (last && last->state == Rejected && last->offer->version() == offer->version() && !isRepeated
+        && offer->failure.empty())
+        apply(*last, Superseded); // Its secret has arrived.
     // A version that changes only the patches of other instances ends neither a refusal nor the wait for a turn.
     const bool isSame = hasOtherPatches && last && !differ(*m_stored, *offer);
     m_stored = offer;
@@ -73,8 +76,7 @@ void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatch
     for (Entry &entry : m_entries) {
         if (entry.kind == Kind::Candidate || (hasVerdict && &entry == known))
             continue;
-        const bool hasRecovered = &entry == known && !entry.offer->failure.empty() && offer->failure.empty();
-        if (entry.state == Waiting || entry.state == Unverified || hasRecovered)
+        if (entry.state == Waiting || entry.state == Unverified)
             apply(entry, Superseded);
         if (entry.kind == Kind::Late) // Now it is a candidate that no rollout offers.
             entry.kind = Kind::Candidate;

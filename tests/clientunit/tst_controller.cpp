@@ -33,6 +33,11 @@ SharedOffer stored(const std::string &version, const std::string &text)
     return makeOffer(Offer::Source::Application, version, text);
 }
 
+SharedOffer withoutSecret(const std::string &version)
+{
+    return std::make_shared<const Offer>(Offer{.configuration = {.version = version}, .failure = "No secret."});
+}
+
 /// Returns an instance whose program is healthy with the file "good" of version v1, for each application.
 Driver running(Controller::Options options = signalled, int applications = 1)
 {
@@ -292,7 +297,7 @@ private Q_SLOTS:
     {
         Driver instance = latecomer();
         instance.check(true);
-        instance.ledger.store(unpatchableOffer("v2", Offer::Source::Application), true);
+        instance.ledger.store(withoutSecret("v2"), true);
         instance.wait(5s);
         instance.check(true);
         QCOMPARE(instance.good(), "late");
@@ -313,8 +318,7 @@ private Q_SLOTS:
     void latecomerWhoseSecretHasArrivedHoldsNoOthersBack()
     {
         Driver instance = running();
-        instance.ledger.store(
-            std::make_shared<const Offer>(Offer{.configuration = {.version = "v2"}, .failure = "No secret."}), true);
+        instance.ledger.store(withoutSecret("v2"), true);
         QCOMPARE(instance.refused(), "v2 secret");
         instance.ledger.store(stored("v2", "late"), true);
         QCOMPARE(instance.refused(), "none");
@@ -382,6 +386,19 @@ private Q_SLOTS:
         next.now += 1min;
         next.failChecks();
         QCOMPARE(next.wanted(), "good");
+    }
+
+    void arrivalOfASecretEndsNoRefusalForACrash()
+    {
+        Driver instance = running(guarded);
+        instance.deliver("v2", "bad");
+        Driver next = instance.nextRun();
+        next.ledger.store(withoutSecret("v2"));
+        next.findLocalCopy("bad");
+        next.act();
+        QVERIFY(next.crash());
+        next.put("v2", "bad");
+        QCOMPARE(next.refused(), "v2 exit");
     }
 };
 
