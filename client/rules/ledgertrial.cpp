@@ -172,13 +172,14 @@ const Ledger::Entry *Ledger::culprit(const HostCause &cause) const
     const Entry *written = m_options.waitsForStart ? loaded : entryOf(m_written);
     if (!written)
         return nullptr;
-    const bool isNew = !isEstablished(written->state) && (!loaded || differ(*m_written, *m_loaded));
+    const bool isUntried = !isEstablished(written->state);
+    const bool hasLoadedContent = loaded && !differ(*written->offer, *loaded->offer);
     const Entry *entry = loaded;
     if (cause == HostCause::Reload)
-        entry = isNew && written != loaded ? written : nullptr;
+        entry = isUntried && !hasLoadedContent ? written : nullptr;
     else if (cause == HostCause::Exit && written->kind == Kind::Stored && m_replacedCandidate)
         entry = entryOf(m_replacedCandidate);
-    else if (written->kind != Kind::Stored || (cause == HostCause::Exit && isNew))
+    else if (written->kind != Kind::Stored || (isUntried && (cause == HostCause::Exit || hasLoadedContent)))
         entry = written;
     if (!entry || isAcquittedOf(*entry, cause) || (cause == HostCause::Check && !isUsable(entry->state)))
         return nullptr;

@@ -264,6 +264,21 @@ private Q_SLOTS:
         QCOMPARE(instance.wanted(), "good");
     }
 
+    void promotedCandidateFallsBackEvenIfNoReloadSucceeds()
+    {
+        Driver instance = running(beside);
+        instance.rollOut("v2", "bad");
+        instance.act();
+        instance.passReload();
+        instance.controller.renderingChanged();
+        instance.act();
+        instance.failReload();
+        instance.deliver("v3", "bad");
+        instance.failChecks();
+        QCOMPARE(instance.wanted(), "good");
+        QCOMPARE(instance.refused(), "v3 check");
+    }
+
     // Latecomers
 
     void failedRepairDoesNotBringARefusedLateVersionBack()
