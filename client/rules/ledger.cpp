@@ -59,18 +59,17 @@ void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatch
     if (m_memory && m_memory->refusal && m_memory->refusal->version == offer->version())
         recall();
     const SharedOffer wantedBefore = wanted();
-    const bool isRepeated = m_stored && m_stored->version() == offer->version() && m_stored->failure.empty();
-    const Entry *last = storedEntry();
-    if (isRepeated && last && last->kind == Kind::Late)
+    const Entry *own = entryNamed(offer->version());
+    if (own && own->kind == Kind::Late)
         return;
-    if (last && last->state == Rejected && last->offer->version() == offer->version() && !isRepeated
-        && offer->failure.empty())
-        apply(*last, Superseded); // Its secret has arrived.
+    if (own && own->state == Rejected && !own->offer->failure.empty() && offer->failure.empty()) {
+        apply(*own, Superseded); // Its secret has arrived.
+        own = entryNamed(offer->version());
+    }
     // A version that changes only the patches of other instances ends neither a refusal nor the wait for a turn.
-    const bool isSame = hasOtherPatches && last && !differ(*m_stored, *offer);
+    const Entry *known = !own && hasOtherPatches && m_stored && !differ(*m_stored, *offer) ? storedEntry() : own;
     m_stored = offer;
     m_restoredVersion.reset();
-    const Entry *known = isSame && !storedEntry() ? last : storedEntry();
     const bool wasLate = known && known->kind == Kind::Late;
     const bool hasVerdict = known && hasFailedTrial(known->state);
     for (Entry &entry : m_entries) {
@@ -85,7 +84,7 @@ void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatch
         keepVerdict(*known);
     } else if (!offer->failure.empty()) {
         fail(m_entries.emplace_back(Entry{offer}), FailsVerification, {offer->failureCause, offer->failure});
-    } else if ((takesTurns || wasLate) && !isRepeated && m_written && differ(*offer, *wantedBefore)) {
+    } else if ((takesTurns || wasLate) && !own && m_written && differ(*offer, *wantedBefore)) {
         m_entries.push_back({offer, Kind::Late, Waiting});
         m_turn = {};
     } else {
@@ -373,11 +372,10 @@ const Ledger::Entry *Ledger::entryOf(const SharedOffer &offer) const
         [&offer](const Entry &entry) { return entry.offer == offer || std::ranges::count(entry.aliases, offer) > 0; });
 }
 
-const Ledger::Entry *Ledger::storedEntry() const
+const Ledger::Entry *Ledger::entryNamed(const std::string &version) const
 {
-    return findLast([this](const Entry &entry) {
-        return m_stored && entry.kind != Kind::Candidate && entry.state != Withdrawn
-            && entry.offer->version() == m_stored->version();
+    return findLast([&version](const Entry &entry) {
+        return entry.kind != Kind::Candidate && entry.state != Withdrawn && entry.offer->version() == version;
     });
 }
 

@@ -151,7 +151,8 @@ private:
     [[nodiscard]] std::list<Entry>::iterator positionOf(const Entry &entry);
     [[nodiscard]] const Entry *entryOf(const SharedOffer &offer) const;
     [[nodiscard]] std::vector<const Entry *> storedBefore(const Entry &entry) const;
-    [[nodiscard]] const Entry *storedEntry() const;
+    [[nodiscard]] const Entry *entryNamed(const std::string &version) const;
+    [[nodiscard]] const Entry *storedEntry() const { return m_stored ? entryNamed(m_stored->version()) : nullptr; }
     [[nodiscard]] const Entry *candidateEntry() const;
     [[nodiscard]] const Entry *entryToVerify() const;
     [[nodiscard]] const Entry *culprit(const HostCause &cause) const;

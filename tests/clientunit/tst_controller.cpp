@@ -340,6 +340,14 @@ private Q_SLOTS:
         QCOMPARE(instance.ledger.awaitedVersion(), "v2");
     }
 
+    void versionThatTheProgramHasHadDoesNotBecomeLate()
+    {
+        Driver instance = trying();
+        instance.ledger.store(withoutSecret("v1"), true);
+        instance.ledger.store(stored("v1", "good"), true);
+        QVERIFY(!instance.ledger.lateState());
+    }
+
     // The next run
 
     void refusalsOfALateVersionAndOfACandidateSurviveARestart()
