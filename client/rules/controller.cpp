@@ -73,7 +73,7 @@ Controller::Plan Controller::plan(Files renderings, Duration splay, Time now)
     if (plan.action != Action::Wait || !isRunning())
         return plan;
     if (isLoaded()) // Only names may have changed, as at the promotion of a candidate.
-        load(false, now);
+        load(now);
     if (isLoaded() && renderings != Files::HeldBack)
         m_reloads.scheduleRetry(false, now);
     followTrial(now);
@@ -196,22 +196,22 @@ void Controller::started(bool owesReload, Time now)
     m_delivery = owesReload ? Delivery::Written : Delivery::Loaded;
     m_reloads.expectStart(owesReload, now);
     if (!owesReload)
-        load(true, now);
+        load(now);
 }
 
 void Controller::loaded(Time now)
 {
     m_delivery = Delivery::Loaded;
-    load(false, now);
+    load(now);
     followTrial(now);
 }
 
-void Controller::load(bool isStart, Time now)
+void Controller::load(Time now)
 {
     for (Ledger &ledger : m_ledgers) {
         if (!m_options.hasChild && m_firstCheck == Check::Passed) // The service was healthy before any change.
             ledger.proveOriginal();
-        ledger.load(isStart, now);
+        ledger.load(now);
         if (!m_options.ttl) // Without checks, a program is healthy while it runs.
             ledger.check(true, now);
     }

@@ -133,7 +133,7 @@ private:
     [[nodiscard]] Action planStart(Files renderings, Time now);
     [[nodiscard]] Action planChange(Files renderings, Duration splay, Time now);
     [[nodiscard]] bool retryReload(Time now);
-    void load(bool isStart, Time now);
+    void load(Time now);
     void followTrial(Time now);
     bool blame(const RefusedVersion &failure, Time now);
     bool acquit(const RefusedVersion &failure, Time now);

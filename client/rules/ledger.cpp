@@ -5,6 +5,7 @@
 
 #include "rules/ledger.h"
 
+#include <array>
 #include <cassert>
 #include <iterator>
 #include <memory>
@@ -34,6 +35,7 @@ Ledger::Ledger(Options options, Memory memory)
     const std::size_t maxVersions = m_options.probation == Duration() ? 1 : 3;
     while (memory.versions.size() > maxVersions)
         memory.versions.erase(memory.versions.end() - 2);
+    m_loadedVersion = memory.versions.back()->version();
     m_memory = std::move(memory);
 }
 
@@ -46,11 +48,10 @@ void Ledger::recall()
     const auto next = m_entries.begin();
     for (const SharedOffer &offer : versions) {
         const VersionState unproven = offer == versions.back() ? OnTrial : Healthy;
-        m_entries.insert(next, {offer, Kind::Stored, offer == versions.front() ? Proven : unproven});
+        m_loaded = &*m_entries.insert(next, {offer, Kind::Stored, offer == versions.front() ? Proven : unproven});
     }
     if (refusal)
         m_entries.insert(next, {refused ? refused : offerWithoutContent(*refusal), Kind::Stored, Refused, *refusal});
-    m_loaded = versions.back();
     m_memory.reset();
 }
 
@@ -98,7 +99,7 @@ void Ledger::keepVerdict(const Entry &entry)
 {
     m_entries.splice(m_entries.end(), m_entries, positionOf(entry));
     if (m_stored->failure.empty())
-        rename(entry, entry.kind == Kind::Late ? storedAsCandidate() : m_stored);
+        m_entries.back().offer = entry.kind == Kind::Late ? storedAsCandidate() : m_stored;
     m_entries.back().failure.version = entry.offer->version();
     for (const Entry &other : m_entries) {
         if (other.offer->version().empty() && other.state != Proven && has(Proven))
@@ -109,15 +110,14 @@ void Ledger::keepVerdict(const Entry &entry)
 void Ledger::setRollout(std::string base, SharedOffer candidate)
 {
     m_base = std::move(base);
-    const Entry *known = findLast([&candidate](const Entry &entry) {
+    m_offered = findLast([&candidate](const Entry &entry) {
         return candidate && entry.kind == Kind::Candidate && entry.offer->version() == candidate->version()
             && (entry.offer == candidate || hasFailedTrial(entry.state));
     });
-    m_offered = known ? known->offer : std::move(candidate);
-    if (m_offered && !known) {
-        m_entries.push_back({m_offered, Kind::Candidate});
-        if (!m_offered->failure.empty())
-            fail(m_entries.back(), FailsFinally, {m_offered->failureCause, m_offered->failure});
+    if (candidate && !m_offered) {
+        m_offered = &m_entries.emplace_back(Entry{std::move(candidate), Kind::Candidate});
+        if (const Offer &offer = *m_offered->offer; !offer.failure.empty())
+            fail(*m_offered, FailsFinally, {offer.failureCause, offer.failure});
     }
     settle();
 }
@@ -139,11 +139,11 @@ void Ledger::shareTurn()
 
 void Ledger::beginTurn()
 {
-    for (const Entry &entry : m_entries) {
+    for (Entry &entry : m_entries) {
         if (entry.kind == Kind::Candidate) // Its refusal would hide the result.
             apply(entry, Dismissed);
         if (entry.kind == Kind::Late)
-            rename(entry, storedAsCandidate());
+            entry.offer = storedAsCandidate();
         apply(entry, GetsTurn);
     }
     settle();
@@ -169,8 +169,8 @@ void Ledger::useLocalCopy(const SharedOffer &copy)
 void Ledger::keepFiles(const SharedOffer &copy)
 {
     assert(!m_written);
-    if (const Entry *entry = addCopy(copy))
-        m_written = entry->offer;
+    m_written = addCopy(copy);
+    m_writtenOffer = offerOf(m_written);
     settle();
 }
 
@@ -193,7 +193,7 @@ void Ledger::keepAfterRecovery(const SharedOffer &kept, std::string restoredVers
 {
     useLocalCopy(kept);
     if (good()->version().empty() && !differ(*good(), *kept))
-        rename(*entryOf(good()), kept);
+        positionOf(*goodEntry())->offer = kept;
     m_restoredVersion = std::move(restoredVersion);
     if (!m_stored)
         m_stored = good();
@@ -215,21 +215,21 @@ void Ledger::accept(const Entry &entry)
 {
     recall();
     apply(entry, Verified);
-    const Entry *written = entryOf(m_written);
     Entry *twin = nullptr;
     for (Entry &other : m_entries) {
         if (other.kind == Kind::Candidate && hasFailedTrial(other.state))
             supersede(other, entry);
         if (other.kind != Kind::Stored || entry.kind != Kind::Stored || &other == &entry)
             continue;
-        if (twin || !(isEstablished(other.state) || (&other == written && isUsable(other.state))))
+        if (twin || !(isEstablished(other.state) || (&other == m_written && isUsable(other.state))))
             supersede(other, entry);
         else if (!differ(*other.offer, *entry.offer))
             twin = &other;
     }
     if (twin) { // An undo continues where its content was, and the versions in between are gone.
-        twin->aliases.insert(twin->aliases.end(), entry.aliases.begin(), entry.aliases.end());
-        rename(*twin, entry.offer);
+        twin->offer = entry.offer;
+        for (const Entry **use : {&m_written, &m_loaded, &m_replacedCandidate})
+            *use = *use == &entry ? twin : *use;
         m_entries.erase(positionOf(entry));
     }
 }
@@ -264,7 +264,7 @@ void Ledger::settle()
             break;
         accept(*entry);
     }
-    const std::vector inUse{entryOf(m_written), entryOf(m_loaded), entryOf(m_replacedCandidate), entryOf(m_offered)};
+    const std::array inUse{m_written, m_loaded, m_replacedCandidate, m_offered};
     m_entries.remove_if([&inUse](const Entry &entry) {
         const bool isOver = entry.state == Withdrawn || (entry.kind == Kind::Candidate && !hasFailedTrial(entry.state));
         return isOver && std::ranges::count(inUse, &entry) == 0;
@@ -276,7 +276,6 @@ void Ledger::checkInvariants() const
 {
     assert(std::ranges::count(m_entries, Proven, &Entry::state) <= 1);
     assert(!m_written || good()); // The program always has a version to return to.
-    assert(!m_written || entryOf(m_written));
     for ([[maybe_unused]] const Entry &entry : m_entries) {
         assert(!isUsable(entry.state) || entry.offer->failure.empty());
         assert(!isUsable(entry.state) || entry.offer->isCandidate() == (entry.kind != Kind::Stored));
@@ -287,23 +286,22 @@ void Ledger::checkInvariants() const
     }
 }
 
-SharedOffer Ledger::wanted() const
+const Ledger::Entry *Ledger::wantedEntry() const
 {
     if (const Entry *candidate = candidateEntry(); candidate && isUsable(candidate->state))
-        return candidate->offer;
+        return candidate;
     if (!isTrying())
-        return good();
+        return goodEntry();
     // The next stored version may be the promoted candidate. The good one must not come in between.
     const Entry *stored = storedEntry();
     const bool isPending = stored && (stored->state == Waiting || stored->state == Unverified)
-        && (stored->kind == Kind::Stored || m_written->version() < m_stored->version());
-    return isPending || m_base > m_stored->version() ? m_written : good();
+        && (stored->kind == Kind::Stored || m_writtenOffer->version() < m_stored->version());
+    return isPending || m_base > m_stored->version() ? m_written : goodEntry();
 }
 
-SharedOffer Ledger::good() const
+const Ledger::Entry *Ledger::goodEntry() const
 {
-    const Entry *entry = findLast([](const Entry &one) { return one.kind == Kind::Stored && isUsable(one.state); });
-    return entry ? entry->offer : nullptr;
+    return findLast([](const Entry &entry) { return entry.kind == Kind::Stored && isUsable(entry.state); });
 }
 
 /// Returns what the instance is to try: the candidate of the rollout, or else the late version in its turn.
@@ -313,11 +311,11 @@ const Ledger::Entry *Ledger::candidateEntry() const
     const Entry *stored = storedEntry();
     if (!m_stored || !good() || (stored && stored->kind == Kind::Stored && stored->state == Unverified))
         return nullptr;
-    if (const Entry *offered = entryOf(m_offered); isOpen(offered)) {
+    if (isOpen(m_offered)) {
         // A rollout from before a recovery may have had the restored version as its base, too.
-        const bool followsRecovery = m_base == m_restoredVersion && m_offered->version() > m_stored->version();
+        const bool followsRecovery = m_base == m_restoredVersion && m_offered->offer->version() > m_stored->version();
         if (followsRecovery || m_base == m_stored->version())
-            return offered;
+            return m_offered;
     }
     return isOpen(stored) && stored->kind == Kind::Late ? stored : nullptr;
 }
@@ -328,12 +326,6 @@ const Ledger::Entry *Ledger::entryToVerify() const
     const Entry *entry = candidate ? candidate : storedEntry();
     const bool isOpen = entry && (entry->state == Unverified || entry->state == Rejected);
     return isOpen && entry->offer->failure.empty() ? entry : nullptr;
-}
-
-SharedOffer Ledger::toVerify() const
-{
-    const Entry *entry = entryToVerify();
-    return entry ? entry->offer : nullptr;
 }
 
 std::string Ledger::awaitedVersion() const
@@ -353,23 +345,6 @@ bool Ledger::differ(const Offer &a, const Offer &b) const
     return m_options.content != Content::File
         && (a.configuration.storedFormat != b.configuration.storedFormat
             || !areSameForPrograms(a.configuration.values, b.configuration.values));
-}
-
-/// Gives an entry another offer with the same content.
-void Ledger::rename(const Entry &entry, SharedOffer offer)
-{
-    std::vector<SharedOffer> &aliases = positionOf(entry)->aliases;
-    aliases.push_back(std::exchange(positionOf(entry)->offer, std::move(offer)));
-    std::erase_if(aliases, [this](const SharedOffer &alias) {
-        return alias != m_written && alias != m_loaded && alias != m_replacedCandidate;
-    });
-}
-
-/// Returns null for null.
-const Ledger::Entry *Ledger::entryOf(const SharedOffer &offer) const
-{
-    return findLast(
-        [&offer](const Entry &entry) { return entry.offer == offer || std::ranges::count(entry.aliases, offer) > 0; });
 }
 
 const Ledger::Entry *Ledger::entryNamed(const std::string &version) const

@@ -40,12 +40,11 @@ public:
     /// Late is the stored version until it has passed the rollout that the instance has missed.
     enum class Kind { Candidate, Late, Stored };
     struct Entry {
-        SharedOffer offer;
+        SharedOffer offer; ///< A later version with the same content can replace it.
         Kind kind = Kind::Stored;
         VersionState state = VersionState::Unverified;
         RefusedVersion failure{}; ///< The last one
         int retries = 0; ///< Calls of retrySuspect()
-        std::vector<SharedOffer> aliases{}; ///< Earlier offers of this entry that the files or the program still have
     };
     struct Transition {
         VersionState from;
@@ -63,6 +62,7 @@ public:
     };
 
     Ledger(Options options, Memory memory);
+    Ledger(Ledger &&) = default;
 
     // Where versions come from
 
@@ -92,18 +92,21 @@ public:
     // Answers
 
     /// Returns what the files should hold, or null if the program cannot start yet.
-    [[nodiscard]] SharedOffer wanted() const;
+    [[nodiscard]] SharedOffer wanted() const { return offerOf(wantedEntry()); }
     /// Returns the version to which the program returns from a candidate, or null.
-    [[nodiscard]] SharedOffer good() const;
+    [[nodiscard]] SharedOffer good() const { return offerOf(goodEntry()); }
     /// Returns the version that needs verified(), or else a rejected one that may pass another time, or null.
-    [[nodiscard]] SharedOffer toVerify() const;
-    [[nodiscard]] const SharedOffer &written() const { return m_written; }
+    [[nodiscard]] SharedOffer toVerify() const { return offerOf(entryToVerify()); }
+    [[nodiscard]] const SharedOffer &written() const { return m_writtenOffer; }
     /// Returns whether wanted() differs from written() for the program.
-    [[nodiscard]] bool hasChanged() const { return !m_written || differ(*wanted(), *m_written); }
+    [[nodiscard]] bool hasChanged() const { return !m_written || differ(*wanted(), *m_writtenOffer); }
     /// Returns whether two versions differ for the program.
     [[nodiscard]] bool differ(const Offer &a, const Offer &b) const;
     /// Returns whether written() is a candidate or late, and has not failed.
-    [[nodiscard]] bool isTrying() const;
+    [[nodiscard]] bool isTrying() const
+    {
+        return m_written && m_written->kind != Kind::Stored && isUsable(m_written->state);
+    }
     /// Return what the host reports.
     [[nodiscard]] std::string usedVersion() const;
     [[nodiscard]] std::optional<RefusedVersion> refusal() const;
@@ -123,7 +126,7 @@ private:
     void shareTurn();
     void write(const SharedOffer &offer, Time now);
     void proveOriginal();
-    void load(bool isStart, Time now);
+    void load(Time now);
     void check(bool isHealthy, Time now);
     void stop() { m_loadedAt.reset(); }
     void advanceTo(Time now);
@@ -139,7 +142,6 @@ private:
 
     void apply(const Entry &entry, VersionEvent event);
     void fail(const Entry &entry, VersionEvent event, RefusedVersion failure);
-    void rename(const Entry &entry, SharedOffer offer);
     void recall();
     const Entry *addCopy(const SharedOffer &copy);
     void keepVerdict(const Entry &entry);
@@ -149,7 +151,8 @@ private:
     void settle();
     void checkInvariants() const;
     [[nodiscard]] std::list<Entry>::iterator positionOf(const Entry &entry);
-    [[nodiscard]] const Entry *entryOf(const SharedOffer &offer) const;
+    [[nodiscard]] const Entry *wantedEntry() const;
+    [[nodiscard]] const Entry *goodEntry() const;
     [[nodiscard]] std::vector<const Entry *> storedBefore(const Entry &entry) const;
     [[nodiscard]] const Entry *entryNamed(const std::string &version) const;
     [[nodiscard]] const Entry *storedEntry() const { return m_stored ? entryNamed(m_stored->version()) : nullptr; }
@@ -159,6 +162,7 @@ private:
     [[nodiscard]] bool isReturning() const;
     [[nodiscard]] bool isReported(const Entry &entry) const;
     [[nodiscard]] SharedOffer storedAsCandidate() const;
+    [[nodiscard]] static SharedOffer offerOf(const Entry *entry) { return entry ? entry->offer : nullptr; }
 
     /// Returns null if no entry matches.
     [[nodiscard]] const Entry *findLast(const auto &matches) const
@@ -176,16 +180,18 @@ private:
     SharedOffer m_stored;
     std::optional<std::string> m_restoredVersion; ///< See keepAfterRecovery(); until a node sends another version
     std::string m_base;
-    SharedOffer m_offered;
+    const Entry *m_offered = nullptr;
     LatecomerRule m_turn;
 
     // What the files and the program have
     SharedOffer m_original;
     SharedOffer m_unwritable;
-    SharedOffer m_written;
-    SharedOffer m_loaded;
+    const Entry *m_written = nullptr;
+    SharedOffer m_writtenOffer; ///< Its entry may have got a new name since.
+    const Entry *m_loaded = nullptr;
+    std::string m_loadedVersion; ///< Its name at that time
     std::optional<Time> m_loadedAt; ///< The start of the trial of m_loaded; nothing while the program is stopped
-    SharedOffer m_replacedCandidate; ///< A program does not say when it has stopped using it.
+    const Entry *m_replacedCandidate = nullptr; ///< A program does not say when it has stopped using it.
     Time m_replacedAt;
 };
 

@@ -46,14 +46,15 @@ bool awaitsCheck(const Ledger::Entry &entry)
 void Ledger::write(const SharedOffer &offer, Time now)
 {
     assert(offer == wanted());
-    if (m_written && entryOf(m_written)->kind != Kind::Stored && m_written != offer) {
+    if (m_written && m_written->kind != Kind::Stored && m_writtenOffer != offer) {
         m_replacedCandidate = hasChanged() ? m_written : nullptr;
         m_replacedAt = now;
     }
-    m_written = offer;
+    m_written = wantedEntry();
+    m_writtenOffer = offer;
     m_unwritable.reset();
-    for (const Entry *earlier : storedBefore(*entryOf(offer))) {
-        if (isUsable(earlier->state) && !isEstablished(earlier->state) && earlier != entryOf(m_loaded))
+    for (const Entry *earlier : storedBefore(*m_written)) {
+        if (isUsable(earlier->state) && !isEstablished(earlier->state) && earlier != m_loaded)
             apply(*earlier, Superseded); // The program has never had it, so it cannot return to it.
     }
     settle();
@@ -61,7 +62,7 @@ void Ledger::write(const SharedOffer &offer, Time now)
 
 void Ledger::writeFailed()
 {
-    if (const Entry *entry = entryOf(wanted()); entry->kind == Kind::Stored)
+    if (const Entry *entry = wantedEntry(); entry->kind == Kind::Stored)
         m_unwritable = entry->offer;
     else
         fail(*entry, FailsFinally, {HostCause::Write, "The file cannot be written."});
@@ -71,35 +72,36 @@ void Ledger::writeFailed()
 /// Lets the first version return to the files from before it.
 void Ledger::proveOriginal()
 {
-    if (m_original && !has(Proven) && m_written && !m_written->version().empty())
+    if (m_original && !has(Proven) && m_written && !m_writtenOffer->version().empty())
         m_entries.push_front({m_original, Kind::Stored, Proven});
 }
 
 /// The program has got what is written. Does nothing if it had that before, unless it has just started.
-void Ledger::load(bool isStart, Time now)
+void Ledger::load(Time now)
 {
-    const Entry *entry = entryOf(m_written);
-    if (!entry || (m_options.waitsForStart && !isStart))
+    const bool isStart = !m_loadedAt;
+    if (!m_written || (m_options.waitsForStart && !isStart))
         return;
-    if (hasFailedReload(*entry, Acquitted))
-        apply(*entry, Retried);
-    if (!m_loadedAt || entry != entryOf(m_loaded) || entry->state == Accepted) {
-        apply(*entry, Loaded);
+    if (isStart)
+        m_replacedCandidate = nullptr;
+    if (hasFailedReload(*m_written, Acquitted))
+        apply(*m_written, Retried);
+    if (isStart || m_written != m_loaded || m_written->state == Accepted) {
+        apply(*m_written, Loaded);
         m_loadedAt = now;
     }
     m_loaded = m_written;
-    if (isStart)
-        m_replacedCandidate.reset();
+    m_loadedVersion = m_writtenOffer->version();
     for (const Entry &other : m_entries) {
-        if (&other != entry && hasFailedReload(other, Suspect))
+        if (&other != m_written && hasFailedReload(other, Suspect))
             apply(other, EarlierWorks);
     }
     // A failure returns to the last version that was healthy, and from there to the proven one.
     int healthy = 0;
-    for (const Entry *earlier : storedBefore(*entry)) {
+    for (const Entry *earlier : storedBefore(*m_written)) {
         healthy += earlier->state == Healthy ? 1 : 0;
         if (earlier->state != Proven && (earlier->state != Healthy || healthy > 1))
-            supersede(*earlier, *entry);
+            supersede(*earlier, *m_written);
     }
     advanceTo(now);
 }
@@ -107,19 +109,18 @@ void Ledger::load(bool isStart, Time now)
 void Ledger::check(bool isHealthy, Time now)
 {
     advanceTo(now);
-    const Entry *loaded = entryOf(m_loaded);
-    if (!loaded)
+    if (!m_loaded)
         return;
-    apply(*loaded, isHealthy ? CheckPasses : CheckFails);
+    apply(*m_loaded, isHealthy ? CheckPasses : CheckFails);
     for (const Entry &entry : m_entries) {
-        if (isHealthy && awaitsCheck(entry) && isUsable(loaded->state))
+        if (isHealthy && awaitsCheck(entry) && isUsable(m_loaded->state))
             apply(entry, EarlierWorks);
     }
-    if (m_turn.processCheck(loaded->kind == Kind::Late && loaded->state == Healthy, now)) {
-        positionOf(*loaded)->kind = Kind::Stored;
-        rename(*loaded, m_stored);
-        apply(*loaded, EndsBake);
-        accept(*loaded);
+    if (m_turn.processCheck(m_loaded->kind == Kind::Late && m_loaded->state == Healthy, now)) {
+        positionOf(*m_loaded)->kind = Kind::Stored;
+        positionOf(*m_loaded)->offer = m_stored;
+        apply(*m_loaded, EndsBake);
+        accept(*m_loaded);
     }
     advanceTo(now);
 }
@@ -127,27 +128,25 @@ void Ledger::check(bool isHealthy, Time now)
 /// Returns nothing unless only time has to pass.
 std::optional<Ledger::Time> Ledger::probationEnd() const
 {
-    const Entry *loaded = entryOf(m_loaded);
-    if (!loaded || loaded->kind != Kind::Stored || stateAfter(loaded->state, EndsProbation) == loaded->state)
+    if (!m_loaded || m_loaded->kind != Kind::Stored || stateAfter(m_loaded->state, EndsProbation) == m_loaded->state)
         return std::nullopt;
     if (!has(Proven)) // The first version has nothing to return to.
         return m_loadedAt;
-    if (!m_loadedAt || loaded->offer->version().empty()) // A local copy may be an edit, so it replaces no proven one.
+    if (!m_loadedAt || m_loaded->offer->version().empty()) // A local copy may be an edit, so it replaces no proven one.
         return std::nullopt;
-    const bool hasPassed = loaded->state == Healthy || m_options.probation == Duration();
+    const bool hasPassed = m_loaded->state == Healthy || m_options.probation == Duration();
     return hasPassed ? std::optional(*m_loadedAt + m_options.probation) : std::nullopt;
 }
 
 void Ledger::advanceTo(Time now)
 {
     if (const std::optional<Time> end = probationEnd(); end && now >= *end) {
-        const Entry &loaded = *entryOf(m_loaded);
-        for (const Entry *earlier : storedBefore(loaded))
-            supersede(*earlier, loaded);
-        apply(loaded, EndsProbation);
+        for (const Entry *earlier : storedBefore(*m_loaded))
+            supersede(*earlier, *m_loaded);
+        apply(*m_loaded, EndsProbation);
     }
     if (now >= m_replacedAt + maxReloadTime)
-        m_replacedCandidate.reset();
+        m_replacedCandidate = nullptr;
     settle();
 }
 
@@ -156,29 +155,28 @@ SharedOffer Ledger::watched() const
 {
     if (const Entry *entry = culprit(HostCause::Check))
         return entry->offer;
-    return isReturning() ? m_loaded : nullptr;
+    return isReturning() ? m_loaded->offer : nullptr;
 }
 
 /// Returns whether the program has an earlier version, whose health decides on a later one.
 bool Ledger::isReturning() const
 {
-    return findLast(awaitsCheck) && m_loaded && isUsable(entryOf(m_loaded)->state);
+    return findLast(awaitsCheck) && m_loaded && isUsable(m_loaded->state);
 }
 
 /// Returns the version that may have caused a failure and can be replaced, or null. It may have failed before.
 const Ledger::Entry *Ledger::culprit(const HostCause &cause) const
 {
-    const Entry *loaded = entryOf(m_loaded);
-    const Entry *written = m_options.waitsForStart ? loaded : entryOf(m_written);
+    const Entry *written = m_options.waitsForStart ? m_loaded : m_written;
     if (!written)
         return nullptr;
     const bool isUntried = !isEstablished(written->state);
-    const bool hasLoadedContent = loaded && !differ(*written->offer, *loaded->offer);
-    const Entry *entry = loaded;
+    const bool hasLoadedContent = m_loaded && !differ(*written->offer, *m_loaded->offer);
+    const Entry *entry = m_loaded;
     if (cause == HostCause::Reload)
         entry = isUntried && !hasLoadedContent ? written : nullptr;
     else if (cause == HostCause::Exit && written->kind == Kind::Stored && m_replacedCandidate)
-        entry = entryOf(m_replacedCandidate);
+        entry = m_replacedCandidate;
     else if (written->kind != Kind::Stored || (isUntried && (cause == HostCause::Exit || hasLoadedContent)))
         entry = written;
     if (!entry || isAcquittedOf(*entry, cause) || (cause == HostCause::Check && !isUsable(entry->state)))
@@ -254,7 +252,7 @@ bool Ledger::acquit(const RefusedVersion &failure, Time now)
 bool Ledger::hasReturnedFromReload() const
 {
     return findLast([](const Entry &entry) { return entry.kind != Kind::Candidate && hasFailedReload(entry, Suspect); })
-        && m_written == good() && !m_written->isOriginal();
+        && m_written == goodEntry() && !m_writtenOffer->isOriginal();
 }
 
 /// The service was down, and has come up with the earlier version. So the suspect gets one more trial.
@@ -280,23 +278,14 @@ void Ledger::endAcquittals(HostCause::Kind cause)
 /// Returns whether the program may start with what is written, even if another version is wanted.
 bool Ledger::canStart() const
 {
-    const Entry *written = entryOf(m_written);
-    if (!written)
+    if (!m_written)
         return m_options.content == Content::OnlyTemplates;
-    return isUsable(written->state) || !isOfProgram(written->failure);
-}
-
-bool Ledger::isTrying() const
-{
-    const Entry *written = entryOf(m_written);
-    return written && written->kind != Kind::Stored && isUsable(written->state);
+    return isUsable(m_written->state) || !isOfProgram(m_written->failure);
 }
 
 std::string Ledger::usedVersion() const
 {
-    if (const SharedOffer &offer = m_options.waitsForStart ? m_written : m_loaded)
-        return offer->version();
-    return m_memory ? m_memory->versions.back()->version() : std::string();
+    return m_options.waitsForStart && m_written ? m_writtenOffer->version() : m_loadedVersion;
 }
 
 std::optional<RefusedVersion> Ledger::refusal() const
@@ -308,14 +297,14 @@ std::optional<RefusedVersion> Ledger::refusal() const
         if (isReported(entry) && (!last || last->version <= entry.failure.version))
             last = entry.failure;
     }
-    const bool isOvertaken = last && isTrying() && last->version < m_written->version();
+    const bool isOvertaken = last && isTrying() && last->version < m_writtenOffer->version();
     return isOvertaken ? std::nullopt : last;
 }
 
 bool Ledger::isReported(const Entry &entry) const
 {
     if (entry.kind == Kind::Candidate)
-        return entry.state == Suspect || entry.state == Refused || (entry.state == Barred && entry.offer == m_offered);
+        return entry.state == Suspect || entry.state == Refused || (entry.state == Barred && &entry == m_offered);
     // A reload fails for many reasons, so a mere suspicion must not cause an automatic revert.
     const bool isRefused = entry.state == Rejected || entry.state == Refused
         || (entry.state == Suspect && !hasFailedReload(entry, Suspect));
@@ -334,7 +323,7 @@ Ledger::Memory Ledger::memory() const
 {
     Memory memory = m_memory.value_or(Memory());
     for (const Entry &entry : m_entries) {
-        const bool isKept = isEstablished(entry.state) || (entry.state == Acquitted && &entry == entryOf(m_loaded));
+        const bool isKept = isEstablished(entry.state) || (entry.state == Acquitted && &entry == m_loaded);
         if (entry.kind == Kind::Stored && isKept && (entry.state == Proven || !entry.offer->version().empty()))
             memory.versions.push_back(entry.offer);
         if (!isOfProgram(entry.failure) || !(isReported(entry) || entry.state == Refused || entry.state == Barred))

@@ -25,7 +25,6 @@ struct ControllerDriver {
         , ledger(addApplication(application, std::move(memory)))
     {
     }
-    ControllerDriver(ControllerDriver &&) = default;
 
     Ledger &addApplication(Ledger::Options application = {}, Ledger::Memory memory = {})
     {

@@ -47,8 +47,8 @@ struct Guarded : ControllerDriver {
         return ledger.refusal() ? wanted() : "acquitted";
     }
 
-    /// Returns whether the health check runs more often than usual, because its result matters.
-    [[nodiscard]] bool isWatched() const { return Controller(controller).checked(false, now) == 1s; }
+    /// Lets one health check fail. Returns whether the next one follows sooner than usual, because its result matters.
+    bool isWatched() { return controller.checked(false, now) == 1s; }
     [[nodiscard]] std::string refusedVersion() const { return ledger.refusal() ? ledger.refusal()->version : "none"; }
 };
 
@@ -87,7 +87,6 @@ private Q_SLOTS:
         Guarded program;
         program.reload("v2");
         program.now += 1h;
-        program.check(false);
         QVERIFY(program.isWatched() && !program.controller.dueTime());
         program.check(true);
         QVERIFY(!program.isWatched());
