@@ -57,7 +57,7 @@ void Ledger::recall()
 
 void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatches)
 {
-    if (m_memory && m_memory->refusal && m_memory->refusal->version == offer->version())
+    if (m_memory && m_memory->refusal && m_memory->refusal->version >= offer->version())
         recall();
     const SharedOffer wantedBefore = wanted();
     const Entry *own = entryNamed(offer->version());
@@ -85,6 +85,8 @@ void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatch
         keepVerdict(*known);
     } else if (!offer->failure.empty()) {
         fail(m_entries.emplace_back(Entry{offer}), FailsVerification, {offer->failureCause, offer->failure});
+    } else if (const Entry *later = own ? nullptr : laterRefusalOf(*offer)) {
+        fail(m_entries.emplace_back(Entry{offer}), FailsFinally, later->failure);
     } else if ((takesTurns || wasLate) && !own && m_written && differ(*offer, *wantedBefore)) {
         m_entries.push_back({offer, Kind::Late, Waiting});
         m_turn = {};
@@ -92,6 +94,15 @@ void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatch
         m_entries.push_back({offer});
     }
     settle();
+}
+
+/// Finds the verdict on a version from a node that is behind.
+const Ledger::Entry *Ledger::laterRefusalOf(const Offer &offer) const
+{
+    return findLast([&](const Entry &entry) {
+        return entry.kind == Kind::Stored && entry.state == Refused && entry.offer->version() > offer.version()
+            && !differ(*entry.offer, offer);
+    });
 }
 
 /// Lets an entry stand for the stored version, which is the same for this instance.

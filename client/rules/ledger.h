@@ -156,6 +156,7 @@ private:
     [[nodiscard]] std::vector<const Entry *> storedBefore(const Entry &entry) const;
     [[nodiscard]] const Entry *entryNamed(const std::string &version) const;
     [[nodiscard]] const Entry *storedEntry() const { return m_stored ? entryNamed(m_stored->version()) : nullptr; }
+    [[nodiscard]] const Entry *laterRefusalOf(const Offer &offer) const;
     [[nodiscard]] const Entry *candidateEntry() const;
     [[nodiscard]] const Entry *entryToVerify() const;
     [[nodiscard]] const Entry *culprit(const HostCause &cause) const;

@@ -390,6 +390,7 @@ private Q_SLOTS:
         instance.crash();
         Driver next = instance.nextRun();
         next.put("v2", "bad");
+        QCOMPARE(next.wanted(), "good");
         next.ledger.store(stored("v3", "bad"), false, true);
         QCOMPARE(next.refused(), "v3 exit");
     }
