@@ -179,6 +179,8 @@ const Ledger::Entry *Ledger::culprit(const HostCause &cause) const
         entry = m_replacedCandidate;
     else if (written->kind != Kind::Stored || (isUntried && (cause == HostCause::Exit || hasLoadedContent)))
         entry = written;
+    if (cause == HostCause::Check && !isUntried && entry && !isUsable(entry->state))
+        entry = written; // A service that is down loads nothing, but would start with these files.
     if (!entry || isAcquittedOf(*entry, cause) || (cause == HostCause::Check && !isUsable(entry->state)))
         return nullptr;
     const Entry *proven = findLast([](const Entry &one) { return one.state == Proven; });

@@ -279,6 +279,22 @@ private Q_SLOTS:
         QCOMPARE(instance.refused(), "v3 check");
     }
 
+    void serviceThatStaysDownFallsBackToTheProvenVersion()
+    {
+        Driver instance = running(beside);
+        for (const char *version : {"v2", "v3"}) {
+            instance.deliver(version, version);
+            instance.passReload();
+            instance.check(true);
+        }
+        for (const char *next : {"v2", "good"}) {
+            instance.failChecks();
+            instance.act();
+            QCOMPARE(instance.wanted(), next);
+            instance.failReload();
+        }
+    }
+
     // Latecomers
 
     void failedRepairDoesNotBringARefusedLateVersionBack()
