@@ -41,7 +41,8 @@ void Checker::received(const Version &version, const Version &last)
         m_refusals.erase(version.name);
         m_undo.clear();
     }
-    if (isKept(version.text) && version.text != textOf(m_application.file))
+    if (isKept(version.text)
+        && (version.text != textOf(m_application.file) || version.text != textOf(m_application.given)))
         m_receivedUndo = version.name;
     m_received = std::max(m_received, version.name);
 }
