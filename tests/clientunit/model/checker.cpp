@@ -155,7 +155,8 @@ void Checker::remembered(const std::optional<RefusedVersion> &refusal)
         && (refusal->cause == HostCause::Exit || refusal->cause == HostCause::Check
             || refusal->cause == HostCause::Reload)) {
         const bool isEarlierFailing = m_isFailing && wasStored(name) && m_texts[name] != textOf(m_application.given);
-        const bool isNew = m_refusals.try_emplace(name, Refusal{m_texts[name], false, isEarlierFailing}).second;
+        m_refusals.try_emplace(name, Refusal{m_texts[name], false, isEarlierFailing});
+        const bool isNew = m_everRefused.insert(name).second;
         require(!isNew || name != m_received || m_texts[name] != m_proven || !m_world.keepsVersions(),
                 "The proven content is refused.");
     }

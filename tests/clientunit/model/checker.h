@@ -67,6 +67,7 @@ private:
     std::string m_reported; ///< The version in the attribute `refused`
     std::map<std::string, Refusal> m_refusals; ///< By the names of versions
     std::map<std::string, Refusal> m_inherited; ///< They count when the instance has had the chance to store them.
+    std::set<std::string> m_everRefused; ///< Names
     std::set<std::string> m_failedTexts;
     std::string m_candidate; ///< The text of the last one that was replaced in the running program
     Time m_replacedAt;
