@@ -95,8 +95,10 @@ int overwriteInPlace(const std::filesystem::path &path, std::string_view bytes)
 }
 
 /// Explains errors of replaceInOneStep() after which overwriting may work. Returns an empty string for others.
-std::string reasonToOverwrite(int error)
+std::string reasonToOverwrite(int error, Overwrite overwrite)
 {
+    if (isLackOfSpace(error) && overwrite == Overwrite::AlsoIfDiskIsFull)
+        return "its disk is full";
     switch (error) {
     case EMLINK:
         return "it has hard links";
@@ -142,6 +144,15 @@ void imitatePermissions(const std::filesystem::path &from, int to)
 
 Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, std::string_view bytes)
 {
+    const Result<std::string, int> warning = writeRegularFile(path, bytes, Overwrite::IfIrreplaceable);
+    if (!warning)
+        return writeProblem(path, warning.error());
+    return *warning;
+}
+
+Result<std::string, int> writeRegularFile(const std::filesystem::path &path, std::string_view bytes,
+                                          Overwrite overwrite)
+{
     FileStatus old{};
     const bool exists = lstat(path.c_str(), &old) == 0 && S_ISREG(old.st_mode);
     if (exists && old.st_size == std::ssize(bytes)) {
@@ -151,15 +162,17 @@ Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, s
     int error = exists && old.st_nlink > 1 ? EMLINK : replaceInOneStep(path, bytes, Ownership::MustStay);
     if (error == 0)
         return std::string();
-    const std::string reason = reasonToOverwrite(error);
+    const std::string reason = reasonToOverwrite(error, overwrite);
     if (!exists || reason.empty())
-        return writeProblem(path, error);
+        return error;
 
     error = overwriteInPlace(path, bytes);
     if (error == 0)
         return path.string() + " is overwritten in place instead of being replaced atomically, because " + reason + '.';
-    if (error != EACCES || replaceInOneStep(path, bytes, Ownership::MayChange) != 0)
-        return writeProblem(path, error);
+    if (error != EACCES)
+        return error;
+    if (const int lastError = replaceInOneStep(path, bytes, Ownership::MayChange); lastError != 0)
+        return isLackOfSpace(lastError) ? lastError : error;
     return path.string() + " was not writable, so it is now a new file of this user. Check its group and permissions.";
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/document.h"
 
+#include <cerrno>
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -30,5 +31,20 @@ void imitatePermissions(const std::filesystem::path &from, int to);
 /// If possible, the file is replaced in one step, so that readers see either the old content or the new one. Otherwise
 /// it is overwritten. Returns a warning for the user, which is usually empty.
 Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, std::string_view bytes);
+
+/// Says when a file that exists is overwritten instead of being replaced.
+enum class Overwrite {
+    IfIrreplaceable,
+    AlsoIfDiskIsFull, ///< For the return to an earlier version, which is worth the risk of a partial write
+};
+
+/// Like the function above, but its error is a value of errno.
+Result<std::string, int> writeRegularFile(const std::filesystem::path &path, std::string_view bytes,
+                                          Overwrite overwrite);
+
+inline bool isLackOfSpace(int error)
+{
+    return error == ENOSPC || error == EDQUOT;
+}
 
 } // namespace nesoi

@@ -46,11 +46,12 @@ bool DeliveredFile::needsWrite(bool isStart, bool hasChanged) const
     return isStart || (hasChanged && !waitsForStart);
 }
 
-std::optional<Error> DeliveredFile::write(const Configuration &content, bool isNeeded, const std::string &position)
+std::optional<Error> DeliveredFile::write(const Configuration &content, bool isNeeded, const std::string &position,
+                                          Overwrite overwrite)
 {
     if (m_path.empty())
         return std::nullopt;
-    if (std::optional<Error> problem = isNeeded ? writeGood(content.bytes) : std::nullopt)
+    if (std::optional<Error> problem = isNeeded ? writeGood(content.bytes, overwrite) : std::nullopt)
         return problem;
     if (isStream())
         return std::nullopt;
@@ -62,14 +63,14 @@ std::optional<Error> DeliveredFile::write(const Configuration &content, bool isN
 }
 
 /// The candidate may have filled the disk. Then only the copy of the good version has the space for that version.
-std::optional<Error> DeliveredFile::writeGood(const std::string &bytes)
+std::optional<Error> DeliveredFile::writeGood(const std::string &bytes, Overwrite overwrite)
 {
-    std::optional<Error> problem = replace(bytes);
+    std::optional<Error> problem = replace(bytes, overwrite);
     const std::optional<Configuration> good = problem && !isStream() ? readGoodFile(m_path) : std::nullopt;
     if (!good)
         return problem;
     removeGoodFile(m_path);
-    problem = replace(bytes);
+    problem = replace(bytes, overwrite);
     if (problem)
         std::ignore = keepGoodFile(m_path, *good);
     return problem;
@@ -81,11 +82,11 @@ std::optional<Error> DeliveredFile::writeCandidate(const std::string &bytes, con
         return std::nullopt;
     if (!isStream() && !keepGoodFile(m_path, good))
         return copyProblem("rollout");
-    return replace(bytes);
+    return replace(bytes, Overwrite::IfIrreplaceable);
 }
 
 /// Writes the bytes, and ends a placement.
-std::optional<Error> DeliveredFile::replace(const std::string &bytes)
+std::optional<Error> DeliveredFile::replace(const std::string &bytes, Overwrite overwrite)
 {
     m_hasLeftover = false;
     std::optional<std::string> before = m_options.reloads() || !m_options.hasProgram() ? content() : std::nullopt;
@@ -94,7 +95,8 @@ std::optional<Error> DeliveredFile::replace(const std::string &bytes)
         m_loaded = std::move(before);
         std::ignore = reloadMarkOf(m_path).write({});
     }
-    std::optional<Error> problem = (m_placement ? hasPlaced(bytes) : isThere) ? std::nullopt : m_writer.write(bytes);
+    std::optional<Error> problem
+        = (m_placement ? hasPlaced(bytes) : isThere) ? std::nullopt : m_writer.write(bytes, overwrite);
     if (!problem && std::exchange(m_placement, std::nullopt))
         placementFile().remove();
     return problem;
@@ -125,7 +127,8 @@ std::optional<Error> DeliveredFile::writeBack(const std::optional<std::string> &
 {
     if (!isNeeded || !isRegular())
         return std::nullopt;
-    std::optional<Error> problem = write({bytes.value_or(""), ConfigFormat::Text}, true);
+    std::optional<Error> problem
+        = write({bytes.value_or(""), ConfigFormat::Text}, true, {}, Overwrite::AlsoIfDiskIsFull);
     if (!bytes)
         removeFile();
     return problem;
@@ -137,7 +140,7 @@ bool DeliveredFile::restoreGoodFile()
     const std::optional<Configuration> good = isRegular() ? readGoodFile(m_path) : std::nullopt;
     if (!good)
         return false;
-    const std::optional<Error> problem = write(*good, true);
+    const std::optional<Error> problem = write(*good, true, {}, Overwrite::AlsoIfDiskIsFull);
     log(problem ? problem->text : m_path + " has the version from before the rollout again.");
     return !problem;
 }
@@ -196,10 +199,10 @@ void DeliveredFile::putBack()
     if (!before)
         removeFile();
     else if (readRegularFile(m_path) != before)
-        problem = m_writer.write(*before);
+        problem = m_writer.write(*before, Overwrite::AlsoIfDiskIsFull);
     placementFile().remove();
     if (problem) // The copy may have had the last free space.
-        problem = m_writer.write(*before);
+        problem = m_writer.write(*before, Overwrite::AlsoIfDiskIsFull);
     if (!problem) {
         m_placement.reset();
         return;

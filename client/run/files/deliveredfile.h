@@ -34,9 +34,12 @@ public:
     [[nodiscard]] bool needsWrite(bool isStart, bool hasChanged) const;
     /// Writes a version that is no candidate. isNeeded: false if the program has these bytes. position: optional; see
     /// recordPosition().
-    std::optional<Error> write(const Configuration &content, bool isNeeded, const std::string &position = {});
+    std::optional<Error> write(const Configuration &content, bool isNeeded, const std::string &position = {},
+                               Overwrite overwrite = Overwrite::IfIrreplaceable);
     /// Like write(), but keeps the good version first.
     std::optional<Error> writeCandidate(const std::string &bytes, const Configuration &good, bool isNeeded);
+    /// Returns whether the last write to the file has failed because of a full disk or a quota.
+    [[nodiscard]] bool isOutOfSpace() const { return m_writer.isOutOfSpace(); }
     /// Puts the good version back if the file may have a candidate or placed bytes. Returns whether it had the former.
     bool restoreGoodFile();
     /// The candidate has become the good version.
@@ -73,8 +76,8 @@ private:
         std::optional<std::string> before{}; ///< Nothing if the file did not exist
     };
 
-    [[nodiscard]] std::optional<Error> writeGood(const std::string &bytes);
-    [[nodiscard]] std::optional<Error> replace(const std::string &bytes);
+    [[nodiscard]] std::optional<Error> writeGood(const std::string &bytes, Overwrite overwrite);
+    [[nodiscard]] std::optional<Error> replace(const std::string &bytes, Overwrite overwrite);
     [[nodiscard]] std::optional<std::string> content() const;
     void removeFile() const;
     [[nodiscard]] bool keepPlacement() const;

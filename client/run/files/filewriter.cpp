@@ -48,8 +48,9 @@ bool FileWriter::isStream() const
     return fs::is_other(m_path, error) || WriteTarget::of(m_path).isDescriptor;
 }
 
-std::optional<Error> FileWriter::write(const std::string &bytes)
+std::optional<Error> FileWriter::write(const std::string &bytes, Overwrite overwrite)
 {
+    m_error = 0;
     const Result<WriteTarget, Error> target = WriteTarget::checked(m_path);
     if (!target)
         return target.error();
@@ -59,9 +60,11 @@ std::optional<Error> FileWriter::write(const std::string &bytes)
         m_pending = bytes;
         return continueStream();
     }
-    const Result<std::string, Error> warning = writeRegularFile(target->path, bytes);
-    if (!warning)
-        return warning.error();
+    const Result<std::string, int> warning = writeRegularFile(target->path, bytes, overwrite);
+    if (!warning) {
+        m_error = warning.error();
+        return writeProblem(target->path, m_error);
+    }
     if (!warning->empty() && *warning != std::exchange(m_warning, *warning))
         log(*warning);
     return std::nullopt;

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "base/document.h"
+#include "base/regularfile.h"
 #include "net/eventloop.h"
 
 #include <optional>
@@ -22,7 +22,9 @@ public:
     FileWriter &operator=(const FileWriter &) = delete;
 
     /// Returns why this failed. A FIFO gets the bytes later, when it has a reader.
-    std::optional<Error> write(const std::string &bytes);
+    std::optional<Error> write(const std::string &bytes, Overwrite overwrite = Overwrite::IfIrreplaceable);
+    /// Returns whether the last write has failed because of a full disk or a quota.
+    [[nodiscard]] bool isOutOfSpace() const { return isLackOfSpace(m_error); }
 
     /// Returns whether the path names something that does not store its content: a device, a FIFO or a descriptor.
     [[nodiscard]] bool isStream() const;
@@ -32,6 +34,7 @@ private:
 
     std::string m_path;
     std::string m_warning; ///< The last one that was logged
+    int m_error = 0; ///< errno of the last write to a regular file
     Timer m_retry;
     int m_stream = -1; ///< File descriptor of the FIFO or device while it is written
     std::string m_inFlight; ///< What m_stream has not accepted yet
