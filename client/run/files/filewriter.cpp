@@ -44,8 +44,7 @@ FileWriter::~FileWriter()
 
 bool FileWriter::isStream() const
 {
-    std::error_code error;
-    return fs::is_other(m_path, error) || WriteTarget::of(m_path).isDescriptor;
+    return namesStream(m_path);
 }
 
 std::optional<Error> FileWriter::write(const std::string &bytes, Overwrite overwrite)

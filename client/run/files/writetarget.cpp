@@ -93,4 +93,10 @@ std::optional<int> WriteTarget::ownDescriptor() const
     return std::atoi(path.filename().c_str());
 }
 
+bool namesStream(const std::string &file)
+{
+    std::error_code error;
+    return fs::is_other(file, error) || WriteTarget::of(file).isDescriptor;
+}
+
 } // namespace nesoi

@@ -29,4 +29,7 @@ struct WriteTarget {
     [[nodiscard]] std::optional<int> ownDescriptor() const;
 };
 
+/// Returns whether the path names a device, a FIFO or a descriptor.
+bool namesStream(const std::string &file);
+
 } // namespace nesoi

@@ -6,6 +6,7 @@
 #include "base/proxy.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/text/names.h"
+#include "run/files/writetarget.h"
 #include "run/options/verifycommand.h"
 
 #include <unistd.h>
@@ -159,28 +160,55 @@ std::optional<Error> readTemplates(const std::vector<std::string> &texts, const 
     return std::nullopt;
 }
 
-/// Refuses templates that would overwrite another file of the command line, or restart the program without end.
-std::optional<Error> checkTemplates(RunArguments &arguments)
+/// Returns whether writes to both paths reach the same file, which need not exist.
+bool reachSameFile(const std::string &first, const std::string &second)
 {
-    const auto resolve = [](const std::string &file) {
-        std::error_code error;
-        return std::filesystem::weakly_canonical(std::filesystem::absolute(file, error), error);
+    namespace fs = std::filesystem;
+    if (first.empty() || second.empty())
+        return false;
+    const fs::path a = WriteTarget::of(first).path;
+    const fs::path b = WriteTarget::of(second).path;
+    std::error_code error;
+    const fs::path resolved = fs::weakly_canonical(a, error);
+    return (!resolved.empty() && resolved == fs::weakly_canonical(b, error))
+        || fs::equivalent(a, b, error) // A hard link or a bind mount
+        || (a.filename() == b.filename() && fs::equivalent(a.parent_path(), b.parent_path(), error));
+}
+
+/// Refuses options that would overwrite the file of another one. Applications and the role can share a stream.
+std::optional<Error> checkDistinctFiles(const RunOptions &run)
+{
+    struct Use {
+        std::string option;
+        std::string file;
     };
-    RunOptions &run = arguments.run;
-    std::vector<std::filesystem::path> files{resolve(run.roleFile)};
-    for (const RunOptions::Application *output : outputsOf(run))
-        files.push_back(resolve(output->file));
+    std::vector<Use> uses; // The templates, and then all that is written
+    uses.reserve(2 * run.renderings.size() + run.applications.size() + 1);
     for (const RunOptions::Rendering &rendering : run.renderings)
-        files.push_back(resolve(rendering.source.path));
+        uses.push_back({"--template", rendering.source.path});
+    for (const RunOptions::Application &application : run.applications)
+        uses.push_back({"--app " + application.name, application.file});
+    uses.push_back({"--role-file", run.roleFile});
+    for (const RunOptions::Rendering &rendering : run.renderings)
+        uses.push_back({"--template", rendering.output.file});
+    for (auto use = uses.begin() + std::ssize(run.renderings); use != uses.end(); ++use) {
+        if (use->option != "--template" && namesStream(use->file))
+            continue;
+        const auto other
+            = std::find_if(uses.begin(), use, [&](const Use &one) { return reachSameFile(one.file, use->file); });
+        if (other != use)
+            return Error{use->option + " cannot write " + use->file + ": it is the same file as " + other->file + " of "
+                         + other->option + ". Give each option its own file."};
+    }
+    return std::nullopt;
+}
+
+/// Refuses templates that would restart the program without end.
+std::optional<Error> checkTemplates(const RunArguments &arguments)
+{
+    const RunOptions &run = arguments.run;
     const std::string &service = arguments.registration.service;
     for (const auto &[source, output] : run.renderings) {
-        const std::filesystem::path file = resolve(output.file);
-        const auto isSameFile = [&](const std::filesystem::path &other) {
-            std::error_code error;
-            return other == file || std::filesystem::equivalent(other, file, error); // A hard link or a bind mount
-        };
-        if (!file.empty() && std::ranges::count_if(files, isSameFile) > 1)
-            return Error{"--template cannot write " + output.file + ": it is a template, or is written twice."};
         const bool restarts = run.onChange == RunOptions::OnChange::Restart || run.reloadInterrupts;
         if (restarts && !service.empty() && source.usesService(service))
             return Error{source.path
@@ -376,6 +404,8 @@ std::optional<Error> readRunOptions(RunArguments &arguments, const std::vector<s
         problem = readService(arguments);
     if (!problem)
         problem = readCheckCommand(arguments);
+    if (!problem)
+        problem = checkDistinctFiles(arguments.run);
     if (!problem)
         problem = checkTemplates(arguments);
     if (!problem)
