@@ -26,50 +26,43 @@ namespace
 
 using FileStatus = struct stat;
 
+constexpr const char *accessListAttribute = "system.posix_acl_access";
+
 enum class Ownership { MustStay, MayChange };
 
-/// Copies the access control list, the security label and the attributes of users. Returns false if the list is lost.
-bool copyExtendedAttributes(const std::filesystem::path &from, int to)
+/// Returns false if the access control list is lost.
+bool setExtendedAttributes(const FilePermissions &from, int to)
 {
-    constexpr const char *accessList = "system.posix_acl_access";
-    fremovexattr(to, accessList); // The default of the folder
-    std::string buffer(XATTR_SIZE_MAX, '\0');
-    const ssize_t listSize = listxattr(from.c_str(), buffer.data(), buffer.size());
-    std::istringstream names(buffer.substr(0, static_cast<std::size_t>(std::max<ssize_t>(listSize, 0))));
-    for (std::string name; std::getline(names, name, '\0');) {
-        if (name == formatAttribute || name == "security.capability" || name == "security.ima"
-            || name == "security.evm")
-            continue; // These belong to the old content.
-        const ssize_t size = getxattr(from.c_str(), name.c_str(), buffer.data(), buffer.size());
-        const bool isCopied
-            = size >= 0 && fsetxattr(to, name.c_str(), buffer.data(), static_cast<std::size_t>(size), 0) == 0;
-        if (!isCopied && name == accessList)
+    fremovexattr(to, accessListAttribute); // The default of the folder
+    for (const auto &[name, value] : from.attributes) {
+        const bool isCopied = fsetxattr(to, name.c_str(), value.data(), value.size(), 0) == 0;
+        if (name == accessListAttribute && (!isCopied || value.empty()))
             return false;
     }
     return true;
 }
 
 /// Gives a new file the owner and the permissions of an old one, if that exists.
-bool copyPermissions(const std::filesystem::path &from, int to, Ownership ownership)
+bool copyPermissions(const std::optional<FilePermissions> &old, int to, Ownership ownership)
 {
-    FileStatus old{};
-    if (lstat(from.c_str(), &old) != 0 || !S_ISREG(old.st_mode))
+    if (!old)
         return true;
     // The rights of the old group must not go to another group.
-    const bool keepsGroup = fchown(to, static_cast<uid_t>(-1), old.st_gid) == 0 && copyExtendedAttributes(from, to);
-    const bool hasMode = fchmod(to, old.st_mode & (keepsGroup ? 0777U : 0700U)) == 0;
-    const bool keepsOwner = fchown(to, old.st_uid, static_cast<gid_t>(-1)) == 0;
+    const bool keepsGroup = fchown(to, static_cast<uid_t>(-1), old->group) == 0 && setExtendedAttributes(*old, to);
+    const bool hasMode = fchmod(to, old->mode & (keepsGroup ? 0777U : 0700U)) == 0;
+    const bool keepsOwner = fchown(to, old->owner, static_cast<gid_t>(-1)) == 0;
     return (keepsGroup && hasMode && keepsOwner) || ownership == Ownership::MayChange;
 }
 
 /// Returns errno, or 0.
-int replaceInOneStep(const std::filesystem::path &path, std::string_view bytes, Ownership ownership)
+int replaceInOneStep(const std::filesystem::path &path, std::string_view bytes, Ownership ownership,
+                     const std::optional<FilePermissions> &permissions)
 {
     const auto [temporary, file] = createTemporaryFile(path.parent_path(), TemporaryFile::forReplacing);
     if (file < 0)
         return errno;
     int error = 0;
-    if (!copyPermissions(path, file, ownership))
+    if (!copyPermissions(permissions ? permissions : FilePermissions::of(path), file, ownership))
         error = EPERM;
     else if (!writeToDescriptor(file, bytes) || fsync(file) != 0 || rename(temporary.c_str(), path.c_str()) != 0)
         error = errno;
@@ -80,11 +73,13 @@ int replaceInOneStep(const std::filesystem::path &path, std::string_view bytes, 
 }
 
 /// Returns errno, or 0.
-int overwriteInPlace(const std::filesystem::path &path, std::string_view bytes)
+int overwriteInPlace(const std::filesystem::path &path, std::string_view bytes,
+                     const std::optional<FilePermissions> &permissions)
 {
     const int file = open(path.c_str(), O_WRONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
     if (file < 0)
         return errno;
+    copyPermissions(permissions, file, Ownership::MayChange);
     // Space is reserved first, so that a full disk leaves the old content.
     const off_t size = std::ssize(bytes);
     const bool hasSpace = size == 0 || fallocate(file, FALLOC_FL_KEEP_SIZE, 0, size) == 0 || errno == EOPNOTSUPP;
@@ -116,6 +111,27 @@ std::string reasonToOverwrite(int error, Overwrite overwrite)
 
 } // namespace
 
+std::optional<FilePermissions> FilePermissions::of(const std::filesystem::path &path)
+{
+    FileStatus status{};
+    if (lstat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode))
+        return std::nullopt;
+    FilePermissions permissions{status.st_uid, status.st_gid, status.st_mode & 0777U};
+    std::string buffer(XATTR_SIZE_MAX, '\0');
+    const auto head
+        = [&](ssize_t size) { return buffer.substr(0, static_cast<std::size_t>(std::max<ssize_t>(size, 0))); };
+    std::istringstream names(head(llistxattr(path.c_str(), buffer.data(), buffer.size())));
+    for (std::string name; std::getline(names, name, '\0');) {
+        if (name == formatAttribute || name == "security.capability" || name == "security.ima"
+            || name == "security.evm")
+            continue; // These belong to the old content.
+        const ssize_t size = lgetxattr(path.c_str(), name.c_str(), buffer.data(), buffer.size());
+        if (size >= 0 || name == accessListAttribute)
+            permissions.attributes[name] = head(size);
+    }
+    return permissions;
+}
+
 bool writeToDescriptor(int file, std::string_view bytes)
 {
     while (!bytes.empty()) {
@@ -139,7 +155,7 @@ Error writeProblem(const std::string &path, int error)
 
 void imitatePermissions(const std::filesystem::path &from, int to)
 {
-    copyPermissions(from, to, Ownership::MayChange);
+    copyPermissions(FilePermissions::of(from), to, Ownership::MayChange);
 }
 
 Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, std::string_view bytes)
@@ -151,27 +167,33 @@ Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, s
 }
 
 Result<std::string, int> writeRegularFile(const std::filesystem::path &path, std::string_view bytes,
-                                          Overwrite overwrite)
+                                          Overwrite overwrite, const std::optional<FilePermissions> &permissions)
 {
     FileStatus old{};
     const bool exists = lstat(path.c_str(), &old) == 0 && S_ISREG(old.st_mode);
-    if (exists && old.st_size == std::ssize(bytes)) {
+    if (exists && !permissions && old.st_size == std::ssize(bytes)) {
         if (const Result<std::string, Error> content = readFile(path, bytes.size()); content && *content == bytes)
             return std::string();
     }
-    int error = exists && old.st_nlink > 1 ? EMLINK : replaceInOneStep(path, bytes, Ownership::MustStay);
+    int error = EMLINK;
+    if (!exists)
+        error = replaceInOneStep(path, bytes, Ownership::MayChange, permissions);
+    else if (overwrite == Overwrite::Always)
+        error = overwriteInPlace(path, bytes, permissions);
+    else if (old.st_nlink <= 1)
+        error = replaceInOneStep(path, bytes, Ownership::MustStay, permissions);
     if (error == 0)
         return std::string();
     const std::string reason = reasonToOverwrite(error, overwrite);
-    if (!exists || reason.empty())
+    if (!exists || overwrite == Overwrite::Always || reason.empty())
         return error;
 
-    error = overwriteInPlace(path, bytes);
+    error = overwriteInPlace(path, bytes, permissions);
     if (error == 0)
         return path.string() + " is overwritten in place instead of being replaced atomically, because " + reason + '.';
     if (error != EACCES)
         return error;
-    if (const int lastError = replaceInOneStep(path, bytes, Ownership::MayChange); lastError != 0)
+    if (const int lastError = replaceInOneStep(path, bytes, Ownership::MayChange, permissions); lastError != 0)
         return isLackOfSpace(lastError) ? lastError : error;
     return path.string() + " was not writable, so it is now a new file of this user. Check its group and permissions.";
 }

@@ -5,8 +5,12 @@
 
 #include "base/document.h"
 
+#include <sys/types.h>
+
 #include <cerrno>
 #include <filesystem>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -15,6 +19,16 @@ namespace nesoi
 
 /// The extended attribute that names the format of a file. A replaced file loses it.
 inline constexpr const char *formatAttribute = "user.nesoi.format";
+
+struct FilePermissions {
+    uid_t owner = 0;
+    gid_t group = 0;
+    mode_t mode = 0;
+    std::map<std::string, std::string> attributes{}; ///< The access control list, the security label and those of users
+
+    /// Returns nothing unless the path itself is a regular file.
+    static std::optional<FilePermissions> of(const std::filesystem::path &path);
+};
 
 /// Writes all bytes to a file descriptor, and waits if necessary. Returns false and sets errno if this fails.
 bool writeToDescriptor(int file, std::string_view bytes);
@@ -36,11 +50,12 @@ Result<std::string, Error> writeRegularFile(const std::filesystem::path &path, s
 enum class Overwrite {
     IfIrreplaceable,
     AlsoIfDiskIsFull, ///< For the return to an earlier version, which is worth the risk of a partial write
+    Always,
 };
 
-/// Like the function above, but its error is a value of errno.
+/// Like the function above, but its error is a value of errno. permissions: replace those that the file has.
 Result<std::string, int> writeRegularFile(const std::filesystem::path &path, std::string_view bytes,
-                                          Overwrite overwrite);
+                                          Overwrite overwrite, const std::optional<FilePermissions> &permissions = {});
 
 inline bool isLackOfSpace(int error)
 {

@@ -26,6 +26,8 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
          &arguments.templates,
          "Renders the Mustache template IN with live hosts and\nconfigurations, and keeps the file OUT up to date",
          {Completion::Kind::Files}},
+        {"--in-place", &arguments.writesInPlace,
+         "Overwrites files instead of replacing them, for a\ncontainer that mounts a file without its folder"},
         {"--env PREFIX_", &arguments.run.environmentPrefix,
          "Also passes strings, numbers and booleans of the\nconfiguration as variables, such as PREFIX_COLOR"},
         {"--on-change ACTION",

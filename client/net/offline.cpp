@@ -23,7 +23,6 @@ namespace nesoi
 namespace
 {
 
-constexpr std::size_t maxOfflineBytes = std::size_t{1} << 30; ///< The largest --max-body of a node
 constexpr const char *versionAttribute = "user.nesoi.version";
 
 /// Returns an empty path if no variable names a folder.
@@ -108,15 +107,21 @@ ConfigFormat formatOfLocalFile(const std::string &file, std::string_view text)
 
 } // namespace
 
+std::uint64_t stableHashOf(std::string_view bytes)
+{
+    std::uint64_t hash = 0xcbf29ce484222325;
+    for (const char c : bytes)
+        hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
+    return hash;
+}
+
 CacheEntry::CacheEntry(const std::string &name, std::vector<std::string> keys)
 {
     std::sort(keys.begin(), keys.end());
-    std::uint64_t hash = 0xcbf29ce484222325; // FNV-1a, which stays the same after an upgrade, unlike std::hash
-    for (const std::string &key : keys) {
-        for (const char c : key + '\n')
-            hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001b3;
-    }
-    m_path = cacheFolder() / (name + '-' + std::to_string(hash));
+    std::string lines;
+    for (const std::string &key : keys)
+        lines += key + '\n';
+    m_path = cacheFolder() / (name + '-' + std::to_string(stableHashOf(lines)));
 }
 
 std::optional<std::string> CacheEntry::read() const
@@ -140,6 +145,11 @@ void CacheEntry::remove() const
         unlink(m_path.c_str());
 }
 
+CacheEntry cacheEntryOf(const std::string &file, const std::string &kind)
+{
+    return {kind, {resolvedPathOf(file)}};
+}
+
 void removeAbandonedCacheFiles()
 {
     if (isPrivateFolder(cacheFolder()))
@@ -148,7 +158,7 @@ void removeAbandonedCacheFiles()
 
 SideFile::SideFile(const std::string &file, const std::string &kind)
     : m_beside(absolutePathOf(file).replace_filename('.' + absolutePathOf(file).filename().string() + ".nesoi-" + kind))
-    , m_entry(kind, {resolvedPathOf(file)})
+    , m_entry(cacheEntryOf(file, kind))
 {
 }
 
@@ -182,6 +192,14 @@ bool SideFile::write(std::string_view bytes) const
         return false;
     unlink(beside.c_str()); // It would hide the entry.
     return true;
+}
+
+std::string SideFile::writeOutsideFolder(std::string_view bytes) const
+{
+    remove(); // A new file is private, whatever mode the last one was given.
+    if (m_entry.write(bytes))
+        return m_entry.path();
+    return write(bytes) ? m_beside : std::string();
 }
 
 void SideFile::remove() const

@@ -5,6 +5,7 @@
 
 #include "base/configuration.h"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,6 +14,11 @@ namespace nesoi
 {
 
 // What `nesoi run` and `nesoi watch` keep for their next start.
+
+constexpr std::size_t maxOfflineBytes = std::size_t{1} << 30; ///< The largest --max-body of a node
+
+/// Returns FNV-1a, which stays the same after an upgrade, unlike std::hash.
+std::uint64_t stableHashOf(std::string_view bytes);
 
 /// A file in a cache folder that only this user can open.
 class CacheEntry
@@ -32,6 +38,9 @@ private:
     std::string m_path;
 };
 
+/// Returns the entry of this kind that belongs to a file.
+CacheEntry cacheEntryOf(const std::string &file, const std::string &kind);
+
 /// Removes what killed processes were writing to the cache.
 void removeAbandonedCacheFiles();
 
@@ -47,6 +56,8 @@ public:
     [[nodiscard]] std::optional<std::string> read() const;
     /// Returns false if neither place is writable.
     [[nodiscard]] bool write(std::string_view bytes) const;
+    /// Like write(), but prefers the cache. Returns the path of the file, or an empty one.
+    [[nodiscard]] std::string writeOutsideFolder(std::string_view bytes) const;
     void remove() const;
 
 private:

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "base/configuration.h"
+#include "base/regularfile.h"
 #include "net/nodes.h"
 #include "run/host/registration.h"
 #include "template/template.h"
@@ -33,6 +34,7 @@ struct RunOptions {
 
     std::vector<Application> applications; ///< Including those of the templates
     std::vector<Rendering> renderings;
+    Overwrite overwrite = Overwrite::IfIrreplaceable; ///< Always with --in-place
     Instance instance;
     std::optional<std::string> environmentPrefix; ///< Set if the program gets environment variables
     OnChange onChange = OnChange::Nothing;

@@ -14,7 +14,7 @@ namespace nesoi
 DeliveredFile::DeliveredFile(EventLoop &loop, std::string path, const RunOptions &options)
     : m_path(std::move(path))
     , m_options(options)
-    , m_writer(loop, m_path)
+    , m_file(loop, m_path, options.overwrite)
 {
 }
 
@@ -22,9 +22,13 @@ void DeliveredFile::start()
 {
     if (!isRegular())
         return;
-    if (const std::optional<std::string> kept = placementFile().read())
+    m_file.start();
+    if (const std::optional<std::string> kept = placementFile().read()) {
         m_placement = Placement{.before = kept->empty() ? std::nullopt : std::optional(kept->substr(1))};
-    putBack();
+        const WatchedFile::Content before = m_placement->before;
+        putBack();
+        m_file.expect(before);
+    }
     m_owesReload = m_options.reloads() && reloadMarkOf(m_path).read();
     if (m_options.reloads())
         m_loaded = m_original = content();
@@ -55,11 +59,36 @@ std::optional<Error> DeliveredFile::write(const Configuration &content, bool isN
         return problem;
     if (isStream())
         return std::nullopt;
-    recordFormat(m_path, content.format);
+    m_format = content.format;
     if (!position.empty())
-        recordPosition(m_path, position);
+        m_position = position;
+    recordVersion();
     removeGoodFile(m_path);
     return std::nullopt;
+}
+
+void DeliveredFile::recordVersion() const
+{
+    if (!m_format || m_file.isDisplaced())
+        return;
+    recordFormat(m_path, *m_format);
+    if (!m_position.empty())
+        recordPosition(m_path, m_position);
+}
+
+bool DeliveredFile::isEdited()
+{
+    return m_placement ? m_placement->before != m_file.expected() : m_file.compare();
+}
+
+void DeliveredFile::restoreIfEdited()
+{
+    if (m_placement || !isEdited())
+        return;
+    const std::optional<Error> problem = writeSafely(*content(), Overwrite::AlsoIfDiskIsFull);
+    log(problem ? problem->text : m_path + " is restored.");
+    if (!problem)
+        recordVersion();
 }
 
 /// The candidate may have filled the disk. Then only the copy of the good version has the space for that version.
@@ -89,31 +118,38 @@ std::optional<Error> DeliveredFile::writeCandidate(const std::string &bytes, con
 std::optional<Error> DeliveredFile::replace(const std::string &bytes, Overwrite overwrite)
 {
     m_hasLeftover = false;
-    std::optional<std::string> before = m_options.reloads() || !m_options.hasProgram() ? content() : std::nullopt;
-    const bool isThere = !m_options.hasProgram() && before == bytes; // The service may watch its file.
+    if (!m_placement && !m_file.expected() && isRegular()) // The file may have been created since the start.
+        m_file.adopt();
+    std::optional<std::string> before = content();
+    const bool isThere = !m_options.hasProgram() && before == bytes && !isEdited();
     if (!isThere && m_options.reloads() && !std::exchange(m_owesReload, true) && isRegular()) {
         m_loaded = std::move(before);
         std::ignore = reloadMarkOf(m_path).write({});
     }
-    std::optional<Error> problem
-        = (m_placement ? hasPlaced(bytes) : isThere) ? std::nullopt : m_writer.write(bytes, overwrite);
+    std::optional<Error> problem = writeSafely(bytes, overwrite);
     if (!problem && std::exchange(m_placement, std::nullopt))
         placementFile().remove();
     return problem;
 }
 
-/// Returns what the file has apart from a placement, or nothing if it is missing.
-std::optional<std::string> DeliveredFile::content() const
+/// With --in-place, a kill could leave a mix of two versions. The copy of a placement lets the next start finish the
+/// write.
+std::optional<Error> DeliveredFile::writeSafely(const std::string &bytes, Overwrite overwrite)
 {
-    if (m_placement)
-        return m_placement->before;
-    return isRegular() ? readRegularFile(m_path) : std::nullopt;
+    if (m_options.overwrite == Overwrite::Always && !m_placement && m_file.read().value_or(bytes) != bytes) {
+        std::ignore = placementFile().write('\n' + bytes);
+        std::optional<Error> problem = m_file.write(bytes, overwrite);
+        placementFile().remove();
+        if (!isOutOfSpace()) // Otherwise the copy may have had the last free space.
+            return problem;
+    }
+    return m_file.write(bytes, overwrite);
 }
 
-void DeliveredFile::removeFile() const
+/// Returns what the file has apart from a placement or an edit, or nothing if it is missing.
+std::optional<std::string> DeliveredFile::content() const
 {
-    std::error_code error;
-    std::filesystem::remove(std::filesystem::canonical(m_path, error), error);
+    return isRegular() ? m_file.expected() : std::nullopt;
 }
 
 void DeliveredFile::confirmLoad()
@@ -130,7 +166,7 @@ std::optional<Error> DeliveredFile::writeBack(const std::optional<std::string> &
     std::optional<Error> problem
         = write({bytes.value_or(""), ConfigFormat::Text}, true, {}, Overwrite::AlsoIfDiskIsFull);
     if (!bytes)
-        removeFile();
+        m_file.write(std::nullopt, Overwrite::IfIrreplaceable);
     return problem;
 }
 
@@ -153,12 +189,10 @@ void DeliveredFile::keepCandidate() const
 
 void DeliveredFile::warnIfPublic()
 {
-    namespace fs = std::filesystem;
     if (std::exchange(m_hasCheckedMode, true) || !isRegular())
         return;
-    std::error_code error;
-    const fs::perms mode = fs::status(m_path, error).permissions();
-    if (!error && (mode & fs::perms::others_read) != fs::perms::none)
+    m_file.compare();
+    if (m_file.permissions() && (m_file.permissions()->mode & S_IROTH) != 0)
         warnOfPublicSecret(m_path);
 }
 
@@ -167,7 +201,9 @@ std::optional<Error> DeliveredFile::place(const std::string &bytes)
     if (!isRegular() || hasPlaced(bytes))
         return std::nullopt;
     if (!m_placement) {
-        std::optional<std::string> before = readRegularFile(m_path);
+        if (std::error_code error; !m_file.read() && std::filesystem::exists(m_path, error))
+            restoreIfEdited(); // A link or a huge edit could not be put back.
+        std::optional<std::string> before = m_file.read();
         if (before == bytes)
             return std::nullopt;
         if (std::error_code error; !before && std::filesystem::exists(m_path, error))
@@ -177,7 +213,7 @@ std::optional<Error> DeliveredFile::place(const std::string &bytes)
             log(copyProblem("verification").text);
     }
     m_placement->bytes = bytes;
-    std::optional<Error> problem = m_writer.write(bytes);
+    std::optional<Error> problem = m_file.place(bytes);
     if (problem) // A part of the file may be overwritten.
         putBack();
     return problem;
@@ -195,14 +231,10 @@ void DeliveredFile::putBack()
         return;
     m_placement->bytes.reset();
     const std::optional<std::string> &before = m_placement->before;
-    std::optional<Error> problem;
-    if (!before)
-        removeFile();
-    else if (readRegularFile(m_path) != before)
-        problem = m_writer.write(*before, Overwrite::AlsoIfDiskIsFull);
+    std::optional<Error> problem = m_file.putBack(before);
     placementFile().remove();
     if (problem) // The copy may have had the last free space.
-        problem = m_writer.write(*before, Overwrite::AlsoIfDiskIsFull);
+        problem = m_file.putBack(before);
     if (!problem) {
         m_placement.reset();
         return;
@@ -211,9 +243,15 @@ void DeliveredFile::putBack()
     std::ignore = keepPlacement();
 }
 
-std::optional<Configuration> DeliveredFile::readLast() const
+std::optional<Configuration> DeliveredFile::readLast()
 {
-    return isRegular() && !m_placement && !readGoodFile(m_path) ? readLastFile(m_path) : std::nullopt;
+    if (!isRegular() || m_placement || readGoodFile(m_path))
+        return std::nullopt;
+    m_file.adopt();
+    std::optional<Configuration> last = readLastFile(m_path);
+    if (last && last->warning.empty())
+        m_format = last->format;
+    return last;
 }
 
 Error DeliveredFile::copyProblem(const std::string &occasion) const

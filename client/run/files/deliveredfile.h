@@ -5,7 +5,7 @@
 
 #include "base/configuration.h"
 #include "net/offline.h"
-#include "run/files/filewriter.h"
+#include "run/files/watchedfile.h"
 #include "run/run.h"
 
 #include <optional>
@@ -39,11 +39,16 @@ public:
     /// Like write(), but keeps the good version first.
     std::optional<Error> writeCandidate(const std::string &bytes, const Configuration &good, bool isNeeded);
     /// Returns whether the last write to the file has failed because of a full disk or a quota.
-    [[nodiscard]] bool isOutOfSpace() const { return m_writer.isOutOfSpace(); }
+    [[nodiscard]] bool isOutOfSpace() const { return m_file.isOutOfSpace(); }
     /// Puts the good version back if the file may have a candidate or placed bytes. Returns whether it had the former.
     bool restoreGoodFile();
     /// The candidate has become the good version.
     void keepCandidate() const;
+
+    /// Returns whether something else has edited or deleted the file. A verification must then place() its content.
+    [[nodiscard]] bool isEdited();
+    /// Undoes that, unless bytes are placed. Call it before the program is made to read its files. Logs a failure.
+    void restoreIfEdited();
 
     /// The file is about to get a secret. It keeps its mode, because the program may read it as another user.
     void warnIfPublic();
@@ -63,12 +68,13 @@ public:
     [[nodiscard]] bool hasPlaced(const std::string &bytes) const { return m_placement && m_placement->bytes == bytes; }
     void putBack();
 
-    /// Returns readLastFile(), unless the file may have a candidate or placed bytes.
-    [[nodiscard]] std::optional<Configuration> readLast() const;
+    /// Returns readLastFile(), unless the file may have a candidate or placed bytes. The file is then expected to stay
+    /// as it is, even with an edit. So call this only while the program has no configuration.
+    [[nodiscard]] std::optional<Configuration> readLast();
     [[nodiscard]] const std::string &path() const { return m_path; }
     /// Returns whether the path names, or will name, a file that stores its content.
     [[nodiscard]] bool isRegular() const { return !m_path.empty() && !isStream(); }
-    [[nodiscard]] bool isStream() const { return m_writer.isStream(); }
+    [[nodiscard]] bool isStream() const { return m_file.isStream(); }
 
 private:
     struct Placement {
@@ -79,14 +85,17 @@ private:
     [[nodiscard]] std::optional<Error> writeGood(const std::string &bytes, Overwrite overwrite);
     [[nodiscard]] std::optional<Error> replace(const std::string &bytes, Overwrite overwrite);
     [[nodiscard]] std::optional<std::string> content() const;
-    void removeFile() const;
+    [[nodiscard]] std::optional<Error> writeSafely(const std::string &bytes, Overwrite overwrite);
+    void recordVersion() const;
     [[nodiscard]] bool keepPlacement() const;
     [[nodiscard]] SideFile placementFile() const { return {m_path, "placed"}; }
     [[nodiscard]] Error copyProblem(const std::string &occasion) const;
 
     std::string m_path;
     const RunOptions &m_options;
-    FileWriter m_writer;
+    WatchedFile m_file;
+    std::optional<ConfigFormat> m_format; ///< Of the last write(), for a file that is restored
+    std::string m_position; ///< Likewise
     std::optional<Placement> m_placement;
     bool m_hasLeftover = false;
     bool m_owesReload = false;

@@ -10,6 +10,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <utility>
@@ -21,8 +22,9 @@ using namespace std::chrono_literals;
 
 namespace fs = std::filesystem;
 
-FileWriter::FileWriter(EventLoop &loop, std::string path)
+FileWriter::FileWriter(EventLoop &loop, std::string path, Overwrite overwrite)
     : m_path(std::move(path))
+    , m_overwrite(overwrite)
     , m_retry(loop, [this] {
         if (const std::optional<Error> problem = continueStream())
             log(problem->text);
@@ -47,7 +49,8 @@ bool FileWriter::isStream() const
     return namesStream(m_path);
 }
 
-std::optional<Error> FileWriter::write(const std::string &bytes, Overwrite overwrite)
+std::optional<Error> FileWriter::write(const std::string &bytes, Overwrite overwrite,
+                                       const std::optional<FilePermissions> &permissions)
 {
     m_error = 0;
     const Result<WriteTarget, Error> target = WriteTarget::checked(m_path);
@@ -59,7 +62,8 @@ std::optional<Error> FileWriter::write(const std::string &bytes, Overwrite overw
         m_pending = bytes;
         return continueStream();
     }
-    const Result<std::string, int> warning = writeRegularFile(target->path, bytes, overwrite);
+    const Result<std::string, int> warning
+        = writeRegularFile(target->path, bytes, std::max(overwrite, m_overwrite), permissions);
     if (!warning) {
         m_error = warning.error();
         return writeProblem(target->path, m_error);

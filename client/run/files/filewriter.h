@@ -16,13 +16,15 @@ namespace nesoi
 class FileWriter
 {
 public:
-    FileWriter(EventLoop &loop, std::string path);
+    /// overwrite: applies to each write that does not ask for more.
+    FileWriter(EventLoop &loop, std::string path, Overwrite overwrite = Overwrite::IfIrreplaceable);
     ~FileWriter();
     FileWriter(const FileWriter &) = delete;
     FileWriter &operator=(const FileWriter &) = delete;
 
     /// Returns why this failed. A FIFO gets the bytes later, when it has a reader.
-    std::optional<Error> write(const std::string &bytes, Overwrite overwrite = Overwrite::IfIrreplaceable);
+    std::optional<Error> write(const std::string &bytes, Overwrite overwrite = Overwrite::IfIrreplaceable,
+                               const std::optional<FilePermissions> &permissions = {});
     /// Returns whether the last write has failed because of a full disk or a quota.
     [[nodiscard]] bool isOutOfSpace() const { return isLackOfSpace(m_error); }
 
@@ -33,6 +35,7 @@ private:
     std::optional<Error> continueStream();
 
     std::string m_path;
+    Overwrite m_overwrite;
     std::string m_warning; ///< The last one that was logged
     int m_error = 0; ///< errno of the last write to a regular file
     Timer m_retry;

@@ -9,6 +9,9 @@
 #include "run/watches/secretresolver.h"
 #include "template/templatesource.h"
 
+#include <sys/stat.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <memory>
 #include <set>
@@ -182,15 +185,19 @@ std::optional<std::string> DryRun::render(const Template &source)
 /// bytes: null if a problem has left them unknown.
 void DryRun::checkFile(const std::string &path, const std::string *bytes, const std::string &source, bool hasSecrets)
 {
-    const Result<WritableFile, Error> file = checkWritable(path);
+    using enum WritableFile::Kind;
+    Result<WritableFile, Error> file = checkWritable(path);
+    const bool exists = file && file->kind != Created;
+    if (exists && file->kind != Stream && m_options.overwrite == Overwrite::Always && eaccess(path.c_str(), W_OK) != 0)
+        file = writeProblem(path, errno);
+    if (const auto last = WatchedFile::recordedPermissions(path); file && !exists && last)
+        file = WritableFile{(last->mode & S_IROTH) != 0 ? Public : Restricted, "with its last owner and mode"};
     if (!file)
         fail(file.error().text);
     if (!file || bytes == nullptr) {
         m_knowsAllFiles = false;
         return;
     }
-    using enum WritableFile::Kind;
-    const bool exists = file->kind != Created;
     const bool changes = file->kind == Stream || readRegularFile(path) != *bytes;
     m_needsReload = m_needsReload || changes || reloadMarkOf(path).read();
     const char *effect = !exists ? " would be created: " : changes ? " would be changed: " : " is unchanged: ";

@@ -21,6 +21,7 @@ struct RunArguments {
     std::vector<std::string> inPlaceCommands; ///< The same
     double verifyTimeout = 0; ///< 0 if the option is missing
     std::optional<std::string> checkCommand;
+    bool writesInPlace = false;
     bool provesReload = false;
     std::string onChange;
     std::optional<std::string> reloadCommand;

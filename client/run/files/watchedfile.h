@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "net/offline.h"
+#include "run/files/filewriter.h"
+
+#include <sys/stat.h>
+
+#include <optional>
+#include <string>
+
+namespace nesoi
+{
+
+/// Writes a file, logs when something else changes it, and keeps a copy of an edit before it overwrites that.
+///
+/// It reads the file only if its status has changed. A record in the cache tells the next start, and other instances,
+/// what was written. A stream is only written.
+class WatchedFile
+{
+public:
+    using Content = std::optional<std::string>; ///< Nothing stands for a missing file.
+
+    WatchedFile(EventLoop &loop, const std::string &path, Overwrite overwrite);
+
+    /// Reads the record, and calls adopt().
+    void start();
+    /// Expects what the file has now. If that is an edit, it is still copied before it is overwritten.
+    void adopt();
+    void expect(Content content);
+    [[nodiscard]] const Content &expected() const { return m_expected; }
+    /// Compares the file now, and returns whether it differs from expected().
+    bool compare();
+    /// Returns nothing if the file is missing, unreadable or huge, or if something else has taken its place.
+    [[nodiscard]] Content read() const;
+
+    /// Writes or removes the file, and expects that from now on.
+    std::optional<Error> write(const Content &content, Overwrite overwrite);
+    /// These two leave expected() as it is. before: what read() has returned before place().
+    std::optional<Error> place(const std::string &bytes);
+    std::optional<Error> putBack(const Content &before);
+
+    /// Returns whether a link, a folder or a special file has taken the place of the regular file.
+    [[nodiscard]] bool isDisplaced() const;
+    [[nodiscard]] bool isStream() const { return !S_ISREG(m_entry.stx_mode) && m_writer.isStream(); }
+    [[nodiscard]] bool isOutOfSpace() const { return m_writer.isOutOfSpace(); }
+    /// Return the permissions that a write gives the file, unless it is new.
+    [[nodiscard]] const std::optional<FilePermissions> &permissions() const { return m_record.permissions; }
+    static std::optional<FilePermissions> recordedPermissions(const std::string &path);
+
+private:
+    using Status = struct statx;
+    using Checksum = std::string; ///< Empty if it is not known
+
+    struct Record {
+        Checksum written;
+        Checksum placed;
+        std::optional<FilePermissions> permissions;
+    };
+
+    static Record readRecord(const CacheEntry &entry);
+    void saveRecord() const;
+    [[nodiscard]] Checksum readChecksum() const;
+    void notePermissions();
+    void keepEdit();
+    std::optional<Error> change(const Content &content, Overwrite overwrite);
+
+    std::string m_path;
+    FileWriter m_writer;
+    CacheEntry m_recordEntry;
+    SideFile m_copy;
+    Timer m_timer;
+    Record m_record;
+    Content m_expected;
+    Checksum m_expectedSum;
+    Checksum m_found; ///< At the last comparison
+    Checksum m_logged; ///< Of the edit that the log has reported
+    Checksum m_kept; ///< Of the edit that m_copy has
+    std::string m_stamp; ///< While the file has this stamp, m_found is valid.
+    Status m_entry{}; ///< Of the path itself, when the permissions were noted
+    Status m_target{}; ///< The same, but at the end of its links
+};
+
+} // namespace nesoi
