@@ -143,6 +143,12 @@ bool ApplicationSet::writeTemplates(bool isStart)
     return isWritten;
 }
 
+void ApplicationSet::restoreEditedFiles()
+{
+    prepareReload();
+    std::ranges::for_each(m_files, &DeliveredFile::restoreIfEdited);
+}
+
 void ApplicationSet::confirmLoad()
 {
     std::ranges::for_each(m_files, &DeliveredFile::confirmLoad);

@@ -34,6 +34,8 @@ public:
     void collectVerification() { m_admission.collectVerification(); }
     /// The program is about to read its files, so none may have bytes that are placed for a verification.
     void prepareReload() { m_admission.pause(); }
+    /// Also does prepareReload(). Call it before each start or reload that this process causes.
+    void restoreEditedFiles();
 
     void confirmLoad();
     /// The reload command has failed, and no version is to blame. Returns true if a template has another file for it.

@@ -55,6 +55,7 @@ void Reloader::run()
     if (!m_earlierCommand.empty() && Clock::now() < m_earlierCommandEnd
         && processIdentity(std::atoi(m_earlierCommand.c_str())) == m_earlierCommand)
         return m_startTimer.start(100ms);
+    m_applications.restoreEditedFiles();
     std::vector<std::string> command = m_options.reloadCommand;
     // If the service is ordered after the unit of this process, systemd lets its jobs wait until that has stopped.
     if (m_isStopping && std::filesystem::path(command.front()).filename() == "systemctl")

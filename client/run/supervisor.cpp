@@ -28,7 +28,7 @@ Supervisor::Supervisor(Nodes nodes, RunOptions options)
     , m_drain(m_loop, [this] { m_tree.terminate(); })
 {
     if (m_registration && m_options.elects)
-        m_election.emplace(m_loop, m_nodes, *m_registration, *m_options.host, m_options.roleFile,
+        m_election.emplace(m_loop, m_nodes, *m_registration, *m_options.host, m_options.roleFile, m_options.overwrite,
                            [this] { signalRole(); });
 }
 
@@ -155,14 +155,16 @@ void Supervisor::restartOrExit()
 
 void Supervisor::announceChange()
 {
-    if (m_options.onChange == RunOptions::OnChange::Restart)
+    if (m_options.onChange == RunOptions::OnChange::Restart) {
         restartProgram();
-    else if (m_options.onChange == RunOptions::OnChange::Signal)
+    } else if (m_options.onChange == RunOptions::OnChange::Signal) {
+        m_applications.restoreEditedFiles();
         m_changeSignal.send();
-    else if (m_options.reloads())
+    } else if (m_options.reloads()) {
         m_reloader.run();
-    else
+    } else {
         processLoad();
+    }
 }
 
 void Supervisor::processLoad()
@@ -183,7 +185,7 @@ void Supervisor::signalRole()
 {
     if (m_options.roleSignal == 0)
         return;
-    m_applications.prepareReload();
+    m_applications.restoreEditedFiles();
     if (m_controller.isRunning())
         m_roleSignal.send();
     else // Without a handler, the signal would end the program before its SIGTERM.
@@ -192,6 +194,7 @@ void Supervisor::signalRole()
 
 void Supervisor::start()
 {
+    m_applications.restoreEditedFiles();
     m_controller.started(false, Clock::now());
     std::vector<std::string> variables = m_applications.variables();
     ProgramStart program{.command = m_options.command, .variables = variables, .defaultSignals = {SIGTERM}};

@@ -34,14 +34,14 @@ std::string randomInstance()
 } // namespace
 
 MasterElection::MasterElection(EventLoop &loop, Nodes &nodes, Registration &registration, const HostOptions &host,
-                               std::string roleFile, std::function<void()> roleChanged)
+                               std::string roleFile, Overwrite overwrite, std::function<void()> roleChanged)
     : m_registration(registration)
     , m_service("/srv/" + host.service)
     , m_longPoll(std::clamp(host.ttl / 3, 1, 15))
     , m_roleFile(std::move(roleFile))
     , m_roleChanged(std::move(roleChanged))
     , m_rule(host.name, randomInstance(), std::chrono::seconds(host.ttl))
-    , m_writer(loop, m_roleFile)
+    , m_writer(loop, m_roleFile, overwrite)
     , m_request(loop, nodes)
     , m_requestTimer(loop, [this] { m_etag.empty() ? checkRights() : requestHosts(); })
     , m_waitTimer(loop, [this] { checkRights(); })
@@ -60,7 +60,7 @@ std::optional<Error> MasterElection::writeRole()
 {
     if (m_roleFile.empty())
         return std::nullopt;
-    return m_writer.write(m_rule.isMaster() ? "master\n" : "standby\n");
+    return m_rule.isMaster() ? m_writer.write("master\n") : m_writer.write("standby\n", Overwrite::AlsoIfDiskIsFull);
 }
 
 void MasterElection::stop()

@@ -22,7 +22,7 @@ class MasterElection
 public:
     /// roleFile: empty if there is none. roleChanged: called when the file has the new role.
     MasterElection(EventLoop &loop, Nodes &nodes, Registration &registration, const HostOptions &host,
-                   std::string roleFile, std::function<void()> roleChanged);
+                   std::string roleFile, Overwrite overwrite, std::function<void()> roleChanged);
 
     /// Writes the present role to the file, and returns why this failed.
     std::optional<Error> writeRole();

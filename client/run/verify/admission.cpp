@@ -189,7 +189,8 @@ std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
             continue;
         offers.emplace(watch.application().name, offer);
         const bool differs = !watch.ledger().wanted() || watch.ledger().differ(*offer, *watch.ledger().wanted());
-        const Verifier::Content content = differs ? New : watch.ledger().hasChanged() ? Accepted : Written;
+        const bool isUnwritten = watch.ledger().hasChanged() || watch.file().isEdited();
+        const Verifier::Content content = differs ? New : isUnwritten ? Accepted : Written;
         files.push_back({.output = &watch.application(),
                          .file = &watch.file(),
                          .bytes = offer->configuration.bytes,
@@ -209,7 +210,9 @@ std::optional<std::vector<Verifier::File>> Admission::filesOnTrial()
             return std::nullopt;
         }
         const bool differs = !file.isChosen(*bytes);
-        const Verifier::Content content = differs ? New : file.hasChanged() ? Accepted : Written;
+        const Verifier::Content content = differs         ? New
+            : file.hasChanged() || file.file().isEdited() ? Accepted
+                                                          : Written;
         files.push_back(
             {.output = &file.rendering().output, .file = &file.file(), .bytes = *std::move(bytes), .content = content});
         m_renderedHosts.push_back({.file = &file, .hosts = hosts});
