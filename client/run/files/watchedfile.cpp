@@ -246,14 +246,16 @@ std::optional<Error> WatchedFile::change(const Content &content, Overwrite overw
 /// Only logs a failure, because a rollback must not depend on the copy.
 void WatchedFile::keepEdit()
 {
-    m_kept = m_found;
     const Content edit = read();
     if (inodeStatusOf(m_path).stx_size == 0)
         return;
     if (m_logged != m_found) { // Without a record, it may be no edit. That is not worth a file in the folder.
-        if (const CacheEntry entry = cacheEntryOf(m_path, "edited"); edit && entry.write(*edit))
+        if (const CacheEntry entry = cacheEntryOf(m_path, "edited"); edit && entry.write(*edit)) {
+            m_kept = m_found;
             log("The previous content of " + m_path + " is kept in " + entry.path() + '.');
+        }
     } else if (const std::string copy = edit ? m_copy.writeOutsideFolder(*edit) : ""; !copy.empty()) {
+        m_kept = m_found;
         log("The edit of " + m_path + " is kept in " + copy + '.');
     } else {
         log("Warning: The edit of " + m_path + " is overwritten without a copy, because "
