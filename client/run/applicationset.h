@@ -42,6 +42,7 @@ public:
     bool blameRenderings(const RefusedVersion &failure);
     void releaseRenderings() { std::ranges::for_each(m_templates, &TemplateFile::release); }
     [[nodiscard]] bool owesReload() const { return std::ranges::any_of(m_files, &DeliveredFile::owesReload); }
+    [[nodiscard]] bool isOutOfSpace() const { return std::ranges::any_of(m_files, &DeliveredFile::isOutOfSpace); }
     /// Returns whether all files exist, whatever they contain.
     [[nodiscard]] bool hasFiles() const;
 

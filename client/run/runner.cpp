@@ -96,7 +96,7 @@ void Runner::reconcile()
 void Runner::publish(bool hasCurrentVersions)
 {
     if (hasCurrentVersions)
-        m_registration->setVersions(m_applications.versions(), m_controller.isTrying());
+        m_registration->setVersions(m_applications.versions(), m_controller.isRunning() && m_controller.isTrying());
     m_registration->setRefusals(m_applications.refusals());
     m_registration->setLateStates(m_applications.collect(&ApplicationWatch::lateState));
     m_reporter->update();

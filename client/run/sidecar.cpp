@@ -40,7 +40,7 @@ int Sidecar::exec()
     processEvents();
     if (m_registration && m_host > Host::Unknown && m_host < Host::Draining) {
         if (m_stop == Stop::RolledBack && m_controller.isLoaded())
-            m_registration->setVersions(m_applications.collect(&ApplicationWatch::goodVersion), false);
+            m_registration->setVersions(m_applications.versions(), false);
         m_registration->leaveHost(m_loop);
         m_reporter->setUnlisted(true);
     }

@@ -195,6 +195,8 @@ void Supervisor::signalRole()
 void Supervisor::start()
 {
     m_applications.restoreEditedFiles();
+    if (m_applications.isOutOfSpace())
+        log("The program starts with its last good files. Free some space, and it gets the new ones.");
     m_controller.started(false, Clock::now());
     std::vector<std::string> variables = m_applications.variables();
     ProgramStart program{.command = m_options.command, .variables = variables, .defaultSignals = {SIGTERM}};

@@ -146,7 +146,9 @@ bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
         members["refused_document"] = jsonString(documentOf(memory.refused));
     if (memory.candidateRefusal)
         members["refused_candidate"] = refusalEntry(*memory.candidateRefusal);
-    return file.write(printCompact(jsonObject(members)));
+    // A failed rollout should leave nothing in the program's folder.
+    const std::string text = printCompact(jsonObject(members));
+    return memory.versions.empty() ? !file.writeOutsideFolder(text).empty() : file.write(text);
 }
 
 /// hasAllVersions: otherwise the file exists only while a rollout has left a refusal.

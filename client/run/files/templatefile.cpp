@@ -130,14 +130,28 @@ std::optional<Error> TemplateFile::apply(bool isStart)
     else if (isOriginal() || m_heldBytes)
         problem = m_file.writeBack(m_heldBytes ? m_file.loaded() : m_file.original(), isNeeded);
     else if (m_chosen->hosts)
-        problem = m_file.write(asText(m_chosen->bytes), isNeeded);
+        problem = m_file.write(asText(m_chosen->bytes), isNeeded, {},
+                               isReturning() ? Overwrite::AlsoIfDiskIsFull : Overwrite::IfIrreplaceable);
     if (m_current && m_current->offers != m_chosen->offers)
         m_mayHoldBack = false;
     if (!problem)
         m_current = m_chosen;
     else if (m_chosen->goodBytes && m_current && !m_current->goodBytes) // A part of the file may be overwritten.
         m_file.restoreGoodFile();
+    if (!m_current && m_file.allowsStartWithLastFile()) {
+        if (std::optional<Configuration> last = m_file.readLast())
+            m_current = Content{.bytes = std::move(last->bytes)};
+    }
     return problem;
+}
+
+/// Returns whether the file gets an earlier version of an application back.
+bool TemplateFile::isReturning() const
+{
+    return m_current && std::ranges::any_of(m_chosen->offers, [this](const auto &chosen) {
+               const auto current = m_current->offers.find(chosen.first);
+               return current != m_current->offers.end() && chosen.second->version() < current->second->version();
+           });
 }
 
 bool TemplateFile::holdBack(const RefusedVersion &failure)

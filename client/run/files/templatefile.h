@@ -77,6 +77,7 @@ private:
     };
 
     [[nodiscard]] static bool contains(const std::optional<Content> &content, const SharedOffer &offer);
+    [[nodiscard]] bool isReturning() const;
     [[nodiscard]] Offers ownOf(const Offers &offers) const;
     [[nodiscard]] bool needsOriginal(const Offers &offers) const;
 

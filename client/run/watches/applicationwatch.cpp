@@ -70,6 +70,8 @@ void ApplicationWatch::receive(const HttpResponse &response)
         receiveDocument(response);
     else if (response.status == 404 && m_ledger.good())
         log("The application " + m_path + " was deleted. The program keeps its configuration.");
+    else if (response.status == 404 && m_options.fallback > 0 && !m_ledger.memory().versions.empty())
+        useLocalCopy("was deleted.");
     else if (response.status == 404 && m_application.isOnlyInTemplates)
         log("A template needs " + m_path + ": It does not exist.");
     else if (response.status == 404 && !m_options.hasProgram())
@@ -109,18 +111,23 @@ void ApplicationWatch::receiveDocument(const HttpResponse &response)
         store();
 }
 
+/// Names a local copy. Without a version in `using`, the status and rollouts would miss the host. offer: may be null.
+SharedOffer ApplicationWatch::withRecordedVersion(const SharedOffer &offer) const
+{
+    if (!offer || !offer->version().empty())
+        return offer;
+    Offer copy = *offer;
+    copy.position = m_copy.position();
+    copy.configuration.version = WatchPosition(m_path, copy.position).updatedAt();
+    return std::make_shared<const Offer>(std::move(copy));
+}
+
 /// Keeps the version of the program if the nodes have lost it in a recovery. Otherwise returns false.
 bool ApplicationWatch::keepNewerVersion(const HttpResponse &older)
 {
     if (older.recoveredAt.empty())
         return false;
-    SharedOffer kept = m_ledger.good() ? m_ledger.good() : m_copy.read();
-    if (kept && kept->version().empty()) { // Without a version in `using`, the status and rollouts would miss the host.
-        Offer copy = *kept;
-        copy.position = m_copy.position();
-        copy.configuration.version = WatchPosition(m_path, copy.position).updatedAt();
-        kept = std::make_shared<const Offer>(std::move(copy));
-    }
+    const SharedOffer kept = withRecordedVersion(m_ledger.good() ? m_ledger.good() : m_copy.read());
     std::string restored = stringMember(parseResponse(older.body), "updated_at");
     if (!kept || kept->version() <= restored || kept->version() > older.recoveredAt)
         return false;
@@ -267,9 +274,13 @@ std::string ApplicationWatch::lateState() const
 
 std::string ApplicationWatch::usedVersion() const
 {
-    if (m_controller.isRunning() || m_options.reloads())
-        return m_ledger.usedVersion();
-    return WatchPosition(m_path, m_copy.position()).updatedAt(); // The service has what an earlier run has written.
+    using enum Controller::Program;
+    if (m_controller.program() == Waiting && !m_options.reloads()) // The service has what an earlier run has written.
+        return WatchPosition(m_path, m_copy.position()).updatedAt();
+    const bool hasCandidate = m_ledger.written() && m_ledger.written()->isCandidate();
+    if (m_controller.program() == Stopping && m_controller.isLoaded() && hasCandidate) // See ApplicationSet::finish().
+        return m_ledger.good()->version();
+    return m_ledger.usedVersion();
 }
 
 bool ApplicationWatch::write(const SharedOffer &offer, bool isStart)
@@ -280,6 +291,8 @@ bool ApplicationWatch::write(const SharedOffer &offer, bool isStart)
             m_ledger.writeFailed();
         if (offer->isCandidate() && m_ledger.wanted() != offer && !m_ledger.hasChanged())
             m_file.restoreGoodFile(); // A part of the file may be overwritten.
+        if (!m_ledger.written() && !offer->isCandidate() && m_file.allowsStartWithLastFile())
+            m_ledger.keepFiles(m_options.keepsVersions() ? m_copy.read() : withRecordedVersion(m_copy.read()));
         return false;
     }
     if (offer->isCandidate() && offer != m_ledger.written())
@@ -303,7 +316,11 @@ std::optional<Error> ApplicationWatch::writeFile(const SharedOffer &offer, bool 
         return m_file.writeBack(m_file.original(), isNeeded);
     if (offer->isCandidate())
         return m_file.writeCandidate(offer->configuration.bytes, m_ledger.good()->configuration, isNeeded);
-    return m_file.write(offer->configuration, isNeeded, offer->position);
+    const std::vector<SharedOffer> kept = m_ledger.memory().versions;
+    const bool isEarlier = (!kept.empty() && offer == kept.front())
+        || (m_ledger.written() && offer->version() < m_ledger.written()->version());
+    return m_file.write(offer->configuration, isNeeded, offer->position,
+                        isEarlier ? Overwrite::AlsoIfDiskIsFull : Overwrite::IfIrreplaceable);
 }
 
 Offers offersOf(const std::list<ApplicationWatch> &watches, SharedOffer (Ledger::*version)() const)

@@ -46,13 +46,13 @@ public:
 
     // What the host reports. Each may be empty.
     [[nodiscard]] std::string usedVersion() const;
-    [[nodiscard]] std::string goodVersion() const { return m_ledger.good() ? m_ledger.good()->version() : ""; }
     [[nodiscard]] std::string rolloutToReport() const { return m_rollout ? m_rollout->rule().versionToReport() : ""; }
     [[nodiscard]] std::string lateState() const;
 
 private:
     void receive(const HttpResponse &response);
     void receiveDocument(const HttpResponse &response);
+    [[nodiscard]] SharedOffer withRecordedVersion(const SharedOffer &offer) const;
     [[nodiscard]] bool keepNewerVersion(const HttpResponse &older);
     void store();
     void useLocalCopy(const std::string &reason);
