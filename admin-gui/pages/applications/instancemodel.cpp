@@ -95,7 +95,7 @@ InstanceModel::Rows InstanceModel::registeredInstances() const
         if (host.isOutOfService)
             row.state = OutOfService;
         else if (host.isAlive && use->version < stored)
-            row.state = use->refusedVersion == stored ? Refusing : Outdated;
+            row.state = use->refuses(stored) ? Refusing : Outdated;
         rows.insert(host.path().text(), row);
     }
     return rows;
