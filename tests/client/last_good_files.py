@@ -29,10 +29,10 @@ class DeletedApplications(FragileTest):
             eventually("the program is restarted", lambda: "2" in json.dumps(self.loaded()))
             client.stop()
 
-    def test_it_needs_no_file_and_the_host_names_its_version(self):
+    def test_an_edit_is_not_the_last_good_file_and_the_host_names_its_version(self):
         self.run_fragile(f"{FILE} {PATIENT} {RESTARTED}").stop()
         self.node.request("DELETE", SHOP)
-        self.file.unlink()
+        self.file.write_text("9\n")
         self.run_fragile(f"{FILE} {PATIENT} {RESTARTED}")
         self.await_using(self.base)
 

@@ -68,22 +68,28 @@ void ApplicationWatch::receive(const HttpResponse &response)
 {
     if (response.status == 200)
         receiveDocument(response);
-    else if (response.status == 404 && m_ledger.good())
-        log("The application " + m_path + " was deleted. The program keeps its configuration.");
-    else if (response.status == 404 && m_options.fallback > 0 && !m_ledger.memory().versions.empty())
-        useLocalCopy("was deleted.");
-    else if (response.status == 404 && m_application.isOnlyInTemplates)
-        log("A template needs " + m_path + ": It does not exist.");
-    else if (response.status == 404 && !m_options.hasProgram())
-        useLocalCopy("does not exist.");
     else if (response.status == 404)
-        log("The application " + m_path + " does not exist yet. The program starts when it is created.");
+        receiveAbsence();
     else if (m_ledger.good())
         log("Changes to " + m_path + " cannot be received at the moment: " + problemOf(response));
     else
         useLocalCopy("cannot be read: " + problemOf(response));
     m_hasAsked |= !m_applicationSecrets.isWaiting();
     m_changed();
+}
+
+void ApplicationWatch::receiveAbsence()
+{
+    if (m_options.fallback > 0 && m_options.hasProgram())
+        m_ledger.useLocalCopy(nullptr); // Only a version that was kept is known to be good.
+    if (m_ledger.good())
+        log("The application " + m_path + " was deleted. The program keeps its configuration.");
+    else if (m_application.isOnlyInTemplates)
+        log("A template needs " + m_path + ": It does not exist.");
+    else if (m_options.hasProgram())
+        log("The application " + m_path + " does not exist yet. The program starts when it is created.");
+    else
+        useLocalCopy("does not exist.");
 }
 
 void ApplicationWatch::receiveDocument(const HttpResponse &response)

@@ -51,6 +51,7 @@ public:
 
 private:
     void receive(const HttpResponse &response);
+    void receiveAbsence();
     void receiveDocument(const HttpResponse &response);
     [[nodiscard]] SharedOffer withRecordedVersion(const SharedOffer &offer) const;
     [[nodiscard]] bool keepNewerVersion(const HttpResponse &older);
