@@ -58,16 +58,17 @@ class Remembering(FragileTest):
 
     def test_a_template_falls_back_without_nodes_and_without_a_cache(self):
         self.environment["XDG_CACHE_HOME"] = "/dev/null"
-        (self.folder / "in").write_text("{{app/shop/value}}\n")
+        (self.folder / "in").write_text('"{{app/shop/value}}{{#srv/db}} {{name}}{{/srv/db}}"\n')
+        self.node.put("/srv/db/a", {"name": "a", "endpoints": {}})
         self.store({"value": 1})
-        client = self.run_fragile(f"--template in=shop.json {RESTARTED}")
+        client = self.run_fragile(f"--template in=shop.json {RESTARTED}", "1 a")
         self.store({"value": 2})
-        self.await_loaded(1, 2)
+        self.await_loaded("1 a", "2 a")
         client.stop()
         self.node.kill()
-        self.run_fragile(f"--template in=shop.json {RESTARTED}", 2)
+        self.run_fragile(f"--template in=shop.json {RESTARTED}", "2 a")
         self.crash()
-        self.await_loaded(2, 1)
+        self.await_loaded("2 a", "1 a")
 
     def test_a_candidate_stays_refused_if_nesoi_is_killed_before_the_leader_knows(self):
         relay = self.use_relay()

@@ -5,6 +5,7 @@
 #include "base/output.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace nesoi
@@ -26,6 +27,8 @@ void TemplateFile::start()
         log("Warning: nesoi-secret(…) in " + m_rendering.source.path
             + " is ordinary text. Put the reference into an application, and print it as {{app/NAME/KEY}}.");
     m_file.start();
+    if (m_options.fallback <= 0)
+        hostsFile().remove();
     m_mayHoldBack = !m_file.owesReload() && !m_file.hasLeftover();
     m_sources.follow(m_rendering.source, m_rendering.output.file);
     updateHosts(); // A template may have no services.
@@ -104,7 +107,7 @@ void TemplateFile::choose(const Offers &chosen, const Offers &good)
     m_chosen = std::move(content);
 }
 
-void TemplateFile::useLastFile()
+void TemplateFile::useLastFile(const Offers &chosen)
 {
     if (m_chosen)
         return;
@@ -116,6 +119,29 @@ void TemplateFile::useLastFile()
     }
     log("The program uses " + m_file.path() + " as it is.");
     m_chosen = Content{.bytes = std::move(last->bytes)};
+    recallHosts(chosen);
+}
+
+/// With the hosts from which the last file was rendered, it can fall back before a node responds.
+void TemplateFile::recallHosts(const Offers &chosen)
+{
+    const ConfigValue kept = parseResponse(hostsFile().read().value_or(""));
+    const auto hosts = std::make_shared<TemplateValues>();
+    for (const ConfigValue &list : kept.children)
+        hosts->emplace(list.key, list);
+    const auto isKept = [&hosts](const auto &list) { return hosts->contains(list.first); };
+    if (m_latestHosts || !std::ranges::all_of(m_rendering.source.selections, isKept)
+        || !std::ranges::all_of(m_rendering.source.serviceLists, isKept) || !canRender(chosen, hosts))
+        return;
+    if (const Result<std::string, Error> bytes = render(chosen, *hosts); bytes && isChosen(*bytes))
+        accept(hosts);
+}
+
+void TemplateFile::keepHosts() const
+{
+    const bool canFallBack = m_options.fallback > 0 && !m_chosen->offers.empty() && m_file.isRegular();
+    if (canFallBack && m_chosen->hosts && !m_chosen->hosts->empty() && m_latestHosts)
+        std::ignore = hostsFile().writeOutsideFolder(printCompact(jsonObject(*m_chosen->hosts)));
 }
 
 std::optional<Error> TemplateFile::apply(bool isStart)
@@ -134,6 +160,8 @@ std::optional<Error> TemplateFile::apply(bool isStart)
                                isReturning() ? Overwrite::AlsoIfDiskIsFull : Overwrite::IfIrreplaceable);
     if (m_current && m_current->offers != m_chosen->offers)
         m_mayHoldBack = false;
+    if (!problem && isNeeded)
+        keepHosts();
     if (!problem)
         m_current = m_chosen;
     else if (m_chosen->goodBytes && m_current && !m_current->goodBytes) // A part of the file may be overwritten.

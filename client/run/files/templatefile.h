@@ -43,7 +43,7 @@ public:
     /// Renders what apply() writes, if an input has changed. good: the versions to which candidates return.
     void choose(const Offers &chosen, const Offers &good);
     /// Lets the program use the existing file if no rendering is accepted.
-    void useLastFile();
+    void useLastFile(const Offers &chosen);
     std::optional<Error> apply(bool isStart);
 
     void confirmLoad() { m_mayHoldBack = true; }
@@ -77,6 +77,9 @@ private:
     };
 
     [[nodiscard]] static bool contains(const std::optional<Content> &content, const SharedOffer &offer);
+    void recallHosts(const Offers &chosen);
+    void keepHosts() const;
+    [[nodiscard]] SideFile hostsFile() const { return {m_file.path(), "hosts"}; }
     [[nodiscard]] bool isReturning() const;
     [[nodiscard]] Offers ownOf(const Offers &offers) const;
     [[nodiscard]] bool needsOriginal(const Offers &offers) const;

@@ -78,7 +78,8 @@ void Admission::advance()
     // Hosts that keep changing must not delay the start, so one round after the first one is enough.
     const bool hasTrial = !m_trials.empty() || beginRound();
     if (m_phase == Phase::Starting && (!hasTrial || m_rounds > 2)) {
-        std::ranges::for_each(m_templates, &TemplateFile::useLastFile);
+        for (TemplateFile &file : m_templates)
+            file.useLastFile(offersOf(m_watches, &Ledger::wanted));
         m_phase = Phase::Settled;
         m_changed();
     }
