@@ -232,7 +232,8 @@ void Ledger::accept(const Entry &entry)
             supersede(other, entry);
         if (other.kind != Kind::Stored || entry.kind != Kind::Stored || &other == &entry)
             continue;
-        if (twin || !(isEstablished(other.state) || (&other == m_written && isUsable(other.state))))
+        const bool isInUse = isEstablished(other.state) || (&other == m_written && isUsable(other.state));
+        if (twin || !isInUse)
             supersede(other, entry);
         else if (!differ(*other.offer, *entry.offer))
             twin = &other;

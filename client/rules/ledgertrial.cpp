@@ -328,7 +328,8 @@ Ledger::Memory Ledger::memory() const
         const bool isKept = isEstablished(entry.state) || (entry.state == Acquitted && &entry == m_loaded);
         if (entry.kind == Kind::Stored && isKept && (entry.state == Proven || !entry.offer->version().empty()))
             memory.versions.push_back(entry.offer);
-        if (!isOfProgram(entry.failure) || !(isReported(entry) || entry.state == Refused || entry.state == Barred))
+        const bool isRefused = isReported(entry) || entry.state == Refused || entry.state == Barred;
+        if (!isRefused || !isOfProgram(entry.failure))
             continue;
         if (entry.kind == Kind::Candidate) {
             memory.candidateRefusal = entry.failure;
