@@ -96,11 +96,13 @@ void Ledger::load(Time now)
         if (&other != m_written && hasFailedReload(other, Suspect))
             apply(other, EarlierWorks);
     }
-    // A failure returns to the last version that was healthy, and from there to the proven one.
+    // A failure returns to the last version that was healthy, and from there to the proven one. A local copy may be an
+    // edit, so it does not count.
     int healthy = 0;
     for (const Entry *earlier : storedBefore(*m_written)) {
-        healthy += earlier->state == Healthy ? 1 : 0;
-        if (earlier->state != Proven && (earlier->state != Healthy || healthy > 1))
+        const bool wasHealthy = earlier->state == Healthy && !earlier->offer->version().empty();
+        healthy += wasHealthy ? 1 : 0;
+        if (earlier->state != Proven && (!wasHealthy || healthy > 1))
             supersede(*earlier, *m_written);
     }
     advanceTo(now);

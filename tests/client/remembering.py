@@ -56,6 +56,16 @@ class Remembering(FragileTest):
         self.crash()
         self.await_loaded(1, "own")
 
+    def test_an_edit_from_a_start_without_nodes_is_no_fallback(self):
+        relay = self.use_relay()
+        self.run_fragile(f"{FILE} {RESTARTED}").stop()
+        self.file.write_text('"edit"\n')
+        relay.respond_itself(SHOP, (503, b""))
+        self.run_fragile(f"{FILE} {RESTARTED}", "edit")
+        self.store("crash")
+        relay.responses.clear()
+        self.await_loaded("edit", "crash", 1)
+
     def test_a_template_falls_back_without_nodes_and_without_a_cache(self):
         self.environment["XDG_CACHE_HOME"] = "/dev/null"
         (self.folder / "in").write_text('"{{app/shop/value}}{{#srv/db}} {{name}}{{/srv/db}}"\n')
