@@ -72,6 +72,11 @@ class InPlace(EditTest):
             result = self.shell(f"{AS_USER} nesoi run --in-place --app shop=own/file {option} -- true", 1)
             self.assertIn("Permission denied", result.stderr)
 
+    def test_the_log_says_what_to_do_if_the_file_is_replaced(self):
+        client = self.run_fragile(f"{FILE} --in-place")
+        self.shell("sed -i s/1/9/ shop.json")
+        client.await_output("Restart the containers that mount shop.json")
+
     def test_it_needs_a_file(self):
         self.assertIn("needs a file", self.shell("nesoi run --in-place --app shop -- true", 2).stderr)
 

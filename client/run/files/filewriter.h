@@ -30,6 +30,7 @@ public:
 
     /// Returns whether the path names something that does not store its content: a device, a FIFO or a descriptor.
     [[nodiscard]] bool isStream() const;
+    [[nodiscard]] bool writesInPlace() const { return m_overwrite == Overwrite::Always; }
 
 private:
     std::optional<Error> continueStream();

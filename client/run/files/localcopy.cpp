@@ -107,7 +107,7 @@ void LocalCopy::keep(const Ledger &ledger)
         m_memory = std::move(memory);
     else if (!memory.versions.empty())
         warnOnce("The last good version of /app/" + m_application.name
-                 + " cannot be kept, so it is lost when nesoi is restarted. Set XDG_CACHE_HOME to a folder of this "
+                 + " cannot be kept, so it may be lost when nesoi is restarted. Set XDG_CACHE_HOME to a folder of this "
                    "user with free space.");
 }
 

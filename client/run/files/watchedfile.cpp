@@ -15,6 +15,7 @@
 #include <ctime>
 #include <iomanip>
 #include <sstream>
+#include <tuple>
 #include <utility>
 
 namespace nesoi
@@ -130,6 +131,8 @@ bool WatchedFile::compare()
         const char *event = isDisplaced() ? " was replaced" : status.stx_mode == 0 ? " was deleted" : " was edited";
         log("Warning: " + m_path + event + " outside nesoi."
             + (differs ? " It is restored before the next start or reload that nesoi causes." : ""));
+        if (differs && m_writer.writesInPlace() && inodeOf(status) != inodeOf(m_target))
+            log("Restart the containers that mount " + m_path + ", because they no longer see its changes.");
     }
     return differs;
 }
@@ -229,6 +232,8 @@ std::optional<Error> WatchedFile::change(const Content &content, Overwrite overw
     } else if (m_found != checksum && m_found != m_record.written && m_found != m_record.placed && m_found != m_kept) {
         keepEdit();
     }
+    if (m_found != checksum) // After a kill, the next start must not take this write for an edit.
+        std::ignore = writeRecord(checksum);
     if (content) {
         const bool isSameInode = m_target.stx_mode != 0 && inodeOf(inodeStatusOf(m_path)) == inodeOf(m_target);
         if (std::optional<Error> problem
@@ -282,18 +287,24 @@ WatchedFile::Record WatchedFile::readRecord(const CacheEntry &entry)
 
 void WatchedFile::saveRecord() const
 {
-    if (!m_record.permissions || (m_record.written.empty() && m_record.placed.empty()))
-        return m_recordEntry.remove();
+    if (!writeRecord(m_record.placed)) // With an outdated record, the file would seem to be edited.
+        m_recordEntry.remove();
+}
+
+/// Returns false if this fails, or if there is nothing to record.
+bool WatchedFile::writeRecord(const Checksum &placed) const
+{
+    if (!m_record.permissions || (m_record.written.empty() && placed.empty()))
+        return false;
     const FilePermissions &last = *m_record.permissions;
     std::ostringstream text;
-    text << std::quoted(m_record.written) << ' ' << std::quoted(m_record.placed) << ' ' << last.owner << ' '
-         << last.group << ' ' << last.mode;
+    text << std::quoted(m_record.written) << ' ' << std::quoted(placed) << ' ' << last.owner << ' ' << last.group << ' '
+         << last.mode;
     for (const auto &[name, value] : last.attributes) {
         if (!name.starts_with("user.nesoi."))
             text << '\n' << std::quoted(name) << ' ' << std::quoted(value);
     }
-    if (!m_recordEntry.write(text.str())) // With an outdated record, the file would seem to be edited.
-        m_recordEntry.remove();
+    return m_recordEntry.write(text.str());
 }
 
 } // namespace nesoi

@@ -62,6 +62,7 @@ private:
 
     static Record readRecord(const CacheEntry &entry);
     void saveRecord() const;
+    [[nodiscard]] bool writeRecord(const Checksum &placed) const;
     [[nodiscard]] Checksum readChecksum() const;
     void notePermissions();
     void keepEdit();
