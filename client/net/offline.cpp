@@ -222,6 +222,11 @@ void recordFormat(const std::string &file, ConfigFormat format)
     writeAttribute(file, formatAttribute, std::string(formatName(format)));
 }
 
+std::optional<ConfigFormat> recordedFormat(const std::string &file)
+{
+    return parseFormat(readAttribute(file, formatAttribute));
+}
+
 void recordPosition(const std::string &file, const std::string &position)
 {
     writeAttribute(file, versionAttribute, position);
@@ -235,7 +240,7 @@ std::string recordedPosition(const std::string &file)
 std::optional<Configuration> readLastFile(const std::string &file)
 {
     const std::optional<std::string> bytes = readRegularFile(file);
-    const std::optional<ConfigFormat> recorded = parseFormat(readAttribute(file, formatAttribute));
+    const std::optional<ConfigFormat> recorded = recordedFormat(file);
     if (!bytes || (bytes->empty() && !recorded)) // Users create an empty file to set its permissions.
         return std::nullopt;
     const std::string text = decodeText(*bytes).text;

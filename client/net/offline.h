@@ -72,6 +72,8 @@ std::optional<std::string> readRegularFile(const std::string &path);
 
 /// Records the format of a regular file for readLastFile(): in an extended attribute, or else in the cache.
 void recordFormat(const std::string &file, ConfigFormat format);
+/// Returns nothing unless `nesoi run` has written this file.
+std::optional<ConfigFormat> recordedFormat(const std::string &file);
 
 /// Records which version a regular file has, in the same way. position: OrderedWatch::position().
 void recordPosition(const std::string &file, const std::string &position);

@@ -41,7 +41,10 @@ public:
     /// Returns whether the last write to the file has failed because of a full disk or a quota.
     [[nodiscard]] bool isOutOfSpace() const { return m_file.isOutOfSpace(); }
     /// Returns whether the program may start although that write has failed. Other causes need a correction.
-    [[nodiscard]] bool allowsStartWithLastFile() const { return isOutOfSpace() && m_options.hasProgram(); }
+    [[nodiscard]] bool allowsStartWithLastFile() const
+    {
+        return isOutOfSpace() && m_options.hasProgram() && recordedFormat(m_path);
+    }
     /// Puts the good version back if the file may have a candidate or placed bytes. Returns whether it had the former.
     bool restoreGoodFile();
     /// The candidate has become the good version.
