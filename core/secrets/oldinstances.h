@@ -4,7 +4,7 @@
 #pragma once
 
 #include "resource/document.h"
-#include "rollout/hostreport.h"
+#include "rollout/instances/hostreport.h"
 #include "store/store.h"
 
 #include <optional>

@@ -5,10 +5,10 @@
 
 #include "config/editing/secretvalues.h"
 #include "config/formats/format.h"
-#include "rollout/failedpins.h"
-#include "rollout/proposal.h"
-#include "rollout/recordmembers.h"
-#include "rollout/rollout.h"
+#include "rollout/records/failedpins.h"
+#include "rollout/records/proposal.h"
+#include "rollout/records/recordmembers.h"
+#include "rollout/records/rollout.h"
 #include "secrets/secretversion.h"
 #include "store/recovery.h"
 

@@ -4,7 +4,7 @@
 #include "secrets/secretversion.h"
 
 #include "config/text/encoding.h"
-#include "rollout/recordmembers.h"
+#include "rollout/records/recordmembers.h"
 
 #include <algorithm>
 

@@ -8,7 +8,7 @@
 #include "history/historycodec.h"
 #include "history/historycopier.h"
 #include "history/pagedescriber.h"
-#include "rollout/rollout.h"
+#include "rollout/records/rollout.h"
 #include "storage/writer.h"
 #include "store/recordfields.h"
 

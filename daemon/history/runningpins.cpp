@@ -5,7 +5,7 @@
 
 #include "config/formats/format.h"
 #include "history/historyaccess.h"
-#include "rollout/recordmembers.h"
+#include "rollout/records/recordmembers.h"
 
 #include <algorithm>
 #include <iterator>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/metricreading.h"
+#include "rollout/records/metricreading.h"
 
 class QNetworkReply;
 

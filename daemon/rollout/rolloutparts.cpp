@@ -4,7 +4,7 @@
 #include "rollout/rolloutparts.h"
 
 #include "config/formats/format.h"
-#include "rollout/rollout.h"
+#include "rollout/records/rollout.h"
 
 #include <algorithm>
 #include <utility>

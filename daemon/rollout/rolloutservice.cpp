@@ -7,7 +7,7 @@
 #include "gossip/gossipservice.h"
 #include "history/historyservice.h"
 #include "rollout/prometheusclient.h"
-#include "rollout/proposal.h"
+#include "rollout/records/proposal.h"
 #include "store/recordfields.h"
 
 #include <QLoggingCategory>

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "live/liveness.h"
-#include "rollout/latecomers.h"
-#include "rollout/rolloutdriver.h"
+#include "rollout/instances/latecomers.h"
+#include "rollout/leader/rolloutdriver.h"
 #include "rollout/rolloutparts.h"
 #include "storage/writer.h"
 #include "store/store.h"

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "config/instances/patches.h"
-#include "rollout/hostreport.h"
+#include "rollout/instances/hostreport.h"
 #include "store/store.h"
 
 #include <QHash>

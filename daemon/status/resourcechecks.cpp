@@ -5,9 +5,9 @@
 
 #include "resource/application.h"
 #include "resource/token.h"
-#include "rollout/hostreport.h"
-#include "rollout/proposal.h"
-#include "rollout/recordmembers.h"
+#include "rollout/instances/hostreport.h"
+#include "rollout/records/proposal.h"
+#include "rollout/records/recordmembers.h"
 #include "secrets/pins.h"
 #include "store/recordfields.h"
 #include "store/recovery.h"

@@ -6,8 +6,8 @@
 #include "config/values/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "resource/resourcepath.h"
-#include "rollout/recordmembers.h"
-#include "rollout/revertwatch.h"
+#include "rollout/leader/revertwatch.h"
+#include "rollout/records/recordmembers.h"
 
 #include <QJsonDocument>
 #include <QVariant>

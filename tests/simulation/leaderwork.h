@@ -4,7 +4,7 @@
 #pragma once
 
 #include "cluster.h"
-#include "rollout/rolloutdriver.h"
+#include "rollout/leader/rolloutdriver.h"
 
 #include <functional>
 #include <map>

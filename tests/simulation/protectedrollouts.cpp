@@ -4,9 +4,9 @@
 #include "protectedrollouts.h"
 
 #include "resource/token.h"
-#include "rollout/policyrules.h"
-#include "rollout/reviews.h"
-#include "rollout/startrequest.h"
+#include "rollout/requests/policyrules.h"
+#include "rollout/requests/reviews.h"
+#include "rollout/requests/startrequest.h"
 #include "store/recordfields.h"
 #include "store/schemacheck.h"
 

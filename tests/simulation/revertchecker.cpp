@@ -3,7 +3,7 @@
 
 #include "revertchecker.h"
 
-#include "rollout/proposal.h"
+#include "rollout/records/proposal.h"
 
 #include <QByteArrayList>
 

@@ -5,7 +5,7 @@
 
 #include "cluster.h"
 #include "leaderwork.h"
-#include "rollout/rolloutdriver.h"
+#include "rollout/leader/rolloutdriver.h"
 
 #include <map>
 #include <optional>

@@ -3,7 +3,7 @@
 
 #include "simulatedreverts.h"
 
-#include "rollout/startrequest.h"
+#include "rollout/requests/startrequest.h"
 #include "simulatedrollouts.h"
 
 #include <algorithm>

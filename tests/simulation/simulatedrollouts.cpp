@@ -3,7 +3,7 @@
 
 #include "simulatedrollouts.h"
 
-#include "rollout/startrequest.h"
+#include "rollout/requests/startrequest.h"
 
 #include <algorithm>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/rolloutoptions.h"
+#include "rollout/records/rolloutoptions.h"
 #include "simulatedinstance.h"
 
 #include <deque>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/latecomers.h"
+#include "rollout/instances/latecomers.h"
 #include "sitechecker.h"
 
 #include <array>

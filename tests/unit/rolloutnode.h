@@ -4,9 +4,9 @@
 #pragma once
 
 #include "resource/application.h"
-#include "rollout/rolloutdriver.h"
-#include "rollout/rolloutplan.h"
-#include "rollout/startrequest.h"
+#include "rollout/leader/rolloutdriver.h"
+#include "rollout/requests/rolloutplan.h"
+#include "rollout/requests/startrequest.h"
 #include "store/version.h"
 
 #include <QByteArrayList>

@@ -4,7 +4,7 @@
 #include "config/formats/format.h"
 #include "config/rollout/hostcause.h"
 #include "resource/document.h"
-#include "rollout/rolloutoptions.h"
+#include "rollout/records/rolloutoptions.h"
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "rollout/reviews.h"
+#include "rollout/requests/reviews.h"
 #include "rolloutnode.h"
 #include "store/recordfields.h"
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "resource/application.h"
-#include "rollout/rolloutdriver.h"
-#include "rollout/rolloutplan.h"
-#include "rollout/startrequest.h"
+#include "rollout/leader/rolloutdriver.h"
+#include "rollout/requests/rolloutplan.h"
+#include "rollout/requests/startrequest.h"
 #include "rolloutnode.h"
 #include "store/recordfields.h"
 #include "store/version.h"

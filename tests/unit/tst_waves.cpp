@@ -3,8 +3,8 @@
 
 #include "config/formats/format.h"
 #include "config/rollout/rolloutpart.h"
-#include "rollout/latecomers.h"
-#include "rollout/refusals.h"
+#include "rollout/instances/latecomers.h"
+#include "rollout/instances/refusals.h"
 #include "rolloutnode.h"
 #include "store/recordfields.h"
 

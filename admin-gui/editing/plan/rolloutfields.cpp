@@ -4,7 +4,7 @@
 #include "editing/plan/rolloutfields.h"
 
 #include "resource/policy.h"
-#include "rollout/rolloutoptions.h"
+#include "rollout/records/rolloutoptions.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/label.h"

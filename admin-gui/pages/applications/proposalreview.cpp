@@ -5,7 +5,7 @@
 
 #include "client/transport/clusterclient.h"
 #include "models/agetext.h"
-#include "rollout/reviews.h"
+#include "rollout/requests/reviews.h"
 
 #include <algorithm>
 

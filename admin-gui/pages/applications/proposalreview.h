@@ -4,7 +4,7 @@
 #pragma once
 
 #include "resource/policy.h"
-#include "rollout/proposal.h"
+#include "rollout/records/proposal.h"
 
 #include <QCoreApplication>
 #include <QStringList>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "rollout/rollout.h"
+#include "rollout/records/rollout.h"
 
 #include <QWidget>
 

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "editing/plan/plan.h"
-#include "rollout/proposal.h"
-#include "rollout/rollout.h"
+#include "rollout/records/proposal.h"
+#include "rollout/records/rollout.h"
 
 #include <QCoreApplication>
 

@@ -5,7 +5,7 @@
 
 #include "client/transport/clusterclient.h"
 #include "editing/pagecontext.h"
-#include "rollout/rollout.h"
+#include "rollout/records/rollout.h"
 
 #include <QWidget>
 

@@ -5,8 +5,8 @@
 
 #include "client/transport/clusterclient.h"
 #include "resource/policy.h"
-#include "rollout/proposal.h"
-#include "rollout/rollout.h"
+#include "rollout/records/proposal.h"
+#include "rollout/records/rollout.h"
 
 #include <QObject>
 #include <QSet>

@@ -11,7 +11,7 @@
 #include "rest/handlers/statuslisthandler.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
-#include "rollout/reviews.h"
+#include "rollout/requests/reviews.h"
 #include "store/recovery.h"
 
 #include <QStringBuilder>

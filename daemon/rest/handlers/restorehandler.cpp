@@ -8,7 +8,7 @@
 #include "rest/streams/eventfilter.h"
 #include "rest/transfer/restoredsecrets.h"
 #include "rest/transfer/transfers.h"
-#include "rollout/policyrules.h"
+#include "rollout/requests/policyrules.h"
 #include "storage/backupfile.h"
 #include "store/expiryindex.h"
 #include "store/exportdocument.h"

@@ -14,8 +14,8 @@
 #include "rest/writes/kindrules.h"
 #include "rest/writes/patchrules.h"
 #include "rest/writes/pinning.h"
-#include "rollout/reviews.h"
-#include "rollout/startrequest.h"
+#include "rollout/requests/reviews.h"
+#include "rollout/requests/startrequest.h"
 
 #include <QByteArrayList>
 

@@ -5,7 +5,7 @@
 
 #include "rest/jsontext.h"
 #include "rest/streams/longpolls.h"
-#include "rollout/recordmembers.h"
+#include "rollout/records/recordmembers.h"
 #include "status/statusservice.h"
 
 #include <QJsonArray>

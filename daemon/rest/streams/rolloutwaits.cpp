@@ -3,7 +3,7 @@
 
 #include "rest/streams/rolloutwaits.h"
 
-#include "rollout/rollout.h"
+#include "rollout/records/rollout.h"
 
 #include <algorithm>
 #include <tuple>

@@ -7,7 +7,7 @@
 #include "rest/nodecontext.h"
 #include "rest/transfer/resultingstate.h"
 #include "rest/writes/bulkwriter.h"
-#include "rollout/lostprotection.h"
+#include "rollout/requests/lostprotection.h"
 #include "store/storagelimits.h"
 
 #include <functional>

@@ -11,8 +11,8 @@
 #include "rest/writes/patchrules.h"
 #include "rest/writes/pinning.h"
 #include "rest/writes/secretwarnings.h"
-#include "rollout/lostprotection.h"
-#include "rollout/policyrules.h"
+#include "rollout/requests/lostprotection.h"
+#include "rollout/requests/policyrules.h"
 #include "store/recordfields.h"
 #include "store/version.h"
 

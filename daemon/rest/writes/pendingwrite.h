@@ -4,7 +4,7 @@
 #pragma once
 
 #include "rest/nodecontext.h"
-#include "rollout/hostreport.h"
+#include "rollout/instances/hostreport.h"
 #include "store/writerequest.h"
 
 #include <QByteArrayList>

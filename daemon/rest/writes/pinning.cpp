@@ -6,7 +6,7 @@
 #include "config/formats/format.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
-#include "rollout/policyrules.h"
+#include "rollout/requests/policyrules.h"
 #include "secrets/oldinstances.h"
 #include "secrets/secretkeys.h"
 #include "secrets/secretversion.h"

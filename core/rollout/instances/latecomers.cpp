@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/instances/latecomers.h"
+
+#include "rollout/instances/refusals.h"
+#include "rollout/instances/watchedhost.h"
+#include "store/recordfields.h"
+
+#include <QByteArrayList>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+
+namespace nesoi
+{
+
+namespace
+{
+
+constexpr qint64 queueReadingPause = 1'000'000;
+/// After a longer break, a host may have waited and left for its restart unseen.
+constexpr qint64 maxQueueBreak = std::chrono::microseconds(LatecomerRule::gatheringTime).count();
+
+bool isWithinPatience(const LatePlace &place, qint64 elapsed)
+{
+    return std::chrono::microseconds(std::abs(elapsed)) < place.patience();
+}
+
+} // namespace
+
+QByteArray withLatecomerRules(const QByteArray &fields, const Rollout &rollout)
+{
+    if (rollout.waves.isEmpty() || rollout.waves.isUrgent || !rollout.maxUnavailable)
+        return fields;
+    const qint64 timeout = rollout.timeout.value_or(Rollout::defaultTimeout);
+    const qint64 bake = std::max(std::min(rollout.bake, timeout), TurnBudget::settleTime);
+    const QByteArrayList rules{toByteArray(rollout.waves.labels), toByteArray(rollout.maxUnavailable->toText()),
+                               QByteArray::number(timeout / 1000), QByteArray::number(bake / 1000)};
+    return withRecordField(fields, RecordTag::Waves, rules.join(' '));
+}
+
+Latecomers::Latecomers(const Store &store, IsHostAlive isAlive)
+    : m_store(store)
+    , m_isAlive(std::move(isAlive))
+{
+}
+
+std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, const ResourcePath &host, qint64 now)
+{
+    const RecordPointer record = m_store.find(application);
+    if (!record)
+        return std::nullopt;
+    const auto isStale = [now](const auto &entry) { return std::abs(now - entry.second.readAt) > maxQueueBreak; };
+    if (const auto known = m_queues.find(application);
+        known == m_queues.end() || isStale(*known) || known->second.version != record->version()) {
+        std::erase_if(m_queues, isStale);
+        m_queues[application] = beginQueue(*record, now);
+    }
+    Queue &queue = m_queues.at(application);
+    const RecordPointer rollout = m_store.find(application.part(ResourceKind::Rollout));
+    if (std::exchange(queue.rollout, rollout) != rollout || std::abs(now - queue.readAt) >= queueReadingPause)
+        readHosts(queue, record, now);
+
+    LatePlace place = queue.common;
+    const auto member = queue.members.find(host.text());
+    if (member == queue.members.end() || !member->second.report)
+        return place;
+    const Group &group = *member->second.group;
+    place.refusedBy = group.refusedBy;
+    if (const std::optional<size_t> waiters = member->second.waitersAhead)
+        place.batchesAhead
+            = (*waiters + group.changing + queue.strangers[host.collection()]) / queue.limit.batchOf(group.size);
+    return place;
+}
+
+Latecomers::Queue Latecomers::beginQueue(const Record &application, qint64 now) const
+{
+    // A latecomer stays one through a change of other patches, which may have no waves.
+    constexpr QByteArrayView cautiousRules = " 1 60000 30000";
+    const QByteArrayView stored = recordFieldIn(application.fields(), RecordTag::Waves);
+    const QByteArrayList rules = (stored.isEmpty() ? cautiousRules : stored).toByteArray().split(' ');
+    Queue queue{.version = application.version(),
+                .common = {.version = application.time.toUpdatedAt().toStdString(),
+                           .timeout = std::chrono::milliseconds(rules.value(2).toUInt()),
+                           .bake = std::chrono::milliseconds(rules.value(3).toUInt())},
+                .labels = WaveLabels::parse(asStd(rules.value(0))),
+                .limit = InstanceShare::parse(asStd(rules.value(1))).value_or(InstanceShare())};
+    // Another node may have given these hosts their turn.
+    for (const RecordPointer &deleted : m_store.tombstones()) {
+        if (deleted->pathKind() == ResourceKind::Host && deleted->time > application.time
+            && isWithinPatience(queue.common, now - deleted->time.toMicroseconds()))
+            queue.members.emplace(deleted->path().text(),
+                                  Member{.path = deleted->path(), .seenAt = deleted->time.toMicroseconds()});
+    }
+    return queue;
+}
+
+void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint64 now) const
+{
+    const ResourcePath path = application->path();
+    const RecordPointer &rollout = queue.rollout;
+    queue.common.isPaused = rollout && rolloutBaseOf(rollout->body()) == queue.version
+        && !isRolloutSettled(*rollout, application, turnsIn(m_store.find(path.part(ResourceKind::Turns))));
+    queue.readAt = now;
+    for (const RecordPointer &record : m_store.recordsMentioning(path, ResourceKind::Host)) {
+        const ResourcePath host = record->path();
+        Member &member = queue.members.try_emplace(host.text(), Member{host}).first->second;
+        if (std::exchange(member.changedAt, record->changedAt) != record->changedAt) {
+            member.report = HostReport::parse(*record, path);
+            member.hasRefused
+                = mayHaveRefusals(*record) && ReportedVersions::parse(*record)[path].refuses(*application);
+            if (member.report)
+                member.group = &queue.groups[{host.collection(), queue.labels.siteOf(member.report->labels).label}];
+        }
+        member.seenAt = member.report && member.writer.passes(m_store, *record, host, path) ? now : 0;
+    }
+    std::erase_if(queue.members,
+                  [&](const auto &entry) { return !isWithinPatience(queue.common, now - entry.second.seenAt); });
+    for (auto &[name, group] : queue.groups)
+        group = {};
+    queue.strangers.clear();
+    for (auto &[host, member] : queue.members)
+        count(queue, member);
+}
+
+/// Call it in the order of the hosts' names.
+void Latecomers::count(Queue &queue, Member &member) const
+{
+    const ResourcePath &host = member.path;
+    member.waitersAhead.reset();
+    if (!member.report) {
+        ++queue.strangers[host.collection()];
+        return;
+    }
+    const HostReport &report = *member.report;
+    Group &group = *member.group;
+    const bool isDeleted = member.seenAt != queue.readAt;
+    const bool isChanging
+        = report.lateState == LateState::Trying || (isDeleted && asStd(report.usedVersion) != queue.common.version);
+    if (!isChanging && (isDeleted || !m_isAlive(host)))
+        return;
+    ++group.size;
+    const bool hasMissedRollback
+        = !member.hasRefused && !report.lateState && asStd(report.usedVersion) > queue.common.version;
+    if (isChanging || hasMissedRollback)
+        ++group.changing;
+    else if (member.hasRefused)
+        group.refusedBy = host.text().toStdString();
+    else if (report.lateState)
+        member.waitersAhead = group.waiting++;
+}
+
+} // namespace nesoi

@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rollout/instances/hostreport.h"
+
+#include <set>
+#include <vector>
+
+namespace nesoi
+{
+
+/// What the live instances of an application report about its stored version.
+struct RefusalTally {
+    bool isOpen = false; ///< A host has refused this version or a later one, even if it does not count.
+    qint64 hosts = 0; ///< How many were read.
+    qint64 instances = 0; ///< Only counted if one has refused the version.
+    qint64 refused = 0;
+    qint64 returned = 0; ///< Those that have refused it, and run the version that it has replaced.
+    HostCause cause{}; ///< Of one that has returned.
+    std::set<ResourcePath> services{}; ///< Of the instances.
+    /// The applications that were refused together with it: by most of the returned instances that use them.
+    std::vector<ResourcePath> companions{};
+
+    [[nodiscard]] static RefusalTally of(const Store &store, const IsHostAlive &isAlive, const Record &application);
+    /// Returns whether instances that may be restarting with the version could outvote those that have returned. now:
+    /// in microseconds since 1970.
+    [[nodiscard]] bool awaitsRestarts(const Store &store, const Record &application, qint64 now) const;
+};
+
+/// Returns false if a host has refused nothing. It does not parse the host.
+[[nodiscard]] bool mayHaveRefusals(const Record &host);
+
+} // namespace nesoi

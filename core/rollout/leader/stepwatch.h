@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rollout/instances/watchedhost.h"
+#include "rollout/leader/metricwatch.h"
+#include "rollout/leader/sitewatch.h"
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace nesoi
+{
+
+/// Gives the hosts of the current step their turns, and finds out whether the step succeeds or fails.
+///
+/// Times are microseconds of a steady clock. Not thread-safe.
+class StepWatch
+{
+public:
+    /// A host may have expired only because the last leader has failed. So an expiry counts after this time, or after
+    /// the host's ttl if that is longer.
+    static constexpr qint64 expiryGrace = 5'000'000;
+    /// Added to the timeout of a host that takes turns. It gives up by itself, and its report has the true cause.
+    static constexpr qint64 reportGrace = 3'000'000;
+    static constexpr qint64 laterWavePause = 1'000'000; ///< Between two readings of the hosts of later waves.
+    static constexpr int maxRestarts = 3; ///< Of one host in one step, after it had the candidate.
+
+    struct Verdict {
+        bool hasSucceeded = false;
+        std::optional<RolloutHost> failure{};
+        std::optional<RolloutTurns> turns{}; ///< The record that releases the next batch.
+        std::optional<qint64> bakingSince{}; ///< Nothing unless all hosts on trial are healthy.
+    };
+
+    /// watchedSince: since when this node has watched the rollout without a break.
+    StepWatch(const Rollout &rollout, qint64 watchedSince);
+
+    /// Reads the hosts again. Call it several times a second. turns: the stored record.
+    [[nodiscard]] Verdict update(const Store &store, const IsHostAlive &isAlive, const RolloutTurns &turns, qint64 now);
+    /// Notes the hosts that were skipped or tolerated in the rollout. After a success, the current step then lists the
+    /// hosts that have passed it. verdict: the last one.
+    void conclude(Rollout &rollout, const Verdict &verdict) const;
+    [[nodiscard]] MetricHosts metricHosts() const;
+
+private:
+    struct Host : WatchedHost {
+        bool hasTurn = false;
+        bool isGone = false; ///< It has had its turn, but was absent then, has been stopped, or isIn(LeftOut).
+        bool isTolerated = false; ///< It has failed in an earlier step.
+        std::optional<RolloutHost> failure{};
+        bool hasRefused = false; ///< It stays failed, even if a restart makes it forget its refusal.
+        qint64 failedAt = 0;
+        std::optional<qint64> missingSince{}; ///< Nothing while it is alive with the candidate.
+        int restarts = 0;
+        QByteArray trialId{}; ///< The last one since the last restart that was counted.
+        bool isBaking = false; ///< It has run without a break since the bake began.
+        qint64 bakedAt = 0; ///< The end of the bake, by the times of its records.
+        qint64 heardAt = 0; ///< When its record has arrived.
+        SiteWatch::Site *ownSite = nullptr; ///< Null if it has none.
+        bool isCanary = false; ///< No host of its wave has passed a step.
+        bool hasReported = false; ///< It has been seen with the candidate.
+        bool isOutOfReach = false; ///< Nothing has come from its site lately.
+        qint64 aliveAt = SiteWatch::never;
+        qint64 excusedUntil = SiteWatch::never; ///< Until then, the link may be the cause of its expiry.
+
+        [[nodiscard]] bool isIn(SiteWatch::State state) const { return ownSite && ownSite->state == state; }
+        /// Returns whether the step waits for it.
+        [[nodiscard]] bool isOnTrial() const { return hasTurn && !isGone && !isTolerated && !failure; }
+    };
+
+    void follow(const RolloutTurns &turns);
+    [[nodiscard]] SiteWatch::Verdict readHosts(const Store &store, const IsHostAlive &isAlive, qint64 now);
+    [[nodiscard]] size_t currentWave(qint64 now) const;
+    void countInSite(const Host &host, qint64 now) const;
+    static void examineLink(Host &host, qint64 now);
+    void examine(Host &host, qint64 now);
+    void noteRecord(Host &host, const RecordPointer &before, qint64 now);
+    [[nodiscard]] std::optional<RolloutHost> failureOf(const Host &host, qint64 now) const;
+    [[nodiscard]] std::optional<RolloutHost> failureOfStep() const;
+    [[nodiscard]] bool hasExpired(const Host &host, qint64 now) const;
+    [[nodiscard]] bool isOverdue(const Host &host, qint64 now) const;
+    [[nodiscard]] bool isAwaited(const Host &host, qint64 now) const;
+    [[nodiscard]] bool isAvailable(const Host &host, qint64 now) const;
+    [[nodiscard]] std::optional<RolloutTurns> nextBatch(qint64 now) const;
+    [[nodiscard]] std::optional<RolloutTurns> turnsUpTo(size_t count, qint64 now) const;
+    [[nodiscard]] Verdict awaitAnyHost(qint64 now);
+    [[nodiscard]] bool bake(qint64 now);
+    [[nodiscard]] RolloutHost silence(const Host &host) const;
+    [[nodiscard]] static bool hasOutlivedBake(const Host &host, qint64 bakeEnd);
+
+    ResourcePath m_application;
+    QByteArray m_version;
+    int m_step;
+    qint64 m_bake;
+    qint64 m_timeout;
+    InstanceShare m_maxUnavailable;
+    qint64 m_watchedSince;
+    std::unique_ptr<SiteWatch> m_sites; ///< The hosts point into it.
+    size_t m_wave = 0; ///< The last currentWave().
+    qint64 m_laterWavesAt = SiteWatch::never; ///< When their hosts are read next.
+    std::vector<Host> m_hosts; ///< Of all steps.
+    size_t m_readHosts = 0; ///< How many of them an update reads.
+    size_t m_tolerance = 0; ///< How many hosts may have failed, in all steps.
+    size_t m_stepBegin = 0; ///< The index of the first host of the current step.
+    size_t m_stepEnd = 0;
+    RolloutTurns m_turns;
+    std::optional<qint64> m_healthySince; ///< Since when no host has been awaited.
+    std::optional<qint64> m_emptySince; ///< Since when no host has been on trial.
+    qint64 m_bakingSince = 0;
+};
+
+} // namespace nesoi

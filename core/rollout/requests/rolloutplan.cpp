@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/requests/rolloutplan.h"
+
+#include "resource/policy.h"
+#include "resource/somenames.h"
+#include "rollout/requests/patchedchange.h"
+#include "rollout/requests/stepplanner.h"
+
+#include <algorithm>
+#include <map>
+#include <span>
+
+namespace nesoi
+{
+
+namespace
+{
+
+/// Returns nothing if the host can try a candidate.
+std::optional<HostCause::Kind> causeToSkip(const HostReport &report, bool isAlive)
+{
+    if (!isAlive)
+        return HostCause::Dead;
+    if (report.support == HostReport::Support::TriesCandidates)
+        return std::nullopt;
+    return report.support == HostReport::Support::OldClient ? HostCause::OldClient : HostCause::NoReload;
+}
+
+Problem noInstances(const QByteArray &what, std::span<const RolloutHost> skipped, const Policy *policy)
+{
+    SomeNames<10> names;
+    for (const RolloutHost &host : skipped)
+        names.add(toByteArray((host.path + ' ').append(host.cause.row().predicate)));
+    Problem problem{409, "no-instances",
+                    "Nothing was changed, because no instance " + what + " could try the change"
+                        + (names.isEmpty() ? "" : " (" + names.toText() + ')')
+                        + ": start one with `nesoi run --app NAME --srv SERVICE`, or "};
+    if (policy && policy->forbidsUntested) {
+        problem.detail
+            += "write it with --emergency --reason TEXT. The policy \"" + policy->name + "\" forbids untested changes.";
+        problem.subtype = "untested-forbidden";
+    } else {
+        problem.detail += policy ? "allow an untested change." : "write the change without a rollout.";
+    }
+    return problem;
+}
+
+/// Leaves out the hosts that a change of patches does not reach. Returns `no-instances` if none is left, or if a patch
+/// must not stay untested.
+std::optional<Problem> keepPatchedHosts(PatchedChange &change, std::vector<PlannedHost> &hosts, RolloutPlan &plan,
+                                        const RolloutOptions &options, const Policy *policy)
+{
+    const auto isSpared = [paths = change.participants()](const QByteArray &host) { return !paths.contains(host); };
+    std::erase_if(hosts, [&isSpared](const PlannedHost &host) { return isSpared(host.path.text()); });
+    std::erase_if(plan.oldClients, isSpared);
+    std::erase_if(plan.unproven, isSpared);
+    plan.untestedPatches = change.untriedPatches();
+    SomeNames<10> names;
+    for (const QByteArray &name : plan.untestedPatches)
+        names.add(toByteArray(abbreviate(name.toStdString())));
+    if (hosts.empty() || (!names.isEmpty() && (!options.allowsUntested || (policy && policy->forbidsUntested))))
+        return noInstances("with the patch for " + names.toText(), plan.skipped, policy);
+    if (!options.label.isEmpty()) // The usual canaries may all be in other sites.
+        std::ranges::min_element(hosts, {}, &PlannedHost::group)->hasLabel = true;
+    return std::nullopt;
+}
+
+} // namespace
+
+Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive, const Record &base,
+                                         const Document &candidate, const RolloutOptions &options)
+{
+    constexpr size_t maxWithoutPermission = 100; // Any token can add such hosts. They must not fill the record.
+    size_t withoutPermission = 0;
+    PatchedChange change(base.body(), candidate.text);
+    const bool isRetry = options.retries && hasContentOf(base, candidate); // It changes the hosts that lack the base.
+    std::vector<PlannedHost> hosts;
+    StepPlanner planner(options);
+    RolloutPlan plan;
+    for (const RecordPointer &host : store.recordsMentioning(candidate.path, ResourceKind::Host)) {
+        const std::optional<HostReport> report = HostReport::parse(*host, candidate.path);
+        if (!report)
+            continue;
+        const ResourcePath path = host->path();
+        if (!WriterCheck().passes(store, *host, path, candidate.path)) {
+            if (++withoutPermission <= maxWithoutPermission)
+                plan.skipped.push_back({path.text().toStdString(), HostCause::NoPermission});
+            continue;
+        }
+        const WaveLabels::Site site = planner.addInstance(path, *report, isAlive(path));
+        const auto cause = store.maintenanceOf(path) ? HostCause::Maintenance : causeToSkip(*report, isAlive(path));
+        if (cause) {
+            if (!change.changesPatches() || change.reaches(*report, path))
+                plan.skipped.push_back({path.text().toStdString(), *cause});
+            continue;
+        }
+        if (options.maxUnavailable && !report->takesTurns)
+            plan.oldClients.push_back(path.text());
+        if (report->isUnproven)
+            plan.unproven.push_back(path.text());
+        hosts.push_back(
+            {.path = path,
+             .site = site,
+             .hasLabel = !options.label.isEmpty() && std::ranges::count(report->labels, options.label) > 0,
+             .isChanged = isRetry ? report->usedVersion != base.time.toUpdatedAt() : change.addInstance(*report, path),
+             .isMaster = isMaster(host->body())});
+    }
+    const PolicyPointer policy = store.policyOf(candidate.path);
+    if (hosts.empty())
+        return noInstances("of " + candidate.path.text(), plan.skipped, policy.get());
+    if (!options.label.isEmpty() && std::ranges::none_of(hosts, &PlannedHost::hasLabel)) {
+        Problem problem = noInstances("of " + candidate.path.text() + " with this label", plan.skipped, policy.get());
+        problem.subtype = "no-label";
+        return problem;
+    }
+    if (auto problem
+        = change.changesPatches() ? keepPatchedHosts(change, hosts, plan, options, policy.get()) : std::nullopt)
+        return *std::move(problem);
+    auto steps = planner.divide(hosts);
+    if (!steps)
+        return steps.error();
+    plan.steps = *std::move(steps);
+    plan.waves = planner.waves();
+    return plan;
+}
+
+} // namespace nesoi

@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rollout/instances/hostreport.h"
+#include "rollout/records/rollout.h"
+#include "rollout/records/rolloutoptions.h"
+#include "store/store.h"
+
+namespace nesoi
+{
+
+/// Which hosts try a candidate, and in which order.
+struct RolloutPlan {
+    RolloutSteps steps;
+    RolloutWaves waves;
+    std::vector<RolloutHost> skipped;
+    std::vector<QByteArray> oldClients; ///< Rollout::oldClients
+    std::vector<QByteArray> unproven; ///< Rollout::unproven
+    std::vector<QByteArray> untestedPatches; ///< They change, but none of the hosts tries them.
+};
+
+/// Returns the plan for the hosts that use an application, or the Problem `no-instances` or `bad-query`.
+///
+/// The first hosts should prove much and hurt little. So those whose configuration changes come first, and among them
+/// masters come last. Each service loses about the same share of its hosts in a step.
+[[nodiscard]] Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive,
+                                                       const Record &base, const Document &candidate,
+                                                       const RolloutOptions &options);
+
+} // namespace nesoi
