@@ -29,100 +29,113 @@ constexpr const char *unhealthyAdvice
     = "See nesoi get {path}. Read the logs of these instances, and check the services that they depend on.";
 constexpr const char *goodVersionAdvice = "Store a good version with nesoi rollout {path} FILE.";
 
+/// In these sentences, {path} is the path, {name} its last segment, and any other word in braces a detail.
+struct StatusWording {
+    StatusType type;
+    const char *summary;
+    const char *nextStep;
+};
+
 /// In the order of StatusType.
 constexpr auto statusTable = [] {
-    using enum StatusSeverity;
-    return std::to_array<StatusTraits>({
-        {"service-unhealthy", Critical, unhealthySummary, unhealthyAdvice},
-        {"service-down", Critical, "The service has no usable host: {expired} expired, {maintenance} out of service.",
+    using enum StatusType;
+    return std::to_array<StatusWording>({
+        {ServiceUnhealthy, unhealthySummary, unhealthyAdvice},
+        {ServiceDown, "The service has no usable host: {expired} expired, {maintenance} out of service.",
          "Unless another entry names the cause, check that the instances run and can reach the nodes."},
-        {"floor-holding", Critical,
-         "The service is below its floor, so clients also get expired hosts: {alive} alive, {held} held.",
+        {FloorHolding, "The service is below its floor, so clients also get expired hosts: {alive} alive, {held} held.",
          "See nesoi get {path}. Repair the heartbeats, start new instances, or delete the hosts that are gone."},
-        {"no-leader", Critical, "The nodes have not agreed on a leader, so web-hooks and rollouts wait.",
+        {NoLeader, "The nodes have not agreed on a leader, so web-hooks and rollouts wait.",
          "Check /readyz and --priority of the nodes. At least one must be able to lead."},
-        {"node-dead", Critical, "The node {address} is dead, or cannot be reached.",
+        {NodeDead, "The node {address} is dead, or cannot be reached.",
          "Start it, or check the network. If it will not return, run nesoi members --remove {name}."},
-        {"node-cut-off", Critical, "The node {address} sees no majority, and may serve stale data.",
+        {NodeCutOff, "The node {address} sees no majority, and may serve stale data.",
          "Check the other nodes, the network, the seeds and the cluster key."},
-        {"node-disk-failing", Critical, "The node {address} cannot write to its data file.",
+        {NodeDiskFailing, "The node {address} cannot write to its data file.",
          "Its /readyz and its log say what to do."},
-        {"certificate-expired", Critical, "The certificate of the node {address} expired at {expires} UTC.",
+        {CertificateExpired, "The certificate of the node {address} expired at {expires} UTC.",
          "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA."},
-        {"secret-destroyed", Critical,
-         "Its version of the secret {secret} was destroyed, so no new instance can start.",
+        {SecretDestroyed, "Its version of the secret {secret} was destroyed, so no new instance can start.",
          "Give it another version with nesoi secret rotate {secret}."},
-        {"token-refused", Warning,
+        {TokenRefused,
          "{count} of {hosts} hosts have expired because their tokens are refused, such as {client} ({refusal}).",
          "See nesoi token list. Extend or correct these tokens, or give the instances new ones."},
-        {"instances-unhealthy", Warning, unhealthySummary, unhealthyAdvice},
-        {"service-gone", Warning, "The last host of the service has gone.",
+        {InstancesUnhealthy, unhealthySummary, unhealthyAdvice},
+        {NameShared, "Several instances have the name {host}, and only one of them is listed.",
+         "Give each instance its own name with --srv SERVICE/HOST."},
+        {ReloadFailing, "Reloads keep failing on {count} of {instances} instances.",
+         "See nesoi instances {path}. The logs of these instances have the output of the command."},
+        {TemplateFailing, "A template cannot be rendered on {count} of {instances} instances.",
+         "See nesoi instances {path}. The logs of these instances say what the template lacks."},
+        {FileEdited, "A file was edited or deleted on {count} of {instances} instances.",
+         "See nesoi instances {path}. Store the edit in Nesoi, or restart nesoi run there to get the file back."},
+        {HealthFlapping, "The health check keeps passing and failing on {count} of {instances} instances.",
+         unhealthyAdvice},
+        {InstancesWaiting, "{count} of {instances} instances serve, but still wait for an application.",
+         "See nesoi instances {path}, which names the application and the cause."},
+        {ServiceGone, "The last host of the service has gone.",
          "If this is not intended, read the logs of its instances."},
-        {"application-deleted", Warning, "The application was deleted, but live instances still use it: {instances}.",
+        {ApplicationDeleted, "The application was deleted, but live instances still use it: {instances}.",
          "Bring it back with nesoi undo {path}, or stop these instances. No new one can start."},
-        {"patch-ignored", Warning, "Instances with an older nesoi run without their patches: {count}, such as {host}.",
+        {PatchIgnored, "Instances with an older nesoi run without their patches: {count}, such as {host}.",
          "Upgrade nesoi on these hosts, or stop the instances."},
-        {"version-refused", Warning, "The current version was refused by {count} of {instances} instances.",
+        {VersionRefused, "The current version was refused by {count} of {instances} instances.",
          "Fix it, return to a good version from nesoi history {path}, or roll it out again with --retry."},
-        {"revert-blocked", Warning, "The refused version cannot be reverted.", goodVersionAdvice},
-        {"version-reverted", Warning, "The last change was reverted, because most instances had refused it.",
+        {RevertBlocked, "The refused version cannot be reverted.", goodVersionAdvice},
+        {VersionReverted, "The last change was reverted, because most instances had refused it.",
          "See nesoi history {path} --diff. Revert your own files and run nesoi acknowledge {path}, or roll the change "
          "out again if the cause lay elsewhere."},
-        {"rollout-rolled-back", Warning, "A change was rolled back.",
+        {RolloutRolledBack, "A change was rolled back.",
          "See nesoi rollouts {path}. Fix the change and roll it out again, or run nesoi acknowledge {path}."},
-        {"emergency-write", Warning, "An emergency write has bypassed the policy.",
+        {EmergencyWrite, "An emergency write has bypassed the policy.",
          "Review it with nesoi history {path} --diff, update your own files, and run nesoi acknowledge {path}."},
-        {"stored-untested", Warning, "A change was stored untested, because no instance could try it first.",
+        {StoredUntested, "A change was stored untested, because no instance could try it first.",
          "Check the instances, review it with nesoi history {path} --diff, and run nesoi acknowledge {path}."},
-        {"proposal-failed", Warning, "A proposed change could not start. {detail}",
+        {ProposalFailed, "A proposed change could not start. {detail}",
          "Fix the cause and propose the change again, or run nesoi acknowledge {path}."},
-        {"policy-deleted", Warning, "The policy was deleted, so its rules no longer apply.",
+        {PolicyDeleted, "The policy was deleted, so its rules no longer apply.",
          "If this is not intended, bring it back with nesoi undo {path}."},
-        {"node-suspect", Warning, "The node {address} has been silent for longer than usual.",
-         "Check its load and its network."},
-        {"node-behind", Warning, "The node {address} has not compared its data for a minute, and may lack changes.",
+        {NodeSuspect, "The node {address} has been silent for longer than usual.", "Check its load and its network."},
+        {NodeBehind, "The node {address} has not compared its data for a minute, and may lack changes.",
          "Read its log. Allow TCP between the nodes, and check its disk."},
-        {"node-clock-wrong", Warning, "The clock of the node {address} is off by more than a second.",
+        {NodeClockWrong, "The clock of the node {address} is off by more than a second.",
          "Run NTP or chrony on all machines."},
-        {"node-disk-low", Warning, "The disk of the node {address} is almost full.",
-         "Free some space, or enlarge the disk."},
-        {"node-storage-full", Warning, "The node {address} uses more than 80% of --max-storage.",
+        {NodeDiskLow, "The disk of the node {address} is almost full.", "Free some space, or enlarge the disk."},
+        {NodeStorageFull, "The node {address} uses more than 80% of --max-storage.",
          "Delete resources, or raise the limit on all nodes."},
-        {"secrets-key-missing", Warning, "The node {address} cannot decrypt some secrets.",
+        {SecretsKeyMissing, "The node {address} cannot decrypt some secrets.",
          "Run nesoi secret keys, and add the missing key to the --secrets-key-file of this node."},
-        {"issuer-keys-missing", Warning,
-         "The node {address} has no keys of a trusted issuer, so sign-ins with its JWTs fail.",
+        {IssuerKeysMissing, "The node {address} has no keys of a trusted issuer, so sign-ins with its JWTs fail.",
          "Its log names the issuer and the cause. Check the issuer, and the `trust` of its tokens."},
-        {"mixed-releases", Warning, "The nodes run different releases: {releases}.",
+        {MixedReleases, "The nodes run different releases: {releases}.",
          "Find the older nodes with nesoi members, and finish the upgrade."},
-        {"certificate-expiring", Warning, "The certificate of the node {address} expires at {expires} UTC.",
+        {CertificateExpiring, "The certificate of the node {address} expires at {expires} UTC.",
          "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA."},
-        {"backup-old", Warning, "The backups of the node {address} fail or hang.",
+        {BackupOld, "The backups of the node {address} fail or hang.",
          "Read its log. Check the space and the permissions of --backup-dir."},
-        {"token-expiring", Warning, "The expiry of the token is {expires} UTC.",
+        {TokenExpiring, "The expiry of the token is {expires} UTC.",
          "Change `expires` with nesoi get and nesoi put, or remove the token with nesoi token revoke {name}."},
-        {"version-outdated", Warning, "An outdated version runs on {count} of {instances} instances.",
+        {VersionOutdated, "An outdated version runs on {count} of {instances} instances.",
          "Read the logs of these instances, and check that {path} still exists and that they may read it."},
-        {"version-kept", Warning,
-         "A newer version than the restored backup had is kept by {count} of {instances} instances.",
+        {VersionKept, "A newer version than the restored backup had is kept by {count} of {instances} instances.",
          "New instances cannot get it. Store lost secrets with nesoi secret put, then run nesoi rollout {path} FILE."},
-        {"hosts-expired", Warning, "Heartbeats have stopped for {expired} of {hosts} hosts.",
+        {HostsExpired, "Heartbeats have stopped for {expired} of {hosts} hosts.",
          "See nesoi get {path}. Read the logs of these instances, or delete the hosts that are gone for good."},
-        {"web-hook-failing", Warning, "The receiver does not accept its notifications.",
+        {WebHookFailing, "The receiver does not accept its notifications.",
          "See nesoi get {path}/deliveries. Fix the receiver and send a test, or delete the web-hook."},
-        {"rollout-waiting", Info, "A change is waiting to start, with {approved} of {approvals} approvals.",
+        {RolloutWaiting, "A change is waiting to start, with {approved} of {approvals} approvals.",
          "Review it with nesoi approve {path}, or end it with nesoi reject {path} --reason TEXT."},
-        {"rollout-running", Info, "A rollout is in step {step} of {steps}.", "Follow it with nesoi rollout {path}."},
-        {"hosts-disabled", Info, "Hosts are out of service: {maintenance} of {hosts}.",
+        {RolloutRunning, "A rollout is in step {step} of {steps}.", "Follow it with nesoi rollout {path}."},
+        {HostsDisabled, "Hosts are out of service: {maintenance} of {hosts}.",
          "See nesoi get {path}. After the maintenance, put them back with nesoi enable."},
-        {"node-left", Info, "The node {address} has left the cluster, so there is one copy of the data less.",
+        {NodeLeft, "The node {address} has left the cluster, so there is one copy of the data less.",
          "Start it again, unless you have removed it for good."},
-        {"cluster-open", Info, "Anyone who can reach this node may read and change all data.",
+        {ClusterOpen, "Anyone who can reach this node may read and change all data.",
          "Give all nodes a --cluster-key-file."},
     });
 }();
 static_assert(statusTable.size() == statusTypeCount);
-static_assert(std::ranges::is_sorted(statusTable, {}, &StatusTraits::severity));
+static_assert(std::ranges::is_sorted(statusTable, {}, &StatusWording::type));
 
 /// The summary and the next step for each RevertObstacle.
 constexpr auto obstacleSentences = std::to_array<std::pair<const char *, const char *>>({
@@ -141,9 +154,9 @@ constexpr auto obstacleSentences = std::to_array<std::pair<const char *, const c
 static_assert(obstacleSentences.size() == revertObstacleNames.size());
 
 /// Returns the row of an entry, with other sentences if its details call for them.
-StatusTraits wordingOf(const StatusEntry &entry)
+StatusWording wordingOf(const StatusEntry &entry)
 {
-    StatusTraits traits = traitsOf(entry.type);
+    StatusWording traits = statusTable.at(size_t(entry.type));
     const auto count = [&](QStringView key) { return entry.details[key].toInteger(); };
     if (entry.type == StatusType::ServiceDown && count(u"maintenance") > 0)
         traits.nextStep = "See nesoi get {path}. Put its hosts back into service with nesoi enable {path}.";
@@ -184,11 +197,6 @@ QString fillSentence(const char *sentence, const StatusEntry &entry)
 
 } // namespace
 
-const StatusTraits &traitsOf(StatusType type)
-{
-    return statusTable.at(static_cast<size_t>(type));
-}
-
 QJsonObject StatusEntry::toJson() const
 {
     return {{u"type"_s, QLatin1StringView(traitsOf(type).name)},
@@ -199,20 +207,19 @@ QJsonObject StatusEntry::toJson() const
 
 std::optional<StatusEntry> StatusEntry::parse(const QJsonObject &object)
 {
-    const QByteArray name = object[u"type"].toString().toLatin1();
-    const auto *traits = std::ranges::find_if(statusTable, [&](const StatusTraits &row) { return name == row.name; });
-    StatusEntry entry{StatusType(traits - statusTable.begin()), object[u"path"].toString().toLatin1(),
-                      object[u"details"].toObject(), parseMoment(object[u"since"].toString().toLatin1()).value_or(0)};
-    if (traits == statusTable.end() || !ResourcePath::fromRecordText(entry.path))
+    const auto type = parseStatusType(object[u"type"].toString().toStdString());
+    const QByteArray path = object[u"path"].toString().toLatin1();
+    if (!type || !ResourcePath::fromRecordText(path))
         return std::nullopt;
-    return entry;
+    return StatusEntry{*type, path, object[u"details"].toObject(),
+                       parseMoment(object[u"since"].toString().toLatin1()).value_or(0)};
 }
 
 QByteArray StatusEntry::print() const
 {
-    const StatusTraits traits = wordingOf(*this);
+    const StatusWording traits = wordingOf(*this);
     QJsonObject object = toJson();
-    object[u"severity"] = QLatin1StringView(statusSeverityNames.at(size_t(traits.severity)));
+    object[u"severity"] = QLatin1StringView(statusSeverityNames.at(size_t(traitsOf(type).severity)));
     object[u"summary"] = fillSentence(traits.summary, *this);
     object[u"next_step"] = fillSentence(traits.nextStep, *this);
     const QByteArray compact = QJsonDocument(object).toJson(QJsonDocument::Compact);

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "config/status/statustype.h"
+
 #include <QByteArray>
 #include <QJsonObject>
 
@@ -11,66 +13,6 @@
 
 namespace nesoi
 {
-
-enum class StatusSeverity : quint8 { Critical, Warning, Info };
-inline constexpr std::array statusSeverityNames{"critical", "warning", "info"};
-
-/// In the order of the list. Only the names are sent, never the numbers.
-enum class StatusType : quint8 {
-    ServiceUnhealthy,
-    ServiceDown,
-    FloorHolding,
-    NoLeader,
-    NodeDead,
-    NodeCutOff,
-    NodeDiskFailing,
-    CertificateExpired,
-    SecretDestroyed,
-    TokenRefused,
-    InstancesUnhealthy,
-    ServiceGone,
-    ApplicationDeleted,
-    PatchIgnored,
-    VersionRefused,
-    RevertBlocked,
-    VersionReverted,
-    RolloutRolledBack,
-    EmergencyWrite,
-    StoredUntested,
-    ProposalFailed,
-    PolicyDeleted,
-    NodeSuspect,
-    NodeBehind,
-    NodeClockWrong,
-    NodeDiskLow,
-    NodeStorageFull,
-    SecretsKeyMissing,
-    IssuerKeysMissing,
-    MixedReleases,
-    CertificateExpiring,
-    BackupOld,
-    TokenExpiring,
-    VersionOutdated,
-    VersionKept,
-    HostsExpired,
-    WebHookFailing,
-    RolloutWaiting,
-    RolloutRunning,
-    HostsDisabled,
-    NodeLeft,
-    ClusterOpen,
-};
-inline constexpr size_t statusTypeCount = static_cast<size_t>(StatusType::ClusterOpen) + 1;
-
-struct StatusTraits {
-    const char *name;
-    StatusSeverity severity;
-    // In these sentences, {path} is the path, {name} its last segment, and any other word in braces a detail.
-    const char *summary;
-    const char *nextStep;
-};
-
-[[nodiscard]] const StatusTraits &traitsOf(StatusType type);
 
 /// One thing that needs attention (docs/reference/status.md).
 struct StatusEntry {

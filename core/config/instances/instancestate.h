@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+// What an instance says about itself (docs/reference/instances.md).
+namespace nesoi
+{
+
+enum class InstanceState : std::uint8_t {
+    Waiting,
+    Starting,
+    Serving, ///< Its host is alive, so it needs no report.
+    Unhealthy,
+    Restarting,
+    Crashed,
+    Stopped,
+    // Only nodes know these:
+    Silent, ///< Its host has expired, and it has not said why.
+    TokenRefused,
+    Disabled, ///< It would serve, but is out of service.
+};
+inline constexpr std::array<std::string_view, 10> instanceStateNames{
+    "waiting", "starting", "serving", "unhealthy",     "restarting",
+    "crashed", "stopped",  "silent",  "token-refused", "disabled"};
+
+/// What can be wrong with an instance even while it serves. Each has a StatusType of the same name.
+enum class InstanceCondition : std::uint8_t { NameShared, ReloadFailing, TemplateFailing, FileEdited, HealthFlapping };
+inline constexpr std::array<std::string_view, 5> instanceConditionNames{
+    "name-shared", "reload-failing", "template-failing", "file-edited", "health-flapping"};
+
+/// Why an instance has no version of an application.
+enum class WaitCause : std::uint8_t {
+    Pending, ///< It is being read or verified.
+    Missing,
+    Forbidden,
+    Secret,
+    Refused,
+};
+inline constexpr std::array<std::string_view, 5> waitCauseNames{"pending", "missing", "forbidden", "secret", "refused"};
+
+} // namespace nesoi
