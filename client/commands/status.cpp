@@ -6,6 +6,7 @@
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "config/rollout/rolloutrecord.h"
+#include "config/status/statusproblems.h"
 
 #include <algorithm>
 #include <memory>
@@ -16,8 +17,17 @@ namespace nesoi
 namespace
 {
 
-void printStatusEntry(const ConfigValue &entry)
+/// Returns whether an entry says only that the hosts of failing instances are missing.
+bool repeatsProblem(const ConfigValue &entry, const ConfigValue &first)
 {
+    return parseStatusType(entry.at("type").text) == StatusType::ServiceGone
+        && parseStatusType(first.at("type").text) == StatusType::ServiceUnhealthy
+        && entry.at("path").text == first.at("path").text;
+}
+
+void printStatusProblem(const StatusProblem &problem)
+{
+    const ConfigValue &entry = *problem.entries.front();
     std::vector<std::string> lines{entry.at("severity").text + "  " + entry.at("type").text + "  "
                                        + entry.at("path").text + "  since " + shortTime(entry.at("since").text)
                                        + " UTC",
@@ -34,26 +44,43 @@ void printStatusEntry(const ConfigValue &entry)
     else
         addDetail("  Host ", "host", "detail");
     addDetail("  Token ", "token", "issuer");
-    lines.push_back("  Next: " + entry.at("next_step").text);
+    for (const ConfigValue *other : std::span(problem.entries).subspan(1)) {
+        const std::string &path = other->at("path").text;
+        if (!repeatsProblem(*other, entry))
+            lines.push_back("  Also " + other->at("type").text + (path == entry.at("path").text ? "" : ' ' + path)
+                            + ": " + other->at("summary").text);
+    }
+    lines.push_back("  Next: " + problem.cause->at("next_step").text);
     lines.emplace_back();
     printLines(lines);
 }
 
+std::string describeInstanceCounts(const ConfigValue &counts)
+{
+    const std::string &unconfirmed = counts.at("unconfirmed").text;
+    return "Instances: " + counts.at("current").text + " current"
+        + (unconfirmed.empty() ? "" : " (" + unconfirmed + " unconfirmed)") + ", " + counts.at("candidate").text
+        + " with a candidate, " + counts.at("refused").text + " refused, " + counts.at("outdated").text + " outdated.";
+}
+
 void printStatus(const ConfigValue &status)
 {
-    std::ranges::for_each(status.at("entries").children, printStatusEntry);
+    const std::vector<StatusProblem> problems = findStatusProblems(status);
+    std::ranges::for_each(problems, printStatusProblem);
     const ConfigValue *instances = status.find("instances");
     const bool isUnused = instances != nullptr && instances->at("total").text == "0";
-    if (isUnused)
+    if (isUnused && status.find("related") != nullptr)
+        printLines({"No live instance uses this application."});
+    else if (isUnused)
         printLines({"No live instance uses this application. If one should, see nesoi status /srv."});
     else if (instances != nullptr)
-        printLines({"Instances: " + instances->at("current").text + " current, " + instances->at("candidate").text
-                    + " with a candidate, " + instances->at("refused").text + " refused, "
-                    + instances->at("outdated").text + " outdated."});
-    const ConfigValue &counts = status.at("counts");
-    if (!status.at("entries").children.empty())
-        printLines({counts.at("critical").text + " critical, " + counts.at("warning").text + " warning, "
-                    + counts.at("info").text + " info."});
+        printLines({describeInstanceCounts(*instances)});
+    const auto count = [&problems](const std::string &severity) {
+        const auto severityOf = [](const StatusProblem &one) { return one.entries.front()->at("severity").text; };
+        return std::to_string(std::ranges::count(problems, severity, severityOf)) + ' ' + severity;
+    };
+    if (!problems.empty())
+        printLines({count("critical") + ", " + count("warning") + ", " + count("info") + '.'});
     else if (!isUnused)
         printLines({status.at("complete").text == "true" ? "Nothing needs attention." : "No problem is known."});
     for (const ConfigValue &gap : status.at("incomplete").children)
@@ -79,7 +106,7 @@ bool confirmStatusPath(Requester &requester, const std::string &path)
     const bool isService = matchesPath(path, {"/srv/*"});
     const std::optional<std::string> body = requester.read(isService ? path + "?limit=1" : path);
     if (body && isService && parseResponse(*body).children.empty()) {
-        log(path + " has no hosts: nesoi get /srv lists the services.");
+        log(path + " has no hosts: nesoi get /srv lists the services, and nesoi instances also the stopped ones.");
         return false;
     }
     return body.has_value();
@@ -94,8 +121,11 @@ int showStatus(CommonOptions &common, const std::string &path)
     const ConfigValue status = parseResponse(*text);
     if (status.find("entries") == nullptr) // Compat(0.2.0): These nodes respond with 404.
         return logError("This node has no status: upgrade it to 0.3.0, or ask another one.");
-    if (status.at("entries").children.empty() && !confirmStatusPath(requester, path))
+    if (status.at("entries").children.empty() && !confirmStatusPath(requester, path)) {
+        if (!common.printsJson) // Instances may wait for the application.
+            std::ranges::for_each(findStatusProblems(status), printStatusProblem);
         return std::max<int>(requester.exitCode(), Failure);
+    }
     if (common.printsJson)
         printBody(*text);
     else

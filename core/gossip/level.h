@@ -21,11 +21,13 @@ namespace nesoi
 ///  2. Gives the instances of a rollout their turns, and reads their reports. Checks schemas of draft 2020-12.
 ///     Knows keep-alives, and tokens with `trust`, `quota` or previous secrets.
 ///  3. Keeps the floors of services. Knows health reports, acknowledgements and sites.
-constexpr int currentLevel = 3;
+///  4. Knows the states of instances in health reports.
+constexpr int currentLevel = 4;
 constexpr int keepAliveLevel = 2;
 constexpr int identityLevel = 2;
 constexpr int siteLevel = 3; ///< Waves, and patches in all formats and in rollouts.
 constexpr int safeguardLevel = 3; ///< Floors, reverts, retries, urgent rollouts, and the ban on untested changes.
+constexpr int instanceStateLevel = 4;
 
 /// How much of the cluster's data a node has.
 enum class DataState : quint8 {

@@ -3,12 +3,26 @@
 
 #include "resource/statusrecords.h"
 
+#include "config/rollout/rolloutstate.h"
+
 #include <QDateTime>
 
 #include <algorithm>
 
 namespace nesoi
 {
+
+namespace
+{
+
+std::optional<InstanceState> parseReportedState(QByteArrayView name)
+{
+    using enum InstanceState;
+    const auto state = parseEnumName<InstanceState>(instanceStateNames, asStd(name));
+    return state == Serving || state == Unhealthy || state > Stopped ? std::nullopt : state;
+}
+
+} // namespace
 
 Result<Document, Problem> parseHealthDocument(const ResourcePath &path, QByteArrayView body,
                                               const DocumentLimits &limits, const DocumentContext &)
@@ -17,11 +31,16 @@ Result<Document, Problem> parseHealthDocument(const ResourcePath &path, QByteArr
     auto object = parseCanonicalObject(body, limits.maxDepth);
     if (!object)
         return object.error();
-    const JsonMember *detail = object->find("detail");
+    // Compat(0.4.0): Its nodes take every report for a failure, but refuse one without `detail`.
+    const JsonMember *state = object->find("detail") ? nullptr : object->find(host_attribute::state);
+    if (state && !parseReportedState(state->string))
+        return wrongType(host_attribute::state, "waiting, starting, restarting, crashed or stopped");
+    const char *sentence = state ? "reason" : "detail";
+    const JsonMember *detail = object->find(sentence);
     if (!detail)
-        return missingMember("detail", "why the health check is failing");
+        return missingMember(sentence, state ? "why the instance is in this state" : "why the health check is failing");
     if (detail->string.isEmpty() || detail->string.size() > maxDetailSize || !isOneLineOfUtf8(detail->string))
-        return wrongType("detail", "one line of 1 to 300 bytes");
+        return wrongType(sentence, "one line of 1 to 300 bytes");
     for (const char *key : {"duration_ms", "ttl"}) {
         if (const JsonMember *number = object->find(key); number && number->text.toLongLong() <= 0)
             return wrongType(key, "an integer above 0, or be left out");
@@ -45,9 +64,17 @@ Result<Document, Problem> parseAcknowledgementDocument(const ResourcePath &path,
     return printDocument(path, *std::move(object));
 }
 
+InstanceState stateOfHealthReport(QByteArrayView text)
+{
+    const QByteArrayView quoted = topLevelMember(text, host_attribute::state);
+    if (quoted.size() < 2 || !topLevelMember(text, "detail").isNull())
+        return InstanceState::Unhealthy;
+    return parseReportedState(quoted.sliced(1).chopped(1)).value_or(InstanceState::Unhealthy);
+}
+
 qint64 ttlOfHealthReport(QByteArrayView text)
 {
-    constexpr qint64 maxSeconds = 300;
+    const qint64 maxSeconds = hasExited(stateOfHealthReport(text)) ? 3600 : 300;
     const qint64 seconds = topLevelMember(text, "ttl").toLongLong();
     return (seconds > 0 ? std::min(seconds, maxSeconds) : maxSeconds) * 1'000'000;
 }

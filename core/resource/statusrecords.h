@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/instances/instancestate.h"
 #include "resource/document.h"
 
 // The records that clients write for the status (docs/reference/status.md).
@@ -13,6 +14,10 @@ namespace nesoi
 KindTraits::Parse parseHealthDocument;
 KindTraits::Parse parseAcknowledgementDocument;
 
+/// Of the crashed instances of a service, the leader keeps this many reports, and as many of the stopped ones.
+inline constexpr size_t maxExitReports = 100;
+
+[[nodiscard]] InstanceState stateOfHealthReport(QByteArrayView text);
 /// Returns how long a health report counts unless it is repeated, in microseconds.
 [[nodiscard]] qint64 ttlOfHealthReport(QByteArrayView text);
 

@@ -7,6 +7,7 @@
 #include "config/rollout/rolloutstate.h"
 #include "config/text/names.h"
 #include "resource/somenames.h"
+#include "rollout/instances/instances.h"
 #include "secrets/pins.h"
 
 #include <algorithm>
@@ -23,10 +24,9 @@ std::optional<Problem> checkInstancesWithout(const char *attribute, const Secret
 {
     if (keys.empty())
         return std::nullopt;
-    std::vector<RecordPointer> hosts = store.recordsMentioning(application.path, ResourceKind::Host);
-    std::erase_if(hosts,
-                  [attribute](const RecordPointer &host) { return !topLevelMember(host->body(), attribute).isNull(); });
-    const auto document = parseStrictJson(hosts.empty() ? "" : asStd(application.text));
+    const auto isOld = [attribute](const Record &host) { return topLevelMember(host.body(), attribute).isNull(); };
+    const std::vector<Instance> instances = instancesOf(store, isAlive, application.path, {.filter = isOld});
+    const auto document = parseStrictJson(instances.empty() ? "" : asStd(application.text));
     if (!document)
         return std::nullopt;
     const auto hasSecret = [&keys](const ConfigValue &value) {
@@ -35,11 +35,10 @@ std::optional<Problem> checkInstancesWithout(const char *attribute, const Secret
     const bool isForAll = hasSecret(document->at("config"));
     const auto patchHasSecret = [&](const std::string &name) { return hasSecret(document->at("for").at(name)); };
     SomeNames<10> found;
-    for (const RecordPointer &host : hosts) {
-        const ResourcePath path = host->path();
-        const auto report = HostReport::parse(*host, application.path);
-        if (report && isAlive(path) && WriterCheck().passes(store, *host, path, application.path)
-            && (isForAll || std::ranges::any_of(patchNames(report->labels, asStd(path.name())), patchHasSecret)))
+    for (const Instance &instance : instances) {
+        const ResourcePath &path = instance.path;
+        if (instance.runs()
+            && (isForAll || std::ranges::any_of(patchNames(instance.use->labels, asStd(path.name())), patchHasSecret)))
             found.add(path.text());
     }
     if (found.isEmpty())

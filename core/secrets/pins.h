@@ -47,9 +47,15 @@ struct PinChoice {
 
 /// A pin in an application, in the candidate of a rollout that has not ended, or in a proposal that waits.
 struct SecretUse {
+    enum class Kind : quint8 {
+        Stored,
+        Running, ///< The pin is in an earlier configuration, which live instances still run.
+        Unconfirmed, ///< They have a later file, but nothing has told their programs.
+    };
+
     ResourcePath path; ///< Of the application, the rollout or the proposal.
     std::string version;
-    bool isOfInstances = false; ///< The pin is in an earlier configuration, which live instances still run.
+    Kind kind = Kind::Stored;
 };
 
 using SecretUses = std::map<std::string, std::vector<SecretUse>>; ///< By the names of the secrets.

@@ -52,6 +52,7 @@ MentionedNames findMentions(const Record *record)
     switch (record->pathKind()) {
     case ResourceKind::Host:
     case ResourceKind::Report:
+    case ResourceKind::Health:
         return findKeysAfter("/app/", text);
     case ResourceKind::Application:
         return findPinnedNames(text, "\n  ");

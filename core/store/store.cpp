@@ -297,12 +297,13 @@ std::vector<RecordPointer> Store::tombstones() const
     return {m_tombstones.begin(), m_tombstones.end()};
 }
 
-std::vector<RecordPointer> Store::liveRecords(ResourceKind kind) const
+std::vector<RecordPointer> Store::liveRecords(ResourceKind kind, const QByteArray &prefix) const
 {
     std::vector<RecordPointer> records;
     const std::shared_lock lock(m_mutex);
-    for (const auto &[text, collection] : collectionsOf(kind))
-        records.insert(records.end(), collection.members.begin(), collection.members.end());
+    const Collections &all = collectionsOf(kind);
+    for (auto one = all.lower_bound(prefix); one != all.end() && one->first.startsWith(prefix); ++one)
+        records.insert(records.end(), one->second.members.begin(), one->second.members.end());
     return records;
 }
 

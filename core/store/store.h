@@ -161,8 +161,8 @@ public:
     Change apply(const RecordPointer &record);
     /// Returns all tombstones, ordered by the text of their path.
     [[nodiscard]] std::vector<RecordPointer> tombstones() const;
-    /// Returns the live records of a kind. This is for those that no collection shows.
-    [[nodiscard]] std::vector<RecordPointer> liveRecords(ResourceKind kind) const;
+    /// Returns the live records of a kind. This is for those that no collection shows. prefix: of their collections.
+    [[nodiscard]] std::vector<RecordPointer> liveRecords(ResourceKind kind, const QByteArray &prefix = {}) const;
     /// Returns those of liveRecords() that may mention an application or a secret (MentionIndex), in the same order.
     [[nodiscard]] std::vector<RecordPointer> recordsMentioning(const ResourcePath &mentioned, ResourceKind kind) const;
     /// Removes records without a trace.

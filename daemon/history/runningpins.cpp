@@ -3,9 +3,8 @@
 
 #include "history/runningpins.h"
 
-#include "config/formats/format.h"
 #include "history/historyaccess.h"
-#include "rollout/records/recordmembers.h"
+#include "rollout/instances/instances.h"
 
 #include <algorithm>
 #include <iterator>
@@ -20,31 +19,29 @@ namespace
 
 constexpr size_t maxRunningVersions = 64; ///< Of one application. Hosts can name any number of them.
 
-/// Returns the times of the versions that instances run and that are not the stored ones, by their applications.
-std::map<ResourcePath, std::set<qint64>> findRunningVersions(const Store &store, const RunningPinsQuery &query)
+using RunningVersions = std::set<std::pair<SecretUse::Kind, qint64>>; ///< With their times.
+
+/// Returns the versions that instances run and that are not the stored ones, by their applications.
+std::map<ResourcePath, RunningVersions> findRunningVersions(const Store &store, const RunningPinsQuery &query)
 {
-    std::vector<RecordPointer> hosts;
-    if (!query.applications)
-        hosts = store.liveRecords(ResourceKind::Host);
-    for (const ResourcePath &application : query.applications.value_or(std::set<ResourcePath>()))
-        std::ranges::move(store.recordsMentioning(application, ResourceKind::Host), std::back_inserter(hosts));
-    std::map<ResourcePath, std::set<qint64>> versions;
-    for (const RecordPointer &host : hosts) {
-        const ConfigValue attribute = parseJsonOrNull(asStd(nestedValueIn(host->body(), host_attribute::used)));
-        for (const ConfigValue &used : attribute.children) {
-            const auto path = ResourcePath::fromKnownRecordText(QByteArrayView(used.key));
-            const bool isApplication = path && path->kind() == ResourceKind::Application;
-            const RecordPointer stored = isApplication ? store.findIncludingTombstone(*path) : RecordPointer();
-            if (!stored || asStd(stored->time.toUpdatedAt()) == used.text)
+    std::map<ResourcePath, RunningVersions> running;
+    const auto add = [&](const Instance &instance, const ResourcePath &application, SecretUse::Kind kind, qint64 time) {
+        const RecordPointer stored = time == 0 ? RecordPointer() : store.findIncludingTombstone(application);
+        if (stored && stored->time.toMicroseconds() != time && instance.mayRead(store, application)
+            && running[application].size() < maxRunningVersions)
+            running[application].emplace(kind, time);
+    };
+    for (const ResourcePath &subject : query.applications.value_or(std::set{ResourcePath::services()})) {
+        for (const Instance &instance : instancesOf(store, query.isAlive, subject)) {
+            if (!instance.isAlive())
                 continue;
-            const std::optional<qint64> moment = parseMoment(toByteArray(used.text));
-            if (moment && query.isAlive(host->path())
-                && WriterCheck().passes(store, *host, host->path(), stored->path())
-                && versions[stored->path()].size() < maxRunningVersions)
-                versions[stored->path()].insert(*moment);
+            for (const auto &[application, versions] : ReportedVersions::parse(*instance.host)) {
+                add(instance, application, SecretUse::Kind::Running, versions.used);
+                add(instance, application, SecretUse::Kind::Unconfirmed, versions.confirmed);
+            }
         }
     }
-    return versions;
+    return running;
 }
 
 /// Reads the version of an application with this time, or the first record of the rollout with this version.
@@ -70,7 +67,7 @@ Result<SecretUses, StorageError> findRunningPins(HistoryAccess &access, const Ru
 {
     SecretUses uses;
     for (const auto &[application, moments] : findRunningVersions(access.store, query)) {
-        for (const qint64 moment : moments) {
+        for (const auto &[kind, moment] : moments) {
             const auto reader = access.reader();
             const auto records = reader ? readRunningVersion(**reader, application, moment) : reader.error();
             if (!records)
@@ -79,7 +76,7 @@ Result<SecretUses, StorageError> findRunningPins(HistoryAccess &access, const Ru
                 const auto rollout = record->path() == application ? std::nullopt : Rollout::parse(*record);
                 for (const auto &[name, id] :
                      secretPinsIn(rollout ? QByteArrayView(rollout->candidate.text) : record->body()))
-                    uses[name].push_back({application, id, true});
+                    uses[name].push_back({application, id, kind});
             }
         }
     }

@@ -74,6 +74,12 @@ bool LargeRequests::takes(const ApiCall &call, const Route &route) const
         && (lane.isEmpty() || !claimsEmergency(call.request));
 }
 
+void LargeRequests::addRead(const CheckQueue::Task &task)
+{
+    if (const auto refusal = m_queue.add("/instances", 0, CheckQueue::Task(task)))
+        task(refusal);
+}
+
 void LargeRequests::add(const ApiCall &call, const Route &route)
 {
     const auto responded = std::make_shared<QSemaphore>();

@@ -20,6 +20,8 @@ public:
     [[nodiscard]] bool takes(const ApiCall &call, const Route &route) const;
     /// Calls the handler with a copy of the request, and sends its response or a refusal.
     void add(const ApiCall &call, const Route &route);
+    /// Runs a long read after the earlier ones. If it waits too long, it gets a refusal.
+    void addRead(const CheckQueue::Task &task);
     /// Calls a function when the batches that wait now have been submitted. They may contain heartbeats.
     void afterBatches(const std::function<void()> &done) { m_queue.after("/batch", done); }
     void stop() { m_queue.stop(); }

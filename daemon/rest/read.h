@@ -25,6 +25,7 @@ namespace nesoi
 {
 
 struct ConsulQuery;
+struct InstancePoll;
 
 /// A GET or HEAD of a resource or a collection. It can be repeated after the HTTP request is gone.
 struct Read {
@@ -54,6 +55,7 @@ struct Read {
     /// If set, this is a blocking query of Consul's API, and only `path` and `access` count besides it.
     std::shared_ptr<const ConsulQuery> consul{};
     QByteArray statusOf{}; ///< If set, this is GET /status for the entries below this path, and `path` does not count.
+    std::shared_ptr<InstancePoll> instances{}; ///< If this is set as well, it is GET /instances.
 
     /// Creates a read from a request. Returns a 400 Problem if the query or a condition is invalid.
     [[nodiscard]] static Result<Read, Problem> of(const ResourcePath &path, const Request &request);

@@ -7,6 +7,7 @@
 #include "rest/handlers/batchhandler.h"
 #include "rest/handlers/checkhandler.h"
 #include "rest/handlers/clusterhandler.h"
+#include "rest/handlers/instanceshandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/handlers/rollouthandler.h"
 #include "rest/handlers/statuslisthandler.h"
@@ -92,6 +93,7 @@ constexpr auto routeTable = [] {
         {Post, "/batch", Access::Selection, postBatch, large},
         {Get, "/search", Access::Selection, getSearch},
         {Get, "/status", Access::AnyToken, getStatus},
+        {Get, "/instances", Access::AnyToken, getInstances},
         {Get, "/cluster", Access::AnyToken, getCluster},
         {Post, "/cluster/leave", Access::Administrator, postLeave},
         {Delete, "/cluster/members/{id}", Access::Administrator, deleteMember},

@@ -3,15 +3,23 @@
 
 #include "status/instanceindex.h"
 
+#include "rollout/instances/oldclients.h"
+
 #include <algorithm>
 
 namespace nesoi
 {
 
-void InstanceIndex::put(const Store &store, const ResourcePath &host, const RecordPointer &record,
+void InstanceIndex::put(const Store &store, const ResourcePath &host, const std::optional<Instance> &instance,
                         QSet<ResourcePath> &concerned)
 {
+    const QByteArray service = host.collection().text();
     for (const auto &[application, versions] : m_hosts.take(host.text())) {
+        auto &services = m_services[application];
+        if (--services[service] == 0)
+            services.remove(service);
+        if (services.isEmpty())
+            m_services.remove(application);
         Groups &groups = m_applications[application];
         groups[versions].erase(host.text());
         if (groups[versions].empty())
@@ -23,16 +31,19 @@ void InstanceIndex::put(const Store &store, const ResourcePath &host, const Reco
             m_oldInstances.erase(old);
         concerned.insert(application);
     }
-    if (!record)
+    if (!instance || instance->state == InstanceState::Stopped)
         return;
-    for (const auto &[application, versions] : ReportedVersions::parse(*record)) {
-        if (!WriterCheck().passes(store, *record, host, application))
+    for (const auto &[application, versions] : ReportedVersions::parse(instance->attributes())) {
+        concerned.insert(application);
+        if (!instance->mayRead(store, application))
+            continue;
+        ++m_services[application][service];
+        m_hosts[host.text()].emplace_back(application, versions);
+        if (!instance->isAlive() || versions.isOnlyWaiting())
             continue;
         m_applications[application][versions].insert(host.text());
-        m_hosts[host.text()].emplace_back(application, versions);
-        if (auto names = patchNamesOfOldInstance(*record, application); !names.empty())
+        if (auto names = patchNamesOfOldInstance(*instance->host, application); !names.empty())
             m_oldInstances[application][host.text()] = std::move(names);
-        concerned.insert(application);
     }
 }
 
@@ -46,8 +57,11 @@ const InstanceIndex::Groups &InstanceIndex::groupsOf(const ResourcePath &applica
 std::vector<ResourcePath> InstanceIndex::applicationsOf(const ResourcePath &host) const
 {
     std::vector<ResourcePath> applications;
-    for (const auto &[application, versions] : m_hosts.value(host.text()))
-        applications.push_back(application);
+    for (const auto &[application, versions] : m_hosts.value(host.text())) {
+        const Groups &groups = groupsOf(application);
+        if (groups.contains(versions) && groups.at(versions).contains(host.text()))
+            applications.push_back(application);
+    }
     return applications;
 }
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "config/instances/patches.h"
-#include "rollout/instances/hostreport.h"
+#include "rollout/instances/instances.h"
 #include "store/store.h"
 
 #include <QHash>
@@ -27,18 +27,24 @@ class InstanceIndex
 public:
     using Groups = std::map<ReportedVersions, std::set<QByteArray>>; ///< With the paths of their hosts. None is empty.
 
-    /// Notes what a host reports. record: null if the host is deleted or has expired. concerned: receives the
-    /// applications that it has named before, or names now.
-    void put(const Store &store, const ResourcePath &host, const RecordPointer &record, QSet<ResourcePath> &concerned);
+    /// concerned: receives the applications that the instance has named before, or names now.
+    void put(const Store &store, const ResourcePath &host, const std::optional<Instance> &instance,
+             QSet<ResourcePath> &concerned);
 
+    /// Returns the paths of the services with instances of the application, in any state but stopped.
+    [[nodiscard]] QByteArrayList servicesOf(const ResourcePath &application) const
+    {
+        return m_services.value(application).keys();
+    }
     [[nodiscard]] const Groups &groupsOf(const ResourcePath &application) const;
-    [[nodiscard]] std::vector<ResourcePath> applicationsOf(const ResourcePath &host) const;
+    [[nodiscard]] std::vector<ResourcePath> applicationsOf(const ResourcePath &host) const; ///< Only of a live host.
     /// Compat(0.3.0): Returns the paths of the instances that have one of these patches, but patch only JSON.
     [[nodiscard]] QByteArrayList hostsIgnoring(const ResourcePath &application, const PatchNames &patches) const;
 
 private:
     QHash<ResourcePath, QMap<QByteArray, std::vector<std::string>>> m_oldInstances; ///< With their patchNames().
     QHash<ResourcePath, Groups> m_applications;
+    QHash<ResourcePath, QMap<QByteArray, qint64>> m_services; ///< With the numbers of their instances.
     QHash<QByteArray, std::vector<std::pair<ResourcePath, ReportedVersions>>> m_hosts; ///< None is empty.
 };
 

@@ -4,6 +4,7 @@
 #include "status/resourcechecks.h"
 
 #include "resource/application.h"
+#include "resource/policy.h"
 #include "resource/token.h"
 #include "rollout/instances/hostreport.h"
 #include "rollout/records/proposal.h"
@@ -41,14 +42,15 @@ ResourceChecks::ResourceChecks(const Store &store, const Liveness &liveness, con
     : m_store(store)
     , m_liveness(liveness)
     , m_board(board)
-    , m_services(store, liveness, services, board, std::bind_front(&ResourceChecks::hasCome, this))
+    , m_services(store, liveness, services, board, m_troubles, m_suspects,
+                 std::bind_front(&ResourceChecks::hasCome, this))
 {
 }
 
 void ResourceChecks::load(qint64 now)
 {
     for (const ResourceKind kind : {ResourceKind::Rollout, ResourceKind::Proposal, ResourceKind::Application,
-                                    ResourceKind::Host, ResourceKind::Health, ResourceKind::Token})
+                                    ResourceKind::Health, ResourceKind::Host, ResourceKind::Token})
         update(m_store.liveRecords(kind), now);
     update(m_store.tombstones(), now);
 }
@@ -58,14 +60,18 @@ void ResourceChecks::update(std::span<const RecordPointer> changed, qint64 now)
     m_now = now;
     QSet<ResourcePath> subjects;
     for (const RecordPointer &record : changed) {
-        m_services.note(*record, m_instances, subjects);
+        m_services.note(*record, m_instances);
+        if (record->pathKind() == ResourceKind::Host && !record->isRefresh() && record->replaces == HybridTime())
+            m_troubles.noteNewHost(*record);
         note(record->path(), subjects);
     }
     for (auto due = m_schedule.begin(); due != m_schedule.end() && due->first <= now; ++due)
         subjects.insert(due->second);
 
-    for (const ResourcePath &subject : std::as_const(subjects))
+    for (const ResourcePath &subject : std::as_const(subjects)) {
         check(subject);
+        m_board.touchInstances(subject);
+    }
 }
 
 void ResourceChecks::check(const ResourcePath &subject)
@@ -75,6 +81,7 @@ void ResourceChecks::check(const ResourcePath &subject)
         m_board.replace(subject.text(), m_services.check(subject, m_now), m_now);
     } else if (subject.kind() == ResourceKind::Application) {
         m_board.replace(subject.text(), checkApplication(subject), m_now);
+        m_board.setServices(subject.text(), m_instances.servicesOf(subject));
     } else if (subject.kind() == ResourceKind::Policy) {
         m_board.replace(subject.text(), checkPolicy(subject), m_now);
     } else if (subject.kind() == ResourceKind::Token) {
@@ -103,7 +110,13 @@ void ResourceChecks::note(const ResourcePath &path, QSet<ResourcePath> &subjects
     subjects.insert(path.subject());
     switch (path.kind()) {
     case ResourceKind::Host:
-        m_instances.put(m_store, path, m_liveness.isAlive(path) ? m_store.find(path) : RecordPointer(), subjects);
+        return noteInstance(path, subjects);
+    case ResourceKind::Health:
+    case ResourceKind::Maintenance:
+        return noteInstance(path.collection(), subjects);
+    case ResourceKind::Token:
+        for (const ResourcePath &host : m_troubles.hostsRefusedWith(path))
+            noteInstance(host, subjects);
         return;
     case ResourceKind::Rollout:
         return noteRollout(path);
@@ -113,12 +126,22 @@ void ResourceChecks::note(const ResourcePath &path, QSet<ResourcePath> &subjects
         subjects.insert(path.collection());
         return;
     case ResourceKind::Application:
-        m_board.touch();
+        for (const QByteArray &service : m_instances.servicesOf(path))
+            subjects.insert(ResourcePath::restore(ResourceKind::Service, service));
+        m_suspects.noteChange(path);
         notePatches(path);
         return notePins(path);
     default:
         return;
     }
+}
+
+void ResourceChecks::noteInstance(const ResourcePath &host, QSet<ResourcePath> &subjects)
+{
+    const auto instance = instanceAt(m_store, std::bind_front(&Liveness::isAlive, &m_liveness), host, m_now);
+    m_instances.put(m_store, host, instance, subjects);
+    m_troubles.put(host, instance);
+    subjects.insert(host.collection());
 }
 
 void ResourceChecks::noteRollout(const ResourcePath &path)
@@ -248,17 +271,24 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     QByteArray refusingHost;
     QByteArray overdueHost;
     std::map<std::optional<LateState>, qint64> late;
+    qint64 newest = 0;
     qint64 overdue = 0;
     qint64 overdueSince = m_now;
     for (const auto &[versions, hosts] : m_instances.groupsOf(path)) {
         const bool hasCandidate = versions.used != 0 && versions.used == rollout.startedAt;
-        if (hasCandidate && rollout.endedAt == 0) {
+        const VersionStatus status = versions.compareWith(&application, rollout.endedAt == 0 ? rollout.startedAt : 0);
+        if (versions.used <= counts.version && versions.confirmed == 0)
+            newest = std::max(newest, versions.used);
+        if (status == VersionStatus::Candidate) {
             counts.candidate += std::ssize(hosts);
-        } else if (versions.refuses(application)) {
+        } else if (status == VersionStatus::Refused) {
             counts.refused += std::ssize(hosts);
             refusingHost = *hosts.begin();
-        } else if (versions.used == counts.version) {
+            if (counts.workingVersion == 0 && versions.used < counts.version) // The oldest one works for all of them.
+                counts.workingVersion = versions.used;
+        } else if (status == VersionStatus::Current || status == VersionStatus::Unconfirmed) {
             counts.current += std::ssize(hosts);
+            counts.unconfirmed += status == VersionStatus::Unconfirmed ? std::ssize(hosts) : 0;
         } else {
             counts.outdated += std::ssize(hosts);
             late[versions.lateState] += std::ssize(hosts);
@@ -273,6 +303,8 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
         }
     }
     m_board.setInstances(path.text(), counts);
+    if (const auto next = m_suspects.noteRunning(application, counts.refused > 0 ? 0 : newest, m_now))
+        hasCome(*next, path);
 
     Entries entries = checkKeptVersions(path);
     const auto add = [&](StatusType type, qint64 count, QJsonObject details, qint64 since) {
@@ -280,14 +312,15 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
         details[u"instances"] = counts.total();
         entries.push_back({type, path.text(), details, since});
     };
-    if (application.isTombstone() && counts.total() > 0)
-        entries.push_back({StatusType::ApplicationDeleted, path.text(),
-                           withAuthor({{u"instances"_s, counts.total()}}, application.client(), reasonOf(application)),
-                           counts.version});
+    if (application.isTombstone() && counts.total() > 0) {
+        QJsonObject details
+            = withAuthor({{u"instances"_s, counts.total()}}, application.client(), reasonOf(application));
+        if (const PolicyPointer policy = m_store.policyOf(path); policy && policy->forbidsUntested)
+            details[u"policy"] = QString::fromLatin1(policy->name);
+        entries.push_back({StatusType::ApplicationDeleted, path.text(), details, counts.version});
+    }
     if (counts.refused > 0) {
-        const RecordPointer host = m_store.find(ResourcePath::restore(ResourceKind::Host, refusingHost));
-        const auto report = host ? HostReport::parse(*host, path) : std::nullopt;
-        QJsonObject details = report ? detailsOfFailure(report->refusal) : QJsonObject();
+        QJsonObject details = describeRefusal(application, refusingHost, counts.workingVersion);
         if (late.contains(LateState::HeldBack))
             details[u"held_back"] = late[LateState::HeldBack];
         add(StatusType::VersionRefused, counts.refused, details, counts.version);
@@ -298,6 +331,18 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     if (overdue > 0)
         add(StatusType::VersionOutdated, overdue, outdated, overdueSince);
     return entries;
+}
+
+/// working: 0 if the instances run no earlier version.
+QJsonObject ResourceChecks::describeRefusal(const Record &application, const QByteArray &host, qint64 working)
+{
+    QJsonObject details = working == 0 ? QJsonObject() : m_suspects.blameRefusal(application, working);
+    const RecordPointer record = m_store.find(ResourcePath::restore(ResourceKind::Host, host));
+    const auto report = record ? HostReport::parse(*record, application.path()) : std::nullopt;
+    const QJsonObject failure = report ? detailsOfFailure(report->refusal) : QJsonObject();
+    for (auto field = failure.begin(); field != failure.end(); ++field)
+        details[field.key()] = *field;
+    return details;
 }
 
 ResourceChecks::Entries ResourceChecks::checkKeptVersions(const ResourcePath &application) const

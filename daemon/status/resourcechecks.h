@@ -39,6 +39,7 @@ private:
     };
 
     void note(const ResourcePath &path, QSet<ResourcePath> &subjects);
+    void noteInstance(const ResourcePath &host, QSet<ResourcePath> &subjects);
     void noteRollout(const ResourcePath &path);
     void noteProposal(const ResourcePath &path);
     void notePatches(const ResourcePath &application);
@@ -47,6 +48,7 @@ private:
 
     [[nodiscard]] Entries checkApplication(const ResourcePath &application);
     [[nodiscard]] Entries checkInstances(const Record &application, const RolloutFacts &rollout);
+    [[nodiscard]] QJsonObject describeRefusal(const Record &application, const QByteArray &host, qint64 working);
     [[nodiscard]] bool isNews(qint64 moment, const ResourcePath &application);
     [[nodiscard]] Entries checkPolicy(const ResourcePath &path);
     [[nodiscard]] Entries checkKeptVersions(const ResourcePath &application) const;
@@ -62,6 +64,8 @@ private:
 
     qint64 m_now = 0;
     InstanceIndex m_instances;
+    TroubleIndex m_troubles{m_store};
+    Suspects m_suspects{m_store};
     ServiceChecks m_services;
     QHash<ResourcePath, RolloutFacts> m_rollouts; ///< By application.
     QHash<ResourcePath, RolloutFacts> m_failedProposals; ///< By application.

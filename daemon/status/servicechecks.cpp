@@ -3,7 +3,9 @@
 
 #include "status/servicechecks.h"
 
-#include "store/recordfields.h"
+#include "resource/policy.h"
+#include "resource/token.h"
+#include "rollout/instances/oldclients.h"
 
 #include <algorithm>
 #include <iterator>
@@ -20,82 +22,83 @@ namespace
 
 constexpr qint64 unhealthyAfterUs = 30'000'000; ///< The time that a program gets to start.
 
-QJsonObject withSuspect(QJsonObject details, const Record *change)
-{
-    if (!change)
-        return details;
-    details[u"application"] = QString::fromLatin1(change->pathText());
-    details[u"changed_at"] = QString::fromLatin1(change->time.toUpdatedAt());
-    return withAuthor(details, change->client(), reasonOf(*change));
-}
-
-/// Returns the most frequent failure, and the latest change that came just before one. reports: at least one.
-QJsonObject detailsOfReports(const std::vector<const AbsenceIndex::Report *> &reports)
-{
-    std::map<QStringView, int> counts;
-    const Record *change = nullptr;
-    for (const AbsenceIndex::Report *report : reports) {
-        ++counts[report->instance.detail];
-        if (report->change && (!change || change->time < report->change->time))
-            change = report->change.data();
-    }
-    const auto commonest = std::ranges::max_element(counts, {}, [](const auto &count) { return count.second; });
-    return withSuspect({{u"detail"_s, commonest->first.toString()}}, change);
-}
-
 } // namespace
 
 ServiceChecks::ServiceChecks(const Store &store, const Liveness &liveness, const ServiceIndex &services,
-                             StatusBoard &board, HasCome hasCome)
+                             StatusBoard &board, const TroubleIndex &troubles, Suspects &suspects, HasCome hasCome)
     : m_store(store)
     , m_liveness(liveness)
     , m_services(services)
     , m_board(board)
+    , m_troubles(troubles)
+    , m_suspects(suspects)
     , m_hasCome(std::move(hasCome))
 {
 }
 
-void ServiceChecks::note(const Record &changed, const InstanceIndex &instances, QSet<ResourcePath> &concerned)
+void ServiceChecks::note(const Record &changed, const InstanceIndex &instances)
 {
-    const ResourceKind kind = changed.pathKind();
-    if (kind == ResourceKind::Host && changed.kind == Record::Kind::ShortLivedTombstone) {
-        auto &[time, change] = m_departures[changed.path().subject()];
-        time = std::max(time, changed.time.toMicroseconds());
-        change = laterSuspect({}, change, time);
-        for (const ResourcePath &application : instances.applicationsOf(changed.path())) {
-            // The first version has no earlier one to return to.
-            if (const RecordPointer stored = m_store.find(application); stored && stored->replaces != HybridTime())
-                change = laterSuspect(change, stored, time);
-        }
+    if (changed.pathKind() == ResourceKind::Health && changed.isTombstone()) { // That dismisses a crash.
+        const ResourcePath host = changed.path().collection();
+        if (m_departures.value(host.collection()).host == host && m_troubles.stateOf(host) == InstanceState::Crashed)
+            m_departures.remove(host.collection());
     }
-    if (kind == ResourceKind::Host)
-        m_absences.noteHost(changed.path());
-    else if (kind == ResourceKind::Health || kind == ResourceKind::Maintenance)
-        m_absences.noteHost(changed.path().collection());
-    else if (kind == ResourceKind::Token)
-        m_absences.noteToken(changed.path(), concerned);
+    if (!mayBeCrash(changed))
+        return;
+    auto &[host, time, change] = m_departures[changed.path().subject()];
+    if (changed.time.toMicroseconds() >= time) {
+        host = changed.path();
+        time = changed.time.toMicroseconds();
+    }
+    change = laterSuspect({}, change, time);
+    for (const ResourcePath &application : instances.applicationsOf(changed.path()))
+        change = laterSuspect(change, m_store.find(application), time);
 }
 
 ServiceChecks::Entries ServiceChecks::check(const ResourcePath &service, qint64 now)
 {
     m_now = now;
     const ServiceIndex::Counts counts = m_services.countsOf(service.name());
-    Entries entries = checkHosts(service, counts);
-    std::ranges::move(checkAbsences(service, counts), std::back_inserter(entries));
+    const Troubles troubles = troublesOf(service);
+    Entries entries;
+    for (const Entries &some :
+         {checkHealth(service, counts, troubles), checkDeparture(service, counts), checkHosts(service, counts),
+          checkAbsences(service, counts, troubles), checkConditions(service, counts, troubles)})
+        entries.insert(entries.end(), some.begin(), some.end());
     return entries;
+}
+
+/// Leaves out the instances that are out of service, and those whose reports have ended.
+ServiceChecks::Troubles ServiceChecks::troublesOf(const ResourcePath &service)
+{
+    Troubles troubles;
+    for (const auto &[host, trouble] : m_troubles.of(service).troubles) {
+        const Instance &instance = trouble.instance;
+        if (!instance.isOutOfService && (!instance.report || !m_hasCome(endOfHealthReport(*instance.report), service)))
+            troubles.push_back(&trouble);
+    }
+    return troubles;
+}
+
+/// An instance deletes its host when its program crashes. If it cannot report that, nothing else shows the outage.
+ServiceChecks::Entries ServiceChecks::checkDeparture(const ResourcePath &service, const ServiceIndex::Counts &counts)
+{
+    const auto [host, time, change] = m_departures.value(service);
+    const auto state = host ? m_troubles.stateOf(*host) : std::nullopt;
+    if (state == InstanceState::Stopped || m_hasCome(time + goneForUs, service)) {
+        m_departures.remove(service);
+        return {};
+    }
+    if (counts.total() > 0 || state == InstanceState::Restarting || state == InstanceState::Starting)
+        return {};
+    return {{StatusType::ServiceGone, service.text(), change ? m_suspects.blameFailure(*change, false) : QJsonObject(),
+             time}};
 }
 
 ServiceChecks::Entries ServiceChecks::checkHosts(const ResourcePath &service, const ServiceIndex::Counts &counts)
 {
-    const Departure departure = m_departures.value(service);
-    if (m_hasCome(departure.time + goneForUs, service))
-        m_departures.remove(service);
-
     const auto [usable, maintenance, expired, held] = counts;
     const qint64 hosts = counts.total();
-    // An instance deletes its host when its program crashes, so the worst outage leaves no host behind.
-    if (hosts == 0 && m_departures.contains(service))
-        return {{StatusType::ServiceGone, service.text(), withSuspect({}, departure.change.data()), departure.time}};
     if (hosts == 0 || (usable > 0 && expired == 0))
         return {};
 
@@ -127,23 +130,25 @@ qint64 ServiceChecks::startOfOutage(const ResourcePath &service) const
 }
 
 /// Returns the entries that say why instances are missing, and whether a floor holds them.
-ServiceChecks::Entries ServiceChecks::checkAbsences(const ResourcePath &service, const ServiceIndex::Counts &counts)
+ServiceChecks::Entries ServiceChecks::checkAbsences(const ResourcePath &service, const ServiceIndex::Counts &counts,
+                                                    Troubles troubles) const
 {
     const qint64 hosts = counts.total();
-    Entries entries = checkHealth(service, counts);
+    Entries entries;
     if (const auto since = m_liveness.heldSince(service)) {
         const QJsonObject details{{u"alive"_s, counts.inService}, {u"held"_s, counts.held}};
         entries.push_back({StatusType::FloorHolding, service.text(), details, *since});
     }
-    if (const auto &refusals = m_absences.of(service).refusals; !refusals.empty()) {
-        const AbsenceIndex::Refusal &first = refusals.begin()->second;
-        const auto hasExpired = [](const auto &one) { return qstrcmp(one.second.state, "expired") == 0; };
-        const QJsonObject details{{u"count"_s, qint64(refusals.size())},
-                                  {u"expired"_s, qint64(std::ranges::count_if(refusals, hasExpired))},
+    std::erase_if(troubles, [](const auto *one) { return !one->instance.tokenRefusal; });
+    if (!troubles.empty()) {
+        const Instance &first = troubles.front()->instance;
+        const auto hasExpired = [](const auto *one) { return qstrcmp(one->instance.tokenRefusal, "expired") == 0; };
+        const QJsonObject details{{u"count"_s, qint64(troubles.size())},
+                                  {u"expired"_s, qint64(std::ranges::count_if(troubles, hasExpired))},
                                   {u"hosts"_s, hosts},
-                                  {u"client"_s, QString::fromLatin1(first.token)},
-                                  {u"refusal"_s, QLatin1StringView(first.state)}};
-        entries.push_back({StatusType::TokenRefused, service.text(), details, first.since});
+                                  {u"client"_s, QString::fromLatin1(tokenNameOf(first.host->client()))},
+                                  {u"refusal"_s, QLatin1StringView(first.tokenRefusal)}};
+        entries.push_back({StatusType::TokenRefused, service.text(), details, endOfTtl(*first.host)});
     }
     if (counts.inService > 0 && counts.inMaintenance > 0)
         entries.push_back({StatusType::HostsDisabled,
@@ -152,26 +157,104 @@ ServiceChecks::Entries ServiceChecks::checkAbsences(const ResourcePath &service,
     return entries;
 }
 
-ServiceChecks::Entries ServiceChecks::checkHealth(const ResourcePath &service, const ServiceIndex::Counts &counts)
+ServiceChecks::Entries ServiceChecks::checkHealth(const ResourcePath &service, const ServiceIndex::Counts &counts,
+                                                  Troubles troubles)
 {
-    std::vector<const AbsenceIndex::Report *> reports;
-    UnhealthyInstances instances;
-    qint64 since = m_now;
-    for (const auto &[host, report] : m_absences.of(service).reports) {
-        if (m_hasCome(report.expiresAt, service))
-            continue;
-        reports.push_back(&report);
-        instances.append(report.instance);
-        since = std::min(since, report.instance.since);
-    }
-    m_board.setUnhealthy(service.text(), instances);
     const bool isDown = counts.inService == 0;
-    if (reports.empty() || (!isDown && counts.expired == 0 && !m_hasCome(since + unhealthyAfterUs, service)))
+    std::erase_if(troubles, [&](const auto *one) { return !isFailing(*one, isDown); });
+    UnhealthyInstances unhealthy;
+    qint64 since = m_now;
+    for (const TroubleIndex::Trouble *trouble : troubles) {
+        const TroubleIndex::Outage &outage = *trouble->outage;
+        if (outage.state == InstanceState::Unhealthy)
+            unhealthy.append({trouble->instance.path.text(), outage.detail, outage.since, trouble->versions});
+        since = std::min(since, outage.since);
+    }
+    m_board.setUnhealthy(service.text(), unhealthy);
+    const bool mayBeStarting = !isDown && counts.expired == 0 && unhealthy.size() == std::ssize(troubles);
+    if (troubles.empty() || (mayBeStarting && !m_hasCome(since + unhealthyAfterUs, service)))
         return {};
-    QJsonObject details = detailsOfReports(reports);
+    QJsonObject details = describeFailures(troubles, isDown);
     details[u"healthy"] = counts.inService;
-    details[u"instances"] = counts.inService + std::max<qint64>(instances.size(), counts.held);
+    details[u"instances"] = counts.inService + std::max<qint64>(std::ssize(troubles), counts.held);
     return {{isDown ? StatusType::ServiceUnhealthy : StatusType::InstancesUnhealthy, service.text(), details, since}};
+}
+
+bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown)
+{
+    if (!trouble.outage)
+        return false;
+    const Instance &instance = trouble.instance;
+    const ResourcePath service = instance.path.collection();
+    const auto hasLasted = [&] { return m_hasCome(instance.since + unhealthyAfterUs, service); };
+    if (!trouble.outage->isFailure)
+        return (isDown || instance.state == InstanceState::Waiting) && hasLasted();
+    const bool isReplaced
+        = instance.state == InstanceState::Crashed && m_troubles.of(service).newHostAt > instance.since;
+    return !isReplaced || !hasLasted();
+}
+
+/// Returns the most frequent failure, and the latest change that came just before one. troubles: at least one.
+QJsonObject ServiceChecks::describeFailures(const Troubles &troubles, bool isDown)
+{
+    std::map<QStringView, Troubles> byDetail;
+    RecordPointer change;
+    for (const TroubleIndex::Trouble *trouble : troubles) {
+        const TroubleIndex::Outage &outage = *trouble->outage;
+        byDetail[outage.detail].push_back(trouble);
+        if (!outage.change || (change && outage.change->time <= change->time))
+            continue;
+        // A crashed instance has not tried the later version with which others serve.
+        if (isDown || outage.state != InstanceState::Crashed || m_store.find(outage.change->path()) == outage.change)
+            change = outage.change;
+    }
+    const auto commonest = std::ranges::max_element(byDetail, {}, [](const auto &one) { return one.second.size(); });
+    const TroubleIndex::Trouble &example = *commonest->second.front();
+    QJsonObject details = change ? m_suspects.blameFailure(*change, isDown) : QJsonObject();
+    details[u"detail"] = example.outage->detail;
+    details[u"state"] = QString::fromLatin1(QByteArrayView(instanceStateNames.at(size_t(example.outage->state))));
+    details[u"instance"] = QString::fromLatin1(example.instance.path.text());
+    return example.wait && !change ? withWait(details, *example.wait) : details;
+}
+
+QJsonObject ServiceChecks::withWait(QJsonObject details, const TroubleIndex::Wait &wait) const
+{
+    details[u"wait_cause"] = QString::fromLatin1(QByteArrayView(waitCauseNames.at(size_t(wait.cause))));
+    if (!wait.application)
+        return details;
+    details[u"application"] = QString::fromLatin1(wait.application->text());
+    const RecordPointer latest = m_store.findIncludingTombstone(*wait.application);
+    if (latest && latest->isTombstone())
+        details[u"deleted_at"] = QString::fromLatin1(latest->time.toUpdatedAt());
+    const PolicyPointer policy = m_store.policyOf(*wait.application);
+    if (policy && (wait.cause != WaitCause::Missing || policy->forbidsUntested))
+        details[u"policy"] = QString::fromLatin1(policy->name);
+    return details;
+}
+
+ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &service, const ServiceIndex::Counts &counts,
+                                                      const Troubles &troubles)
+{
+    std::map<StatusType, QJsonObject> examples;
+    std::map<StatusType, qint64> numbers;
+    for (const TroubleIndex::Trouble *trouble : troubles) {
+        const Instance &instance = trouble->instance;
+        const QString host = QString::fromLatin1(instance.path.text());
+        for (const auto &[condition, sentence] : trouble->conditions) {
+            const StatusType type = parseStatusType(instanceConditionNames.at(size_t(condition))).value();
+            if (++numbers[type] == 1)
+                examples[type] = {{u"host"_s, host}, {u"detail"_s, sentence}};
+        }
+        if (trouble->wait && instance.isAlive() && ++numbers[StatusType::InstancesWaiting] == 1)
+            examples[StatusType::InstancesWaiting] = withWait({{u"instance"_s, host}}, *trouble->wait);
+    }
+    Entries entries;
+    for (auto &[type, details] : examples) {
+        details[u"count"] = numbers[type];
+        details[u"instances"] = std::max(numbers[type], counts.total());
+        entries.push_back({type, service.text(), details});
+    }
+    return entries;
 }
 
 } // namespace nesoi

@@ -4,9 +4,10 @@
 #pragma once
 
 #include "live/serviceindex.h"
-#include "status/absenceindex.h"
 #include "status/instanceindex.h"
 #include "status/statusboard.h"
+#include "status/suspects.h"
+#include "status/troubleindex.h"
 
 #include <functional>
 #include <vector>
@@ -25,32 +26,44 @@ public:
     using HasCome = std::function<bool(qint64 moment, const ResourcePath &service)>;
 
     ServiceChecks(const Store &store, const Liveness &liveness, const ServiceIndex &services, StatusBoard &board,
-                  HasCome hasCome);
+                  const TroubleIndex &troubles, Suspects &suspects, HasCome hasCome);
 
-    /// Takes any record that has changed, before the instances do. concerned: receives the services that a token
-    /// affects.
-    void note(const Record &changed, const InstanceIndex &instances, QSet<ResourcePath> &concerned);
+    /// Takes any record that has changed, before the indexes do.
+    void note(const Record &changed, const InstanceIndex &instances);
     [[nodiscard]] Entries check(const ResourcePath &service, qint64 now);
 
 private:
+    using Troubles = std::vector<const TroubleIndex::Trouble *>;
+
     struct Departure {
+        std::optional<ResourcePath> host{};
         qint64 time = 0;
         RecordPointer change{}; ///< Of an application of the instances, just before; may be null.
     };
 
     [[nodiscard]] Entries checkHosts(const ResourcePath &service, const ServiceIndex::Counts &counts);
     [[nodiscard]] qint64 startOfOutage(const ResourcePath &service) const;
-    [[nodiscard]] Entries checkAbsences(const ResourcePath &service, const ServiceIndex::Counts &counts);
-    [[nodiscard]] Entries checkHealth(const ResourcePath &service, const ServiceIndex::Counts &counts);
+    [[nodiscard]] Entries checkAbsences(const ResourcePath &service, const ServiceIndex::Counts &counts,
+                                        Troubles troubles) const;
+    [[nodiscard]] Troubles troublesOf(const ResourcePath &service);
+    [[nodiscard]] Entries checkDeparture(const ResourcePath &service, const ServiceIndex::Counts &counts);
+    [[nodiscard]] Entries checkHealth(const ResourcePath &service, const ServiceIndex::Counts &counts,
+                                      Troubles troubles);
+    [[nodiscard]] bool isFailing(const TroubleIndex::Trouble &trouble, bool isDown);
+    [[nodiscard]] QJsonObject describeFailures(const Troubles &troubles, bool isDown);
+    [[nodiscard]] QJsonObject withWait(QJsonObject details, const TroubleIndex::Wait &wait) const;
+    [[nodiscard]] Entries checkConditions(const ResourcePath &service, const ServiceIndex::Counts &counts,
+                                          const Troubles &troubles);
 
     const Store &m_store;
     const Liveness &m_liveness;
     const ServiceIndex &m_services;
     StatusBoard &m_board;
+    const TroubleIndex &m_troubles;
+    Suspects &m_suspects;
     const HasCome m_hasCome;
 
     qint64 m_now = 0;
-    AbsenceIndex m_absences{m_store, m_liveness};
     QHash<ResourcePath, Departure> m_departures; ///< When the host of an instance was last deleted, by service.
 };
 

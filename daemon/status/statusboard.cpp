@@ -24,7 +24,7 @@ StatusBoard::Row printStatusRow(StatusEntry entry)
     };
     // No entry has more than one of these.
     hide(u"host", {u"cause", u"subcause", u"detail", u"exit_code"});
-    hide(u"application", {u"changed_at", u"by", u"reason"});
+    hide(u"application", {u"changed_at", u"by", u"reason", u"working_version", u"policy", u"deleted_at"});
     hide(u"token", {u"issuer"});
     return row;
 }
@@ -65,6 +65,36 @@ void StatusBoard::setInstances(const QByteArray &application, const InstanceCoun
         touch();
 }
 
+std::optional<InstanceCounts> StatusBoard::refusalOf(const Record &application) const
+{
+    const std::lock_guard lock(m_mutex);
+    const InstanceCounts counts = m_state.instances.value(application.path().text());
+    const bool isRefused = counts.refused > 0 && counts.version == application.updatedAt().toMicroseconds();
+    return isRefused ? std::optional(counts) : std::nullopt;
+}
+
+quint64 StatusBoard::revisionOfInstances(const ResourcePath &subject) const
+{
+    const ResourcePath path = subject.kind() == ResourceKind::Host ? subject.collection() : subject;
+    return m_instanceRevisions.at(::qHash(path.text()) % m_instanceRevisions.size());
+}
+
+void StatusBoard::touchInstances(const ResourcePath &subject)
+{
+    for (const ResourcePath &path : {subject, ResourcePath::services()})
+        ++m_instanceRevisions.at(::qHash(path.text()) % m_instanceRevisions.size());
+    touch();
+}
+
+void StatusBoard::setServices(const QByteArray &application, const QByteArrayList &services)
+{
+    const std::lock_guard lock(m_mutex);
+    if (services.isEmpty())
+        m_state.services.remove(application);
+    else
+        m_state.services.insert(application, services);
+}
+
 void StatusBoard::setUnhealthy(const QByteArray &service, const UnhealthyInstances &instances)
 {
     if (m_state.unhealthy.value(service) == instances)
@@ -80,8 +110,12 @@ void StatusBoard::setUnhealthy(const QByteArray &service, const UnhealthyInstanc
 void StatusBoard::setGaps(const std::set<StatusGap> &gaps)
 {
     const std::lock_guard lock(m_mutex);
-    if (std::exchange(m_state.gaps, gaps) != gaps)
-        touch();
+    if (m_state.gaps == gaps)
+        return;
+    m_state.gaps = gaps;
+    for (std::atomic<quint64> &revision : m_instanceRevisions)
+        ++revision;
+    touch();
 }
 
 } // namespace nesoi

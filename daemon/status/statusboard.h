@@ -4,9 +4,11 @@
 #pragma once
 
 #include "status/statusentry.h"
+#include "store/record.h"
 
 #include <QHash>
 
+#include <atomic>
 #include <map>
 #include <mutex>
 #include <set>
@@ -16,7 +18,7 @@ namespace nesoi
 {
 
 /// Why entries may be missing.
-enum class StatusGap : quint8 { NotReady, CutOff, NoLeader, NodeSilent, Permissions, Limit };
+enum class StatusGap : quint8 { NotReady, CutOff, NoLeader, NodeSilent, Permissions, Limit, Exits };
 
 /// How many live instances of an application have which version.
 struct InstanceCounts {
@@ -25,6 +27,8 @@ struct InstanceCounts {
     qint64 candidate = 0;
     qint64 refused = 0;
     qint64 outdated = 0;
+    qint64 unconfirmed = 0; ///< They count as current, too.
+    qint64 workingVersion = 0; ///< What the instances run that have refused the stored one; 0: unknown.
 
     [[nodiscard]] qint64 total() const { return current + candidate + refused + outdated; }
     bool operator==(const InstanceCounts &) const = default;
@@ -42,7 +46,7 @@ using UnhealthyInstances = QList<UnhealthyInstance>;
 
 /// The list of what needs attention. Each entry is printed once, when it changes.
 ///
-/// Threads: one changes it, and any may call read().
+/// Threads: one changes it, and any may call the const functions, except has().
 class StatusBoard
 {
 public:
@@ -59,6 +63,7 @@ public:
         std::map<Key, Row> rows;
         QHash<QByteArray, InstanceCounts> instances; ///< By the paths of the applications that have any.
         QHash<QByteArray, UnhealthyInstances> unhealthy; ///< By the paths of the services that have any.
+        QHash<QByteArray, QByteArrayList> services; ///< InstanceIndex::servicesOf() the applications that have any.
         std::set<StatusGap> gaps{StatusGap::NotReady};
     };
 
@@ -72,21 +77,26 @@ public:
 
     /// Returns a number that differs after each change.
     [[nodiscard]] quint64 revision() const { return m_revision; }
+    /// Returns a number that differs whenever the instancesOf() a subject may have changed.
+    [[nodiscard]] quint64 revisionOfInstances(const ResourcePath &subject) const;
+    /// Returns nothing unless live instances have refused this version.
+    [[nodiscard]] std::optional<InstanceCounts> refusalOf(const Record &application) const;
 
     /// Replaces the entries of a source, such as the path of a resource. No two sources have the same Key. Returns the
     /// entries, each with a StatusEntry::since.
     std::vector<StatusEntry> replace(const QByteArray &source, std::vector<StatusEntry> entries, qint64 now);
     void setInstances(const QByteArray &application, const InstanceCounts &counts);
+    void setServices(const QByteArray &application, const QByteArrayList &services);
     void setUnhealthy(const QByteArray &service, const UnhealthyInstances &instances);
     void setGaps(const std::set<StatusGap> &gaps);
-    /// Makes waiting clients look again, because an application may have another version.
-    void touch() { ++m_revision; }
-
+    void touchInstances(const ResourcePath &subject);
+    void touch() const { ++m_revision; } ///< Makes waiting clients look again.
     [[nodiscard]] bool has(const Key &key) const { return m_state.rows.contains(key); }
 
 private:
     QHash<QByteArray, std::set<Key>> m_sources;
-    quint64 m_revision = 0;
+    mutable std::atomic<quint64> m_revision{0};
+    std::array<std::atomic<quint64>, 1024> m_instanceRevisions{}; ///< By the hashes of the subjects.
     mutable std::mutex m_mutex; ///< Guards m_state. The thread that changes it reads it without the lock.
     State m_state;
 };

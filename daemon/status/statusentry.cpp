@@ -3,6 +3,7 @@
 
 #include "status/statusentry.h"
 
+#include "config/instances/instancestate.h"
 #include "config/values/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "resource/resourcepath.h"
@@ -26,10 +27,11 @@ namespace
 
 constexpr const char *unhealthySummary = "{healthy} of {instances} healthy: {detail}.";
 constexpr const char *unhealthyAdvice
-    = "See nesoi get {path}. Read the logs of these instances, and check the services that they depend on.";
+    = "See nesoi instances {path}. Read the logs of these instances, and check the services that they depend on.";
 constexpr const char *goodVersionAdvice = "Store a good version with nesoi rollout {path} FILE.";
 
 /// In these sentences, {path} is the path, {name} its last segment, and any other word in braces a detail.
+/// {emergency} and {rollout} are the options that a protected application needs.
 struct StatusWording {
     StatusType type;
     const char *summary;
@@ -42,13 +44,14 @@ constexpr auto statusTable = [] {
     return std::to_array<StatusWording>({
         {ServiceUnhealthy, unhealthySummary, unhealthyAdvice},
         {ServiceDown, "The service has no usable host: {expired} expired, {maintenance} out of service.",
-         "Unless another entry names the cause, check that the instances run and can reach the nodes."},
+         "See nesoi instances {path}. Check that the instances run and can reach the nodes."},
         {FloorHolding, "The service is below its floor, so clients also get expired hosts: {alive} alive, {held} held.",
-         "See nesoi get {path}. Repair the heartbeats, start new instances, or delete the hosts that are gone."},
+         "See nesoi instances {path}. Repair the heartbeats, start new instances, or delete the hosts that are gone."},
         {NoLeader, "The nodes have not agreed on a leader, so web-hooks and rollouts wait.",
          "Check /readyz and --priority of the nodes. At least one must be able to lead."},
         {NodeDead, "The node {address} is dead, or cannot be reached.",
-         "Start it, or check the network. If it will not return, run nesoi members --remove {name}."},
+         "Start it, or check the network. If it will not return, an administrator must run nesoi members --remove "
+         "{name}."},
         {NodeCutOff, "The node {address} sees no majority, and may serve stale data.",
          "Check the other nodes, the network, the seeds and the cluster key."},
         {NodeDiskFailing, "The node {address} cannot write to its data file.",
@@ -59,7 +62,7 @@ constexpr auto statusTable = [] {
          "Give it another version with nesoi secret rotate {secret}."},
         {TokenRefused,
          "{count} of {hosts} hosts have expired because their tokens are refused, such as {client} ({refusal}).",
-         "See nesoi token list. Extend or correct these tokens, or give the instances new ones."},
+         "See nesoi token list. An administrator must extend or correct these tokens, or give the instances new ones."},
         {InstancesUnhealthy, unhealthySummary, unhealthyAdvice},
         {NameShared, "Several instances have the name {host}, and only one of them is listed.",
          "Give each instance its own name with --srv SERVICE/HOST."},
@@ -76,7 +79,7 @@ constexpr auto statusTable = [] {
         {ServiceGone, "The last host of the service has gone.",
          "If this is not intended, read the logs of its instances."},
         {ApplicationDeleted, "The application was deleted, but live instances still use it: {instances}.",
-         "Bring it back with nesoi undo {path}, or stop these instances. No new one can start."},
+         "Bring it back with nesoi undo {path}{emergency}, or stop these instances. No new one can start."},
         {PatchIgnored, "Instances with an older nesoi run without their patches: {count}, such as {host}.",
          "Upgrade nesoi on these hosts, or stop the instances."},
         {VersionRefused, "The current version was refused by {count} of {instances} instances.",
@@ -94,7 +97,7 @@ constexpr auto statusTable = [] {
         {ProposalFailed, "A proposed change could not start. {detail}",
          "Fix the cause and propose the change again, or run nesoi acknowledge {path}."},
         {PolicyDeleted, "The policy was deleted, so its rules no longer apply.",
-         "If this is not intended, bring it back with nesoi undo {path}."},
+         "If this is not intended, an administrator must bring it back with nesoi undo {path}."},
         {NodeSuspect, "The node {address} has been silent for longer than usual.", "Check its load and its network."},
         {NodeBehind, "The node {address} has not compared its data for a minute, and may lack changes.",
          "Read its log. Allow TCP between the nodes, and check its disk."},
@@ -104,7 +107,8 @@ constexpr auto statusTable = [] {
         {NodeStorageFull, "The node {address} uses more than 80% of --max-storage.",
          "Delete resources, or raise the limit on all nodes."},
         {SecretsKeyMissing, "The node {address} cannot decrypt some secrets.",
-         "Run nesoi secret keys, and add the missing key to the --secrets-key-file of this node."},
+         "An administrator must run nesoi secret keys, and add the missing key to the --secrets-key-file of this "
+         "node."},
         {IssuerKeysMissing, "The node {address} has no keys of a trusted issuer, so sign-ins with its JWTs fail.",
          "Its log names the issuer and the cause. Check the issuer, and the `trust` of its tokens."},
         {MixedReleases, "The nodes run different releases: {releases}.",
@@ -114,20 +118,22 @@ constexpr auto statusTable = [] {
         {BackupOld, "The backups of the node {address} fail or hang.",
          "Read its log. Check the space and the permissions of --backup-dir."},
         {TokenExpiring, "The expiry of the token is {expires} UTC.",
-         "Change `expires` with nesoi get and nesoi put, or remove the token with nesoi token revoke {name}."},
+         "An administrator must change `expires` with nesoi get and nesoi put, or remove the token with nesoi token "
+         "revoke {name}."},
         {VersionOutdated, "An outdated version runs on {count} of {instances} instances.",
-         "Read the logs of these instances, and check that {path} still exists and that they may read it."},
+         "See nesoi instances {path} --diff. Restart the programs that get only --env, and read the logs of the "
+         "others."},
         {VersionKept, "A newer version than the restored backup had is kept by {count} of {instances} instances.",
          "New instances cannot get it. Store lost secrets with nesoi secret put, then run nesoi rollout {path} FILE."},
         {HostsExpired, "Heartbeats have stopped for {expired} of {hosts} hosts.",
-         "See nesoi get {path}. Read the logs of these instances, or delete the hosts that are gone for good."},
+         "See nesoi instances {path}. Read the logs of these instances, or delete the hosts that are gone for good."},
         {WebHookFailing, "The receiver does not accept its notifications.",
          "See nesoi get {path}/deliveries. Fix the receiver and send a test, or delete the web-hook."},
         {RolloutWaiting, "A change is waiting to start, with {approved} of {approvals} approvals.",
          "Review it with nesoi approve {path}, or end it with nesoi reject {path} --reason TEXT."},
         {RolloutRunning, "A rollout is in step {step} of {steps}.", "Follow it with nesoi rollout {path}."},
         {HostsDisabled, "Hosts are out of service: {maintenance} of {hosts}.",
-         "See nesoi get {path}. After the maintenance, put them back with nesoi enable."},
+         "See nesoi instances {path}. After the maintenance, put them back with nesoi enable."},
         {NodeLeft, "The node {address} has left the cluster, so there is one copy of the data less.",
          "Start it again, unless you have removed it for good."},
         {ClusterOpen, "Anyone who can reach this node may read and change all data.",
@@ -153,13 +159,50 @@ constexpr auto obstacleSentences = std::to_array<std::pair<const char *, const c
 });
 static_assert(obstacleSentences.size() == revertObstacleNames.size());
 
+/// Returns the next step for instances that wait for an application.
+const char *adviceForWait(WaitCause cause, const QJsonObject &details)
+{
+    if (cause == WaitCause::Forbidden)
+        return "See nesoi instances {path}. An administrator must let their tokens read the application, with nesoi "
+               "token set.";
+    if (cause == WaitCause::Secret)
+        return "See nesoi instances {path}. An administrator must let their tokens read its secrets, with nesoi token "
+               "set. If they may, their logs have the cause.";
+    if (!details.contains(u"application"))
+        return unhealthyAdvice;
+    if (details.contains(u"deleted_at"))
+        return "Bring the application back with nesoi undo {application}{emergency}, or stop these instances.";
+    return cause == WaitCause::Missing ? "Create the application with nesoi put {application}/config FILE{emergency}, "
+                                         "or correct --app of these instances."
+                                       : "Read the logs of these instances, and store a good version with nesoi put "
+                                         "{application}/config FILE{emergency}.";
+}
+
+/// Words an entry that blames a change.
+void leadToWorkingVersion(StatusWording &wording, const QJsonObject &details)
+{
+    if (wording.type == StatusType::VersionRefused) {
+        wording.nextStep = "See nesoi instances {path} --diff. Return to the version that works with nesoi undo {path} "
+                           "'{working_version}'{rollout}, or roll it out again with --retry.";
+        return;
+    }
+    wording.summary = wording.type == StatusType::ServiceGone
+        ? "The last host of the service has gone. Just before, {application} was changed."
+        : "{healthy} of {instances} healthy: {detail}. Just before, {application} was changed.";
+    wording.nextStep = details[u"state"] == "crashed"_L1
+        ? "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
+          "'{working_version}'{emergency}, and start the instances again."
+        : "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
+          "'{working_version}'{emergency}.";
+}
+
 /// Returns the row of an entry, with other sentences if its details call for them.
 StatusWording wordingOf(const StatusEntry &entry)
 {
     StatusWording traits = statusTable.at(size_t(entry.type));
     const auto count = [&](QStringView key) { return entry.details[key].toInteger(); };
     if (entry.type == StatusType::ServiceDown && count(u"maintenance") > 0)
-        traits.nextStep = "See nesoi get {path}. Put its hosts back into service with nesoi enable {path}.";
+        traits.nextStep = "See nesoi instances {path}. Put its hosts back into service with nesoi enable {path}.";
     if (entry.type == StatusType::RolloutWaiting && count(u"approved") >= count(u"approvals"))
         traits.nextStep = "It waits for its metric, its instances or a rollback. Follow it with nesoi rollout {path}.";
     if (entry.type == StatusType::VersionRefused && count(u"held_back") > 0)
@@ -174,13 +217,14 @@ StatusWording wordingOf(const StatusEntry &entry)
         if (entry.details[u"obstacle"] == QLatin1StringView(revertObstacleNames.at(i)))
             std::tie(traits.summary, traits.nextStep) = obstacleSentences.at(i);
     }
-    if (entry.details.contains(u"changed_at")) {
-        traits.summary = entry.type == StatusType::ServiceGone
-            ? "The last host of the service has gone. Just before, {application} was changed."
-            : "{healthy} of {instances} healthy: {detail}. Just before, {application} was changed.";
-        traits.nextStep = "See nesoi history {application} --diff. If the latest change is the cause, run nesoi undo "
-                          "{application}.";
-    }
+    if (entry.details[u"state"] == "crashed"_L1)
+        traits.nextStep = "See nesoi instances {path}. Read the logs of these instances, and start them again. If one "
+                          "is gone for good, run nesoi delete {instance}/health.";
+    if (const auto cause
+        = parseEnumName<WaitCause>(waitCauseNames, entry.details[u"wait_cause"].toString().toStdString()))
+        traits.nextStep = adviceForWait(*cause, entry.details);
+    if (entry.details.contains(u"working_version"))
+        leadToWorkingVersion(traits, entry.details);
     return traits;
 }
 
@@ -189,6 +233,10 @@ QString fillSentence(const char *sentence, const StatusEntry &entry)
     QJsonObject values = entry.details;
     values[u"path"] = QString::fromLatin1(entry.path);
     values[u"name"] = QString::fromLatin1(entry.path).section(u'/', -1);
+    if (entry.details.contains(u"policy")) {
+        values[u"emergency"] = u" --emergency --reason TEXT"_s;
+        values[u"rollout"] = u" --rollout"_s;
+    }
     QStringList parts = QString::fromLatin1(sentence).replace(u'}', u'{').split(u'{');
     for (qsizetype i = 1; i < parts.size(); i += 2)
         parts[i] = values.value(parts[i]).toVariant().toString();
@@ -221,7 +269,11 @@ QByteArray StatusEntry::print() const
     QJsonObject object = toJson();
     object[u"severity"] = QLatin1StringView(statusSeverityNames.at(size_t(traitsOf(type).severity)));
     object[u"summary"] = fillSentence(traits.summary, *this);
-    object[u"next_step"] = fillSentence(traits.nextStep, *this);
+    QString nextStep = fillSentence(traits.nextStep, *this);
+    if (nextStep.contains(u" --emergency "))
+        nextStep += u" Only administrators and those that the policy %1 names may use --emergency."_s.arg(
+            details[u"policy"].toString());
+    object[u"next_step"] = nextStep;
     const QByteArray compact = QJsonDocument(object).toJson(QJsonDocument::Compact);
     return "    " + toByteArray(indentJson(asStd(compact), 2));
 }

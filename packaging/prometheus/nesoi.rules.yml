@@ -264,6 +264,54 @@ groups:
           summary: "Nodes without the keys of an issuer in {{ $labels.job }}: {{ $value }}."
           description: Run nesoi status. Read the logs of these nodes.
 
+      - alert: NesoiNameShared
+        expr: max by (job, cluster) (nesoi_status_entries{type="name-shared"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Services whose instances share a name in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Give each instance its own name.
+
+      - alert: NesoiReloadFailing
+        expr: max by (job, cluster) (nesoi_status_entries{type="reload-failing"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Services whose reloads keep failing in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Read the logs of their instances.
+
+      - alert: NesoiTemplateFailing
+        expr: max by (job, cluster) (nesoi_status_entries{type="template-failing"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Services that cannot render a template in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Read the logs of their instances.
+
+      - alert: NesoiFileEdited
+        expr: max by (job, cluster) (nesoi_status_entries{type="file-edited"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Services with an edited or deleted file in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Store the edit in Nesoi, or restart nesoi run.
+
+      - alert: NesoiHealthFlapping
+        expr: max by (job, cluster) (nesoi_status_entries{type="health-flapping"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Services with flapping health checks in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Read the logs of their instances.
+
+      - alert: NesoiInstancesWaiting
+        expr: max by (job, cluster) (nesoi_status_entries{type="instances-waiting"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Services that wait for an application in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. It names the application and the cause.
+
       - alert: NesoiServiceGone
         expr: max by (job, cluster) (nesoi_status_entries{type="service-gone"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
         for: 2m

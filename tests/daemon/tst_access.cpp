@@ -257,6 +257,7 @@ std::map<QByteArray, Expectation> expectations()
         {"/search", fixed("/search", readers(400), readers(405), readers(405))},
         {"/cluster", fixed("/cluster", anyToken(200), anyToken(405), anyToken(405))},
         {"/status", fixed("/status", anyToken(200), anyToken(405), anyToken(405))},
+        {"/instances", fixed("/instances", anyToken(200), anyToken(405), anyToken(405))},
         {"/cluster/status", fixed("/cluster/status", all(405), all(405), all(403))},
         {"/cluster/compare", fixed("/cluster/compare", all(405), all(405), all(403))},
         {"/cluster/hooks", fixed("/cluster/hooks", all(405), all(405), all(403))},

@@ -28,6 +28,11 @@ inline constexpr std::array<std::string_view, 10> instanceStateNames{
     "waiting", "starting", "serving", "unhealthy",     "restarting",
     "crashed", "stopped",  "silent",  "token-refused", "disabled"};
 
+[[nodiscard]] constexpr bool hasExited(InstanceState state)
+{
+    return state == InstanceState::Crashed || state == InstanceState::Stopped;
+}
+
 /// What can be wrong with an instance even while it serves. Each has a StatusType of the same name.
 enum class InstanceCondition : std::uint8_t { NameShared, ReloadFailing, TemplateFailing, FileEdited, HealthFlapping };
 inline constexpr std::array<std::string_view, 5> instanceConditionNames{

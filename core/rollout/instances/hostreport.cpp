@@ -4,7 +4,6 @@
 #include "rollout/instances/hostreport.h"
 
 #include "config/formats/format.h"
-#include "config/text/names.h"
 #include "resource/token.h"
 #include "rollout/records/recordmembers.h"
 
@@ -19,13 +18,9 @@ namespace nesoi
 namespace
 {
 
-constexpr qsizetype maxRefusalDetail = 300; // Characters.
-
 RolloutHost parseRefusal(const ResourcePath &host, const RefusedVersion &refusal)
 {
-    QString detail = QString::fromStdString(refusal.detail).left(maxRefusalDetail);
-    if (!detail.isEmpty() && detail.back().isHighSurrogate())
-        detail.chop(1);
+    const QString detail = shortenDetail(refusal.detail);
     return {host.text().toStdString(), ResourcePath::isName(refusal.cause.name()) ? refusal.cause : HostCause::Verify,
             detail.isEmpty() ? "It has refused the change." : detail.toStdString(), refusal.exitCode};
 }
@@ -43,7 +38,34 @@ HostReport::Support parseRolloutSupport(const ConfigValue &value, const Resource
     return std::ranges::any_of(value.children, isApplication) ? TriesCandidates : NoReload;
 }
 
+/// Returns those entries of an attribute whose keys are the paths of applications.
+std::vector<std::pair<ResourcePath, ConfigValue>> entriesByApplication(const Record &host, const char *attribute)
+{
+    std::vector<std::pair<ResourcePath, ConfigValue>> entries;
+    for (ConfigValue &entry : entriesOf(host, attribute)) {
+        const auto path = ResourcePath::fromKnownRecordText(QByteArrayView(entry.key));
+        if (path && path->kind() == ResourceKind::Application)
+            entries.emplace_back(*path, std::move(entry));
+    }
+    return entries;
+}
+
 } // namespace
+
+std::vector<ConfigValue> entriesOf(const Record &host, const char *attribute)
+{
+    const QByteArrayView text = nestedValueIn(host.body(), attribute);
+    return text.isEmpty() ? std::vector<ConfigValue>() : parseJsonOrNull(asStd(text)).children;
+}
+
+QString shortenDetail(const std::string &text)
+{
+    constexpr qsizetype maxCharacters = 300;
+    QString detail = QString::fromStdString(text).left(maxCharacters);
+    if (!detail.isEmpty() && detail.back().isHighSurrogate())
+        detail.chop(1);
+    return detail;
+}
 
 bool WriterCheck::passes(const Store &store, const Record &record, const ResourcePath &host,
                          const ResourcePath &application)
@@ -60,24 +82,35 @@ ReportedVersions::Map ReportedVersions::parse(const Record &host)
 {
     if (!host.body().contains("\"/app/"))
         return {};
-    const ConfigValue document = parseJsonOrNull(asStd(host.body()));
     Map reported;
-    const auto add = [&](const std::string &key, const std::string &version, qint64 ReportedVersions::*field) {
-        const auto path = ResourcePath::fromKnownRecordText(toByteArray(key));
-        const auto moment = parseMoment(toByteArray(version));
-        if (path && moment && path->kind() == ResourceKind::Application)
-            reported[*path].*field = *moment;
-    };
-    for (const ConfigValue &used : document.at(host_attribute::used).children)
-        add(used.key, used.text, &ReportedVersions::used);
-    for (const ConfigValue &refused : document.at(host_attribute::refused).children)
-        add(refused.key, refused.at("version").text, &ReportedVersions::refused);
-    for (const ConfigValue &late : document.at(host_attribute::late).children) {
-        const auto path = ResourcePath::fromKnownRecordText(toByteArray(late.key));
-        if (path && path->kind() == ResourceKind::Application)
-            reported[*path].lateState = parseEnumName<LateState>(lateStateNames, late.text);
+    for (const auto &[path, used] : entriesByApplication(host, host_attribute::used)) {
+        if (const auto version = parseMoment(toByteArray(used.text)))
+            reported[path].used = *version;
     }
+    for (const auto &[path, confirmed] : entriesByApplication(host, host_attribute::unconfirmed)) {
+        if (reported.contains(path))
+            reported[path].confirmed = parseMoment(toByteArray(confirmed.text)).value_or(0);
+    }
+    for (const auto &[path, refusal] : entriesByApplication(host, host_attribute::refused)) {
+        if (const auto version = parseMoment(toByteArray(refusal.at("version").text)))
+            reported[path].refused = *version;
+    }
+    for (const auto &[path, late] : entriesByApplication(host, host_attribute::late))
+        reported[path].lateState = parseEnumName<LateState>(lateStateNames, late.text);
+    for (const auto &[path, cause] : entriesByApplication(host, host_attribute::waiting))
+        reported[path].waitCause = parseEnumName<WaitCause>(waitCauseNames, cause.text).value_or(WaitCause::Pending);
     return reported;
+}
+
+VersionStatus ReportedVersions::compareWith(const Record *application, qint64 candidate) const
+{
+    if (used != 0 && used == candidate)
+        return VersionStatus::Candidate;
+    if (application && refuses(*application))
+        return VersionStatus::Refused;
+    if (application && used == application->updatedAt().toMicroseconds())
+        return confirmed == 0 ? VersionStatus::Current : VersionStatus::Unconfirmed;
+    return used == 0 && waitCause ? VersionStatus::Waiting : VersionStatus::Outdated;
 }
 
 bool ReportedVersions::refuses(const Record &application) const
@@ -115,16 +148,10 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
     if (refused) {
         const RefusedVersion refusal = RefusedVersion::parse(*refused);
         report.refusedVersion = toByteArray(refusal.version);
-        report.refusal = parseRefusal(isReport ? host.path().collection() : host.path(), refusal);
+        report.refusal
+            = parseRefusal(host.pathKind() == ResourceKind::Host ? host.path() : host.path().collection(), refusal);
     }
     return report;
-}
-
-std::vector<std::string> patchNamesOfOldInstance(const Record &host, const ResourcePath &application)
-{
-    const bool isOld = topLevelMember(host.body(), host_attribute::siteSupport).isNull();
-    const auto report = isOld ? HostReport::parse(host, application) : std::nullopt;
-    return report ? patchNames(report->labels, asStd(host.name())) : std::vector<std::string>();
 }
 
 } // namespace nesoi

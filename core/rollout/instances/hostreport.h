@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/instances/instancestate.h"
 #include "rollout/records/rollout.h"
 #include "store/store.h"
 
@@ -20,6 +21,10 @@ namespace nesoi
 /// Returns whether a host has not expired (Liveness::isAlive()).
 using IsHostAlive = std::function<bool(const ResourcePath &host)>;
 
+/// Returns the entries of an object or an array in a host or in one of its reports, without parsing the rest.
+[[nodiscard]] std::vector<ConfigValue> entriesOf(const Record &host, const char *attribute);
+[[nodiscard]] QString shortenDetail(const std::string &text); ///< For a sentence in an attribute.
+
 /// Decides whether one host, or its report, counts in the rollouts of one application: the token that has written it
 /// must still exist, and may read the application. Writers that never were a stored token, such as "admin" and the
 /// clients of open nodes, could read everything.
@@ -35,17 +40,25 @@ private:
     bool m_mayRead = false;
 };
 
+enum class VersionStatus : quint8 { Current, Unconfirmed, Candidate, Refused, Outdated, Waiting };
+inline constexpr std::array versionStatusNames{"current", "unconfirmed", "candidate", "refused", "outdated", "waiting"};
+
 /// The versions of one application that a host names, in microseconds since 1970; 0: none.
 struct ReportedVersions {
     using Map = std::map<ResourcePath, ReportedVersions>;
 
     qint64 used = 0;
     qint64 refused = 0;
+    qint64 confirmed = 0; ///< Only if nothing has told the program of `used`: the version that it had before.
     std::optional<LateState> lateState{};
+    std::optional<WaitCause> waitCause{};
 
     /// Leaves out all that is no version of an application, because any client may write these attributes.
     [[nodiscard]] static Map parse(const Record &host);
+    [[nodiscard]] bool isOnlyWaiting() const { return waitCause && used == 0 && refused == 0 && !lateState; }
     [[nodiscard]] bool refuses(const Record &application) const;
+    /// application: null if it has never existed. candidate: the version of its running rollout, or 0.
+    [[nodiscard]] VersionStatus compareWith(const Record *application, qint64 candidate) const;
     auto operator<=>(const ReportedVersions &) const = default;
 };
 
@@ -69,8 +82,5 @@ struct HostReport {
     /// host: the record of a host, or of its report. Returns nothing if it does not name the application.
     [[nodiscard]] static std::optional<HostReport> parse(const Record &host, const ResourcePath &application);
 };
-
-/// Compat(0.3.0): Returns the patchNames() of an instance that patches only JSON, and nothing for other hosts.
-[[nodiscard]] std::vector<std::string> patchNamesOfOldInstance(const Record &host, const ResourcePath &application);
 
 } // namespace nesoi

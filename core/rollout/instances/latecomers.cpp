@@ -3,7 +3,7 @@
 
 #include "rollout/instances/latecomers.h"
 
-#include "rollout/instances/refusals.h"
+#include "rollout/instances/oldclients.h"
 #include "rollout/instances/watchedhost.h"
 #include "store/recordfields.h"
 
@@ -56,7 +56,7 @@ std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, co
     if (const auto known = m_queues.find(application);
         known == m_queues.end() || isStale(*known) || known->second.version != record->version()) {
         std::erase_if(m_queues, isStale);
-        m_queues[application] = beginQueue(*record, now);
+        m_queues[application] = beginQueue(*record);
     }
     Queue &queue = m_queues.at(application);
     const RecordPointer rollout = m_store.find(application.part(ResourceKind::Rollout));
@@ -65,7 +65,7 @@ std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, co
 
     LatePlace place = queue.common;
     const auto member = queue.members.find(host.text());
-    if (member == queue.members.end() || !member->second.report)
+    if (member == queue.members.end() || !member->second.group)
         return place;
     const Group &group = *member->second.group;
     place.refusedBy = group.refusedBy;
@@ -75,7 +75,7 @@ std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, co
     return place;
 }
 
-Latecomers::Queue Latecomers::beginQueue(const Record &application, qint64 now) const
+Latecomers::Queue Latecomers::beginQueue(const Record &application) const
 {
     // A latecomer stays one through a change of other patches, which may have no waves.
     constexpr QByteArrayView cautiousRules = " 1 60000 30000";
@@ -88,12 +88,9 @@ Latecomers::Queue Latecomers::beginQueue(const Record &application, qint64 now) 
                 .labels = WaveLabels::parse(asStd(rules.value(0))),
                 .limit = InstanceShare::parse(asStd(rules.value(1))).value_or(InstanceShare())};
     // Another node may have given these hosts their turn.
-    for (const RecordPointer &deleted : m_store.tombstones()) {
-        if (deleted->pathKind() == ResourceKind::Host && deleted->time > application.time
-            && isWithinPatience(queue.common, now - deleted->time.toMicroseconds()))
-            queue.members.emplace(deleted->path().text(),
-                                  Member{.path = deleted->path(), .seenAt = deleted->time.toMicroseconds()});
-    }
+    for (const RecordPointer &deleted : guessRestarts(m_store, application.time))
+        queue.members.emplace(deleted->path().text(),
+                              Member{.instance = {deleted->path()}, .seenAt = deleted->time.toMicroseconds()});
     return queue;
 }
 
@@ -104,17 +101,21 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
     queue.common.isPaused = rollout && rolloutBaseOf(rollout->body()) == queue.version
         && !isRolloutSettled(*rollout, application, turnsIn(m_store.find(path.part(ResourceKind::Turns))));
     queue.readAt = now;
-    for (const RecordPointer &record : m_store.recordsMentioning(path, ResourceKind::Host)) {
-        const ResourcePath host = record->path();
-        Member &member = queue.members.try_emplace(host.text(), Member{host}).first->second;
-        if (std::exchange(member.changedAt, record->changedAt) != record->changedAt) {
-            member.report = HostReport::parse(*record, path);
-            member.hasRefused
-                = mayHaveRefusals(*record) && ReportedVersions::parse(*record)[path].refuses(*application);
-            if (member.report)
-                member.group = &queue.groups[{host.collection(), queue.labels.siteOf(member.report->labels).label}];
+    const auto earlier = [&queue](const ResourcePath &host) {
+        const auto member = queue.members.find(host.text());
+        return member == queue.members.end() ? nullptr : &member->second.instance;
+    };
+    for (const Instance &instance : instancesOf(m_store, m_isAlive, path, {.now = now, .earlier = earlier})) {
+        const bool isChanging
+            = instance.state == InstanceState::Restarting || instance.versions.lateState == LateState::Trying;
+        if (!instance.isTrusted || (!instance.host && !isChanging && instance.state == InstanceState::Stopped)) {
+            queue.members.erase(instance.path.text());
+        } else if (instance.use && (instance.host || isChanging)) {
+            Group &group = queue.groups[{instance.path.collection(), instance.siteAmong(queue.labels)}];
+            queue.members.insert_or_assign(instance.path.text(),
+                                           Member{instance, &group, instance.versions.refuses(*application),
+                                                  instance.host ? now : instance.since});
         }
-        member.seenAt = member.report && member.writer.passes(m_store, *record, host, path) ? now : 0;
     }
     std::erase_if(queue.members,
                   [&](const auto &entry) { return !isWithinPatience(queue.common, now - entry.second.seenAt); });
@@ -126,20 +127,20 @@ void Latecomers::readHosts(Queue &queue, const RecordPointer &application, qint6
 }
 
 /// Call it in the order of the hosts' names.
-void Latecomers::count(Queue &queue, Member &member) const
+void Latecomers::count(Queue &queue, Member &member)
 {
-    const ResourcePath &host = member.path;
+    const ResourcePath &host = member.instance.path;
     member.waitersAhead.reset();
-    if (!member.report) {
+    if (!member.group) {
         ++queue.strangers[host.collection()];
         return;
     }
-    const HostReport &report = *member.report;
+    const HostReport &report = *member.instance.use;
     Group &group = *member.group;
-    const bool isDeleted = member.seenAt != queue.readAt;
+    const bool isDeleted = !member.instance.host || member.seenAt != queue.readAt;
     const bool isChanging
         = report.lateState == LateState::Trying || (isDeleted && asStd(report.usedVersion) != queue.common.version);
-    if (!isChanging && (isDeleted || !m_isAlive(host)))
+    if (!isChanging && (isDeleted || !member.instance.isAlive()))
         return;
     ++group.size;
     const bool hasMissedRollback

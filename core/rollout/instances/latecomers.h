@@ -4,7 +4,7 @@
 #pragma once
 
 #include "config/rollout/latecomerrule.h"
-#include "rollout/instances/hostreport.h"
+#include "rollout/instances/instances.h"
 
 #include <map>
 #include <optional>
@@ -39,14 +39,11 @@ private:
         std::string refusedBy{};
     };
 
-    /// A host is deleted while it restarts, so a queue remembers it.
+    /// The host of an older instance is deleted without a report while it restarts, so a queue remembers it.
     struct Member {
-        ResourcePath path;
-        HybridTime changedAt{};
-        std::optional<HostReport> report{};
-        Group *group = nullptr; ///< Set if it has a report.
+        Instance instance;
+        Group *group = nullptr; ///< Null if its site is unknown.
         bool hasRefused = false; ///< It has refused the stored version.
-        WriterCheck writer{};
         qint64 seenAt = 0;
         std::optional<size_t> waitersAhead{};
     };
@@ -63,9 +60,9 @@ private:
         std::map<ResourcePath, size_t> strangers{}; ///< For each service, the deleted hosts whose site is unknown.
     };
 
-    [[nodiscard]] Queue beginQueue(const Record &application, qint64 now) const;
+    [[nodiscard]] Queue beginQueue(const Record &application) const;
     void readHosts(Queue &queue, const RecordPointer &application, qint64 now) const;
-    void count(Queue &queue, Member &member) const;
+    static void count(Queue &queue, Member &member);
 
     const Store &m_store;
     const IsHostAlive m_isAlive;

@@ -3,6 +3,8 @@
 
 #include "rollout/instances/refusals.h"
 
+#include "rollout/instances/oldclients.h"
+
 #include <algorithm>
 #include <map>
 
@@ -16,7 +18,7 @@ namespace
 void voteOnCompanions(const Store &store, const ReportedVersions::Map &reported, std::map<ResourcePath, qint64> &votes)
 {
     for (const auto &[path, versions] : reported) {
-        if (const RecordPointer stored = store.find(path))
+        if (const RecordPointer stored = store.find(path); stored && !versions.isOnlyWaiting())
             votes[path] += versions.refuses(*stored) ? 1 : -1;
     }
 }
@@ -31,30 +33,29 @@ bool mayHaveRefusals(const Record &host)
 RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, const Record &application)
 {
     const ResourcePath path = application.path();
-    std::vector<RecordPointer> records = store.recordsMentioning(path, ResourceKind::Host);
-    std::ranges::stable_partition(records, [](const RecordPointer &host) { return mayHaveRefusals(*host); });
-    RefusalTally tally{.hosts = std::ssize(records)};
+    RefusalTally tally{.hosts = std::ssize(store.recordsMentioning(path, ResourceKind::Host))};
     std::map<ResourcePath, qint64> votes;
-    for (const RecordPointer &host : records) {
-        if (tally.refused == 0 && !mayHaveRefusals(*host))
-            break;
-        const ReportedVersions::Map reported = ReportedVersions::parse(*host);
-        if (!reported.contains(path))
-            continue;
-        const ReportedVersions &versions = reported.at(path);
+    for (const Instance &instance : instancesOf(store, isAlive, path, {.filter = mayHaveRefusals})) {
+        const ReportedVersions &versions = instance.versions;
         tally.isOpen = tally.isOpen || versions.refused >= application.time.toMicroseconds();
-        if (!isAlive(host->path()) || !WriterCheck().passes(store, *host, host->path(), path))
-            continue;
-        ++tally.instances;
-        tally.services.insert(host->path().collection());
-        if (!versions.refuses(application))
+        if (!instance.runs() || !versions.refuses(application))
             continue;
         ++tally.refused;
         if (versions.used == 0 || versions.used != application.replaces.toMicroseconds())
             continue;
         if (tally.returned++ == 0)
-            tally.cause = HostReport::parse(*host, path).value_or(HostReport()).refusal.cause;
-        voteOnCompanions(store, reported, votes);
+            tally.cause = instance.use->refusal.cause;
+        voteOnCompanions(store, ReportedVersions::parse(*instance.host), votes);
+    }
+    if (tally.refused == 0)
+        return tally;
+    for (const Instance &instance : instancesOf(store, isAlive, path)) {
+        if (instance.runs() && instance.versions != ReportedVersions()) {
+            ++tally.instances;
+            tally.services.insert(instance.path.collection());
+        } else if (instance.isTrusted && instance.isComing() && !instance.versions.refuses(application)) {
+            tally.starts.push_back(instance.since);
+        }
     }
     for (const auto &[other, vote] : votes) {
         if (vote > 0 && other != path)
@@ -69,11 +70,12 @@ bool RefusalTally::awaitsRestarts(const Store &store, const Record &application,
     if (cause == HostCause::Exit || cause == HostCause::Check)
         return false;
     const HybridTime since = std::max(application.time, HybridTime::fromMicroseconds(now - Rollout::defaultTimeout));
-    const qint64 absent = std::ranges::count_if(store.tombstones(), [&](const RecordPointer &deleted) {
-        return deleted->time > since && deleted->pathKind() == ResourceKind::Host
-            && services.contains(deleted->path().collection());
+    const qint64 known
+        = std::ranges::count_if(starts, [since](qint64 start) { return start > since.toMicroseconds(); });
+    const qint64 guessed = std::ranges::count_if(guessRestarts(store, since), [this](const RecordPointer &deleted) {
+        return services.contains(deleted->path().collection());
     });
-    return 2 * returned <= instances + absent;
+    return 2 * returned <= instances + known + guessed;
 }
 
 } // namespace nesoi

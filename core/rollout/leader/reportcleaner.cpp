@@ -30,10 +30,36 @@ void ReportCleaner::deleteReportsOf(const ResourcePath &rollout, LeaderWrites &m
 
 void ReportCleaner::notice(const ResourcePath &report, qint64 now)
 {
-    if (const RecordPointer record = m_store.find(report))
-        m_dueAt[report] = now + (report.kind() == ResourceKind::Health ? ttlOfHealthReport(record->body()) : grace);
-    else
+    const RecordPointer record = m_store.find(report);
+    if (!record) {
         m_dueAt.erase(report);
+    } else if (report.kind() == ResourceKind::Health) {
+        m_dueAt[report] = now + ttlOfHealthReport(record->body());
+        if (hasExited(stateOfHealthReport(record->body())))
+            m_servicesWithExits.insert(report.subject());
+    } else {
+        m_dueAt[report] = now + grace;
+    }
+}
+
+void ReportCleaner::clear()
+{
+    m_dueAt.clear();
+    m_servicesWithExits.clear();
+}
+
+/// Instances may get a new name at each start.
+void ReportCleaner::limitExitReports(const ResourcePath &service, qint64 now)
+{
+    std::vector<RecordPointer> reports = m_store.liveRecords(ResourceKind::Health, service.text() + '/');
+    std::ranges::sort(reports, std::greater(), [](const RecordPointer &report) { return report->version(); });
+    std::map<InstanceState, size_t> counts;
+    for (const RecordPointer &report : reports) {
+        const InstanceState state = stateOfHealthReport(report->body());
+        const auto due = m_dueAt.find(report->path());
+        if (hasExited(state) && ++counts[state] > maxExitReports && due != m_dueAt.end())
+            due->second = std::min(due->second, now);
+    }
 }
 
 void ReportCleaner::noticeEnd(const ResourcePath &rollout, qint64 now)
@@ -44,6 +70,8 @@ void ReportCleaner::noticeEnd(const ResourcePath &rollout, qint64 now)
 
 ReportCleaner::Step ReportCleaner::advance(qint64 now, qint64 heardMajorityAt)
 {
+    for (const ResourcePath &service : std::exchange(m_servicesWithExits, {}))
+        limitExitReports(service, now);
     Step step;
     for (auto entry = m_dueAt.begin(); entry != m_dueAt.end();) {
         auto &[path, dueAt] = *entry;

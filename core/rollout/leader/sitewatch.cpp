@@ -4,6 +4,7 @@
 #include "rollout/leader/sitewatch.h"
 
 #include "config/formats/format.h"
+#include "rollout/instances/instances.h"
 #include "rollout/records/recordmembers.h"
 
 #include <algorithm>
@@ -114,12 +115,15 @@ SiteWatch::Verdict SiteWatch::update(const Store &store, const IsHostAlive &isAl
 void SiteWatch::findNewcomers(const Store &store, const IsHostAlive &isAlive)
 {
     std::unordered_set<const Site *> found;
-    for (const RecordPointer &host : store.recordsMentioning(m_application, ResourceKind::Host)) {
-        const ConfigValue labels = parseJsonOrNull(asStd(nestedValueIn(host->body(), "labels")));
-        const std::string label = m_labels.siteOf(elementTexts(labels)).label;
-        if (const Site *site = find(label);
-            site && site->state == State::Lost && isAlive(host->path()) && found.insert(site).second)
-            m_bystanders.push_back({.path = host->path(), .site = label, .isSkipped = true});
+    const auto isInLostSite = [&](const Record &host) {
+        const ConfigValue labels = parseJsonOrNull(asStd(nestedValueIn(host.body(), "labels")));
+        const Site *site = find(m_labels.siteOf(elementTexts(labels)).label);
+        return site && site->state == State::Lost;
+    };
+    for (const Instance &instance : instancesOf(store, isAlive, m_application, {.filter = isInLostSite})) {
+        const std::string label = instance.siteAmong(m_labels);
+        if (const Site *site = find(label); site && instance.runs() && found.insert(site).second)
+            m_bystanders.push_back({.path = instance.path, .site = label, .isSkipped = true});
     }
 }
 

@@ -4,6 +4,7 @@
 #include "rollout/requests/policyrules.h"
 
 #include "resource/application.h"
+#include "rollout/instances/instances.h"
 #include "rollout/instances/watchedhost.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
@@ -214,11 +215,8 @@ PolicyPointer policyOfUntestedCreation(const Store &store, const IsHostAlive &is
     const PolicyPointer policy = path.kind() == ResourceKind::Application ? store.policyOf(path) : nullptr;
     if (!policy || store.holds(path))
         return nullptr;
-    const auto isInstance = [&](const RecordPointer &host) {
-        return isAlive(host->path()) && HostReport::parse(*host, path)
-            && WriterCheck().passes(store, *host, host->path(), path);
-    };
-    return std::ranges::any_of(store.recordsMentioning(path, ResourceKind::Host), isInstance) ? policy : nullptr;
+    const auto getsIt = [](const Instance &instance) { return instance.isAlive() && instance.isTrusted; };
+    return std::ranges::any_of(instancesOf(store, isAlive, path), getsIt) ? policy : nullptr;
 }
 
 Problem refuseUntestedCreation(const Policy &policy, const ResourcePath &application)

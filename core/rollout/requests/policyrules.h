@@ -28,8 +28,8 @@ inline constexpr char urgentAdvice[] = "If your change cannot wait, roll it out 
 /// The same for a record of a backup that keeps its version.
 [[nodiscard]] std::optional<Problem> enforcePolicy(const Store &store, const Record &restored);
 
-/// Returns the policy of an application that does not exist although live instances use it, and otherwise null. They
-/// would get its first version untested. path: of any resource.
+/// Returns the policy of an application that does not exist although live instances use it or wait for it, and
+/// otherwise null. They would get its first version untested. path: of any resource.
 [[nodiscard]] PolicyPointer policyOfUntestedCreation(const Store &store, const IsHostAlive &isAlive,
                                                      const ResourcePath &path);
 [[nodiscard]] Problem refuseUntestedCreation(const Policy &policy, const ResourcePath &application);

@@ -5,6 +5,7 @@
 
 #include "resource/policy.h"
 #include "resource/somenames.h"
+#include "rollout/instances/instances.h"
 #include "rollout/requests/patchedchange.h"
 #include "rollout/requests/stepplanner.h"
 
@@ -79,18 +80,18 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
     std::vector<PlannedHost> hosts;
     StepPlanner planner(options);
     RolloutPlan plan;
-    for (const RecordPointer &host : store.recordsMentioning(candidate.path, ResourceKind::Host)) {
-        const std::optional<HostReport> report = HostReport::parse(*host, candidate.path);
-        if (!report)
+    for (const Instance &instance : instancesOf(store, isAlive, candidate.path)) {
+        const std::optional<HostReport> &report = instance.use;
+        if (!instance.host || !report)
             continue;
-        const ResourcePath path = host->path();
-        if (!WriterCheck().passes(store, *host, path, candidate.path)) {
+        const ResourcePath &path = instance.path;
+        if (!instance.isTrusted) {
             if (++withoutPermission <= maxWithoutPermission)
                 plan.skipped.push_back({path.text().toStdString(), HostCause::NoPermission});
             continue;
         }
-        const WaveLabels::Site site = planner.addInstance(path, *report, isAlive(path));
-        const auto cause = store.maintenanceOf(path) ? HostCause::Maintenance : causeToSkip(*report, isAlive(path));
+        const WaveLabels::Site site = planner.addInstance(path, *report, instance.isAlive());
+        const auto cause = instance.isOutOfService ? HostCause::Maintenance : causeToSkip(*report, instance.isAlive());
         if (cause) {
             if (!change.changesPatches() || change.reaches(*report, path))
                 plan.skipped.push_back({path.text().toStdString(), *cause});
@@ -105,7 +106,7 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
              .site = site,
              .hasLabel = !options.label.isEmpty() && std::ranges::count(report->labels, options.label) > 0,
              .isChanged = isRetry ? report->usedVersion != base.time.toUpdatedAt() : change.addInstance(*report, path),
-             .isMaster = isMaster(host->body())});
+             .isMaster = isMaster(instance.host->body())});
     }
     const PolicyPointer policy = store.policyOf(candidate.path);
     if (hosts.empty())

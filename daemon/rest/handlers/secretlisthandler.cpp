@@ -46,24 +46,34 @@ QJsonObject describeSecretVersion(const SecretVersion &version)
 std::optional<QJsonObject> describeSecret(const Store &store, const TokenPointer &access, const std::string &name,
                                           const std::vector<SecretUse> &uses)
 {
-    QJsonArray versions;
-    for (const SecretVersion &version : secretVersionsOf(store, name))
-        versions.append(describeSecretVersion(version));
-    if (versions.isEmpty() && uses.empty())
-        return std::nullopt;
     QJsonArray shown;
+    qint64 hidden = 0;
+    std::map<std::string, QJsonArray, std::less<>> unconfirmed; // By the versions.
     for (const SecretUse &use : uses) {
-        const QByteArray path = use.path.text() + (use.isOfInstances ? "/instances" : "");
-        if (mayRead(access, use.path.text()))
+        const QByteArray path = use.path.text() + (use.kind == SecretUse::Kind::Running ? "/instances" : "");
+        if (!mayRead(access, use.path.text()))
+            hidden += use.kind == SecretUse::Kind::Unconfirmed ? 0 : 1;
+        else if (use.kind == SecretUse::Kind::Unconfirmed)
+            unconfirmed[use.version].append(QString::fromLatin1(path));
+        else
             shown.append(QJsonObject{{u"application"_s, QString::fromLatin1(use.path.subject().text())},
                                      {u"path"_s, QString::fromLatin1(path)},
                                      {u"version"_s, textOrNull(use.version)}});
     }
+    QJsonArray versions;
+    for (const SecretVersion &version : secretVersionsOf(store, name)) {
+        QJsonObject object = describeSecretVersion(version);
+        if (const auto found = unconfirmed.find(asStd(version.record->name())); found != unconfirmed.end())
+            object[u"unconfirmed"_s] = found->second;
+        versions.append(object);
+    }
+    if (versions.isEmpty() && shown.isEmpty() && hidden == 0)
+        return std::nullopt;
     return QJsonObject{{u"name"_s, textOrNull(name)},
                        {u"latest"_s, versions.isEmpty() ? QJsonValue() : versions.at(0)[u"version"_s]},
                        {u"versions"_s, versions},
                        {u"used_by"_s, shown},
-                       {u"hidden_uses"_s, qint64(std::ssize(uses) - shown.size())}};
+                       {u"hidden_uses"_s, hidden}};
 }
 
 /// id: empty if the reference is ordinary text.

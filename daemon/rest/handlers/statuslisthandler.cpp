@@ -3,6 +3,7 @@
 
 #include "rest/handlers/statuslisthandler.h"
 
+#include "rest/handlers/instanceshandler.h"
 #include "rest/jsontext.h"
 #include "rest/streams/longpolls.h"
 #include "rollout/records/recordmembers.h"
@@ -22,9 +23,6 @@ namespace nesoi
 namespace
 {
 
-constexpr qsizetype defaultStatusLimit = 1000;
-constexpr qsizetype maxStatusLimit = 100'000;
-
 /// The `reason` and the `summary` of each StatusGap.
 constexpr auto statusGapTexts = std::to_array<std::pair<const char *, const char *>>({
     {"not-ready", "This node may lack changes of other nodes: ask another one."},
@@ -35,6 +33,7 @@ constexpr auto statusGapTexts = std::to_array<std::pair<const char *, const char
      "connection to the leader."},
     {"permissions", "Your token may not read all resources."},
     {"limit", "There are more entries: raise the limit, or choose a path."},
+    {"limit", "Of each service, the nodes keep only the last 100 crashed and the last 100 stopped instances."},
 });
 
 struct StatusPage {
@@ -43,6 +42,7 @@ struct StatusPage {
     std::set<StatusGap> gaps;
     InstanceCounts instances;
     UnhealthyInstances unhealthy;
+    QJsonArray related{}; ///< For an application, the problems of the services of its instances.
 };
 
 bool isInStatusScope(QByteArrayView path, QByteArrayView scope)
@@ -50,21 +50,19 @@ bool isInStatusScope(QByteArrayView path, QByteArrayView scope)
     return scope.size() == 1 || (path.startsWith(scope) && (path.size() == scope.size() || path[scope.size()] == '/'));
 }
 
+bool isOfService(const StatusEntry &entry)
+{
+    return entry.path.startsWith("/srv/") && entry.path.count('/') == 2;
+}
+
 /// A client sees an entry if it may read the records from which that follows.
 bool maySeeEntry(const Token &token, const StatusEntry &entry)
 {
     const auto allows
         = [&](const char *part) { return token.rules.allows(Right::Read, QByteArray(entry.path + part)); };
-    switch (entry.type) {
-    case StatusType::ServiceDown:
-    case StatusType::ServiceGone:
-    case StatusType::HostsExpired:
-    case StatusType::FloorHolding:
-    case StatusType::HostsDisabled:
-    case StatusType::ServiceUnhealthy:
-    case StatusType::InstancesUnhealthy:
-    case StatusType::TokenRefused:
+    if (isOfService(entry))
         return token.rules.allowsReadingHosts(entry.path);
+    switch (entry.type) {
     case StatusType::RolloutRunning:
     case StatusType::RolloutRolledBack:
         return allows("/rollout");
@@ -102,9 +100,32 @@ UnhealthyInstances selectUnhealthy(const StatusBoard::State &state, const Read &
     return found;
 }
 
+const QByteArray &textForReader(const StatusBoard::Row &row, const Read &read)
+{
+    return row.related.isEmpty() || mayRead(read.access, row.related) ? row.text : row.textWithoutRelated;
+}
+
+QJsonArray selectRelated(const StatusBoard::State &state, const Read &read)
+{
+    QJsonArray related;
+    if (!read.statusOf.startsWith("/app/") || !mayRead(read.access, read.statusOf))
+        return related;
+    const QByteArrayList services = state.services.value(read.statusOf);
+    for (const auto &[key, row] : state.rows) {
+        const StatusEntry &entry = row.entry;
+        const bool isRelated
+            = row.related == read.statusOf || std::binary_search(services.begin(), services.end(), entry.path);
+        if (isRelated && traitsOf(entry.type).severity != StatusSeverity::Info && related.size() < read.selection.limit
+            && (!read.access || maySeeEntry(*read.access, entry)))
+            related.append(QJsonDocument::fromJson(textForReader(row, read)).object());
+    }
+    return related;
+}
+
 StatusPage selectEntries(const StatusBoard::State &state, const Read &read)
 {
     StatusPage page{{}, {}, state.gaps, state.instances.value(read.statusOf), selectUnhealthy(state, read)};
+    page.related = selectRelated(state, read);
     const bool seesAll = !read.access
         || (maySeeAllEntries(read.access->rules, "/") && maySeeAllEntries(read.access->rules, "/policies"));
     if (!seesAll && !maySeeAllEntries(read.access->rules, read.statusOf))
@@ -118,8 +139,7 @@ StatusPage selectEntries(const StatusBoard::State &state, const Read &read)
             continue;
         ++page.counts.at(size_t(traitsOf(row.entry.type).severity));
         if (page.entries.size() < read.selection.limit)
-            page.entries.append(row.related.isEmpty() || mayRead(read.access, row.related) ? row.text
-                                                                                           : row.textWithoutRelated);
+            page.entries.append(textForReader(row, read));
         else
             page.gaps.insert(StatusGap::Limit);
     }
@@ -132,22 +152,21 @@ QByteArray printStatusPage(const StatusPage &page, const RecordPointer &applicat
     QJsonObject counts;
     for (size_t severity = 0; severity < page.counts.size(); ++severity)
         counts[QLatin1StringView(statusSeverityNames.at(severity))] = page.counts.at(severity);
-    QJsonArray gaps;
-    for (const StatusGap gap : page.gaps) {
-        const auto &[reason, summary] = statusGapTexts.at(size_t(gap));
-        gaps.append(QJsonObject{{u"reason"_s, QLatin1StringView(reason)}, {u"summary"_s, QLatin1StringView(summary)}});
-    }
+    const QJsonArray gaps = describeGaps(page.gaps);
     QJsonObject object{
         {u"complete"_s, gaps.isEmpty()}, {u"counts"_s, counts}, {u"entries"_s, QJsonArray()}, {u"incomplete"_s, gaps}};
     if (application) {
         const InstanceCounts &instances = page.instances;
         const qint64 version = instances.total() > 0 ? instances.version : application->updatedAt().toMicroseconds();
-        object[u"instances"] = QJsonObject{{u"version"_s, QString::fromLatin1(momentText(version))},
-                                           {u"total"_s, instances.total()},
-                                           {u"current"_s, instances.current},
-                                           {u"candidate"_s, instances.candidate},
-                                           {u"refused"_s, instances.refused},
-                                           {u"outdated"_s, instances.outdated}};
+        QJsonObject numbers{{u"version"_s, QString::fromLatin1(momentText(version))},
+                            {u"total"_s, instances.total()},
+                            {u"current"_s, instances.current},
+                            {u"candidate"_s, instances.candidate},
+                            {u"refused"_s, instances.refused},
+                            {u"outdated"_s, instances.outdated}};
+        if (instances.unconfirmed > 0)
+            numbers[u"unconfirmed"] = instances.unconfirmed;
+        object[u"instances"] = numbers;
     }
     QJsonArray unhealthy;
     for (const auto &[host, detail, since, versions] : page.unhealthy) {
@@ -160,6 +179,8 @@ QByteArray printStatusPage(const StatusPage &page, const RecordPointer &applicat
     }
     if (!unhealthy.isEmpty())
         object[u"unhealthy"] = unhealthy;
+    if (!page.related.isEmpty())
+        object[u"related"] = page.related;
     QByteArray text = toText(object);
     if (!page.entries.isEmpty()) // They are the first array.
         text.insert(text.indexOf(']'), QByteArray('\n' + page.entries.join(",\n") + "\n  "));
@@ -186,8 +207,27 @@ Result<QByteArray, Problem> parseStatusScope(const Target &target)
 
 } // namespace
 
+QJsonArray describeGaps(const std::set<StatusGap> &reasons)
+{
+    QJsonArray gaps;
+    for (const StatusGap gap : reasons) {
+        const auto &[reason, summary] = statusGapTexts.at(size_t(gap));
+        gaps.append(QJsonObject{{u"reason"_s, QLatin1StringView(reason)}, {u"summary"_s, QLatin1StringView(summary)}});
+    }
+    return gaps;
+}
+
+qsizetype statusLimitOf(const Selection &selection)
+{
+    constexpr qsizetype defaultLimit = 1000;
+    constexpr qsizetype maxLimit = 100'000;
+    return selection.limit < 0 ? defaultLimit : std::min(selection.limit, maxLimit);
+}
+
 Response evaluateStatus(const NodeContext &node, const Read &read)
 {
+    if (read.instances)
+        return evaluateInstances(node, read);
     const StatusPage page = node.status->board().read([&](const auto &state) { return selectEntries(state, read); });
     const auto path = ResourcePath::fromKnownRecordText(read.statusOf);
     const bool hasInstances = path && path->kind() == ResourceKind::Application && mayRead(read.access, path->text());
@@ -204,8 +244,7 @@ std::optional<Response> getStatus(const ApiCall &call)
         return Response::of(read ? scope.error() : read.error());
     read->statusOf = *scope;
     read->access = call.access;
-    qsizetype &limit = read->selection.limit;
-    limit = limit < 0 ? defaultStatusLimit : std::min(limit, maxStatusLimit);
+    read->selection.limit = statusLimitOf(read->selection);
 
     if (read->wait) {
         auto response = call.worker.longPolls.begin(call.request.token, *std::move(read), LongPolls::Clock::now());

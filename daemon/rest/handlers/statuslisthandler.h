@@ -5,6 +5,7 @@
 
 #include "rest/handlers/handlers.h"
 #include "rest/read.h"
+#include "status/statusboard.h"
 
 namespace nesoi
 {
@@ -13,5 +14,8 @@ namespace nesoi
 std::optional<Response> getStatus(const ApiCall &call);
 /// Returns the present response to a read with Read::statusOf.
 [[nodiscard]] Response evaluateStatus(const NodeContext &node, const Read &read);
+
+[[nodiscard]] QJsonArray describeGaps(const std::set<StatusGap> &reasons); ///< Returns the field `incomplete`.
+[[nodiscard]] qsizetype statusLimitOf(const Selection &selection);
 
 } // namespace nesoi

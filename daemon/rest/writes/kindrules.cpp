@@ -6,6 +6,7 @@
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "live/serviceindex.h"
+#include "resource/statusrecords.h"
 #include "rest/writes/pinning.h"
 #include "store/batch.h"
 #include "store/floors.h"
@@ -79,6 +80,23 @@ std::optional<Problem> checkFloorOfMaintenance(PendingWrite &write)
     if (write.stores(ResourceKind::Maintenance) && !write.isForced)
         write.request.addGuard(std::bind_front(guardFloor, std::cref(write.node)));
     return std::nullopt;
+}
+
+std::optional<Problem> checkStateOfInstance(PendingWrite &write)
+{
+    const Document &report = write.request.document;
+    if (!write.stores(ResourceKind::Health) || stateOfHealthReport(report.text) == InstanceState::Unhealthy)
+        return std::nullopt;
+    // The report of an instance that is gone must not keep the next one from registering.
+    const Account account = write.node.store.accountOf(write.request.client);
+    if (account.quota() > 0 && 2 * (account.bytes + storedSize(report.path.text(), report.text)) > account.quota())
+        return Problem{
+            .status = 507,
+            .type = "storage-full",
+            .detail
+            = "The states of instances may fill only half of a token's quota: ask an administrator to raise it.",
+            .subtype = "quota"};
+    return checkLevel(write.node.gossip.view()->members, instanceStateLevel, "The state of an instance");
 }
 
 std::optional<Problem> checkLevelOfPolicy(PendingWrite &write)

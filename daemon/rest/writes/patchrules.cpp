@@ -10,6 +10,7 @@
 #include "resource/application.h"
 #include "resource/somenames.h"
 #include "rest/writes/pinning.h"
+#include "rollout/instances/oldclients.h"
 
 #include <algorithm>
 #include <memory>
@@ -26,11 +27,10 @@ std::optional<Problem> checkInstancesOfPatches(const NodeContext &node, const Re
 {
     const auto isPatch = [&names](const std::string &name) { return names.contains(name); };
     SomeNames<10> found;
-    for (const RecordPointer &host : node.store.recordsMentioning(application, ResourceKind::Host)) {
-        const ResourcePath path = host->path();
-        if (std::ranges::any_of(patchNamesOfOldInstance(*host, application), isPatch) && node.liveness.isAlive(path)
-            && WriterCheck().passes(node.store, *host, path, application))
-            found.add(path.text());
+    const IsHostAlive isAlive = std::bind_front(&Liveness::isAlive, &node.liveness);
+    for (const Instance &instance : instancesOf(node.store, isAlive, application, {.filter = patchesOnlyJson})) {
+        if (instance.runs() && std::ranges::any_of(patchNamesOfOldInstance(*instance.host, application), isPatch))
+            found.add(instance.path.text());
     }
     if (found.isEmpty())
         return std::nullopt;

@@ -136,6 +136,7 @@ constexpr auto writeChecks = [] {
         {Kind, checkUseOfSecret, ~only(Restore)},
         {Kind, checkLevelOfKind, all},
         {Kind, checkLevelOfPolicy, all},
+        {Kind, checkStateOfInstance, all},
         {Pins, choosePins, ~only(Restore, Leader)},
         {Pins, checkKeptPins, only(Restore, Leader)},
         {Pins, checkPatches, ~only(Leader)},

@@ -492,6 +492,14 @@ class OpenNode(ApiTest):
         self.assertEqual(self.send(200, "GET", "/status?limit=1").json()["entries"][0]["type"], "service-down")
         self.read_conditionally("/status?path=/app/shop")
 
+    def test_instances(self) -> None:
+        version = self.send(201, "PUT", "/app/shop", APPLICATION).json()["updated_at"]
+        self.send(201, "PUT", "/srv/shop/web1/health",
+                  {"nesoi_state": "crashed", "reason": "It exited.", "using": {"/app/shop": version}})
+        self.assertEqual(self.send(200, "GET", "/instances?limit=1").json()["down"], ["/srv/shop"])
+        self.assertEqual(len(self.send(200, "GET", "/status?path=/app/shop").json()["related"]), 1)
+        self.read_conditionally("/instances?path=/app/shop")
+
     def test_records_for_the_status(self) -> None:
         for status in 201, 200:
             self.send(status, "PUT", "/srv/shop/web1/health", {"detail": "Timeout", "duration_ms": 1, "ttl": 300})
@@ -687,7 +695,7 @@ class NodeWithKey(ApiTest):
     def test_token_without_rights_reads_only_about_the_node(self) -> None:
         self.node.token = self.send(201, "PUT", "/tokens/ci", {"name": "ci", "allow": {}}).json()["token"]
         for method, template, _ in self.description.operations():
-            is_allowed = template in ("/", "/openapi.json", "/cluster", "/status", "/livez", "/readyz")
+            is_allowed = template in ("/", "/openapi.json", "/cluster", "/status", "/instances", "/livez", "/readyz")
             is_never_served = template in (CATCH_UP, "/secret-values") or (template == "/v1/{path}" and method != "GET")
             self.send(200 if is_allowed else 400 if is_never_served else 403, method, example_of(template))
 

@@ -69,6 +69,9 @@ class Health(CauseTest):
 
     def test_a_change_is_named_only_if_it_came_first_and_may_be_read(self):
         self.report("mail/m1", using={"/app/shop": self.base})
+        self.assertNotIn("application", self.entries()["service-unhealthy"]["details"])
+        self.base = self.ask("admin", 200, "PUT", "/app/shop/config", NEW).json()["updated_at"]
+        self.report("mail/m1", using={"/app/shop": self.base})
         self.assertEqual(self.entries()["service-unhealthy"]["details"]["changed_at"], self.base)
         self.add_token("mail", {"/srv/mail": "read"})
         self.assertNotRegex(str(self.entries(client="mail")["service-unhealthy"]), "shop|admin")

@@ -53,7 +53,7 @@ class Services(ResourceTest):
         for number in 2, 3, 4:
             self.register(self.node, f"/srv/shop/web{number}", self.base, ttl=0.1)
         self.await_status("service-down")
-        self.assertRegex(self.run_status(0, "/app/shop").stdout, "^No live instance.*\n$")
+        self.assertRegex(self.run_status(0, "/app/shop").stdout, "(?s)^critical  service-down.*\nNo live instance")
         self.register(self.node, "/srv/shop/web1", self.base)
         self.await_status("hosts-expired")
 
@@ -63,10 +63,10 @@ class Services(ResourceTest):
                                    environment={"NESOI_TOKEN": self.node.token})
         client.await_output("is registered")
         (self.folder / "crash").touch()
-        self.await_status("service-gone")
+        self.await_status("service-unhealthy", "service-gone")
         self.restart()
-        self.await_status("service-gone")
-        self.node.put("/srv/mail/m2", {"endpoints": {}})
+        self.await_status("service-unhealthy", "service-gone")
+        self.node.put("/srv/mail/m1", {"endpoints": {}})
         self.await_status()
 
     def test_an_outage_begins_after_the_last_keep_alive(self):

@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "status/suspects.h"
+
+#include "resource/policy.h"
+#include "rollout/records/recordmembers.h"
+#include "status/statusentry.h"
+#include "store/recordfields.h"
+
+using namespace Qt::StringLiterals;
+
+namespace nesoi
+{
+
+RecordPointer laterSuspect(const RecordPointer &suspect, const RecordPointer &change, qint64 failedAt)
+{
+    constexpr qint64 justBeforeUs = 300'000'000;
+    if (!change || change->replaces == HybridTime() || (suspect && change->time <= suspect->time))
+        return suspect;
+    const qint64 age = failedAt - change->time.toMicroseconds();
+    return age >= 0 && age < justBeforeUs ? change : suspect;
+}
+
+QJsonObject Suspects::blameRefusal(const Record &application, qint64 working)
+{
+    Suspect &suspect = m_suspects[application.path()];
+    if (suspect.working != working)
+        suspect = suspectOf(application, working);
+    suspect.isRepaired = false;
+    suspect.repairedAt.reset();
+    return detailsOf(suspect, application.path());
+}
+
+QJsonObject Suspects::blameFailure(const Record &application, bool isOutage)
+{
+    const ResourcePath path = application.path();
+    Suspect suspect = m_suspects.value(path, {.isRepaired = true});
+    if (suspect.isRepaired)
+        suspect = suspectOf(application, application.replaces.toMicroseconds());
+    if (isOutage)
+        m_suspects[path] = suspect;
+    QJsonObject details = detailsOf(suspect, path);
+    details[u"application"] = QString::fromLatin1(path.text());
+    return details;
+}
+
+std::optional<qint64> Suspects::noteRunning(const Record &application, qint64 version, qint64 now)
+{
+    constexpr qint64 repairTimeUs = 10'000'000; // Without a health check, a program that keeps crashing serves briefly.
+    if (application.isTombstone())
+        m_suspects.remove(application.path());
+    const auto suspect = m_suspects.find(application.path());
+    if (suspect == m_suspects.end() || suspect->isRepaired)
+        return std::nullopt;
+    if (version < suspect->version) {
+        suspect->repairedAt.reset();
+    } else {
+        suspect->repairedAt = suspect->repairedAt.value_or(now + repairTimeUs);
+        suspect->isRepaired = now >= suspect->repairedAt;
+    }
+    return suspect->repairedAt;
+}
+
+void Suspects::noteChange(const ResourcePath &application)
+{
+    if (const auto suspect = m_suspects.find(application); suspect != m_suspects.end() && suspect->repairedAt)
+        suspect->isRepaired = true;
+}
+
+Suspects::Suspect Suspects::suspectOf(const Record &application, qint64 working)
+{
+    Suspect suspect{application.time.toMicroseconds(), working};
+    if (application.replaces.toMicroseconds() == working)
+        suspect.change = withAuthor({{u"changed_at"_s, QString::fromLatin1(application.time.toUpdatedAt())}},
+                                    application.client(), reasonOf(application));
+    return suspect;
+}
+
+QJsonObject Suspects::detailsOf(const Suspect &suspect, const ResourcePath &application) const
+{
+    QJsonObject details = suspect.change;
+    details[u"working_version"] = QString::fromLatin1(momentText(suspect.working));
+    if (const PolicyPointer policy = m_store.policyOf(application))
+        details[u"policy"] = QString::fromLatin1(policy->name);
+    return details;
+}
+
+} // namespace nesoi

@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "status/troubleindex.h"
+
+#include "resource/token.h"
+#include "rollout/records/recordmembers.h"
+#include "status/suspects.h"
+
+namespace nesoi
+{
+
+namespace
+{
+
+QByteArray tokenOfInstance(const Instance &instance)
+{
+    return tokenNameOf(instance.host->client()).toByteArray();
+}
+
+/// isStuck: it has a TroubleIndex::Wait.
+TroubleIndex::Outage outageOf(const Instance &instance, bool isStuck,
+                              const std::optional<TroubleIndex::Outage> &earlier)
+{
+    TroubleIndex::Outage outage{instance.state, instance.reason(), instance.since, isStuck || !instance.isComing()};
+    if (instance.state != InstanceState::Unhealthy && outage.detail.endsWith(u'.'))
+        outage.detail.chop(1);
+    if (!earlier || !earlier->isFailure)
+        return outage;
+    if (!outage.isFailure)
+        return *earlier;
+    if (outage.state == InstanceState::Crashed && earlier->state != InstanceState::Waiting)
+        outage.since = earlier->since; // A new process does not know of it.
+    outage.change = laterSuspect({}, earlier->change, outage.since);
+    return outage;
+}
+
+} // namespace
+
+TroubleIndex::TroubleIndex(const Store &store)
+    : m_store(store)
+{
+}
+
+void TroubleIndex::put(const ResourcePath &host, const std::optional<Instance> &instance)
+{
+    auto &troubles = m_services[host.collection()].troubles;
+    const auto before = troubles.extract(host.text());
+    if (before && before.mapped().instance.tokenRefusal) {
+        const QByteArray token = tokenOfInstance(before.mapped().instance);
+        m_refusedHosts[token].remove(host);
+        if (m_refusedHosts[token].isEmpty())
+            m_refusedHosts.remove(token);
+    }
+    if (instance) {
+        Trouble trouble = examine(*instance, before ? before.mapped().outage : std::nullopt);
+        if (instance->report || instance->tokenRefusal || trouble.wait || !trouble.conditions.empty())
+            troubles.emplace(host.text(), std::move(trouble));
+        if (instance->tokenRefusal)
+            m_refusedHosts[tokenOfInstance(*instance)].insert(host);
+    }
+    if (troubles.empty())
+        m_services.remove(host.collection());
+}
+
+TroubleIndex::Trouble TroubleIndex::examine(const Instance &instance, const std::optional<Outage> &earlier) const
+{
+    Trouble trouble{instance, instance.conditions()};
+    const ReportedVersions::Map reported = ReportedVersions::parse(instance.attributes());
+    for (const auto &[application, versions] : reported) {
+        if (versions.waitCause > WaitCause::Pending)
+            trouble.wait = {*versions.waitCause,
+                            instance.mayRead(m_store, application) ? std::optional(application) : std::nullopt};
+    }
+    if (!instance.report || instance.state == InstanceState::Stopped)
+        return trouble;
+
+    Outage &outage = trouble.outage.emplace(outageOf(instance, trouble.wait.has_value(), earlier));
+    for (const auto &[application, versions] : reported) {
+        if (!instance.mayRead(m_store, application))
+            continue;
+        if (versions.used != 0)
+            trouble.versions.insert(application.text(), QString::fromLatin1(momentText(versions.used)));
+        const RecordPointer stored = m_store.find(application);
+        if (stored && versions.used == stored->time.toMicroseconds())
+            outage.change = laterSuspect(outage.change, stored, outage.since);
+        else if (stored && versions.waitCause == WaitCause::Refused) // However old it is.
+            outage.change = laterSuspect(outage.change, stored, stored->time.toMicroseconds());
+    }
+    return trouble;
+}
+
+void TroubleIndex::noteNewHost(const Record &host)
+{
+    if (const auto service = m_services.find(host.path().collection()); service != m_services.end())
+        service->newHostAt = std::max(service->newHostAt, host.time.toMicroseconds());
+}
+
+const TroubleIndex::Service &TroubleIndex::of(const ResourcePath &service) const
+{
+    static const Service none;
+    const auto found = m_services.find(service);
+    return found == m_services.end() ? none : *found;
+}
+
+std::optional<InstanceState> TroubleIndex::stateOf(const ResourcePath &host) const
+{
+    const auto &troubles = of(host.collection()).troubles;
+    const auto found = troubles.find(host.text());
+    return found == troubles.end() ? std::nullopt : std::optional(found->second.instance.state);
+}
+
+QSet<ResourcePath> TroubleIndex::hostsRefusedWith(const ResourcePath &token) const
+{
+    return m_refusedHosts.value(token.name().toByteArray());
+}
+
+} // namespace nesoi

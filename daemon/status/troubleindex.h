@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "rollout/instances/instances.h"
+
+#include <QHash>
+#include <QSet>
+
+#include <map>
+
+namespace nesoi
+{
+
+/// The instances of each service that have something to say: a state, a condition, or a refused token. With it, a check
+/// of a service need not read those that simply serve. Times are microseconds since 1970.
+///
+/// Threads: one.
+class TroubleIndex
+{
+public:
+    /// Why an instance does not serve. A failure lasts until it does, however often it is started.
+    struct Outage {
+        InstanceState state;
+        QString detail; ///< Without a full stop.
+        qint64 since = 0;
+        bool isFailure = false; ///< Otherwise the instance may only need time.
+        RecordPointer change{}; ///< The application that the instance got just before; may be null.
+    };
+
+    struct Wait {
+        WaitCause cause;
+        std::optional<ResourcePath> application; ///< Nothing if its token may not read it.
+    };
+
+    struct Trouble {
+        Instance instance;
+        Instance::Conditions conditions{};
+        QHash<QByteArray, QString> versions{}; ///< UnhealthyInstance::versions
+        std::optional<Outage> outage{};
+        std::optional<Wait> wait{}; ///< Only for a cause that does not pass by itself.
+    };
+
+    struct Service {
+        std::map<QByteArray, Trouble> troubles; ///< By the paths of their hosts.
+        qint64 newHostAt = 0; ///< When a host has last registered with a new name.
+    };
+
+    explicit TroubleIndex(const Store &store);
+
+    void put(const ResourcePath &host, const std::optional<Instance> &instance);
+    void noteNewHost(const Record &host);
+
+    [[nodiscard]] const Service &of(const ResourcePath &service) const;
+    [[nodiscard]] std::optional<InstanceState> stateOf(const ResourcePath &host) const;
+    [[nodiscard]] QSet<ResourcePath> hostsRefusedWith(const ResourcePath &token) const;
+
+private:
+    [[nodiscard]] Trouble examine(const Instance &instance, const std::optional<Outage> &earlier) const;
+
+    const Store &m_store;
+    QHash<ResourcePath, Service> m_services; ///< Each has troubles.
+    QHash<QByteArray, QSet<ResourcePath>> m_refusedHosts; ///< By the names of their tokens. None is empty.
+};
+
+} // namespace nesoi

@@ -1,0 +1,170 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""GET /instances, and the entries that follow from the states of instances."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+from support.needs import needs
+from support.patience import eventually
+
+from .statussetup import StatusTest, by_type
+
+
+class InstanceTest(StatusTest):
+    def report(self, host, state, client="admin", status=201, **more):
+        self.ask(client, status, "PUT", f"/srv/{host}/health", {"nesoi_state": state, "reason": "So it is."} | more)
+
+    def serve(self, host, **more):
+        self.node.put(f"/srv/{host}", {"endpoints": {}, "ttl": 300, "reap": 300} | more)
+
+    def change(self, value):
+        return self.node.put("/app/mail", {"config": value})["updated_at"]
+
+    def instances(self, path, client="admin"):
+        return self.ask(client, 200, "GET", f"/instances?path={path}").json()
+
+    def entries(self):
+        return by_type(self.node.get("/status"))
+
+
+class States(InstanceTest):
+    def test_a_state_outlives_its_host_and_ends_with_the_next_heartbeat(self):
+        for state, types in {"stopped": [], "restarting": [], "starting": [],
+                             "crashed": ["service-unhealthy", "service-gone"]}.items():
+            self.serve(f"{state}/a")
+            self.report(f"{state}/a", state)
+            self.assertEqual(self.instances(f"/srv/{state}")["counts"], {"serving": 1})
+            self.ask("admin", 204, "DELETE", f"/srv/{state}/a")
+            found = self.instances(f"/srv/{state}/a")
+            self.assertEqual((found["counts"], bool(found["down"])), ({state: 1}, state != "stopped"))
+            self.assertEqual((list(self.entries()), list(self.node.get("/srv"))), (types, ["shop"]))
+            self.assertNotIn("unhealthy", self.node.get(f"/status?path=/srv/{state}"))
+        self.restart()
+        self.await_status("service-unhealthy", "service-gone")
+        text = self.run_status(1).stdout
+        self.assertEqual((text.count("Next:"), text.splitlines()[-1]), (1, "1 critical, 0 warning, 0 info."))
+        self.serve("crashed/a")
+        self.await_status()
+
+    def test_a_start_neither_hides_a_crash_nor_lasts_forever(self):
+        self.report("mail/m1", "crashed")
+        before = self.entries()["service-unhealthy"]
+        self.report("mail/m1", "starting", status=200)
+        self.assertEqual(self.entries(), {"service-unhealthy": before})
+        self.report("mail/m1", "stopped", status=200)
+        self.assertEqual(self.entries(), {})
+        self.report("mail/m1", "starting", status=200, duration_ms=29_900)
+        self.await_status("service-unhealthy")
+
+    def test_a_new_name_replaces_a_crashed_instance_but_a_change_of_a_host_does_not(self):
+        self.serve("mail/m1")
+        self.report("mail/m2", "crashed", duration_ms=31_000)
+        self.serve("mail/m1", labels=["a"])
+        self.assertEqual(list(self.entries()), ["instances-unhealthy"])
+        self.serve("mail/m3")
+        self.assertEqual((self.entries(), self.instances("/srv/mail")["counts"]), ({}, {"crashed": 1, "serving": 2}))
+
+    @needs("long")
+    def test_a_crash_loop_with_new_names_keeps_only_the_last_reports(self):
+        self.report("mail2/other", "crashed")
+        for number in range(300):
+            self.report(f"mail/m{number:03}", "crashed")
+        eventually("the others are deleted",
+                   lambda: b'{kind="health_report"} 101\n' in self.node.request("GET", "/metrics")[1])
+        found = self.instances("/srv/mail")
+        self.assertEqual((found["instances"][0]["host"], found["complete"]), ("/srv/mail/m200", False))
+
+    def test_states_leave_half_of_a_quota_to_hosts(self):
+        self.add_token("small", {"/srv/mail": "write"})
+        self.node.put("/tokens/small", self.node.get("/tokens/small") | {"quota": 1000})
+        self.report("mail/m1", "stopped", "small")
+        self.report("mail/m2", "stopped", "small", 507)
+        self.ask("small", 201, "PUT", "/srv/mail/m3", {"name": "m3", "endpoints": {}})
+
+    def test_a_client_sees_only_what_it_may_read(self):
+        self.add_token("one", {"/srv/shop/web1": "read"})
+        found = self.instances("/", "one")
+        self.assertEqual((found["counts"], found["complete"]), ({"serving": 1}, False))
+        self.assertEqual(found["instances"][0]["applications"], {})
+        self.assertEqual(self.instances("/app/shop", "one")["instances"], [])
+        found = self.instances("/app/shop&limit=3")
+        self.assertEqual((found["counts"], len(found["instances"]), found["complete"]), ({"serving": 4}, 3, False))
+
+    @needs("long")
+    def test_a_long_poll_ends_only_for_its_own_instances(self):
+        def poll(seconds, status):
+            return self.ask("admin", status, "GET", path, fields={"If-None-Match": tag, "Prefer": f"wait={seconds}"})
+
+        path = "/instances?path=/app/shop"
+        tag = self.ask("admin", 200, "GET", path).headers["ETag"]
+        with ThreadPoolExecutor() as pool:
+            waiting = pool.submit(poll, 60, 200)
+            self.report("mail/m1", "crashed")
+            poll(1, 304)
+            self.report("mail/m2", "waiting", nesoi_waiting={"/app/shop": "pending"})
+            self.assertEqual(waiting.result().json()["counts"], {"serving": 4, "waiting": 1})
+
+    def test_bad_input_is_refused_or_ignored(self):
+        for state in "serving", "silent", "unhealthy", "", 7:
+            self.report("mail/m1", state, status=400)
+        for reason in "", "a\nb", "a" * 301, None:
+            self.report("mail/m1", "crashed", status=400, reason=reason)
+        for path in "/tokens", "/app/shop/rollout", "shop", "/app/a&path=/app/b":
+            self.ask("admin", 400, "GET", f"/instances?path={path}")
+        for odd in 7, [7], {"/app/shop": [], "file": {}}:
+            self.serve("mail/m1", nesoi_unconfirmed=odd, nesoi_conditions=odd, nesoi_waiting=odd, labels=odd)
+            self.assertEqual((self.instances("/srv/mail")["counts"], self.entries()), ({"serving": 1}, {}))
+
+
+class Blame(InstanceTest):
+    def blamed(self, kind):
+        details = self.entries()[kind]["details"]
+        return details.get("changed_at"), details.get("working_version")
+
+    def test_the_first_refused_change_is_blamed(self):
+        def refuse(version):
+            self.serve("mail/m1", using={"/app/mail": good}, refused={"/app/mail": {"version": version}})
+
+        good, bad = self.change(1), self.change(2)
+        refuse(bad)
+        self.assertEqual(self.blamed("version-refused"), (bad, good))
+        harmless = self.change(3)
+        self.ask("admin", 204, "DELETE", "/srv/mail/m1")
+        self.node.put("/srv/mail/m1/health", {"detail": "Timeout", "using": {"/app/mail": harmless}})
+        self.assertEqual(self.blamed("service-unhealthy"), (bad, good))
+        refuse(harmless)
+        self.assertEqual(self.blamed("version-refused"), (bad, good))
+        self.restart()
+        self.assertEqual(self.blamed("version-refused"), (None, good))
+
+    def test_the_first_change_of_an_outage_is_blamed_until_a_later_one_works(self):
+        good, bad = self.change(1), self.change(2)
+        self.report("mail/m1", "crashed", using={"/app/mail": bad})
+        self.assertEqual(self.blamed("service-unhealthy"), (bad, good))
+        self.report("mail/m2", "crashed", using={"/app/mail": self.change(3)})
+        self.assertEqual(self.blamed("service-unhealthy"), (bad, good))
+        self.assertIn(f"nesoi undo /app/mail '{good}'", self.run_status(0, "/app/mail").stdout)
+
+        good = self.change(4)
+        self.serve("mail/m3", using={"/app/mail": good})
+        self.assertEqual(self.blamed("instances-unhealthy"), (None, None))
+        bad = self.change(5)
+        self.ask("admin", 204, "DELETE", "/srv/mail/m3")
+        self.report("mail/m3", "crashed", using={"/app/mail": bad})
+        self.assertEqual(self.blamed("service-unhealthy"), (bad, good))
+
+    def test_a_report_cannot_blame_an_application_that_its_token_may_not_read(self):
+        self.change(1)
+        self.add_token("other", {"/srv/other": "write"})
+        self.report("other/o1", "crashed", "other", using={"/app/mail": self.change(2)})
+        self.assertNotIn("/app/mail", str(self.entries()["service-unhealthy"]))
+        self.assertNotIn("related", self.node.get("/status?path=/app/mail"))
+        self.assertEqual(self.instances("/app/mail")["down"], [])
+
+    def test_creating_an_application_is_untested_only_if_a_live_host_waits_for_it(self):
+        self.node.put("/policies/new", {"covers": "/app/new*", "forbid_untested": True})
+        self.report("mail/m1", "waiting", nesoi_waiting={"/app/new1": "missing"})
+        self.serve("mail/m2", nesoi_waiting={"/app/new2": "missing"})
+        for name, status in ("new1", 201), ("new2", 409):
+            self.ask("admin", status, "PUT", f"/app/{name}", {"name": name, "config": 1})
