@@ -1,9 +1,11 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The status beside a node that has none."""
+"""The status beside older nodes."""
 
-from support.patience import eventually
+import subprocess
+
+from support.patience import PATIENCE, eventually
 
 from .releases import Build, ReleaseTest, for_each_release, get_json
 
@@ -23,3 +25,22 @@ class MixedStatus(ReleaseTest):
             eventually("the old node is missing from the list", lambda: read_status() == (True, ["node-silent"]))
             self.restart(self.present, old)
             eventually("the list is complete", lambda: read_status() == (False, []))
+
+    @for_each_release(lambda release: release.level == 3)
+    def test_no_state_is_stored_until_the_upgrade_is_finished(self, release: Build):
+        with self.cluster(release, 2) as cluster:
+            old, new = cluster.nodes
+
+            def crash(node) -> None:
+                command = [self.present.nesoi, "run", "--node", node.url, "--srv", "shop/web1", "--", "false"]
+                self.assertEqual(subprocess.run(command, capture_output=True, timeout=PATIENCE).returncode, 1)
+
+            self.restart(self.present, new)
+            eventually("the old node is known", lambda: new.members().get(old.id, {}).get("level") == 3)
+            for node in old, new:
+                crash(node)
+                self.assertNotIn("service-unhealthy", str(get_json(node, "/status")))
+            self.restart(self.present, old)
+            eventually("it is upgraded", lambda: new.members()[old.id]["level"] > 3)
+            crash(new)
+            eventually("the crash is known", lambda: get_json(old, "/instances")["counts"] == {"crashed": 1})

@@ -97,7 +97,7 @@ class States(InstanceTest):
             return self.ask("admin", status, "GET", path, fields={"If-None-Match": tag, "Prefer": f"wait={seconds}"})
 
         path = "/instances?path=/app/shop"
-        tag = self.ask("admin", 200, "GET", path).headers["ETag"]
+        tag = self.ask("admin", 200, "GET", path).fields["ETag"]
         with ThreadPoolExecutor() as pool:
             waiting = pool.submit(poll, 60, 200)
             self.report("mail/m1", "crashed")
