@@ -15,6 +15,7 @@
 #include "config/formats/configfile.h"
 #include "config/instances/patches.h"
 #include "config/text/names.h"
+#include "net/instancelist.h"
 #include "net/refusal.h"
 
 #include <algorithm>
@@ -357,8 +358,8 @@ private:
                 && (!changesConfig || changedPins(change->candidate, application.document).empty())))
             return;
         change->differences
-            = describeDifferences(application.stored.value, change->candidate,
-                                  {m_options.showsSecrets, {application.storedSchema.value, application.schema}});
+            = describeLiveDifferences(m_nodes, application.stored.path, application.stored.value, change->candidate,
+                                      {m_options.showsSecrets, {application.storedSchema.value, application.schema}});
         m_plan.conflicts.push_back(*std::move(change));
     }
 
@@ -446,8 +447,8 @@ private:
         change.storedPins = pinsOfReferences(application.stored.value);
         change.knownWarnings = m_knownWarnings;
         change.differences
-            = describeDifferences(application.stored.value, application.document,
-                                  {m_options.showsSecrets, {application.storedSchema.value, application.schema}});
+            = describeLiveDifferences(m_nodes, application.stored.path, application.stored.value, application.document,
+                                      {m_options.showsSecrets, {application.storedSchema.value, application.schema}});
         const std::optional<EffectiveFile> before = effectiveFile(application.stored.value);
         if (file.bytes.empty() && before) {
             change.differences.emplace_back("Warning: the file is empty.");

@@ -9,6 +9,7 @@
 #include "config/differences/difference.h"
 #include "config/differences/filecomparison.h"
 #include "config/formats/configfile.h"
+#include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
 #include "config/masking/secrets.h"
 #include "config/text/encoding.h"
@@ -178,6 +179,32 @@ std::vector<std::string> describeDifferences(const ConfigValue &before, const Co
     std::ranges::move(describePinChanges(before, after), std::back_inserter(lines));
     appendDifferences(lines, findDifferences(&othersBefore, &othersAfter, secrets),
                       comparison.before || comparison.after ? "(document) " : "");
+    return lines;
+}
+
+std::vector<std::string> describeInstanceDifferences(const ConfigValue &before, const ConfigValue &after,
+                                                     const PatchCombination &patches, const DifferenceOptions &options)
+{
+    FileMasking masking{.schemas = options.schemas};
+    masking.application = after.at("name").text;
+    std::vector<ConfigFile> files;
+    std::vector<ConfigValue> pins;
+    for (const ConfigValue *document : {&before, &after}) {
+        masking.known.findInApplication(*document, options.schemas);
+        InstanceConfig config = InstanceConfig::of(*document);
+        if (const std::optional<std::string> cause = config.applyPatches(findPatches(*document, patches)))
+            return {"The differences are unknown. " + printable(*cause)};
+        files.push_back(std::move(config.file));
+        pins.push_back(
+            jsonObject({{"config", config.values}, {std::string(secretPinsMember), document->at(secretPinsMember)}}));
+    }
+    const FileComparison comparison
+        = compareFiles(&files.front(), &files.back(), options.showsSecrets ? nullptr : &masking);
+    std::vector<std::string> lines;
+    appendDifferences(lines, comparison.values);
+    appendDifferences(lines, comparison.lines);
+    appendFileDifferences(lines, comparison, files.front(), files.back());
+    std::ranges::move(describePinChanges(pins.front(), pins.back()), std::back_inserter(lines));
     return lines;
 }
 

@@ -6,9 +6,11 @@
 #include "base/document.h"
 #include "config/differences/difference.h"
 #include "config/formats/format.h"
+#include "config/instances/patches.h"
 #include "config/values/value.h"
 #include "result.h"
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -18,9 +20,15 @@
 namespace nesoi
 {
 
+struct LivePatches {
+    std::vector<PatchCombination> instances; ///< The patchNames() of each instance
+    std::string doubt; ///< A sentence if instances may be missing
+};
+
 struct DifferenceOptions {
     bool showsSecrets = false; ///< --show-secrets
     std::vector<ConfigValue> schemas{}; ///< Of the application. Values that one of them marks `writeOnly` are secrets.
+    std::function<LivePatches()> readLivePatches{}; ///< Optional; it is called only if combinations of patches matter.
 };
 
 /// Returns a text for the terminal. If it is long, leaves out the beginning and the end that the other one has, too.
@@ -33,6 +41,10 @@ void appendDifferences(std::vector<std::string> &lines, const std::vector<Config
 /// the resource does not exist. Returns no line if only `updated_at` or `name` differ.
 std::vector<std::string> describeDifferences(const ConfigValue &before, const ConfigValue &after,
                                              const DifferenceOptions &options);
+
+/// Like describeDifferences(), for what an instance with these patches gets of two versions of an application.
+std::vector<std::string> describeInstanceDifferences(const ConfigValue &before, const ConfigValue &after,
+                                                     const PatchCombination &patches, const DifferenceOptions &options);
 
 /// Like describeDifferences(), for two versions of a schema.
 std::vector<std::string> describeSchemaDifferences(const ConfigValue &before, const ConfigValue &after,

@@ -21,6 +21,7 @@ namespace
 struct DifferingKeys {
     std::set<std::string> keys;
 
+    DifferingKeys() = default;
     explicit DifferingKeys(const std::vector<ConfigDifference> &differences)
     {
         for (const ConfigDifference &difference : differences)
@@ -37,7 +38,7 @@ struct DifferingKeys {
     }
 };
 
-/// Describes what the instances with each patch get. The documents must outlive it.
+/// Describes what the instances with each patch, and with each live combination, get. The documents must outlive it.
 class PatchDifferences
 {
 public:
@@ -58,16 +59,47 @@ public:
         const bool changesConfig = !haveSameValues(m_before.config.values, m_after.config.values);
         PatchNames names = changesConfig ? changedPatches({}, m_after.patches) : PatchNames();
         names.insert(changed.begin(), changed.end());
-        if (names.size() * (m_before.config.file.text.size() + m_after.config.file.text.size() + names.size())
-            > maxComparedBytes)
+        const bool canCombine = !changed.empty()
+            && std::max({m_before.patches.children.size(), m_after.patches.children.size(), changed.size()}) > 1;
+        const LivePatches live = canCombine && m_options.readLivePatches ? m_options.readLivePatches() : LivePatches();
+        m_mayMissCombinations = canCombine && (!m_options.readLivePatches || !live.doubt.empty());
+        const auto combinations = changedCombinations(m_before.patches, m_after.patches, live.instances);
+        const std::size_t count = names.size() + combinations.size();
+        if (count * (m_before.config.file.text.size() + m_after.config.file.text.size() + count) > maxComparedBytes)
             return false;
         m_common = compare(m_before.config.values, m_after.config.values);
+        std::vector<PatchCombination> groups;
+        groups.reserve(count);
+        for (const std::string &name : names)
+            groups.push_back({name});
+        for (const PatchCombination &combination : combinations) {
+            groups.push_back(combination);
+            const DifferingKeys reached(compare(m_before.values(combination), m_after.values(combination)));
+            for (const std::string &name : combination)
+                m_reachedTogether[name].keys.insert(reached.keys.begin(), reached.keys.end());
+        }
+        appendGroups(lines, groups, changed);
+        if (!live.doubt.empty())
+            lines.push_back(
+                "Warning: instances with several patches may get other changes, but not all hosts can be read. "
+                + printable(live.doubt));
+        return true;
+    }
+
+private:
+    void appendGroups(std::vector<std::string> &lines, const std::vector<PatchCombination> &groups,
+                      const PatchNames &changed) const
+    {
         std::map<std::pair<std::string, bool>, std::vector<std::string>> namesOfLine;
         std::vector<std::pair<std::string, bool>> order;
-        for (const std::string &name : names) {
-            for (const std::string &line : describe(name, changed.contains(name))) {
-                const auto [entry, isNew] = namesOfLine.try_emplace({line, changed.contains(name)});
-                entry->second.push_back(shownPart(name));
+        for (const PatchCombination &group : groups) {
+            const bool isChanged = group.size() > 1 || changed.contains(group.front());
+            std::string title;
+            for (const std::string &name : group)
+                title += (title.empty() ? "" : " + ") + shownPart(name);
+            for (const std::string &line : describe(group, isChanged)) {
+                const auto [entry, isNew] = namesOfLine.try_emplace({line, isChanged});
+                entry->second.push_back(title);
                 if (isNew)
                     order.push_back(entry->first);
             }
@@ -76,19 +108,19 @@ public:
             const std::vector<std::string> &all = namesOfLine[line]; // An approver must see each changed patch.
             lines.push_back("for " + (line.second ? listOf(all, all.size()) : listOf(all)) + ": " + line.first);
         }
-        return true;
     }
 
-private:
     struct Side {
         InstanceConfig config;
         const ConfigValue &patches;
 
-        [[nodiscard]] ConfigValue values(const ConfigValue *patch) const
+        [[nodiscard]] ConfigValue values(const PatchCombination &names) const
         {
             ConfigValue result = config.values;
-            if (patch != nullptr)
-                patchValues(result, *patch, config.file.format);
+            for (const std::string &name : names) {
+                if (const ConfigValue *patch = patches.find(name))
+                    patchValues(result, *patch, config.file.format);
+            }
             return result;
         }
     };
@@ -113,13 +145,30 @@ private:
                                m_options.showsSecrets ? nullptr : &secrets);
     }
 
-    [[nodiscard]] std::vector<std::string> describe(const std::string &name, bool isChanged) const
+    [[nodiscard]] DifferingKeys writtenKeys(const PatchCombination &group) const
     {
-        const ConfigValue *before = m_before.patches.find(name);
-        const ConfigValue *after = m_after.patches.find(name);
-        std::vector<ConfigDifference> own = compare(m_before.values(before), m_after.values(after));
-        const DifferingKeys written(compare(before != nullptr ? *before : outlineOf(m_after.patches.at(name)),
-                                            after != nullptr ? *after : outlineOf(m_before.patches.at(name))));
+        DifferingKeys written;
+        for (const std::string &name : group) {
+            const ConfigValue *before = m_before.patches.find(name);
+            const ConfigValue *after = m_after.patches.find(name);
+            written.keys.merge(DifferingKeys(compare(before != nullptr ? *before : outlineOf(m_after.patches.at(name)),
+                                                     after != nullptr ? *after : outlineOf(m_before.patches.at(name))))
+                                   .keys);
+        }
+        return written;
+    }
+
+    [[nodiscard]] bool mayChangeInCombination(const std::string &name, const std::string &key) const
+    {
+        const auto reached = m_reachedTogether.find(name);
+        return m_mayMissCombinations || (reached != m_reachedTogether.end() && reached->second.overlap(key));
+    }
+
+    [[nodiscard]] std::vector<std::string> describe(const PatchCombination &group, bool isChanged) const
+    {
+        const bool isSingle = group.size() == 1;
+        std::vector<ConfigDifference> own = compare(m_before.values(group), m_after.values(group));
+        const DifferingKeys written = writtenKeys(group);
         const DifferingKeys reached(own);
         DifferingKeys expected(m_common);
         std::erase_if(own, [&](const ConfigDifference &difference) {
@@ -127,12 +176,15 @@ private:
         });
         std::vector<std::string> lines;
         appendDifferences(lines, own);
-        if (after == nullptr)
+        if (isSingle && m_after.patches.find(group.front()) == nullptr)
             lines.emplace_back("the patch is removed");
         expected.keys.insert(written.keys.begin(), written.keys.end());
         for (const std::string &key : expected.keys) {
             if (!reached.overlap(key))
-                lines.push_back((key.empty() ? "the configuration" : shownPart(key)) + " stays as it is");
+                lines.push_back((key.empty() ? "the configuration" : shownPart(key))
+                                + (isSingle && mayChangeInCombination(group.front(), key)
+                                       ? " can change only together with another patch"
+                                       : " stays as it is"));
         }
         if (isChanged && lines.empty())
             lines.emplace_back("the patch differs, but gives the same values");
@@ -145,6 +197,8 @@ private:
     const DifferenceOptions &m_options;
     const Secrets &m_secrets;
     std::vector<ConfigDifference> m_common; ///< For the instances without a patch
+    std::map<std::string, DifferingKeys> m_reachedTogether; ///< What changes in the live combinations of each patch
+    bool m_mayMissCombinations = false;
 };
 
 } // namespace

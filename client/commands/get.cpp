@@ -10,6 +10,7 @@
 #include "config/instances/instanceconfig.h"
 #include "config/rollout/hostcause.h"
 #include "config/rollout/rolloutstate.h"
+#include "net/instancelist.h"
 #include "net/refusal.h"
 
 #include <algorithm>
@@ -74,6 +75,25 @@ std::string describeRefusedVersions(const ConfigValue &host)
     return text;
 }
 
+/// Returns whether a state says more about a problem than the list of hosts does.
+bool isStateOfTrouble(const std::string &state)
+{
+    return state != "serving" && state != "stopped" && state != "silent" && state != "disabled";
+}
+
+bool hasDiagnosis(const InstanceList &list)
+{
+    const auto isBehind = [](const ConfigValue &application) {
+        return application.at("status").text == "outdated" || application.at("status").text == "waiting";
+    };
+    const auto hasProblem = [&](const ConfigValue &instance) {
+        return !instance.at("conditions").children.empty()
+            || std::ranges::any_of(instance.at("applications").children, isBehind);
+    };
+    return std::ranges::any_of(list.json.at("counts").children, isStateOfTrouble, &ConfigValue::key)
+        || std::ranges::any_of(list.instances(), hasProblem);
+}
+
 /// Prints resources, and collections as tables. Functions that return an int return an exit code.
 class ResourcePrinter
 {
@@ -93,7 +113,8 @@ private:
     int printCollection(const std::string &path);
     std::optional<int> markDisabledHosts(const std::string &path, std::vector<std::vector<std::string>> &rows);
     std::string markOfVersion(const std::string &application, const std::string &version);
-    std::vector<std::string> markUnhealthyHosts(const std::string &path, std::vector<std::vector<std::string>> &rows);
+    std::vector<std::string> markUnhealthyHosts(const std::string &path, const InstanceList &list,
+                                                std::vector<std::vector<std::string>> &rows);
     int printHosts(const std::string &path);
 
     CommonOptions &m_common;
@@ -180,27 +201,29 @@ std::optional<int> ResourcePrinter::markDisabledHosts(const std::string &path,
     return std::nullopt;
 }
 
-/// Marks the unhealthy instances, and adds those without a host. Returns what the status says about the cause.
-std::vector<std::string> ResourcePrinter::markUnhealthyHosts(const std::string &path,
+/// Marks the instances in trouble, and adds those without a host. Returns what the status says about the cause.
+std::vector<std::string> ResourcePrinter::markUnhealthyHosts(const std::string &path, const InstanceList &list,
                                                              std::vector<std::vector<std::string>> &rows)
 {
     const HttpRequest request = commandRequest("GET", "/status?limit=100000&path=" + withoutQuery(path));
     const ConfigValue status = parseResponse(sendAndWait(m_requester.loop(), m_common.nodes, request).body);
-    std::map<std::string, std::string> details;
-    for (const ConfigValue &instance : status.at("unhealthy").children) {
-        const std::string &host = instance.at("host").text;
-        details[host.substr(host.rfind('/') + 1)] = instance.at("detail").text;
+    std::map<std::string, std::pair<std::string, std::string>> details; // The state and the reason of each host
+    for (const ConfigValue &instance : status.at("unhealthy").children) // Compat(0.4.0): These nodes have no list.
+        details[hostNameOf(instance)] = {"unhealthy", instance.at("detail").text};
+    for (const ConfigValue &instance : list.instances()) {
+        if (isStateOfTrouble(instance.at("state").text))
+            details[hostNameOf(instance)] = {instance.at("state").text, instance.at("reason").text};
     }
     for (auto row = rows.begin() + 1; row != rows.end(); ++row) {
         if (const auto detail = details.extract(row->front())) {
-            (*row)[1] = (*row)[1] == "expired" ? "unhealthy" : (*row)[1];
-            row->back() = detail.mapped();
+            (*row)[1] = (*row)[1] == "expired" ? detail.mapped().first : (*row)[1];
+            row->back() = detail.mapped().second;
         }
     }
     if (path != withoutQuery(path)) // The user has asked only for some hosts.
         return {};
     for (const auto &[host, detail] : details)
-        rows.push_back({host, "unhealthy", {}, {}, {}, {}, detail});
+        rows.push_back({host, detail.first, {}, {}, {}, {}, detail.second});
     std::vector<std::string> lines;
     for (const ConfigValue &entry : status.at("entries").children) {
         const std::string &type = entry.at("type").text;
@@ -255,7 +278,9 @@ int ResourcePrinter::printHosts(const std::string &path)
         (*row)[1] = listed.contains(row->front()) ? listed[row->front()] : "expired";
     if (const std::optional<int> exitCode = markDisabledHosts(path, rows))
         return *exitCode;
-    const std::vector<std::string> causes = hasMarks ? markUnhealthyHosts(path, rows) : std::vector<std::string>();
+    const InstanceList list(m_common.nodes, withoutQuery(path), hasMarks ? 100'000 : 1000);
+    const std::vector<std::string> causes
+        = hasMarks ? markUnhealthyHosts(path, list, rows) : std::vector<std::string>();
     for (const std::size_t column : {6U, 5U, 4U, 3U}) { // Most services do not have them.
         if (std::all_of(rows.begin() + 1, rows.end(), [&](const auto &row) { return row[column].empty(); })) {
             for (std::vector<std::string> &row : rows)
@@ -264,6 +289,8 @@ int ResourcePrinter::printHosts(const std::string &path)
     }
     printTable(rows);
     printLines(causes);
+    if (hasDiagnosis(list))
+        log("Some instances need attention. To see why: nesoi instances " + withoutQuery(path));
     return Success;
 }
 
@@ -277,7 +304,8 @@ int ResourcePrinter::printConfiguration(const std::string &path, const Instance 
     const std::optional<std::string> text = m_requester.read(document);
     if (!text)
         return m_requester.exitCode();
-    const Result<Configuration, Error> configuration = configurationFor(instance, *text);
+    const Result<Configuration, Error> configuration
+        = configurationFor(withRegisteredLabels(m_common.nodes, instance, "/app/" + nameInPath(path)), *text);
     if (!configuration)
         return logError(configuration.error().text);
     if (!configuration->warning.empty())

@@ -204,7 +204,7 @@ void HistoryCommand::printDifferences(const ConfigValue &entries)
             printLines({"  The differences are unknown, because one of the two versions is missing."});
             continue;
         }
-        for (const std::string &line : changesOf(path).describe(texts->first, texts->second))
+        for (const std::string &line : changesOf(path).describePast(texts->first, texts->second))
             printLines({"  " + line});
     }
 }

@@ -5,6 +5,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "commands/common/options.h"
+#include "net/instancelist.h"
 #include "run/watches/secretrequest.h"
 #include "template/templatesource.h"
 
@@ -36,7 +37,8 @@ Result<Configuration, Error> withFetchedSecrets(EventLoop &loop, Nodes &nodes, c
 
 int printRendered(Nodes nodes, const RenderOptions &options)
 {
-    const Result<Template, Error> source = loadTemplate(options.file, options.instance.labels);
+    const Instance instance = withRegisteredLabels(nodes, options.instance);
+    const Result<Template, Error> source = loadTemplate(options.file, instance.labels);
     if (!source)
         return logError(source.error().text, WrongUsage);
     EventLoop loop;
@@ -48,7 +50,7 @@ int printRendered(Nodes nodes, const RenderOptions &options)
         const HttpResponse response = sendAndWait(loop, nodes, commandRequest("GET", "/app/" + name));
         const Error problem{response.status == 404 ? "It does not exist." : problemOf(response)};
         Result<Configuration, Error> configuration
-            = response.status == 200 ? configurationFor(options.instance, response.body) : problem;
+            = response.status == 200 ? configurationFor(instance, response.body) : problem;
         if (options.showsSecrets && configuration && !configuration->pins.empty())
             configuration = withFetchedSecrets(loop, nodes, *configuration);
         if (!configuration)

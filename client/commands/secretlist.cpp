@@ -5,6 +5,7 @@
 #include "commands/secretparts.h"
 #include "net/refusal.h"
 
+#include <cstdio>
 #include <map>
 #include <memory>
 #include <vector>
@@ -43,6 +44,8 @@ void printAllSecrets(const ConfigValue &list)
         for (const ConfigValue &use : secret.at("used_by").children)
             uses.push_back(describeSecretUse(use)
                            + (use.at("version").text == secret.at("latest").text ? "" : " (outdated)"));
+        for (const std::string &path : OldSecretUses(secret).unconfirmed)
+            uses.push_back(path + " (unconfirmed)");
         if (const std::size_t hidden = countMember(secret, "hidden_uses"); hidden > 0)
             uses.push_back(std::to_string(hidden) + " hidden");
         rows.push_back({secret.at("name").text, versionOrDash(secret.at("latest")),
@@ -59,6 +62,8 @@ void printSecretVersions(const ConfigValue &secret)
     SecretRows rows{{"VERSION", "STORED (UTC)", "BY", "USED BY", "REASON"}};
     for (const ConfigValue &version : secret.at("versions").children) {
         const std::string &id = version.at("version").text;
+        for (const ConfigValue &path : version.at("unconfirmed").children)
+            uses[id].push_back(path.text + " (unconfirmed)");
         rows.push_back({id, shortTime(version.at("created_at").text), version.at("client").text,
                         listSecretUses(uses[id]), version.at("reason").text});
         uses.erase(id);
@@ -79,6 +84,16 @@ void printPinsOfApplication(const ConfigValue &list)
     printTable(rows);
 }
 
+/// applications: those to examine, besides the ones that the node points out.
+void warnOfOldValues(Nodes &nodes, const ConfigValue &secret, std::set<std::string> applications)
+{
+    const OldSecretUses uses(secret);
+    applications.insert(uses.running.begin(), uses.running.end());
+    applications.insert(uses.unconfirmed.begin(), uses.unconfirmed.end());
+    for (const std::string &path : applications)
+        OldSecretHosts(nodes, secret.at("name").text, path, uses).warn();
+}
+
 /// name: that of a secret, the path of an application, or empty.
 int listSecrets(CommonOptions &common, const std::string &name)
 {
@@ -96,6 +111,13 @@ int listSecrets(CommonOptions &common, const std::string &name)
         printPinsOfApplication(json);
     else
         printSecretVersions(json);
+    std::fflush(stdout); // The warnings follow the table.
+    for (const ConfigValue &secret : json.at("secrets").children)
+        warnOfOldValues(common.nodes, secret, isApplication ? std::set{name} : std::set<std::string>());
+    std::set<std::string> users; // Of a single secret
+    for (const ConfigValue &use : json.at("used_by").children)
+        users.insert(use.at("application").text);
+    warnOfOldValues(common.nodes, json, users);
     return Success;
 }
 

@@ -4,10 +4,13 @@
 #include "commands/secretparts.h"
 #include "base/hiddenline.h"
 #include "base/output.h"
+#include "config/instances/instanceconfig.h"
 #include "config/text/encoding.h"
 #include "config/text/names.h"
 #include "config/values/secretreferences.h"
 #include "net/copies.h"
+#include "net/historypages.h"
+#include "net/instancelist.h"
 #include "net/refusal.h"
 
 #include <unistd.h>
@@ -55,6 +58,22 @@ Result<std::string, Error> readSecretValue(const std::string &name, bool isExact
     if (value.empty())
         return Error{"The value is empty. Pass it on the standard input."};
     return value;
+}
+
+/// Returns whether an instance gets another pin with this version than the stored one has, or nothing if that is
+/// unknown.
+std::optional<bool> hasOldPin(ApplicationVersions &versions, const std::string &version, const ConfigValue &instance,
+                              const std::string &name)
+{
+    if (version.empty())
+        return false;
+    const auto &document = versions.at(version);
+    if (!document)
+        return std::nullopt;
+    if (versions.stored() && secretPinsOf(*versions.stored())[name] == secretPinsOf(*document)[name])
+        return false;
+    InstanceConfig config = InstanceConfig::of(*document);
+    return !config.applyPatches(findPatches(*document, patchNamesOf(instance))) && config.pins.contains(name);
 }
 
 } // namespace
@@ -128,6 +147,61 @@ HttpResponse sendToNodeWithSecret(Nodes &nodes, const HttpRequest &request)
 {
     EventLoop loop;
     return sendToNodesInTurn(loop, nodes, request, [](const HttpResponse &response) { return response.status == 404; });
+}
+
+OldSecretUses::OldSecretUses(const ConfigValue &secret)
+{
+    for (const ConfigValue &use : secret.at("used_by").children) {
+        if (use.at("path").text == use.at("application").text + "/instances")
+            running.insert(use.at("application").text);
+    }
+    for (const ConfigValue &version : secret.at("versions").children) {
+        for (const ConfigValue &path : version.at("unconfirmed").children)
+            unconfirmed.insert(path.text);
+    }
+}
+
+OldSecretHosts::OldSecretHosts(Nodes &nodes, std::string secret, std::string path, const OldSecretUses &uses)
+    : name(std::move(secret))
+    , application(std::move(path))
+{
+    const InstanceList list(nodes, application);
+    ApplicationVersions versions(nodes, application);
+    for (const ConfigValue &instance : list.instances()) {
+        const ConfigValue &use = instance.at("applications").at(application);
+        const std::string &state = instance.at("state").text;
+        if (state == "stopped" || state == "crashed" || !flagMember(use, "trusted"))
+            continue;
+        const std::string &version = use.at("version").text;
+        const bool isNewer = use.find("stored_version") != nullptr && version >= use.at("stored_version").text;
+        const std::optional<bool> isOld = isNewer ? false : hasOldPin(versions, version, instance, name);
+        if (isOld.value_or(false) && state != "silent")
+            running.push_back(instance.at("host").text);
+        else if (isOld.value_or(true)
+                 || hasOldPin(versions, use.at("confirmed_version").text, instance, name).value_or(true))
+            unconfirmed.push_back(instance.at("host").text);
+    }
+    if (list.doubt.empty())
+        return;
+    if (running.empty() && uses.running.contains(application))
+        running.emplace_back("its instances");
+    if (unconfirmed.empty() && (uses.unconfirmed.contains(application) || list.response.status == 0))
+        unconfirmed.emplace_back("its instances");
+}
+
+void OldSecretHosts::warn() const
+{
+    if (!running.empty())
+        log("Warning: an old value of " + name + " is still in use, because an earlier version of " + application
+            + " runs on " + listOf(running)
+            + ". Restart the programs that do not follow changes, and fix any refusal. See: nesoi instances "
+            + application);
+    if (!unconfirmed.empty())
+        log("Warning: an old value of " + name + " may still be in use, because the stored version of " + application
+            + " is not confirmed on " + listOf(unconfirmed)
+            + ". Unless the program watches its file, restart it, and give `nesoi run` --on-change or --reload. See: "
+              "nesoi instances "
+            + application);
 }
 
 } // namespace nesoi

@@ -8,7 +8,9 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
+#include <vector>
 
 // What the commands for secrets share.
 
@@ -36,5 +38,27 @@ Result<ConfigValue, int> storeSecretFromInput(CommonOptions &common, const std::
 
 /// Like sendAndWait(), but goes on to the next node after a 404. A node may lack a secret because it is behind.
 HttpResponse sendToNodeWithSecret(Nodes &nodes, const HttpRequest &request);
+
+/// The applications of which a node says that their instances have another version of a secret than the pinned one.
+struct OldSecretUses {
+    explicit OldSecretUses(const ConfigValue &secret);
+
+    std::set<std::string> running;
+    std::set<std::string> unconfirmed;
+};
+
+/// The hosts that have, or may have, another version of a secret than their application pins.
+struct OldSecretHosts {
+    /// If the hosts cannot be read, the uses decide, and "its instances" stands for the names.
+    OldSecretHosts(Nodes &nodes, std::string secret, std::string path, const OldSecretUses &uses);
+
+    [[nodiscard]] bool isEmpty() const { return running.empty() && unconfirmed.empty(); }
+    void warn() const;
+
+    std::string name;
+    std::string application;
+    std::vector<std::string> running;
+    std::vector<std::string> unconfirmed;
+};
 
 } // namespace nesoi

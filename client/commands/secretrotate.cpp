@@ -66,6 +66,7 @@ private:
     int check(const std::string &path);
     std::optional<std::string> findPendingChange(const std::string &path, const std::string &etag);
     int rollOut(const std::string &path, Outcome &outcome);
+    void findOldHosts();
     void printResult() const;
     void logNextSteps(int exitCode) const;
 
@@ -81,6 +82,7 @@ private:
     std::set<std::string> m_users; ///< The paths of the applications, also if only their rollouts use the secret
     std::map<std::string, Outcome> m_outcomes; ///< By the paths of the applications that have a pin
     std::set<std::string> m_oldVersions; ///< The live ones that the applications had at the start
+    std::map<std::string, OldSecretHosts> m_oldHosts; ///< By the paths of the rotated applications that have some
 };
 
 int SecretRotation::run()
@@ -102,6 +104,8 @@ int SecretRotation::run()
     }
     for (auto entry = m_outcomes.begin(); entry != m_outcomes.end() && exitCode == Success; ++entry)
         exitCode = rollOut(entry->first, entry->second);
+    if (exitCode <= Failure)
+        findOldHosts();
     printResult();
     logNextSteps(exitCode);
     return exitCode == Success && m_hiddenUses > 0 ? Failure : exitCode;
@@ -223,6 +227,18 @@ int SecretRotation::rollOut(const std::string &path, Outcome &outcome)
     return exitCode;
 }
 
+void SecretRotation::findOldHosts()
+{
+    const OldSecretUses uses(parseResponse(get("/secrets/" + m_name).body));
+    for (const std::string &path : m_users) {
+        const std::string state = m_outcomes.contains(path) ? m_outcomes.at(path).state : "unused";
+        if (state != "done" && state != "unused")
+            continue;
+        if (OldSecretHosts hosts(m_common.nodes, m_name, path, uses); !hosts.isEmpty())
+            m_oldHosts.emplace(path, std::move(hosts));
+    }
+}
+
 void SecretRotation::printResult() const
 {
     JsonMembers applications;
@@ -231,6 +247,12 @@ void SecretRotation::printResult() const
         applications[path]
             = jsonObject({{"state", jsonString(outcome.state)}, {"version", jsonString(outcome.version)}});
         rows.push_back({path, outcome.version, outcome.state});
+        if (const auto hosts = m_oldHosts.find(path); hosts != m_oldHosts.end()) {
+            const bool isCertain = !hosts->second.running.empty();
+            applications[path].set("old_value", jsonString(isCertain ? "in-use" : "unconfirmed"));
+            rows.back().back()
+                += isCertain ? ", but the old value is still in use" : ", but the old value may still be in use";
+        }
     }
     if (m_common.printsJson) {
         printBody(printIndented(jsonObject({{"applications", jsonObject(applications)},
@@ -253,6 +275,10 @@ void SecretRotation::logNextSteps(int exitCode) const
     const std::string destroy = "nesoi secret destroy " + m_name + ' ';
     const std::string old = m_oldVersions.size() == 1 ? *m_oldVersions.begin() : "VERSION";
     const bool isComplete = exitCode == Success && countIn("in progress") == 0;
+    for (const auto &[path, hosts] : m_oldHosts)
+        hosts.warn();
+    if (!m_oldHosts.empty())
+        log("These programs may fail if you revoke the old value now. To check again: nesoi secret list " + m_name);
     if (m_hiddenUses > 0)
         log("Applications that the token cannot read also use " + m_name + ", and may have another version.");
     if (!isComplete)
@@ -265,7 +291,7 @@ void SecretRotation::logNextSteps(int exitCode) const
         log("The latest version is " + m_latest
             + ", so the next `nesoi apply` may pin it where it was not rolled back. If its value is wrong"
             + (isShipped ? ", go back first, and then run: " : ": ") + destroy + m_latest);
-    else if (isComplete && m_hiddenUses == 0 && !m_oldVersions.empty())
+    else if (isComplete && m_hiddenUses == 0 && m_oldHosts.empty() && !m_oldVersions.empty())
         log("Once you no longer need the old value for an undo or a revert: " + destroy + old);
 }
 

@@ -13,8 +13,10 @@
 #include "config/rollout/rolloutrecord.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/historypages.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
+#include "net/watchposition.h"
 #include "rollout/rolloutstart.h"
 
 #include <memory>
@@ -29,7 +31,7 @@ namespace
 
 struct UndoOptions : ChangeOptions {
     std::string path; ///< Of a resource, which may have been deleted
-    std::string version; ///< As versionName() returns it; empty for the last text that differs from the current one
+    std::string version; ///< A versionName() or a timestamp; empty for the last text that differs
     bool isDryRun = false;
 };
 
@@ -42,11 +44,11 @@ std::optional<Error> checkUndo(UndoOptions &options)
                           options.path);
     if (options.rollsOut && !namesApplication(options.path))
         return wrongValue("--rollout changes only a configuration, so it needs a path such as /app/shop", options.path);
-    if (options.version.empty())
+    if (options.version.empty() || !versionOfTime(options.version).empty())
         return std::nullopt;
     const std::optional<std::string> name = versionName(options.version);
     if (!name)
-        return wrongValue("VERSION must be one that `nesoi history` shows", options.version);
+        return wrongValue("VERSION must be one that `nesoi history` shows, or its exact `updated_at`", options.version);
     options.version = *name;
     return std::nullopt;
 }
@@ -67,6 +69,7 @@ public:
 
 private:
     HttpResponse get(const std::string &path) { return sendAndWait(m_loop, m_common.nodes, comparisonRequest(path)); }
+    std::optional<HttpResponse> readEarlier(const HttpResponse &current);
     [[nodiscard]] bool hasEarlierText(const HttpResponse &current) const;
     [[nodiscard]] SecretPins earlierPins(const HttpResponse &current) const;
     [[nodiscard]] int reportMissingVersion(bool exists) const;
@@ -98,7 +101,11 @@ int UndoCommand::run()
     if (exists && m_options.version.empty() && namesApplication(m_path)
         && (!checkLastRevert() || !checkLastRollout(current)))
         return Failure;
-    m_earlier = get(m_path + "/history/" + (m_options.version.empty() ? "previous" : m_options.version));
+    std::optional<HttpResponse> earlier = readEarlier(current);
+    if (!earlier)
+        return logError("The history of " + m_path + " has no version of " + m_options.version
+                        + ". To list the versions: nesoi history " + m_path);
+    m_earlier = *std::move(earlier);
     if (m_earlier.status != 200)
         return reportMissingVersion(exists);
     if (exists && current.etag.empty())
@@ -114,6 +121,16 @@ int UndoCommand::run()
     if (m_options.rollsOut && !canBeRolledOut(parseResponse(current.body), parseResponse(m_earlier.body)))
         return Failure;
     return undo(current);
+}
+
+std::optional<HttpResponse> UndoCommand::readEarlier(const HttpResponse &current)
+{
+    const std::string &version = m_options.version;
+    if (versionOfTime(version).empty())
+        return get(m_path + "/history/" + (version.empty() ? "previous" : version));
+    if (current.status == 200 && parseResponse(current.body).at("updated_at").text == version)
+        return current;
+    return readVersionAt(m_common.nodes, m_path, version);
 }
 
 /// Returns false if the leader has been faster than the user.
@@ -281,7 +298,7 @@ Command makeUndoCommand(CommonOptions &common)
         pathArgument(options->path, "Such as /app/shop", resourcePatterns()),
         {.synopsis = "[VERSION]",
          .target = &options->version,
-         .help = "A version from the history. Default: the previous one",
+         .help = "A version from the history, or its exact timestamp.\nDefault: the previous one",
          .refusesEmptyValue = true},
         dryRunOption(options->isDryRun),
     };

@@ -7,11 +7,24 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "net/refusal.h"
+#include "net/watchposition.h"
 
 #include <utility>
 
 namespace nesoi
 {
+
+namespace
+{
+
+ApplicationVersions::Document documentOrProblem(const HttpResponse &response)
+{
+    if (response.status != 200)
+        return Error{problemOf(response)};
+    return parseResponse(response.body);
+}
+
+} // namespace
 
 int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string &parameters,
                         const std::string &attribute, const std::function<bool(const ConfigValue &)> &function)
@@ -44,6 +57,53 @@ int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string
         position = std::move(next);
     }
     return logUnexpectedResponse("is not a history");
+}
+
+std::optional<HttpResponse> readVersionAt(Nodes &nodes, const std::string &path, const std::string &time)
+{
+    const std::string least = versionOfTime(time);
+    if (least.empty())
+        return std::nullopt;
+    const std::string endOfMillisecond = least.substr(0, 12) + "ffff-ffffffffffffffff";
+    HttpResponse list = sendAndWait(nodes, comparisonRequest(path + "/history?limit=1000&before=" + endOfMillisecond));
+    if (list.status != 200 && list.status != 404)
+        return list;
+    for (const ConfigValue &entry : parseResponse(list.body).children) {
+        if (const auto name = versionName(entry.at("etag").text); name && entry.at("updated_at").text == time)
+            return sendAndWait(nodes, comparisonRequest(path + "/history/" + *name));
+    }
+    return std::nullopt;
+}
+
+ApplicationVersions::ApplicationVersions(Nodes &nodes, std::string path)
+    : m_nodes(nodes)
+    , m_path(std::move(path))
+    , m_stored(documentOrProblem(sendAndWait(nodes, comparisonRequest(m_path))))
+{
+}
+
+const ApplicationVersions::Document &ApplicationVersions::at(const std::string &time)
+{
+    if (m_stored && m_stored->at("updated_at").text == time)
+        return m_stored;
+    if (!m_versions.contains(time))
+        m_versions.emplace(time, read(time));
+    return m_versions.at(time);
+}
+
+ApplicationVersions::Document ApplicationVersions::read(const std::string &time)
+{
+    constexpr std::size_t maxVersions = 64; // Hosts can name any number of them.
+    if (m_versions.size() >= maxVersions)
+        return Error{"The instances have too many versions. Ask for one host."};
+    if (const std::optional<HttpResponse> version = readVersionAt(m_nodes, m_path, time))
+        return documentOrProblem(*version);
+    const std::string path = m_path + "/rollout";
+    const std::optional<HttpResponse> start = readVersionAt(m_nodes, path, time);
+    const ConfigValue rollout = parseResponse(start ? start->body : sendAndWait(m_nodes, comparisonRequest(path)).body);
+    if (rollout.at("version").text == time && rollout.find("application") != nullptr)
+        return rollout.at("application");
+    return Error{start && start->status != 200 ? problemOf(*start) : "The history does not have this version."};
 }
 
 } // namespace nesoi

@@ -3,10 +3,13 @@
 
 #pragma once
 
+#include "base/document.h"
 #include "config/values/value.h"
 #include "net/nodes.h"
 
 #include <functional>
+#include <map>
+#include <optional>
 #include <string>
 
 namespace nesoi
@@ -18,5 +21,28 @@ namespace nesoi
 /// parameters: such as "&keys=true". attribute: one that they add to each entry; may be empty.
 int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string &parameters,
                         const std::string &attribute, const std::function<bool(const ConfigValue &)> &function);
+
+/// Reads the version of a resource that has exactly this `updated_at`. Returns nothing if the history lacks it.
+std::optional<HttpResponse> readVersionAt(Nodes &nodes, const std::string &path, const std::string &time);
+
+/// Reads the versions of an application that instances name, including candidates. It reads each of them once.
+class ApplicationVersions
+{
+public:
+    using Document = Result<ConfigValue, Error>;
+
+    ApplicationVersions(Nodes &nodes, std::string path);
+
+    [[nodiscard]] const Document &stored() const { return m_stored; }
+    const Document &at(const std::string &time);
+
+private:
+    Document read(const std::string &time);
+
+    Nodes &m_nodes;
+    std::string m_path;
+    Document m_stored;
+    std::map<std::string, Document> m_versions;
+};
 
 } // namespace nesoi

@@ -7,6 +7,7 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "config/differences/filecomparison.h"
+#include "net/instancelist.h"
 
 #include <algorithm>
 #include <map>
@@ -76,7 +77,8 @@ std::optional<HttpResponse> readSchemas(Nodes &nodes, const std::string &applica
 } // namespace
 
 ResourceChanges::ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets, Schemas schemas)
-    : m_path(std::move(path))
+    : m_nodes(nodes)
+    , m_path(std::move(path))
     , m_options{.showsSecrets = showsSecrets}
 {
     if (showsSecrets || !matchesPath(m_path, {"/app/*"}))
@@ -89,13 +91,24 @@ ResourceChanges::ResourceChanges(Nodes &nodes, std::string path, bool showsSecre
     }
 }
 
-std::vector<std::string> ResourceChanges::describe(const ConfigValue &before, const ConfigValue &after) const
+const DifferenceOptions &ResourceChanges::options() const
 {
     if (!m_warning.empty())
         log(std::exchange(m_warning, {}));
+    return m_options;
+}
+
+std::vector<std::string> ResourceChanges::describe(const ConfigValue &before, const ConfigValue &after) const
+{
+    return matchesPath(m_path, {"/app/*"}) ? describeLiveDifferences(m_nodes, m_path, before, after, options())
+                                           : describePast(before, after);
+}
+
+std::vector<std::string> ResourceChanges::describePast(const ConfigValue &before, const ConfigValue &after) const
+{
     if (isSchemaPath(m_path))
         return describeSchemaDifferences(before, after, m_options.showsSecrets);
-    return describeDifferences(withoutAddedMembers(m_path, before), withoutAddedMembers(m_path, after), m_options);
+    return describeDifferences(withoutAddedMembers(m_path, before), withoutAddedMembers(m_path, after), options());
 }
 
 ConfigValue withoutAddedMembers(const std::string &path, ConfigValue document)

@@ -28,13 +28,18 @@ public:
 
     /// Returns lines such as "pool.max: 20 → 2000".
     [[nodiscard]] std::vector<std::string> describe(const ConfigValue &before, const ConfigValue &after) const;
+    /// Like describe(), for a change in the history, to which the present instances do not matter.
+    [[nodiscard]] std::vector<std::string> describePast(const ConfigValue &before, const ConfigValue &after) const;
+    /// Returns the options for a comparison. The first call warns if they mask all values.
+    [[nodiscard]] const DifferenceOptions &options() const;
     /// Returns the keys whose values differ, such as "pool.max". Those of an application are relative to `config`.
     [[nodiscard]] std::vector<std::string> changedKeys(const ConfigValue &before, const ConfigValue &after) const;
 
 private:
+    Nodes &m_nodes;
     std::string m_path;
     DifferenceOptions m_options;
-    mutable std::string m_warning; ///< The first describe() logs it.
+    mutable std::string m_warning; ///< The first options() logs it.
 };
 
 /// Returns the text of a resource without the members that nodes add to it.

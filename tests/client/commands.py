@@ -60,6 +60,7 @@ class Commands(ClientTest):
         self.assertEqual(configuration("--label", "canary"), {"currency": "EUR", "theme": "new", "beta": True})
         self.assertEqual(configuration("--label", "canary", "--label", "late")["theme"], "late")
         self.assertEqual(configuration("--label", "late", "--label", "canary")["theme"], "new")
+        node.put("/srv/shop/web1", {"endpoints": {}})
         self.assertEqual(configuration("--host", "web1"), {"theme": "old"})
 
     def test_an_export_can_be_imported(self):

@@ -19,6 +19,7 @@ std::vector<Command> makeCommands(CommonOptions &common)
     return {
         NESOI_COMMAND(makeRunCommand),
         NESOI_COMMAND(makeStatusCommand),
+        NESOI_COMMAND(makeInstancesCommand),
         NESOI_COMMAND(makeAcknowledgeCommand),
         NESOI_COMMAND(makeGetCommand),
         NESOI_COMMAND(makePutCommand),

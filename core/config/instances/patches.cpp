@@ -70,6 +70,21 @@ PatchNames changedPatches(const ConfigValue &before, const ConfigValue &after)
     return names;
 }
 
+std::set<PatchCombination> changedCombinations(const ConfigValue &before, const ConfigValue &after,
+                                               const std::vector<PatchCombination> &instances)
+{
+    const PatchNames changed = changedPatches(before, after);
+    const PatchNames present = changedPatches({}, after);
+    const auto isChanged = [&changed](const std::string &name) { return changed.contains(name); };
+    std::set<PatchCombination> combinations;
+    for (PatchCombination names : instances) {
+        std::erase_if(names, [&](const std::string &name) { return !isChanged(name) && !present.contains(name); });
+        if (names.size() > 1 && std::ranges::any_of(names, isChanged))
+            combinations.insert(std::move(names));
+    }
+    return combinations;
+}
+
 void combinePatches(ConfigValue &patch, const ConfigValue &later)
 {
     if (patch.type != ConfigValue::Type::Object || later.type != ConfigValue::Type::Object) {

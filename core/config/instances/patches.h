@@ -8,6 +8,7 @@
 
 #include <set>
 #include <string>
+#include <vector>
 
 // The member `for` in the document of an application (docs/reference/run.md).
 
@@ -19,6 +20,7 @@ namespace nesoi
 inline constexpr char patchedFlag[] = "patched";
 
 using PatchNames = std::set<std::string>;
+using PatchCombination = std::vector<std::string>; ///< Names of patches, in the order in which they apply
 
 /// Returns whether an application has patches that need the patchedFlag, and lacks it.
 [[nodiscard]] bool ignoresPatches(const ConfigValue &document);
@@ -28,6 +30,10 @@ using PatchNames = std::set<std::string>;
 void setPatches(ConfigValue &document, ConfigValue patches);
 /// Returns the names of the patches that were added, changed or removed. before, after: as from patchesOf().
 [[nodiscard]] PatchNames changedPatches(const ConfigValue &before, const ConfigValue &after);
+/// Returns the combinations of several patches that instances have before or after a change of one of these patches.
+/// A comparison of single patches does not tell what they get. instances: the patchNames() of each.
+[[nodiscard]] std::set<PatchCombination> changedCombinations(const ConfigValue &before, const ConfigValue &after,
+                                                             const std::vector<PatchCombination> &instances);
 /// Adds a later patch to an earlier one. Unlike in applyMergePatch(), a null stays.
 void combinePatches(ConfigValue &patch, const ConfigValue &later);
 

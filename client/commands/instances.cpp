@@ -1,0 +1,218 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "commands/instances.h"
+#include "base/apipath.h"
+#include "base/output.h"
+#include "commands/common/options.h"
+#include "config/instances/instanceconfig.h"
+#include "net/historypages.h"
+#include "net/instancelist.h"
+#include "net/refusal.h"
+#include "net/resourcechanges.h"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <set>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+struct InstancesOptions {
+    std::string path = "/";
+    bool showsDifferences = false;
+    bool showsSecrets = false;
+};
+
+std::string explainWaitCause(const std::string &cause)
+{
+    static const std::map<std::string, std::string> clauses{
+        {"pending", "which is being read or verified"},
+        {"missing", "which does not exist"},
+        {"forbidden", "which its token may not read"},
+        {"secret", "because it cannot get a secret"},
+        {"refused", "because it has refused the stored version"},
+    };
+    return clauses.contains(cause) ? clauses.at(cause) : "with the cause " + cause;
+}
+
+/// Appends the sentences about an instance for which the table has no room.
+void appendInstanceNotes(std::vector<std::string> &lines, const ConfigValue &instance)
+{
+    const auto note = [&](const std::string &text) { lines.push_back(instance.at("host").text + ": " + text); };
+    if (flagMember(instance, "out_of_service") && instance.at("state").text != "disabled")
+        note("It is also out of service.");
+    for (const ConfigValue &condition : instance.at("conditions").children)
+        note(condition.text + " (" + condition.key + ')');
+    for (const ConfigValue &use : instance.at("applications").children) {
+        if (const ConfigValue *cause = use.find("waiting"))
+            note("It waits for " + use.key + ", " + explainWaitCause(cause->text) + '.');
+        if (const ConfigValue *refused = use.find("refused"))
+            note("It has refused " + use.key + " of " + refused->at("version").text + ": "
+                 + refused->at("detail").text);
+        if (const ConfigValue *confirmed = use.find("confirmed_version"))
+            note("Nothing has told the program of its new file, so it may still use " + use.key + " of "
+                 + confirmed->text + '.');
+        if (!flagMember(use, "trusted"))
+            note("It does not count for " + use.key + ", because its token may not read that application.");
+    }
+}
+
+void printInstanceList(const InstanceList &list)
+{
+    std::vector<std::vector<std::string>> rows{{"HOST", "STATE", "SINCE (UTC)", "VERSION", "REASON"}};
+    std::vector<std::string> notes{""};
+    for (const ConfigValue &instance : list.instances()) {
+        std::vector<std::string> versions;
+        for (const ConfigValue &use : instance.at("applications").children) {
+            const std::string &version = use.at("version").text;
+            versions.push_back(use.key + (version.empty() ? "" : " of " + version) + " (" + use.at("status").text
+                               + ')');
+        }
+        rows.push_back({instance.at("host").text, instance.at("state").text, shortTime(instance.at("since").text),
+                        versions.empty() ? "-" : versions.front(), instance.at("reason").text});
+        for (std::size_t i = 1; i < versions.size(); ++i)
+            rows.push_back({{}, {}, {}, versions[i]});
+        appendInstanceNotes(notes, instance);
+    }
+    std::vector<std::string> counts;
+    for (const ConfigValue &count : list.json.at("counts").children)
+        counts.push_back(count.text + ' ' + count.key);
+    notes.push_back("Instances: " + listOf(counts) + '.');
+    printTable(rows);
+    printLines(notes);
+}
+
+/// Prints how the running versions of an application differ from the stored one. Hosts with the same lines share them.
+void printRunningDifferences(Nodes &nodes, const InstanceList &list, const std::string &path, bool showsSecrets)
+{
+    using Lines = std::vector<std::string>;
+    ApplicationVersions versions(nodes, path);
+    const ResourceChanges changes(nodes, path, showsSecrets, ResourceChanges::Schemas::WithHistory);
+    std::map<std::pair<std::string, PatchCombination>, Lines> known;
+    const auto describe = [&](const std::string &version, PatchCombination patches) -> Lines {
+        const auto &running = versions.at(version);
+        const auto &stored = versions.stored();
+        if (!stored || !running)
+            return {"The differences are unknown. " + (stored ? running : stored).error().text};
+        std::erase_if(patches, [&](const std::string &name) {
+            return running->at("for").find(name) == nullptr && stored->at("for").find(name) == nullptr;
+        });
+        const auto [entry, isNew] = known.try_emplace({version, patches});
+        if (isNew)
+            entry->second = describeInstanceDifferences(*running, *stored, patches, changes.options());
+        return entry->second.empty() ? Lines{"Nothing differs."} : entry->second;
+    };
+    std::map<std::pair<std::string, Lines>, std::vector<std::string>> groups;
+    for (const ConfigValue &instance : list.instances()) {
+        const ConfigValue &use = instance.at("applications").at(path);
+        for (const auto &[key, place] :
+             {std::pair("version", " on "), std::pair("confirmed_version", " perhaps on ")}) {
+            if (const std::string &version = use.at(key).text;
+                !version.empty() && version != use.at("stored_version").text)
+                groups[{version + place, describe(version, patchNamesOf(instance))}].push_back(
+                    instance.at("host").text);
+        }
+    }
+    for (const auto &[group, hosts] : groups) {
+        printLines({"", path + " of " + group.first + listOf(hosts, hosts.size()) + " → the stored version:"});
+        for (const std::string &line : group.second)
+            printLines({"  " + line});
+    }
+}
+
+void printAllRunningDifferences(Nodes &nodes, const InstanceList &list, const InstancesOptions &options)
+{
+    std::set<std::string> applications;
+    for (const ConfigValue &instance : list.instances()) {
+        for (const ConfigValue &use : instance.at("applications").children) {
+            const std::string &version = use.at("version").text;
+            const bool differs = version != use.at("stored_version").text || use.find("confirmed_version") != nullptr;
+            const bool isSelected = !namesApplication(options.path) || use.key == options.path;
+            if (differs && isSelected && isVersionOfApplication(use.key, version))
+                applications.insert(use.key);
+        }
+    }
+    if (applications.empty())
+        printLines({"No instance reports a version that differs from the stored one."});
+    for (const std::string &path : applications)
+        printRunningDifferences(nodes, list, path, options.showsSecrets);
+}
+
+/// Logs what is wrong, and returns the exit code. A node that cannot know is no good news, and neither is a typing
+/// error.
+int judgeInstanceList(Nodes &nodes, const InstanceList &list, const std::string &path)
+{
+    int exitCode = Success;
+    for (const ConfigValue &gap : list.json.at("incomplete").children) {
+        log("The list is incomplete. " + gap.at("summary").text);
+        if (gap.at("reason").text != "permissions" && gap.at("reason").text != "limit")
+            exitCode = Failure;
+    }
+    if (const std::vector<std::string> down = elementTexts(list.json.at("down")); !down.empty())
+        return logError("No instance is serving for " + listOf(down) + '.');
+    if (path.starts_with("/srv/") && list.instances().empty())
+        return logError(path + " is not known. To list all instances: nesoi instances");
+    if (!namesApplication(path))
+        return exitCode;
+    const HttpResponse application = sendAndWait(nodes, commandRequest("GET", path));
+    return application.status == 200 ? exitCode : logRefusal(application);
+}
+
+int runInstancesCommand(CommonOptions &common, const InstancesOptions &options)
+{
+    const InstanceList list(common.nodes, options.path);
+    if (common.printsJson)
+        printBody(list.response.body);
+    if (list.response.status != 200 || list.json.find("instances") == nullptr)
+        return logError(list.doubt, list.response.status == 0 ? NoNode : Failure);
+    if (!common.printsJson && list.instances().empty()) {
+        printLines({"No instance is known."});
+    } else if (!common.printsJson) {
+        printInstanceList(list);
+        if (options.showsDifferences)
+            printAllRunningDifferences(common.nodes, list, options);
+    }
+    return judgeInstanceList(common.nodes, list, options.path);
+}
+
+} // namespace
+
+int showInstances(CommonOptions &common, const std::string &path)
+{
+    return runInstancesCommand(common, {path});
+}
+
+Command makeInstancesCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<InstancesOptions>();
+    Command command;
+    command.name = "instances";
+    command.summary = "Shows the state and the version of each instance";
+    Option argument = pathArgument(options->path, "An application, a service or a host. Default: all",
+                                   {"/app/*", "/srv/*", "/srv/*/*"});
+    argument.synopsis = "[PATH]";
+    command.options = {
+        argument,
+        {"--diff", &options->showsDifferences, "Compares each running version with the stored one"},
+        showSecretsOption(options->showsSecrets),
+    };
+    command.examples = {
+        {"See why a service is down", "nesoi instances /srv/shop"},
+        {"See which changes have not reached the instances", "nesoi instances /app/shop --diff"},
+    };
+    command.check = [options, &common]() -> std::optional<Error> {
+        if (options->showsDifferences && common.printsJson)
+            return Error{"--diff prints text, so it cannot be combined with --json."};
+        return normalizeResourcePath("instances", options->path);
+    };
+    command.run = [options, &common] { return runInstancesCommand(common, *options); };
+    return command;
+}
+
+} // namespace nesoi

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "base/configuration.h"
+#include "base/differences.h"
+#include "net/nodes.h"
+
+#include <string>
+#include <vector>
+
+namespace nesoi
+{
+
+/// The response to GET /instances.
+struct InstanceList {
+    InstanceList(Nodes &nodes, const std::string &path, int limit = 100'000);
+
+    [[nodiscard]] const std::vector<ConfigValue> &instances() const { return json.at("instances").children; }
+
+    HttpResponse response;
+    ConfigValue json;
+    std::string doubt; ///< A sentence if the request has failed, or if instances may be missing
+};
+
+/// Returns "web1" for the entry of /srv/shop/web1.
+std::string hostNameOf(const ConfigValue &instance);
+PatchCombination patchNamesOf(const ConfigValue &instance);
+
+/// Gives an instance without labels those that its host has registered, or warns. If several services have such a host,
+/// those count that use the application. application: a path; may be empty.
+Instance withRegisteredLabels(Nodes &nodes, Instance instance, const std::string &application = {});
+
+/// Like describeDifferences(), with the combinations of patches that the instances of this application have.
+std::vector<std::string> describeLiveDifferences(Nodes &nodes, const std::string &path, const ConfigValue &before,
+                                                 const ConfigValue &after, DifferenceOptions options);
+
+} // namespace nesoi
