@@ -7,6 +7,7 @@
 #include "commands/common/requester.h"
 #include "config/rollout/rolloutrecord.h"
 #include "config/status/statusproblems.h"
+#include "commands/instances.h"
 
 #include <algorithm>
 #include <memory>
@@ -114,6 +115,8 @@ bool confirmStatusPath(Requester &requester, const std::string &path)
 
 int showStatus(CommonOptions &common, const std::string &path)
 {
+    if (matchesPath(path, {"/srv/*/*"}) && !path.ends_with("/web-hooks"))
+        return showInstances(common, path);
     Requester requester(common);
     const auto text = requester.send(commandRequest("GET", "/status?limit=100000&path=" + percentEncoded(path)), true);
     if (!text)

@@ -37,7 +37,7 @@ std::map<ResourcePath, RunningVersions> findRunningVersions(const Store &store, 
                 continue;
             for (const auto &[application, versions] : ReportedVersions::parse(*instance.host)) {
                 add(instance, application, SecretUse::Kind::Running, versions.used);
-                add(instance, application, SecretUse::Kind::Unconfirmed, versions.confirmed);
+                add(instance, application, SecretUse::Kind::Unconfirmed, versions.confirmed.value_or(0));
             }
         }
     }

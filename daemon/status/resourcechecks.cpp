@@ -277,7 +277,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     for (const auto &[versions, hosts] : m_instances.groupsOf(path)) {
         const bool hasCandidate = versions.used != 0 && versions.used == rollout.startedAt;
         const VersionStatus status = versions.compareWith(&application, rollout.endedAt == 0 ? rollout.startedAt : 0);
-        if (versions.used <= counts.version && versions.confirmed == 0)
+        if (versions.used <= counts.version && !versions.confirmed)
             newest = std::max(newest, versions.used);
         if (status == VersionStatus::Candidate) {
             counts.candidate += std::ssize(hosts);

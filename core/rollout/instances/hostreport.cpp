@@ -109,7 +109,7 @@ VersionStatus ReportedVersions::compareWith(const Record *application, qint64 ca
     if (application && refuses(*application))
         return VersionStatus::Refused;
     if (application && used == application->updatedAt().toMicroseconds())
-        return confirmed == 0 ? VersionStatus::Current : VersionStatus::Unconfirmed;
+        return confirmed ? VersionStatus::Unconfirmed : VersionStatus::Current;
     return used == 0 && waitCause ? VersionStatus::Waiting : VersionStatus::Outdated;
 }
 

@@ -49,7 +49,7 @@ struct ReportedVersions {
 
     qint64 used = 0;
     qint64 refused = 0;
-    qint64 confirmed = 0; ///< Only if nothing has told the program of `used`: the version that it had before.
+    std::optional<qint64> confirmed{}; ///< Only if nothing has told the program of `used`: what it had, if known.
     std::optional<LateState> lateState{};
     std::optional<WaitCause> waitCause{};
 

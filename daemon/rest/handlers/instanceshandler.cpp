@@ -190,7 +190,7 @@ QJsonObject InstanceList::describeUse(const Instance &instance, const ResourcePa
             use[key] = QString::fromLatin1(momentText(version));
     };
     addVersion(u"version", versions.used);
-    addVersion(u"confirmed_version", versions.confirmed);
+    addVersion(u"confirmed_version", versions.confirmed.value_or(0));
     addVersion(u"stored_version", stored ? stored->time.toMicroseconds() : 0);
     if (versions.waitCause)
         use[u"waiting"] = nameAmong(waitCauseNames, *versions.waitCause);
@@ -269,7 +269,9 @@ std::optional<Response> getInstances(const ApiCall &call)
     const auto respond = [&polls = call.worker.longPolls, token = call.request.token, asked = *read, reply] {
         return reply.isCancelled() ? std::nullopt : polls.begin(token, Read(asked), LongPolls::Clock::now());
     };
-    renewInstances(call.node, *read, [reply, respond] { reply.post(respond); });
+    call.node.status->afterUpdate([&node = call.node, asked = *read, reply, respond] { // It knows the gaps.
+        renewInstances(node, asked, [reply, respond] { reply.post(respond); });
+    });
     return std::nullopt;
 }
 
