@@ -116,23 +116,35 @@ std::uint64_t stableHashOf(std::string_view bytes)
 }
 
 CacheEntry::CacheEntry(const std::string &name, std::vector<std::string> keys)
+    : m_folder(cacheFolder())
 {
     std::sort(keys.begin(), keys.end());
     std::string lines;
     for (const std::string &key : keys)
         lines += key + '\n';
-    m_path = cacheFolder() / (name + '-' + std::to_string(stableHashOf(lines)));
+    m_path = m_folder / (name + '-' + std::to_string(stableHashOf(lines)));
+}
+
+CacheEntry CacheEntry::temporary() const
+{
+    // Users turn the cache off to keep secrets off the disk, so /tmp is no default.
+    const char *variable = std::getenv("TMPDIR");
+    const std::filesystem::path parent = variable != nullptr && *variable == '/' ? variable : "/dev/shm";
+    CacheEntry entry = *this;
+    entry.m_folder = parent / ("nesoi-" + std::to_string(geteuid()));
+    entry.m_path = entry.m_folder / m_path.filename();
+    return entry;
 }
 
 std::optional<std::string> CacheEntry::read() const
 {
-    return isPrivateFolder(cacheFolder()) ? readRegularFile(m_path) : std::nullopt;
+    return isPrivateFolder(m_folder) ? readRegularFile(m_path) : std::nullopt;
 }
 
 bool CacheEntry::write(std::string_view bytes) const
 {
     std::filesystem::path folder;
-    for (const std::filesystem::path &part : cacheFolder()) {
+    for (const std::filesystem::path &part : m_folder) {
         folder /= part;
         mkdir(folder.c_str(), 0700);
     }
@@ -141,7 +153,7 @@ bool CacheEntry::write(std::string_view bytes) const
 
 void CacheEntry::remove() const
 {
-    if (isPrivateFolder(cacheFolder()))
+    if (isPrivateFolder(m_folder))
         unlink(m_path.c_str());
 }
 
@@ -180,7 +192,9 @@ std::string SideFile::usablePath() const
 std::optional<std::string> SideFile::read() const
 {
     std::optional<std::string> bytes = readRegularFile(usablePath());
-    return bytes ? std::move(bytes) : m_entry.read();
+    if (!bytes)
+        bytes = m_entry.read();
+    return bytes ? std::move(bytes) : m_entry.temporary().read();
 }
 
 bool SideFile::write(std::string_view bytes) const
@@ -197,15 +211,18 @@ bool SideFile::write(std::string_view bytes) const
 std::string SideFile::writeOutsideFolder(std::string_view bytes) const
 {
     remove(); // A new file is private, whatever mode the last one was given.
-    if (m_entry.write(bytes))
-        return m_entry.path();
-    return write(bytes) ? m_beside : std::string();
+    for (const CacheEntry &entry : {m_entry, m_entry.temporary()}) {
+        if (entry.write(bytes))
+            return entry.path();
+    }
+    return {};
 }
 
 void SideFile::remove() const
 {
     unlink(usablePath().c_str());
     m_entry.remove();
+    m_entry.temporary().remove();
 }
 
 std::optional<std::string> readRegularFile(const std::string &path)

@@ -6,6 +6,7 @@
 #include "base/configuration.h"
 
 #include <cstdint>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
@@ -32,10 +33,13 @@ public:
     [[nodiscard]] bool write(std::string_view bytes) const;
     void remove() const;
 
-    [[nodiscard]] const std::string &path() const { return m_path; }
+    [[nodiscard]] const std::string &path() const { return m_path.native(); }
+    /// Returns the same entry in a private folder in $TMPDIR, or else in memory. It may not survive a reboot.
+    [[nodiscard]] CacheEntry temporary() const;
 
 private:
-    std::string m_path;
+    std::filesystem::path m_folder;
+    std::filesystem::path m_path;
 };
 
 /// Returns the entry of this kind that belongs to a file.
@@ -56,7 +60,8 @@ public:
     [[nodiscard]] std::optional<std::string> read() const;
     /// Returns false if neither place is writable.
     [[nodiscard]] bool write(std::string_view bytes) const;
-    /// Like write(), but prefers the cache. Returns the path of the file, or an empty one.
+    /// Writes to the cache, or else to CacheEntry::temporary(), because a program may include all files of its folder.
+    /// Returns the path of the file, or an empty one.
     [[nodiscard]] std::string writeOutsideFolder(std::string_view bytes) const;
     void remove() const;
 

@@ -42,7 +42,7 @@ class EditTest(ReloadTest):
         return self.loaded()[count]
 
     def copies(self) -> list[Path]:
-        return [*self.folder.glob("cache/nesoi/run/edited-*"), *self.folder.glob(".*edited")]
+        return [*self.folder.glob("cache/nesoi/run/edited-*"), *self.temporary.glob("nesoi-*/edited-*")]
 
     def assert_kept(self, text: str, log: str) -> Path:
         (copy,) = self.copies()
@@ -197,6 +197,7 @@ class EditsBeforeTheStart(EditTest):
                 self.assertEqual((self.shell(ONCE).stderr, self.copies()), ("", []))
             result = self.shell(f"echo 9 >shop.json; touch -d tomorrow shop.json; {ONCE}")
             self.assertEqual((result.stdout, result.stderr.count("was edited")), ("3\n", 1))
+            self.assertEqual(list(self.folder.glob(".*")), [])
             self.assert_kept("9\n", result.stderr).unlink()
 
     def test_a_file_without_a_record_is_kept_only_in_the_cache(self):

@@ -79,6 +79,16 @@ class Remembering(FragileTest):
         self.run_fragile(f"--template in=shop.json {RESTARTED}", "2 a")
         self.crash()
         self.await_loaded("2 a", "1 a")
+        self.assertEqual(list(self.folder.glob(".*hosts")), [])
+
+    def test_without_a_cache_a_failed_rollout_leaves_nothing_beside_the_file(self):
+        self.environment["XDG_CACHE_HOME"] = "/dev/null"
+        client = self.run_fragile(f"{FILE} {PATIENT} --on-change restart")
+        self.roll_out(b'"crash"')
+        self.await_loaded(1, "crash", 1)
+        client.stop()
+        self.assertEqual(list(self.folder.glob(".*")), [])
+        self.assertTrue(list(self.temporary.glob("nesoi-*/refusal-*")))
 
     def test_a_candidate_stays_refused_if_nesoi_is_killed_before_the_leader_knows(self):
         relay = self.use_relay()

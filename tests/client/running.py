@@ -10,6 +10,7 @@ import shlex
 import shutil
 import signal
 import subprocess
+import tempfile
 from pathlib import Path
 
 from support.needs import USER
@@ -47,10 +48,13 @@ class RunTest(ClientTest):
         super().setUp()
         self.node = self.start_node()
         self.node.put(SHOP, {"config": 1})
+        self.temporary = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.temporary.chmod(0o1777)
         self.environment = clean_environment({
             "PATH": f"{self.folder}/bin:{self.nesoi.parent}:{os.environ['PATH']}:/usr/sbin",
             "NESOI_NODE": self.node.url,
             "XDG_CACHE_HOME": str(self.folder / "cache"),
+            "TMPDIR": str(self.temporary),
         })
         self.server = shlex.join(map(str, self.program()[1:]))  # The command line of program.py
 

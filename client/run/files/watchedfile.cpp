@@ -254,7 +254,7 @@ void WatchedFile::keepEdit()
     const Content edit = read();
     if (inodeStatusOf(m_path).stx_size == 0)
         return;
-    if (m_logged != m_found) { // Without a record, it may be no edit. That is not worth a file in the folder.
+    if (m_logged != m_found) { // Without a record, it may be no edit. That is not worth a temporary file.
         if (const CacheEntry entry = cacheEntryOf(m_path, "edited"); edit && entry.write(*edit)) {
             m_kept = m_found;
             log("The previous content of " + m_path + " is kept in " + entry.path() + '.');
@@ -264,7 +264,8 @@ void WatchedFile::keepEdit()
         log("The edit of " + m_path + " is kept in " + copy + '.');
     } else {
         log("Warning: The edit of " + m_path + " is overwritten without a copy, because "
-            + (edit ? "neither the cache nor its folder can be written." : "it is too large or cannot be read."));
+            + (edit ? "neither the cache nor a temporary folder can be written."
+                    : "it is too large or cannot be read."));
     }
 }
 
