@@ -208,6 +208,13 @@ bool SideFile::write(std::string_view bytes) const
     return true;
 }
 
+bool SideFile::overwrite(std::string_view bytes) const
+{
+    if (const std::string beside = usablePath(); readRegularFile(beside))
+        return writeRegularFile(beside, bytes, Overwrite::Always).ok();
+    return m_entry.read() && writeRegularFile(m_entry.path(), bytes, Overwrite::Always).ok();
+}
+
 std::string SideFile::writeOutsideFolder(std::string_view bytes) const
 {
     remove(); // A new file is private, whatever mode the last one was given.

@@ -60,6 +60,8 @@ public:
     [[nodiscard]] std::optional<std::string> read() const;
     /// Returns false if neither place is writable.
     [[nodiscard]] bool write(std::string_view bytes) const;
+    /// Overwrites the file in place, which works on a full disk unless it grows. A crash may leave it damaged.
+    [[nodiscard]] bool overwrite(std::string_view bytes) const;
     /// Writes to the cache, or else to CacheEntry::temporary(), because a program may include all files of its folder.
     /// Returns the path of the file, or an empty one.
     [[nodiscard]] std::string writeOutsideFolder(std::string_view bytes) const;

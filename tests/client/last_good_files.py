@@ -104,3 +104,16 @@ class FullDisks(FragileTest):
         client.stop()
         self.fill()
         self.run_fragile(options)
+
+    def test_a_refusal_is_withdrawn_although_the_disk_is_full(self):
+        options = f"--app shop=disk/file {PATIENT} {RESTARTED}"
+        client = self.run_fragile(options)
+        version = self.store(2)
+        self.await_using(version)
+        self.crash()
+        self.await_refusal(version, "exit")
+        self.fill()
+        self.crash()
+        client.exit_code()
+        self.filler.unlink()
+        self.run_fragile(options, 2)

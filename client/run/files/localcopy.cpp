@@ -103,9 +103,16 @@ void LocalCopy::keep(const Ledger &ledger)
         cache(m_options.reloads() ? memory.versions.back() : ledger.good());
     if (!m_options.keepsVersions() && !memory.refusal)
         memory.versions.clear();
-    if (memory == m_memory || writeMemory(memory))
+    if (memory == m_memory || (memory == m_unwritten && Clock::now() < m_retryAt))
+        return;
+    if (writeMemory(memory)) {
         m_memory = std::move(memory);
-    else if (!memory.versions.empty())
+        m_unwritten.reset();
+        return;
+    }
+    m_unwritten = memory;
+    m_retryAt = Clock::now() + std::chrono::seconds(10);
+    if (!memory.versions.empty())
         warnOnce("The last good version of /app/" + m_application.name
                  + " cannot be kept, so it may be lost when nesoi is restarted. Set XDG_CACHE_HOME to a folder of this "
                    "user with free space.");
@@ -146,9 +153,11 @@ bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
         members["refused_document"] = jsonString(documentOf(memory.refused));
     if (memory.candidateRefusal)
         members["refused_candidate"] = refusalEntry(*memory.candidateRefusal);
-    // A failed rollout should leave nothing in the program's folder.
     const std::string text = printCompact(jsonObject(members));
-    return memory.versions.empty() ? !file.writeOutsideFolder(text).empty() : file.write(text);
+    if (memory.versions.empty()) // A failed rollout should leave nothing in the program's folder.
+        return !file.writeOutsideFolder(text).empty();
+    // An outdated refusal could keep the program down, which is worse than the risk of a partial write.
+    return file.write(text) || (m_memory.refusal && memory.refusal != m_memory.refusal && file.overwrite(text));
 }
 
 /// hasAllVersions: otherwise the file exists only while a rollout has left a refusal.

@@ -49,6 +49,8 @@ private:
     CacheEntry m_cachedPosition; ///< Of the document in m_cache
     SharedOffer m_cached;
     Ledger::Memory m_memory; ///< As it is stored
+    std::optional<Ledger::Memory> m_unwritten; ///< Its write has failed, and is not repeated before m_retryAt.
+    Clock::time_point m_retryAt;
     std::set<std::string> m_warnings;
 };
 
