@@ -151,6 +151,7 @@ struct HttpResponse {
     bool allowsKeepAlives = false; ///< The field Preference-Applied says so.
     std::string rolloutTag; ///< The header Nesoi-Rollout-Tag
     bool asksForTurns = false; ///< The header Nesoi-Take-Turns
+    bool isOutOfService = false; ///< The header Nesoi-Out-Of-Service
     std::string recoveredAt; ///< The header Nesoi-Recovered-At
     std::string secretVersion; ///< The header Nesoi-Secret-Version
     std::string hint; ///< A sentence that the client adds to a refusal

@@ -35,6 +35,12 @@ Ledger &Controller::addLedger(Ledger::Options options, Ledger::Memory memory)
     return m_ledgers.emplace_back(options, std::move(memory));
 }
 
+void Controller::setDisplaced(bool isDisplaced)
+{
+    for (Ledger &ledger : m_ledgers)
+        ledger.setDisplaced(isDisplaced);
+}
+
 void Controller::advanceTo(Time now)
 {
     // A latecomer tries all its applications in one turn, because they may depend on each other.
@@ -199,8 +205,19 @@ void Controller::started(bool owesReload, Time now)
         load(now);
 }
 
+void Controller::confirmFiles()
+{
+    for (Ledger &ledger : m_ledgers)
+        ledger.m_lastConfirmed.reset();
+}
+
 void Controller::loaded(Time now)
 {
+    for (Ledger &ledger : m_ledgers) {
+        const bool isUntold = m_options.notice == Notice::None && !ledger.m_options.waitsForStart;
+        if (isUntold && ledger.written() && !ledger.m_lastConfirmed) // Ledger::load() undoes this for equal content.
+            ledger.m_lastConfirmed = ledger.m_loadedOffer;
+    }
     m_delivery = Delivery::Loaded;
     load(now);
     followTrial(now);
@@ -349,6 +366,14 @@ void Controller::halt(Program next, Time now)
     m_lastCheck = Check::None;
     m_reloads.processCheck(false, now);
     std::ranges::for_each(m_ledgers, &Ledger::stop);
+}
+
+bool Controller::isFallingBack() const
+{
+    return std::ranges::any_of(m_ledgers, [](const Ledger &ledger) {
+        const Ledger::Entry *loaded = ledger.m_loaded;
+        return loaded && hasFailedTrial(loaded->state) && !isUsable(loaded->state);
+    });
 }
 
 bool Controller::isTrying() const

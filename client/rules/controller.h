@@ -80,6 +80,8 @@ public:
     /// Sets the probation. The reference stays valid.
     Ledger &addLedger(Ledger::Options options, Ledger::Memory memory);
 
+    /// isDisplaced: another instance has the host, so the candidates and the turns of that host are not for this one.
+    void setDisplaced(bool isDisplaced);
     void advanceTo(Time now);
     /// renderings: the state of the files of templates. splay: the delay for a change that is seen for the first time.
     [[nodiscard]] Plan plan(Files renderings, Duration splay, Time now);
@@ -94,6 +96,8 @@ public:
     /// owesReload: a service that was already running may lack the files.
     void started(bool owesReload, Time now);
     void loaded(Time now);
+    /// A user has told the program to read its files.
+    void confirmFiles();
     /// A reload command is due outside a plan, because files were repaired.
     void announce() { m_delivery = Delivery::Announced; }
     void reloadStarted(Time now) { m_reloads.commandStarted(now); }
@@ -125,6 +129,9 @@ public:
     /// Returns whether a reload command is due or running. The files must not change meanwhile.
     [[nodiscard]] bool isReloading() const { return hasCommand() && m_delivery == Delivery::Announced; }
     [[nodiscard]] bool isTrying() const;
+    /// Returns whether the version that the program has got last has failed.
+    [[nodiscard]] bool isFallingBack() const;
+    [[nodiscard]] bool isReloadFailing() const { return m_reloads.keepsFailing(); }
 
 private:
     enum class Delivery { Loaded, Written, Announced, Failed };

@@ -35,7 +35,7 @@ Ledger::Ledger(Options options, Memory memory)
     const std::size_t maxVersions = m_options.probation == Duration() ? 1 : 3;
     while (memory.versions.size() > maxVersions)
         memory.versions.erase(memory.versions.end() - 2);
-    m_loadedVersion = memory.versions.back()->version();
+    m_loadedOffer = memory.versions.back();
     m_memory = std::move(memory);
 }
 
@@ -135,7 +135,7 @@ void Ledger::setRollout(std::string base, SharedOffer candidate)
 
 void Ledger::observePlace(const LatePlace &place, bool isHealthy, Time now)
 {
-    if (place.version.empty() || place.version != awaitedVersion())
+    if (m_isDisplaced || place.version.empty() || place.version != awaitedVersion())
         return;
     m_turn.observe(place, isHealthy, now);
     if (m_turn.state() == LateState::Trying)
@@ -146,6 +146,12 @@ void Ledger::shareTurn()
 {
     if (!awaitedVersion().empty() && m_turn.shareTurn())
         beginTurn();
+}
+
+void Ledger::setDisplaced(bool isDisplaced)
+{
+    m_isDisplaced = isDisplaced;
+    settle();
 }
 
 void Ledger::beginTurn()
@@ -265,6 +271,9 @@ void Ledger::apply(const Entry &entry, VersionEvent event)
 /// Takes the steps that need no event, and drops the entries that no longer matter.
 void Ledger::settle()
 {
+    // The host is free while the canary restarts. That must not make this instance a second canary.
+    if (m_isDisplaced && m_offered)
+        m_foreignCandidate = m_offered->offer->version();
     const Entry *stored = storedEntry();
     if (stored && stored->kind == Kind::Late && stateAfter(stored->state, LosesTurn) != stored->state
         && candidateEntry() != stored) {
@@ -323,13 +332,13 @@ const Ledger::Entry *Ledger::candidateEntry() const
     const Entry *stored = storedEntry();
     if (!m_stored || !good() || (stored && stored->kind == Kind::Stored && stored->state == Unverified))
         return nullptr;
-    if (isOpen(m_offered)) {
+    if (isOpen(m_offered) && m_offered->offer->version() != m_foreignCandidate) {
         // A rollout from before a recovery may have had the restored version as its base, too.
         const bool followsRecovery = m_base == m_restoredVersion && m_offered->offer->version() > m_stored->version();
         if (followsRecovery || m_base == m_stored->version())
             return m_offered;
     }
-    return isOpen(stored) && stored->kind == Kind::Late ? stored : nullptr;
+    return isOpen(stored) && stored->kind == Kind::Late && !m_isDisplaced ? stored : nullptr;
 }
 
 const Ledger::Entry *Ledger::entryToVerify() const

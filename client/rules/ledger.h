@@ -108,9 +108,11 @@ public:
         return m_written && m_written->kind != Kind::Stored && isUsable(m_written->state);
     }
     /// Return what the host reports.
-    [[nodiscard]] std::string usedVersion() const;
+    [[nodiscard]] std::string usedVersion() const { return m_loadedOffer ? m_loadedOffer->version() : ""; }
     [[nodiscard]] std::optional<RefusedVersion> refusal() const;
     [[nodiscard]] std::optional<LateState> lateState() const;
+    /// Returns what the program surely had if nothing has told it of usedVersion(). Otherwise returns null.
+    [[nodiscard]] const SharedOffer &lastConfirmed() const { return m_lastConfirmed; }
     /// Returns the version for which the instance needs observePlace(), or an empty string.
     [[nodiscard]] std::string awaitedVersion() const;
     [[nodiscard]] const LatecomerRule &turn() const { return m_turn; }
@@ -124,6 +126,7 @@ private:
     friend class Controller; // It has the events that concern all applications of a program.
 
     void shareTurn();
+    void setDisplaced(bool isDisplaced);
     void write(const SharedOffer &offer, Time now);
     void proveOriginal();
     void load(Time now);
@@ -183,6 +186,8 @@ private:
     std::string m_base;
     const Entry *m_offered = nullptr;
     LatecomerRule m_turn;
+    bool m_isDisplaced = false;
+    std::string m_foreignCandidate; ///< The last version that a rollout has offered while another instance had the host
 
     // What the files and the program have
     SharedOffer m_original;
@@ -190,7 +195,8 @@ private:
     const Entry *m_written = nullptr;
     SharedOffer m_writtenOffer; ///< Its entry may have got a new name since.
     const Entry *m_loaded = nullptr;
-    std::string m_loadedVersion; ///< Its name at that time
+    SharedOffer m_loadedOffer; ///< With its name at that time
+    SharedOffer m_lastConfirmed;
     std::optional<Time> m_loadedAt; ///< The start of the trial of m_loaded; nothing while the program is stopped
     const Entry *m_replacedCandidate = nullptr; ///< A program does not say when it has stopped using it.
     Time m_replacedAt;

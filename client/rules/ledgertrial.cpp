@@ -80,8 +80,15 @@ void Ledger::proveOriginal()
 void Ledger::load(Time now)
 {
     const bool isStart = !m_loadedAt;
-    if (!m_written || (m_options.waitsForStart && !isStart))
+    if (!m_written)
         return;
+    if (m_options.waitsForStart && !isStart) {
+        if (!differ(*m_loadedOffer, *m_writtenOffer))
+            m_loadedOffer = m_writtenOffer;
+        return;
+    }
+    if (isStart || (m_lastConfirmed && !differ(*m_lastConfirmed, *m_writtenOffer)))
+        m_lastConfirmed.reset();
     if (isStart)
         m_replacedCandidate = nullptr;
     if (hasFailedReload(*m_written, Acquitted))
@@ -91,7 +98,7 @@ void Ledger::load(Time now)
         m_loadedAt = now;
     }
     m_loaded = m_written;
-    m_loadedVersion = m_writtenOffer->version();
+    m_loadedOffer = m_writtenOffer;
     for (const Entry &other : m_entries) {
         if (&other != m_written && hasFailedReload(other, Suspect))
             apply(other, EarlierWorks);
@@ -285,11 +292,6 @@ bool Ledger::canStart() const
     if (!m_written)
         return m_options.content == Content::OnlyTemplates;
     return isUsable(m_written->state) || !isOfProgram(m_written->failure);
-}
-
-std::string Ledger::usedVersion() const
-{
-    return m_options.waitsForStart && m_written ? m_writtenOffer->version() : m_loadedVersion;
 }
 
 std::optional<RefusedVersion> Ledger::refusal() const

@@ -50,6 +50,7 @@ bool ReloadRule::fail(bool hasOldFiles, Time now)
 {
     if (m_isExcused)
         return true;
+    m_hasFailed = true;
     const bool canRecover = m_options.hasChecks && !m_options.interrupts && m_options.fallback > Duration();
     m_awaitsRecovery = canRecover && hasOldFiles && !m_awaitsRecovery;
     if (m_awaitsRecovery) {
@@ -64,6 +65,7 @@ void ReloadRule::scheduleRetry(bool isNeeded, Time now)
     const std::chrono::seconds pause = std::min(1s * (1 << std::min(m_retries, 5)), 30s);
     m_retryAt = isNeeded ? std::optional(now + (m_options.interrupts ? 10 * pause : pause)) : std::nullopt;
     m_retries = isNeeded ? m_retries : 0;
+    m_hasFailed &= isNeeded;
 }
 
 ReloadRule::Retry ReloadRule::retry()

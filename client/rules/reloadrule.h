@@ -51,6 +51,8 @@ public:
     [[nodiscard]] std::optional<Time> retryAt() const { return m_retryAt; }
     /// Call it at retryAt().
     [[nodiscard]] Retry retry();
+    /// Returns whether a failure without an excuse has outlasted the first retries.
+    [[nodiscard]] bool keepsFailing() const { return m_hasFailed && m_retries >= (m_options.interrupts ? 1 : 2); }
 
 private:
     enum class Health {
@@ -65,6 +67,7 @@ private:
     bool m_awaitsRecovery = false; ///< That start is with the old files.
     Health m_health = Health::Unknown;
     int m_retries = 0;
+    bool m_hasFailed = false; ///< A command has failed without an excuse, and something is still not loaded.
     std::optional<Time> m_retryAt;
 };
 

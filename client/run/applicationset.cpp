@@ -3,9 +3,11 @@
 
 #include "run/applicationset.h"
 #include "base/output.h"
+#include "config/text/encoding.h"
 #include "run/files/environment.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <optional>
 #include <utility>
@@ -15,6 +17,8 @@ namespace nesoi
 
 namespace
 {
+
+constexpr const char *failingTemplate = "A template cannot be rendered, or its result fails the verification.";
 
 /// Calls a member function of each element. Returns whether any call has returned true.
 bool callAll(auto &elements, auto function, const auto &...arguments)
@@ -198,6 +202,40 @@ Refusals ApplicationSet::refusals() const
             refusals[watch.path()] = *refusal;
     }
     return refusals;
+}
+
+HostNotes ApplicationSet::notes() const
+{
+    using enum InstanceCondition;
+    HostNotes notes{.refusals = refusals(), .lateStates = collect(&ApplicationWatch::lateState)};
+    std::string edited = "a template";
+    for (const ApplicationWatch &watch : m_watches) {
+        notes.waitCauses[watch.path()] = watch.waitCause();
+        if (const SharedOffer &confirmed = watch.ledger().lastConfirmed())
+            notes.lastConfirmed[watch.path()] = confirmed->version();
+        if (watch.file().hasKnownEdit())
+            edited = abbreviate(watch.path());
+    }
+    if (std::ranges::any_of(m_files, &DeliveredFile::hasKnownEdit))
+        notes.conditions[FileEdited] = "The file of " + edited + " was edited or deleted outside nesoi.";
+    if (m_controller.isReloadFailing())
+        notes.conditions[ReloadFailing] = "The " + m_options.reloadOption() + " command keeps failing.";
+    if (std::ranges::any_of(m_templates, &TemplateFile::isFailing))
+        notes.conditions[TemplateFailing] = failingTemplate;
+    return notes;
+}
+
+std::string ApplicationSet::waitReason() const
+{
+    constexpr std::array<const char *, waitCauseNames.size()> endings{
+        "", " does not exist.", " cannot be read with the token of the instance.",
+        " has a secret that the instance cannot read or use.", " has a version that the instance has refused."};
+    for (const ApplicationWatch &watch : m_watches) {
+        if (const WaitCause cause = watch.waitCause(); cause != WaitCause::Pending && !watch.ledger().wanted())
+            return "The application " + abbreviate(watch.path()) + endings.at(static_cast<std::size_t>(cause));
+    }
+    return std::ranges::any_of(m_templates, &TemplateFile::isFailing) ? failingTemplate
+                                                                      : "The configuration is being read or verified.";
 }
 
 Versions ApplicationSet::collect(std::string (ApplicationWatch::*textOf)() const) const

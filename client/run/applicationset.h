@@ -31,6 +31,8 @@ public:
     bool finish();
     /// See DeliveredFile::start(). Returns whether there was any.
     bool dropLeftovers();
+    /// The ledgers may have other versions to verify or to write.
+    void reconsider() { m_admission.update(); }
     void collectVerification() { m_admission.collectVerification(); }
     /// The program is about to read its files, so none may have bytes that are placed for a verification.
     void prepareReload() { m_admission.pause(); }
@@ -51,6 +53,9 @@ public:
     /// Return the attributes `using` and `refused` of the host.
     [[nodiscard]] Versions versions() const;
     [[nodiscard]] Refusals refusals() const;
+    [[nodiscard]] HostNotes notes() const;
+    /// Returns a sentence that says why the program cannot start yet.
+    [[nodiscard]] std::string waitReason() const;
     /// Returns a text of each application that has one.
     [[nodiscard]] Versions collect(std::string (ApplicationWatch::*textOf)() const) const;
 

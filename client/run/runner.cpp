@@ -48,6 +48,11 @@ Runner::Runner(Nodes nodes, RunOptions options)
         reconcileSoon();
         return m_controller.checked(isHealthy, Clock::now());
     });
+    m_registration->setOwnerObserver([this](bool isDisplaced) {
+        m_controller.setDisplaced(isDisplaced);
+        m_reporter->setDisplaced(isDisplaced);
+        m_applications.reconsider();
+    });
 }
 
 void Runner::processEvents()
@@ -59,12 +64,14 @@ void Runner::processEvents()
 
 int Runner::finish()
 {
+    const int exitCode = *m_exitCode; // A late signal must not change it.
+    reportStop();
     if (m_reporter)
         m_reporter->finish();
     if (m_registration)
         m_registration->finish();
     m_applications.finish();
-    return *m_exitCode;
+    return exitCode;
 }
 
 void Runner::collectCommands()
@@ -88,18 +95,40 @@ void Runner::reconcile()
     const bool isCurrent = m_controller.isRunning() && m_controller.isLoaded();
     if (isCurrent)
         m_applications.confirmLoad();
-    if (m_registration)
-        publish(isCurrent);
+    publish(isCurrent);
+    if (m_controller.program() == Program::Waiting)
+        reportState(InstanceState::Waiting, m_applications.waitReason());
     advance();
 }
 
 void Runner::publish(bool hasCurrentVersions)
 {
+    if (!m_registration)
+        return;
     if (hasCurrentVersions)
         m_registration->setVersions(m_applications.versions(), m_controller.isRunning() && m_controller.isTrying());
-    m_registration->setRefusals(m_applications.refusals());
-    m_registration->setLateStates(m_applications.collect(&ApplicationWatch::lateState));
+    m_registration->setNotes(m_applications.notes());
     m_reporter->update();
+}
+
+void Runner::reportState(InstanceState state, std::string reason)
+{
+    if (m_registration)
+        m_registration->enter(state, std::move(reason));
+}
+
+void Runner::reportRestart()
+{
+    reportState(InstanceState::Restarting,
+                m_controller.isFallingBack() ? "The program has failed, and falls back to an earlier version."
+                                             : "The configuration has changed.");
+}
+
+void Runner::reportAbort()
+{
+    reportState(InstanceState::Crashed,
+                m_applications.isOutOfSpace() ? "The program cannot start, because the disk is full."
+                                              : "The program cannot start, because a file cannot be written.");
 }
 
 void Runner::carryOut(const Controller::Plan &plan)

@@ -52,6 +52,14 @@ protected:
     /// The program was told to exit. mayHaveFailed: see Controller::judgeStop().
     void noteStop(bool mayHaveFailed = true);
 
+    /// Updates the attributes of the host, if there is one.
+    void publish(bool hasCurrentVersions);
+    /// These tell the nodes why the host is missing. The first crash or stop is final.
+    void reportState(InstanceState state, std::string reason);
+    void reportRestart();
+    void reportStop() { reportState(InstanceState::Stopped, "The instance was told to stop."); }
+    void reportAbort();
+
     Nodes m_nodes;
     RunOptions m_options;
     EventLoop m_loop;
@@ -64,7 +72,6 @@ protected:
 
 private:
     void carryOut(const Controller::Plan &plan);
-    void publish(bool hasCurrentVersions);
 
     std::optional<PreferredNode> m_preferredNode;
     Timer m_nextStep;

@@ -38,12 +38,15 @@ int Sidecar::exec()
         m_earlyCheck.start(500ms);
 
     processEvents();
+    m_earlyCheck.stop();
     if (m_registration && m_host > Host::Unknown && m_host < Host::Draining) {
         if (m_stop == Stop::RolledBack && m_controller.isLoaded())
             m_registration->setVersions(m_applications.versions(), false);
         m_registration->leaveHost(m_loop);
         m_reporter->setUnlisted(true);
     }
+    // After the last heartbeat, so that it counts if no other nesoi continues before the host expires.
+    reportState(InstanceState::Stopped, "nesoi was told to stop. The service may still be running.");
     return finish();
 }
 
@@ -65,6 +68,8 @@ void Sidecar::handleSignal(int signal)
     m_stop = std::max(m_stop, Stop::Asked);
     if (signal == SIGQUIT || m_isTerminating) // During a shutdown, each reload fails.
         m_controller.stop(Clock::now());
+    if (signal == SIGQUIT)
+        reportStop();
     if (signal == SIGQUIT)
         m_isLeaving = true;
     else if (m_isTerminating)
@@ -91,6 +96,7 @@ void Sidecar::abortStart()
     if (m_applications.hasFiles())
         return m_readiness.announce();
     m_controller.stop(Clock::now());
+    reportAbort();
     m_exitCode = 1;
 }
 
@@ -147,6 +153,8 @@ void Sidecar::drainHost()
 {
     const bool mayHaveClients = m_host != Host::Down;
     m_host = Host::Draining;
+    if (!m_isLeaving)
+        reportRestart();
     m_earlyCheck.stop();
     if (m_registration && mayHaveClients)
         log("The host " + m_options.host->path() + " leaves discovery, because the service is about to "

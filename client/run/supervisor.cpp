@@ -44,6 +44,8 @@ int Supervisor::exec()
 
     if (const std::optional<Error> problem = m_election ? m_election->writeRole() : std::nullopt) {
         log(problem->text);
+        reportAbort();
+        m_registration->finish();
         return 1;
     }
     processEvents();
@@ -67,6 +69,7 @@ void Supervisor::handleSignal(const signalfd_siginfo &info)
     const bool asksToEnd = signal == SIGINT || signal == SIGQUIT || (isHangUp && !isSignalIgnored(SIGHUP));
     if (asksToEnd) {
         m_controller.askedToExit();
+        m_exitExpectedUntil = Clock::now() + ProcessTree::maxStopTime;
         m_changeSignal.forgetLast();
         m_roleSignal.forgetLast();
     }
@@ -92,6 +95,10 @@ void Supervisor::forwardSignal(const signalfd_siginfo &info)
         m_tree.sendThroughShells(signal);
     else if (!isReload || !m_tree.sendToHandlers(signal))
         m_tree.sendToProgram(signal);
+    if (isReload && signal == SIGHUP) { // The other two often only reopen logs.
+        m_controller.confirmFiles();
+        reconcileSoon();
+    }
 }
 
 /// hasProgramSignal: the terminal has also sent SIGTSTP to the program.
@@ -110,6 +117,7 @@ void Supervisor::terminate()
     const bool isRepeated = std::exchange(m_isTerminating, true);
     if (!isRepeated)
         noteStop();
+    reportStop();
     const Program before = m_controller.program();
     m_controller.stop(Clock::now());
     if (before == Program::Waiting)
@@ -125,21 +133,45 @@ void Supervisor::processEndOfProgram(int code)
     if (m_controller.isRunning() && m_changeSignal.mayHaveCaused(code)) {
         log("The program exited on the --on-change signal, so it is restarted. Use --on-change restart for this "
             "program.");
+        reportRestart();
         m_controller.restart(Clock::now());
     } else if (m_controller.isRunning() && m_roleSignal.mayHaveCaused(code)) {
         log("The program exited on the --on-role signal, so it is restarted. Handle the signal in the program, or omit "
             "--on-role.");
+        reportState(InstanceState::Restarting, "The role has changed.");
         m_controller.restart(Clock::now());
     } else if (m_controller.program() == Program::AskedToExit) {
         noteStop();
     }
     // Compat(0.3.0): Client and console match "with exit code N." at the end.
     const std::string detail = "The program exited with exit code " + std::to_string(code) + '.';
-    m_controller.exited({HostCause::Exit, detail, {}, code}, Clock::now());
+    noteExit({HostCause::Exit, detail, {}, code});
     m_programExitCode = code;
     m_drain.stop();
     reconcile();
     removeHost([] {});
+}
+
+void Supervisor::noteExit(const RefusedVersion &failure)
+{
+    const bool wasAsked = m_controller.program() == Program::AskedToExit && Clock::now() < m_exitExpectedUntil;
+    const bool isUnexpected = m_controller.isRunning() && !wasAsked;
+    if (isUnexpected) // It may have got its last version only just now.
+        publish(true);
+    m_controller.exited(failure, Clock::now());
+    const bool restarts = m_controller.program() == Program::Restarting;
+    if (isUnexpected && restarts)
+        reportState(InstanceState::Restarting, failure.detail + " It falls back to the last good version.");
+    else if (isUnexpected)
+        reportState(failure.exitCode == 0 ? InstanceState::Stopped : InstanceState::Crashed, failure.detail);
+    else if (!restarts)
+        reportStop();
+}
+
+void Supervisor::abortStart()
+{
+    reportAbort();
+    exitWith(m_programExitCode != 0 ? m_programExitCode : 1);
 }
 
 void Supervisor::restartOrExit()
@@ -176,6 +208,7 @@ void Supervisor::processLoad()
 void Supervisor::restartProgram()
 {
     log("The configuration has changed. The program is restarted.");
+    reportRestart();
     m_controller.restart(Clock::now());
     m_tree.killAfter(toDuration(m_options.drain) + ProcessTree::maxStopTime);
     stopProgram();
@@ -205,7 +238,7 @@ void Supervisor::start()
     if (m_options.roleSignal != 0)
         program.defaultSignals.push_back(m_options.roleSignal);
     if (const std::optional<StartFailure> failure = m_tree.start(std::move(program))) {
-        m_controller.exited({HostCause::Exit, "The program cannot be started."}, Clock::now());
+        noteExit({HostCause::Exit, "The program cannot be started."});
         if (m_controller.program() == Program::Restarting)
             m_controller.readyToRestart();
         else

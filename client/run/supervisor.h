@@ -26,13 +26,14 @@ public:
 private:
     void start() override;
     void announceChange() override;
-    void abortStart() override { exitWith(m_programExitCode != 0 ? m_programExitCode : 1); }
+    void abortStart() override;
 
     void handleSignal(const signalfd_siginfo &info);
     void forwardSignal(const signalfd_siginfo &info);
     void suspend(bool hasProgramSignal);
     void terminate();
     void processEndOfProgram(int code);
+    void noteExit(const RefusedVersion &failure);
     void processLoad();
     void restartOrExit();
     void restartProgram();
@@ -47,6 +48,7 @@ private:
     ChangeSignal m_roleSignal;
     Timer m_drain;
     bool m_isTerminating = false; ///< SIGTERM has come.
+    Clock::time_point m_exitExpectedUntil; ///< A program can outlive a signal such as SIGQUIT, and crash later.
     int m_programExitCode = 0;
 };
 

@@ -74,7 +74,11 @@ class Fallback(FragileTest):
         self.store({"value": "1"})
         options = f"--app shop --env SHOP_ {PATIENT} --fallback 1h"
         client = self.run_fragile(options)
-        self.await_using(self.store({"value": '"crash"'}))
+        used = self.host()["using"]
+        self.store({"value": '"crash"'})
+        eventually("nesoi has the new version",
+                   lambda: any("crash" in copy.read_text() for copy in self.folder.glob("cache/nesoi/run/shop-*")))
+        self.assertEqual(self.host()["using"], used)
         self.crash()  # It has not had the new version, so that is not blamed.
         self.assertEqual(client.exit_code(), 128 + signal.SIGKILL)
         self.run_fragile(options, "crash")

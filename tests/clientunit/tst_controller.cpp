@@ -202,6 +202,74 @@ private Q_SLOTS:
         QCOMPARE(instance.ledger.usedVersion(), "v2");
     }
 
+    void reloadKeepsFailingUntilItSucceeds()
+    {
+        Driver instance = running(reloaded);
+        instance.deliver("v2", "next");
+        for (int i = 0; i < 3; ++i)
+            instance.failReload();
+        instance.wait(1s);
+        instance.failReload();
+        QVERIFY(!instance.controller.isReloadFailing());
+        instance.wait(2s);
+        QVERIFY(instance.controller.isReloadFailing());
+        instance.passReload();
+        QVERIFY(!instance.controller.isReloadFailing());
+    }
+
+    void variablesChangeOnlyAtAStart()
+    {
+        Driver instance({}, {.waitsForStart = true});
+        instance.deliver("v1", "old");
+        instance.deliver("v2", "old");
+        instance.deliver("v3", "new");
+        QCOMPARE(instance.ledger.usedVersion(), "v2");
+        QVERIFY(!instance.ledger.lastConfirmed());
+        instance.controller.restart(instance.now);
+        instance.act();
+        QCOMPARE(instance.ledger.usedVersion(), "v3");
+    }
+
+    void changedFileIsUnconfirmedUntilAnUndoOrAStart()
+    {
+        Driver instance = running({});
+        instance.deliver("v2", "good");
+        QVERIFY(!instance.ledger.lastConfirmed());
+        instance.deliver("v3", "new");
+        instance.deliver("v4", "newer");
+        QCOMPARE(instance.ledger.lastConfirmed()->version(), "v2");
+        instance.deliver("v5", "good");
+        QVERIFY(!instance.ledger.lastConfirmed());
+        instance.deliver("v6", "new");
+        instance.controller.restart(instance.now);
+        instance.act();
+        QVERIFY(!instance.ledger.lastConfirmed());
+        QVERIFY(!trying().ledger.lastConfirmed());
+    }
+
+    void displacedInstanceLeavesTheCandidateToTheOtherOne()
+    {
+        Driver instance = trying();
+        for (const bool isDisplaced : {true, false}) {
+            instance.controller.setDisplaced(isDisplaced);
+            instance.act();
+            QCOMPARE(instance.wanted(), "good");
+        }
+        instance.rollOut("v3", "next");
+        QCOMPARE(instance.wanted(), "next");
+    }
+
+    void displacedLatecomerHasNoTurn()
+    {
+        Driver instance = latecomer();
+        for (const bool isDisplaced : {true, false}) {
+            instance.controller.setDisplaced(isDisplaced);
+            instance.ledger.observePlace({.version = "v2"}, false, instance.now);
+            instance.act();
+            QCOMPARE(instance.wanted(), isDisplaced ? "good" : "late");
+        }
+    }
+
     void suspectGetsOneMoreAttemptIfTheServiceWasDown()
     {
         Driver instance = running(beside);

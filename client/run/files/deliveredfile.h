@@ -54,6 +54,7 @@ public:
     [[nodiscard]] bool isEdited();
     /// Undoes that, unless bytes are placed. Call it before the program is made to read its files. Logs a failure.
     void restoreIfEdited();
+    [[nodiscard]] bool hasKnownEdit() const { return m_file.hasKnownEdit(); }
 
     /// The file is about to get a secret. It keeps its mode, because the program may read it as another user.
     void warnIfPublic();

@@ -70,8 +70,20 @@ Result<std::string, Error> TemplateFile::render(const Offers &offers, const Temp
     return renderTemplate(m_rendering.source, values);
 }
 
+void TemplateFile::accept(SharedHosts hosts)
+{
+    m_hasRefusedHosts &= hosts == m_hosts;
+    m_hosts = std::move(hosts);
+}
+
+bool TemplateFile::isFailing() const
+{
+    return m_hasRefusedHosts || m_sources.failureOf(m_rendering.source) == Failure;
+}
+
 void TemplateFile::logFailure(const std::string &message)
 {
+    m_hasRefusedHosts = unaccepted() != nullptr;
     if (message != std::exchange(m_message, message))
         log(m_file.path() + " is not replaced: " + message);
 }

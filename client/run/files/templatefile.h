@@ -36,9 +36,11 @@ public:
     /// Returns whether the template has hosts, and a version of each application.
     [[nodiscard]] bool canRender(const Offers &offers, const SharedHosts &hosts) const;
     [[nodiscard]] Result<std::string, Error> render(const Offers &offers, const TemplateValues &hosts) const;
-    void accept(SharedHosts hosts) { m_hosts = std::move(hosts); }
+    void accept(SharedHosts hosts);
     /// Logs why the file is not replaced, unless this is known.
     void logFailure(const std::string &message);
+    /// Returns whether the file cannot follow its hosts. A version that it cannot have is refused instead.
+    [[nodiscard]] bool isFailing() const;
 
     /// Renders what apply() writes, if an input has changed. good: the versions to which candidates return.
     void choose(const Offers &chosen, const Offers &good);
@@ -94,6 +96,7 @@ private:
     std::optional<Content> m_current;
     std::optional<std::string> m_heldBytes; ///< The rendering, while m_chosen has the old file instead
     bool m_mayHoldBack = false; ///< The old file has the current versions, and has not failed itself.
+    bool m_hasRefusedHosts = false; ///< Hosts that are newer than m_hosts have failed.
     std::string m_message; ///< The last failure that was logged
 };
 

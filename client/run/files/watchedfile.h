@@ -33,6 +33,8 @@ public:
     [[nodiscard]] const Content &expected() const { return m_expected; }
     /// Compares the file now, and returns whether it differs from expected().
     bool compare();
+    /// Returns whether the last comparison has found an edit or a deletion, even one that adopt() has accepted.
+    [[nodiscard]] bool hasKnownEdit() const { return !m_logged.empty(); }
     /// Returns nothing if the file is missing, unreadable or huge, or if something else has taken its place.
     [[nodiscard]] Content read() const;
 

@@ -4,6 +4,7 @@
 #include "run/host/healthreporter.h"
 #include "config/rollout/rolloutstate.h"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -12,76 +13,129 @@ namespace nesoi
 
 using namespace std::chrono_literals;
 
-HealthReporter::HealthReporter(EventLoop &loop, Nodes &nodes, const std::string &host, Clock::duration interval)
+ConfigValue conditionsAttribute(const Conditions &conditions)
+{
+    JsonMembers members;
+    for (const auto &[condition, sentence] : conditions)
+        members[std::string(instanceConditionNames.at(static_cast<std::size_t>(condition)))] = jsonString(sentence);
+    return jsonObject(members);
+}
+
+HealthReporter::HealthReporter(EventLoop &loop, Nodes &nodes, const std::string &host, Clock::duration interval,
+                               const ReportRule &rule)
     : m_loop(loop)
+    , m_nodes(nodes)
     , m_path(host + "/health")
     , m_interval(interval)
+    , m_rule(rule)
     , m_request(loop, nodes)
-    , m_timer(loop, [this] { send(); })
+    , m_timer(loop, [this] { send(nextMessage()); })
 {
 }
 
-void HealthReporter::noteFailure(const std::string &detail, const ConfigValue &versions)
+void HealthReporter::update(JsonMembers attributes)
 {
-    const Clock::time_point now = Clock::now();
-    m_failingSince = m_failingSince.value_or(now);
-    // Neither a single failure nor the usual start of a program is worth a write.
-    if (now - *m_failingSince < (m_wasHealthy ? m_interval * 9 / 10 : 3 * m_interval))
+    const std::optional<ReportRule::Report> report = m_rule.report();
+    if (!report) {
+        if (!m_report.empty())
+            schedule(Clock::now());
+        m_report.clear();
+        m_sentState.reset();
         return;
-    const JsonMembers report{{"detail", jsonString(detail)}, {host_attribute::used, versions}};
-    const JsonMembers before = std::exchange(m_report, report);
-    if (!haveSameValues(jsonObject(before), jsonObject(report)))
-        m_timer.setDue(before.empty() ? now : m_sentAt + 3 * m_interval); // The error may differ in each check.
+    }
+    if (m_rule.isDisplaced())
+        attributes
+            = {{host_attribute::conditions, conditionsAttribute({{InstanceCondition::NameShared, report->reason}})},
+               {"ttl", jsonNumber(std::chrono::ceil<std::chrono::seconds>(9 * m_interval).count())}};
+    const bool isFailure = report->state == InstanceState::Unhealthy;
+    // Compat(0.4.0): These nodes take each report with `detail` for a failure, and refuse the others.
+    attributes[isFailure ? "detail" : "reason"] = jsonString(report->reason);
+    if (!isFailure)
+        attributes[host_attribute::state]
+            = jsonString(std::string(instanceStateNames.at(static_cast<std::size_t>(report->state))));
+    if (haveSameValues(jsonObject(m_report), jsonObject(attributes)))
+        return;
+    m_report = std::move(attributes);
+    if (report->state != m_sentState)
+        schedule(std::max(report->dueAt, Clock::now()));
+    else if (!m_rule.hasEnded())
+        schedule(std::max(report->dueAt, m_sentAt + (isFailure ? 3 * m_interval : 2s))); // Each error may differ.
 }
 
-void HealthReporter::noteSuccess()
+void HealthReporter::schedule(Clock::time_point time)
 {
-    m_wasHealthy = true;
-    m_failingSince.reset();
-    if (!std::exchange(m_report, {}).empty())
-        m_timer.start(0s);
+    m_isPending = true;
+    m_timer.setDue(time);
 }
 
 void HealthReporter::finish()
 {
-    noteSuccess();
-    Timer limit(m_loop, [this] { m_mayBeStored = false; });
+    if (m_request.isInFlight() && m_sentTo != m_nodes.current) { // The deletion of the host has left a silent node.
+        m_request.cancel();
+        repeat();
+    }
+    Timer limit(m_loop, [] {});
     limit.start(1s);
-    while (m_mayBeStored)
+    while (limit.isActive() && (m_isPending || m_request.isInFlight()))
         m_loop.processEvents();
 }
 
-void HealthReporter::send()
+HealthReporter::Message HealthReporter::nextMessage() const
 {
-    if (m_request.isInFlight()) // Otherwise a deletion could overtake the report.
-        return m_timer.start(100ms);
-    const bool isDeletion = m_report.empty();
+    if (m_report.empty())
+        return Message::Deletion;
+    if (m_rule.isDisplaced())
+        return Message::SharedName;
+    return m_report.contains(host_attribute::state) ? Message::State : Message::Failure;
+}
+
+void HealthReporter::send(Message message)
+{
+    if (m_request.isInFlight()) // Otherwise this request could overtake that one.
+        return m_timer.start(50ms);
+    m_isPending = false;
+    if (message == Message::Deletion && !m_needsDeletion)
+        return;
     m_sentAt = Clock::now();
+    m_sentTo = m_nodes.current;
     HttpRequest request;
-    request.method = isDeletion ? "DELETE" : "PUT";
+    request.method = message == Message::Deletion ? "DELETE" : "PUT";
     request.url = m_path;
     request.timeout = 5s;
     request.isRepeatable = true;
-    if (!isDeletion) {
-        JsonMembers report = m_report;
+    if (const std::optional<ReportRule::Report> report = m_rule.report(); report && message != Message::Deletion) {
+        JsonMembers members = m_report;
         // The clock of this machine may be wrong, so the node computes the start.
-        report["duration_ms"] = jsonNumber((m_sentAt - m_failingSince.value_or(m_sentAt)) / 1ms);
-        request.body = printCompact(jsonObject(report));
-        m_mayBeStored = true;
+        members["duration_ms"] = jsonNumber(1 + (m_sentAt - report->since) / 1ms);
+        request.body = printCompact(jsonObject(members));
+        m_sentState = report->state;
+    } else if (!m_etag.empty()) {
+        request.fields.push_back("If-Match: " + m_etag);
     }
-    m_request.send(std::move(request),
-                   [this, isDeletion](const HttpResponse &response) { receive(response, isDeletion); });
+    m_request.send(std::move(request), [this, message](const HttpResponse &response) { receive(response, message); });
 }
 
 /// Logs nothing, because the instance works without its reports. Compat(0.3.0): Clusters with such nodes refuse them.
-void HealthReporter::receive(const HttpResponse &response, bool isDeletion)
+void HealthReporter::receive(const HttpResponse &response, Message message)
 {
-    m_mayBeStored = !isDeletion;
-    if (m_timer.isActive())
+    const bool isInDoubt = response.status == 0 || isUnavailable(response);
+    const bool isAccepted = response.status / 100 == 2;
+    const bool isLasting = message == Message::Failure || message == Message::SharedName;
+    if (isLasting && (isAccepted || isInDoubt)) {
+        m_needsDeletion = true;
+        m_etag = message == Message::SharedName ? response.etag : std::string();
+    } else if (isAccepted || (message == Message::Deletion && !isInDoubt)) {
+        m_needsDeletion = false;
+    }
+    if (m_isPending)
         return;
-    if (response.status == 0 || isUnavailable(response))
+    if (isInDoubt)
         m_timer.start(m_interval + randomDelay(2 * m_interval));
-    else if (!isDeletion)
+    else if (!isAccepted && m_needsDeletion && message != Message::Failure)
+        send(Message::Deletion); // Compat(0.4.0): The state has not replaced the last failure.
+    else if (isAccepted && message == Message::SharedName)
+        m_timer.start(std::min<Clock::duration>(3 * m_interval, 90s));
+    else if (!m_report.empty())
         m_timer.start(90s + randomDelay(30s)); // The nodes keep a report for five minutes.
 }
 

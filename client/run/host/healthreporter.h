@@ -5,39 +5,55 @@
 
 #include "base/document.h"
 #include "net/nodes.h"
+#include "rules/reportrule.h"
 
+#include <map>
 #include <optional>
 #include <string>
 
 namespace nesoi
 {
 
-/// Writes /srv/SERVICE/HOST/health while the health check is failing, so that the status can say why the host is
-/// missing. A failure lasts until a check passes, even if the program is restarted.
+using Conditions = std::map<InstanceCondition, std::string>; ///< Each with a fixed sentence
+
+ConfigValue conditionsAttribute(const Conditions &conditions);
+
+/// Writes the report of a ReportRule to /srv/SERVICE/HOST/health, so that the nodes can say why the host is missing.
 class HealthReporter
 {
 public:
     /// host: its path. interval: the time between two checks.
-    HealthReporter(EventLoop &loop, Nodes &nodes, const std::string &host, Clock::duration interval);
+    HealthReporter(EventLoop &loop, Nodes &nodes, const std::string &host, Clock::duration interval,
+                   const ReportRule &rule);
 
-    /// versions: the attribute `using`.
-    void noteFailure(const std::string &detail, const ConfigValue &versions);
-    void noteSuccess();
-    /// The process is about to exit. Handles events until the report is deleted, for a second at most.
+    /// Call it after each event of the rule. attributes: what the host would say about the instance.
+    void update(JsonMembers attributes);
+    /// Sends the report again, because it counts only if it is newer than the last heartbeat.
+    void repeat() { schedule(Clock::now()); }
+    /// The process is about to exit. Handles events until the last request has ended, for a second at most.
     void finish();
 
 private:
-    void send();
-    void receive(const HttpResponse &response, bool isDeletion);
+    /// A heartbeat ends a State. The other two reports must be deleted.
+    enum class Message { State, Failure, SharedName, Deletion };
+
+    void schedule(Clock::time_point time);
+    [[nodiscard]] Message nextMessage() const;
+    void send(Message message);
+    void receive(const HttpResponse &response, Message message);
 
     EventLoop &m_loop;
+    Nodes &m_nodes;
     std::string m_path;
     Clock::duration m_interval;
-    bool m_wasHealthy = false;
-    bool m_mayBeStored = false;
-    std::optional<Clock::time_point> m_failingSince;
+    const ReportRule &m_rule;
     JsonMembers m_report; ///< Empty while there is nothing to report
+    bool m_isPending = false; ///< m_report has not been sent yet.
+    bool m_needsDeletion = false;
+    std::string m_etag; ///< Of a SharedName, whose deletion must not hit a report of the other instance
+    std::optional<InstanceState> m_sentState;
     Clock::time_point m_sentAt;
+    std::size_t m_sentTo = 0; ///< Index in Nodes::urls
     NodeRequest m_request;
     Timer m_timer;
 };

@@ -148,7 +148,8 @@ Registration::Registration(EventLoop &loop, Nodes &nodes, HostOptions options)
     , m_trialId(std::to_string(std::random_device()()))
     , m_check(loop, m_options.check, m_interval,
               [this](const std::optional<HealthCheck::Fault> &failure) { processCheck(failure); })
-    , m_health(loop, nodes, m_path, m_interval)
+    , m_state(m_interval)
+    , m_health(loop, nodes, m_path, m_interval, m_state)
     , m_request(loop, nodes)
     , m_checkTimer(loop, [this] { check(); })
     , m_removalLimit(loop, [this] { finishRemoval("No node has responded in time."); })
@@ -160,6 +161,7 @@ void Registration::start(std::vector<std::string> variables)
     m_check.setVariables(std::move(variables));
     m_startedAt = Clock::now();
     m_etag.clear();
+    enter(InstanceState::Starting, "The health check has not passed yet.");
     check();
 }
 
@@ -167,6 +169,34 @@ void Registration::setVersions(Versions versions, bool isTrial)
 {
     m_isTrial = isTrial;
     setAttribute(m_versions, std::move(versions));
+}
+
+void Registration::setNotes(HostNotes notes)
+{
+    std::erase_if(notes.waitCauses, [this](const auto &cause) { return m_versions.contains(cause.first); });
+    setAttribute(m_notes, std::move(notes));
+}
+
+void Registration::enter(InstanceState state, std::string reason)
+{
+    m_state.enter(state, std::move(reason), Clock::now());
+    updateReport();
+}
+
+void Registration::updateReport()
+{
+    JsonMembers attributes = instanceAttributes();
+    if (const ConfigValue *support = m_options.attributes.find(host_attribute::rolloutSupport))
+        attributes[host_attribute::rolloutSupport] = *support;
+    m_health.update(std::move(attributes));
+}
+
+void Registration::setDisplaced(bool isDisplaced)
+{
+    m_state.setDisplaced(isDisplaced, Clock::now());
+    updateReport();
+    if (m_ownerObserver)
+        m_ownerObserver(isDisplaced);
 }
 
 void Registration::checkSoon()
@@ -186,11 +216,14 @@ void Registration::processCheck(const std::optional<HealthCheck::Fault> &failure
     const bool isHealthy = !failure;
     const bool isFirst = isHealthy && !m_mayBeRegistered;
     if (isHealthy) {
+        m_state.checkPassed(Clock::now());
         sendHeartbeat();
-        m_health.noteSuccess();
     } else {
-        m_health.noteFailure(failure->detail, versionsAttribute(m_versions));
+        m_state.checkFailed(failure->detail, Clock::now());
+        if (m_state.isDisplaced() && !m_request.isInFlight()) // The failure counts once the other instance is gone.
+            requestEntry();
     }
+    updateReport();
     const bool isStarting = !m_mayBeRegistered && Clock::now() - m_startedAt < 3 * m_interval;
     if (!isHealthy && !isStarting)
         logProblem(failure->sentence);
@@ -279,6 +312,16 @@ void Registration::processHeartbeat(const HttpResponse &response)
     if (m_isHeartbeatDue)
         checkSoon();
     const bool isAccepted = response.status == 200 || response.status == 201 || response.status == 204;
+    if (isAccepted && response.status != 204) {
+        if (response.isOutOfService && !m_isOutOfService)
+            log("Warning: The host " + m_path
+                + " is out of service, so clients do not find it. To change that, run "
+                  "`nesoi enable "
+                + m_path + "`.");
+        m_isOutOfService = response.isOutOfService;
+    }
+    if (isAccepted && m_removed)
+        m_health.repeat();
     if (isAccepted) {
         m_wasOverwritten &= m_etag.empty();
         m_etag = response.etag;
@@ -317,14 +360,20 @@ void Registration::processEntry(const HttpResponse &response)
         logProblem("The host " + m_path + " cannot be registered: " + problemOf(response));
     } else if (!isOwnHeartbeat(response) && belongsToOtherInstance(entryOf(response))) {
         m_mayBeRegistered = false;
-        logProblem("Another instance has registered " + m_path
-                   + ". This instance is not listed until the other one exits. Give each instance its own name with "
-                     "--srv SERVICE/HOST.");
+        setDisplaced(true);
+        if (!m_state.isFailing()) // Otherwise the two problems would take turns in the log.
+            logProblem(
+                "Another instance has registered " + m_path
+                + ". This instance is not listed until the other one exits. Give each instance its own name with "
+                  "--srv SERVICE/HOST.");
     } else {
+        const bool hasPassedCheck = !m_state.isDisplaced() || !m_state.isFailing();
+        setDisplaced(false);
         m_otherWrittenAt.clear();
         m_unconfirmedUntil = {}; // Otherwise two equal instances would not notice each other.
         m_etag.clear();
-        sendHeartbeat();
+        if (hasPassedCheck)
+            sendHeartbeat();
     }
 }
 
@@ -456,6 +505,30 @@ ConfigValue Registration::endpoints() const
     return jsonObject(endpoints);
 }
 
+/// Returns the attributes that the host and its health report have in common.
+JsonMembers Registration::instanceAttributes() const
+{
+    JsonMembers waiting;
+    for (const auto &[path, cause] : m_notes.waitCauses)
+        waiting[path] = jsonString(std::string(waitCauseNames.at(static_cast<std::size_t>(cause))));
+    Conditions conditions = m_notes.conditions;
+    if (m_state.isFlapping())
+        conditions[InstanceCondition::HealthFlapping] = "The health check keeps failing and passing again.";
+    JsonMembers own{{host_attribute::rolloutSupport, m_options.rolloutSupport},
+                    {host_attribute::refused, refusalsAttribute(m_notes.refusals)},
+                    {host_attribute::waiting, jsonObject(waiting)},
+                    {host_attribute::unconfirmed, versionsAttribute(m_notes.lastConfirmed)},
+                    {host_attribute::conditions, conditionsAttribute(conditions)}};
+    std::erase_if(own, [this](const auto &one) { return m_options.attributes.find(one.first) != nullptr; });
+    own["labels"] = jsonArray(m_options.labels);
+    own[host_attribute::used] = versionsAttribute(m_versions);
+    own[host_attribute::late] = versionsAttribute(m_notes.lateStates);
+    std::erase_if(own, [](const auto &one) {
+        return one.second.type != ConfigValue::Type::Number && one.second.children.empty();
+    });
+    return own;
+}
+
 std::string Registration::document() const
 {
     JsonMembers own = m_observer ? m_observer->attributes() : JsonMembers();
@@ -463,12 +536,7 @@ std::string Registration::document() const
     own["ttl"] = jsonNumber(m_options.ttl);
     own["reap"] = jsonNumber(3600);
     own["endpoints"] = endpoints();
-    if (!m_options.labels.empty())
-        own["labels"] = jsonArray(m_options.labels);
-    if (!m_versions.empty())
-        own[host_attribute::used] = versionsAttribute(m_versions);
-    if (!m_lateStates.empty())
-        own[host_attribute::late] = versionsAttribute(m_lateStates);
+    own.merge(instanceAttributes());
     if (m_isTrial) // If a candidate gets this process killed, the next one may register before the host expires.
         own[host_attribute::trial] = jsonString(m_trialId);
     own[host_attribute::secretSupport] = jsonNumber(1);
@@ -480,14 +548,11 @@ std::string Registration::document() const
     if (m_options.rolloutSupport.type != ConfigValue::Type::Null) {
         // Compat(0.1.0): `nesoi put` warns about hosts without this attribute.
         addUnlessSetByUser(host_attribute::fileSupport, jsonNumber(1));
-        addUnlessSetByUser(host_attribute::rolloutSupport, m_options.rolloutSupport);
         addUnlessSetByUser(host_attribute::turnSupport, jsonNumber(1));
         addUnlessSetByUser(host_attribute::siteSupport, jsonNumber(1));
         if (m_options.isUnproven)
             addUnlessSetByUser(host_attribute::unproven, jsonBoolean(true));
     }
-    if (!m_refusals.empty())
-        addUnlessSetByUser(host_attribute::refused, refusalsAttribute(m_refusals));
     ConfigValue document = m_options.attributes;
     applyMergePatch(document, jsonObject(own));
     return printCompact(document);

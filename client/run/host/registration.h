@@ -34,6 +34,19 @@ struct HostOptions {
     [[nodiscard]] std::string path() const { return "/srv/" + service + '/' + name; }
 };
 
+using WaitCauses = std::map<std::string, WaitCause>; ///< By the paths of their applications
+
+/// What a host says about the applications and the files, apart from `using`.
+struct HostNotes {
+    Refusals refusals{};
+    Versions lateStates{};
+    Versions lastConfirmed{};
+    WaitCauses waitCauses{}; ///< Only those count whose applications are not in `using`.
+    Conditions conditions{};
+
+    bool operator==(const HostNotes &) const = default;
+};
+
 /// Adds attributes to the heartbeats, and gets their responses.
 struct HeartbeatObserver {
     std::function<JsonMembers()> attributes; ///< Called for each heartbeat
@@ -74,13 +87,14 @@ public:
     /// Sets the attribute `using`: the versions of the applications that the program uses.
     /// In a trial, the attribute `nesoi_trial` identifies this process.
     void setVersions(Versions versions, bool isTrial);
-    /// Sets the attribute `refused`: the versions that the program does not use, and why.
-    void setRefusals(Refusals refusals) { setAttribute(m_refusals, std::move(refusals)); }
-    /// Sets the attribute `nesoi_late`.
-    void setLateStates(const Versions &states) { setAttribute(m_lateStates, states); }
+    void setNotes(HostNotes notes);
+    /// reason: a fixed sentence. See ReportRule::enter().
+    void enter(InstanceState state, std::string reason);
 
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
     void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }
+    /// The function learns whether another instance has the host.
+    void setOwnerObserver(std::function<void(bool isDisplaced)> observer) { m_ownerObserver = std::move(observer); }
 
     /// Makes the next check and its heartbeat now, unless the checks are stopped.
     void checkSoon();
@@ -103,7 +117,10 @@ private:
             return;
         attribute = std::move(value);
         checkSoon();
+        updateReport();
     }
+    void updateReport();
+    void setDisplaced(bool isDisplaced);
     void check();
     void processCheck(const std::optional<HealthCheck::Fault> &failure);
     [[nodiscard]] HttpRequest makeRequest() const;
@@ -119,6 +136,7 @@ private:
     void finishRemoval(const std::string &problem);
     void logProblem(const std::string &problem);
     [[nodiscard]] ConfigValue endpoints() const;
+    [[nodiscard]] JsonMembers instanceAttributes() const;
     [[nodiscard]] std::string document() const;
 
     Nodes &m_nodes;
@@ -128,11 +146,12 @@ private:
     Versions m_versions;
     bool m_isTrial = false;
     std::string m_trialId;
-    Refusals m_refusals;
-    Versions m_lateStates;
+    HostNotes m_notes;
     std::optional<HeartbeatObserver> m_observer;
     CheckObserver m_checkObserver;
+    std::function<void(bool)> m_ownerObserver;
     HealthCheck m_check;
+    ReportRule m_state;
     HealthReporter m_health;
     NodeRequest m_request; ///< The heartbeat or the deletion
     Timer m_checkTimer;
@@ -141,6 +160,7 @@ private:
     Clock::time_point m_checkedAt;
     bool m_mayBeRegistered = false; ///< A node may have the host.
     bool m_isHeartbeatDue = false; ///< A check has succeeded while a request was in flight.
+    bool m_isOutOfService = false; ///< According to the last PUT
     std::string m_etag; ///< Condition for the next write; empty: it replaces every entry
     std::string m_keptText; ///< The document for which the nodes accept keep-alives; empty: none
     std::string m_writtenAt; ///< `updated_at` of the last heartbeat; empty if its response is missing

@@ -33,7 +33,7 @@ void RolloutReporter::update()
     });
     // A heartbeat after the report of a stop would mean that the instance is back.
     const Versions stops = m_isUnlisted ? m_rolloutsAtStop : Versions();
-    if (refusals.empty() && stops.empty()) {
+    if (m_isDisplaced || (refusals.empty() && stops.empty())) {
         cancel();
         m_body.clear();
         return;

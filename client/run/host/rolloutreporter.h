@@ -26,6 +26,8 @@ public:
     void noteStop();
     /// isUnlisted: the host gets no heartbeats at present, because it was deleted or is left to expire.
     void setUnlisted(bool isUnlisted);
+    /// isDisplaced: the host and its report belong to another instance.
+    void setDisplaced(bool isDisplaced) { m_isDisplaced = isDisplaced; }
     /// The process is about to exit. Handles events until the report is stored, for two seconds at most.
     void finish();
 
@@ -39,6 +41,7 @@ private:
     std::string m_path;
     Versions m_rolloutsAtStop;
     bool m_isUnlisted = false;
+    bool m_isDisplaced = false;
     std::string m_body;
     NodeRequest m_request;
     Timer m_retry;

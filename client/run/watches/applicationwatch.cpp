@@ -66,6 +66,10 @@ void ApplicationWatch::start()
 
 void ApplicationWatch::receive(const HttpResponse &response)
 {
+    if (isRefusedAccess(response))
+        m_readFailure = WaitCause::Forbidden;
+    else if (response.status == 200 || response.status == 404)
+        m_readFailure = response.status == 404 ? WaitCause::Missing : WaitCause::Pending;
     if (response.status == 200)
         receiveDocument(response);
     else if (response.status == 404)
@@ -286,7 +290,17 @@ std::string ApplicationWatch::usedVersion() const
     const bool hasCandidate = m_ledger.written() && m_ledger.written()->isCandidate();
     if (m_controller.program() == Stopping && m_controller.isLoaded() && hasCandidate) // See ApplicationSet::finish().
         return m_ledger.good()->version();
+    if (!m_options.environmentPrefix && !m_options.triesCandidates(m_application) && m_ledger.written())
+        return m_ledger.written()->version(); // The program gets nothing, so it must read the application itself.
     return m_ledger.usedVersion();
+}
+
+WaitCause ApplicationWatch::waitCause() const
+{
+    const std::optional<RefusedVersion> refusal = m_ledger.refusal();
+    if (!refusal || m_readFailure != WaitCause::Pending)
+        return m_readFailure;
+    return refusal->cause == HostCause::Secret ? WaitCause::Secret : WaitCause::Refused;
 }
 
 bool ApplicationWatch::write(const SharedOffer &offer, bool isStart)

@@ -39,6 +39,7 @@ public:
     [[nodiscard]] const RunOptions::Application &application() const { return m_application; }
     [[nodiscard]] const std::string &path() const { return m_path; }
     [[nodiscard]] DeliveredFile &file() { return m_file; }
+    [[nodiscard]] const DeliveredFile &file() const { return m_file; }
     /// Returns whether the program gets the application itself, and not only through templates.
     [[nodiscard]] bool isDelivered() const { return !m_application.isOnlyInTemplates; }
     /// Returns whether the first request, and that for its secrets, has got a response or has failed.
@@ -48,6 +49,8 @@ public:
     [[nodiscard]] std::string usedVersion() const;
     [[nodiscard]] std::string rolloutToReport() const { return m_rollout ? m_rollout->rule().versionToReport() : ""; }
     [[nodiscard]] std::string lateState() const;
+    /// Returns why the program has no version, in case it has none.
+    [[nodiscard]] WaitCause waitCause() const;
 
 private:
     void receive(const HttpResponse &response);
@@ -79,6 +82,7 @@ private:
     SharedOffer m_stored; ///< The last version that the ledger has got, without its secrets
     bool m_takesTurns = false; ///< The last version comes from a rollout with waves.
     bool m_hasAsked = false;
+    WaitCause m_readFailure = WaitCause::Pending; ///< According to the last response
     std::string m_awaitedVersion; ///< What m_placeRequest is about
     NodeRequest m_placeRequest;
     Timer m_placePause;
