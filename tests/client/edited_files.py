@@ -230,6 +230,7 @@ class EditsBeforeTheStart(EditTest):
 
     @needs("root")
     def test_the_file_is_restored_even_if_no_copy_can_be_kept(self):
+        self.environment["TMPDIR"] = "/dev/null"
         self.admit_user()
         self.shell(f"install -o {USER} /dev/null shop.json; {AS_USER} {ONCE}")
         result = self.shell(f"echo 9 >shop.json; touch -d tomorrow shop.json; {AS_USER} {ONCE}")

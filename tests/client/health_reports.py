@@ -26,8 +26,8 @@ class HealthReports(PolicyTest):
     def await_summary(self, text: str) -> None:
         eventually(text, lambda: text in [entry["summary"] for entry in self.node.get("/status")["entries"]])
 
-    def has_no_reports(self) -> bool:
-        return b'{kind="health_report"} 0\n' in self.node.request("GET", "/metrics")[1]
+    def has_one_report(self) -> bool:
+        return b'{kind="health_report"} 1\n' in self.node.request("GET", "/metrics")[1]
 
     def test_the_host_expires_and_the_reason_shows_until_the_instance_recovers_or_stops(self):
         (self.folder / "m1").touch()
@@ -47,7 +47,9 @@ class HealthReports(PolicyTest):
 
         (self.folder / "m1").touch()
         clients[1].stop()
-        eventually("both reports are withdrawn", self.has_no_reports)
+        eventually("both failures have ended",
+                   lambda: self.node.get("/instances?path=/srv/mail")["counts"] == {"serving": 1, "stopped": 1})
+        eventually("only the report of the stop is left", self.has_one_report)
 
     def test_a_bad_change_is_named_but_not_the_output_of_the_command(self):
         file = self.folder / "mail.json"
