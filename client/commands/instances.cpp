@@ -172,7 +172,8 @@ int runInstancesCommand(CommonOptions &common, const InstancesOptions &options)
     if (list.response.status != 200 || list.json.find("instances") == nullptr)
         return logError(list.doubt, list.response.status == 0 ? NoNode : Failure);
     if (!common.printsJson && list.instances().empty()) {
-        printLines({"No instance is known."});
+        if (!options.path.starts_with("/srv/")) // That is an error.
+            printLines({"No instance is known."});
     } else if (!common.printsJson) {
         printInstanceList(list);
         if (options.showsDifferences)

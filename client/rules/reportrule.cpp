@@ -58,7 +58,7 @@ std::optional<ReportRule::Report> ReportRule::report() const
 
 bool ReportRule::hasEnded() const
 {
-    return m_phase && (m_phase->state == InstanceState::Crashed || m_phase->state == InstanceState::Stopped);
+    return m_phase && hasExited(m_phase->state);
 }
 
 } // namespace nesoi

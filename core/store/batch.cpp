@@ -109,6 +109,18 @@ HybridTime earliestAfter(const Record &current, const Document &next)
     return {current.updatedAt().ticks + 1};
 }
 
+/// Returns the earliest time for a health report, or for a host that registers. The later one of the two gives the
+/// state of the instance, even if a wrong clock has dated the other one.
+HybridTime earliestForInstance(const Batch &batch, const WriteRequest &request, const RecordPointer &current)
+{
+    const ResourcePath &path = request.document.path;
+    const bool isReport = path.kind() == ResourceKind::Health;
+    if (request.isDeletion() || (!isReport && path.kind() != ResourceKind::Host) || repeatsHost(request, current))
+        return {};
+    const RecordPointer other = batch.current(isReport ? path.collection() : path.part(ResourceKind::Health));
+    return other && (isReport || !other->isTombstone()) ? HybridTime{other->updatedAt().ticks + 1} : HybridTime();
+}
+
 } // namespace
 
 HybridTime timeOfRevert(const Record &application)
@@ -355,7 +367,8 @@ Result<QByteArray, Problem> Batch::fitIntoLimits(const WriteRequest &request, co
 Record *Batch::makeRecord(WriteRequest &request, const RecordPointer &current, QByteArray fields)
 {
     Document &document = request.document;
-    const auto afterCurrent = current ? earliestAfter(*current, document) : HybridTime();
+    const auto afterCurrent = std::max(current ? earliestAfter(*current, document) : HybridTime(),
+                                       earliestForInstance(*this, request, current));
     const HybridTime replaces = current ? current->changedAt : HybridTime();
     if (request.operation == WriteRequest::Operation::Reap)
         return Record::create(document.path, afterCurrent, m_context.author, Record::Kind::ShortLivedTombstone, {}, {},

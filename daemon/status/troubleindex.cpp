@@ -22,7 +22,8 @@ QByteArray tokenOfInstance(const Instance &instance)
 TroubleIndex::Outage outageOf(const Instance &instance, bool isStuck,
                               const std::optional<TroubleIndex::Outage> &earlier)
 {
-    TroubleIndex::Outage outage{instance.state, instance.reason(), instance.since, isStuck || !instance.isComing()};
+    const bool hasFailed = instance.state == InstanceState::Unhealthy || instance.state == InstanceState::Crashed;
+    TroubleIndex::Outage outage{instance.state, instance.reason(), instance.since, isStuck || hasFailed};
     if (instance.state != InstanceState::Unhealthy && outage.detail.endsWith(u'.'))
         outage.detail.chop(1);
     if (!earlier || !earlier->isFailure)

@@ -57,7 +57,11 @@ Instance::Conditions conditionsIn(const Record &record)
 /// tombstone.
 bool isNewerThanHost(const Record &report, const RecordPointer &host)
 {
-    return !host || (host->isTombstone() ? host->replaces : host->updatedAt()) < report.time;
+    if (!host || host->isTombstone())
+        return !host || host->replaces < report.time;
+    // A state may have crossed the first heartbeat. But a node's restart counts as a keep-alive, and ends no failure.
+    const InstanceState state = stateOfHealthReport(report.body());
+    return (state == InstanceState::Unhealthy || hasExited(state) ? host->time : host->updatedAt()) < report.time;
 }
 
 qint64 startOfReportedState(const Record &report)
@@ -114,7 +118,8 @@ bool readUseOfApplication(const Store &store, const ResourcePath &application, c
         instance.use = HostReport::parse(record, application);
         instance.versions = ReportedVersions::parse(instance.attributes())[application];
     }
-    instance.isTrusted = instance.writer.passes(store, record, instance.path, application);
+    instance.isTrusted = instance.writer.passes(store, record, instance.path, application)
+        && (!instance.report || instance.mayRead(store, application));
     return instance.use || instance.versions != ReportedVersions();
 }
 

@@ -34,12 +34,6 @@ struct Instance {
     WriterCheck writer{};
 
     [[nodiscard]] bool isAlive() const { return state == InstanceState::Serving || state == InstanceState::Disabled; }
-    /// Returns whether it has no live host because its program is about to start.
-    [[nodiscard]] bool isComing() const
-    {
-        return state == InstanceState::Waiting || state == InstanceState::Starting
-            || state == InstanceState::Restarting;
-    }
     /// Returns whether it is a live instance that counts for the application.
     [[nodiscard]] bool runs() const { return isAlive() && isTrusted && use; }
     [[nodiscard]] std::string siteAmong(const WaveLabels &labels) const; ///< Empty if it is in none.

@@ -21,7 +21,8 @@ std::vector<RecordPointer> guessRestarts(const Store &store, HybridTime since)
         if (deleted->time <= since || deleted->pathKind() != ResourceKind::Host)
             return true;
         const std::optional<Instance> instance = instanceAt(store, isNeverAlive, deleted->path());
-        return instance && instance->state != InstanceState::Unhealthy; // A slow start looks like this, too.
+        // These two states do not say whether the instance has served before.
+        return instance && instance->state != InstanceState::Unhealthy && instance->state != InstanceState::Starting;
     });
     return hosts;
 }

@@ -13,7 +13,7 @@ namespace nesoi
 /// Returns whether a record is all that is left of an instance that may have crashed.
 [[nodiscard]] bool mayBeCrash(const Record &record);
 
-/// Returns the tombstones of the hosts that were deleted after a time, and that report no state. Their instances may be
+/// Returns the tombstones of the hosts that were deleted after a time, unless a report says why. Their instances may be
 /// restarting, with any application.
 [[nodiscard]] std::vector<RecordPointer> guessRestarts(const Store &store, HybridTime since);
 

@@ -53,8 +53,8 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
         if (instance.runs() && instance.versions != ReportedVersions()) {
             ++tally.instances;
             tally.services.insert(instance.path.collection());
-        } else if (instance.isTrusted && instance.isComing() && !instance.versions.refuses(application)) {
-            tally.starts.push_back(instance.since);
+        } else if (instance.isTrusted && instance.state == InstanceState::Restarting) {
+            tally.restarts.push_back(instance.since);
         }
     }
     for (const auto &[other, vote] : votes) {
@@ -70,8 +70,9 @@ bool RefusalTally::awaitsRestarts(const Store &store, const Record &application,
     if (cause == HostCause::Exit || cause == HostCause::Check)
         return false;
     const HybridTime since = std::max(application.time, HybridTime::fromMicroseconds(now - Rollout::defaultTimeout));
-    const qint64 known
-        = std::ranges::count_if(starts, [since](qint64 start) { return start > since.toMicroseconds(); });
+    const qint64 known = std::ranges::count_if(restarts, [&](qint64 start) {
+        return start > since.toMicroseconds() && start < now + Rollout::defaultTimeout;
+    });
     const qint64 guessed = std::ranges::count_if(guessRestarts(store, since), [this](const RecordPointer &deleted) {
         return services.contains(deleted->path().collection());
     });

@@ -20,7 +20,7 @@ struct RefusalTally {
     qint64 returned = 0; ///< Those that have refused it, and run the version that it has replaced.
     HostCause cause{}; ///< Of one that has returned.
     std::set<ResourcePath> services{}; ///< Of the instances.
-    std::vector<qint64> starts{}; ///< Instance::since of those that are about to start, and have not refused it.
+    std::vector<qint64> restarts{}; ///< Instance::since of those that are restarting.
     /// The applications that were refused together with it: by most of the returned instances that use them.
     std::vector<ResourcePath> companions{};
 

@@ -128,7 +128,7 @@ QJsonArray InstanceList::findOutages(const std::vector<Instance> &instances) con
 {
     std::map<ResourcePath, qint64> serving;
     for (const Instance &instance : instances) {
-        if (instance.state == InstanceState::Stopped || (instance.isOutOfService && !instance.host))
+        if (!instance.host && (instance.state == InstanceState::Stopped || instance.isOutOfService))
             continue;
         const bool lacksPermission = instance.tokenRefusal || instance.versions.waitCause == WaitCause::Forbidden;
         if (isOfApplication() && !instance.isTrusted && !lacksPermission)

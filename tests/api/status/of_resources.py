@@ -203,7 +203,7 @@ class Reading(ResourceTest):
         self.run_status(3)
 
     def test_a_wrong_path_is_no_good_news(self):
-        for path in "/app/shpo", "/srv/shpo", "/srv/shop/web1", "/nothing":
+        for path in "/app/shpo", "/srv/shpo", "/srv/shop/wbe1", "/nothing":
             self.assertEqual(self.run_status(1, path).stdout, "")
         for query in "path=", "path=/app&path=/srv", "limit=0":
             self.ask("admin", 400, "GET", f"/status?{query}")
