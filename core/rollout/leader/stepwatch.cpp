@@ -12,6 +12,38 @@
 namespace nesoi
 {
 
+void StepWatch::Host::beginBake(qint64 length)
+{
+    Q_ASSERT(isOnTrial() && isAlive);
+    phase = Phase::Baking;
+    bakedAt = record->updatedAt().toMicroseconds() + length;
+}
+
+void StepWatch::Host::leave()
+{
+    phase = Phase::Gone;
+    failure.reset();
+    missingSince.reset();
+}
+
+void StepWatch::Host::fail(Phase next, RolloutHost cause, qint64 now)
+{
+    if (role == Role::Tolerated) // Its first failure is counted already.
+        return resume();
+    if (!failure)
+        failedAt = now;
+    phase = next;
+    failure = std::move(cause);
+}
+
+void StepWatch::Host::resume()
+{
+    Q_ASSERT(phase != Phase::Refused);
+    if (phase != Phase::Baking)
+        phase = Phase::Trying;
+    failure.reset();
+}
+
 StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince)
     : m_application(rollout.candidate.path)
     , m_version(rollout.version())
@@ -31,12 +63,15 @@ StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince)
     std::set<size_t> testedWaves;
     for (WatchedHost &watched : WatchedHost::allOf(rollout)) {
         Host &host = m_hosts.emplace_back(Host{std::move(watched)});
-        host.hasTurn = host.step < m_step || (host.step == m_step && !host.takesTurns);
-        host.isTolerated = tolerated.contains(asStd(host.path.text()));
+        if (host.step < m_step || (host.step == m_step && !host.takesTurns))
+            host.giveTurn();
         host.ownSite = m_sites->find(host.site);
         if (host.step < m_step && !host.isSkipped)
             testedWaves.insert(host.wave);
-        host.isCanary = !rollout.waves.isEmpty() && host.step >= m_step && !testedWaves.contains(host.wave);
+        if (tolerated.contains(asStd(host.path.text())))
+            host.role = Role::Tolerated;
+        else if (!rollout.waves.isEmpty() && host.step >= m_step && !testedWaves.contains(host.wave))
+            host.role = Role::Canary;
     }
     m_wave = m_hosts[m_stepBegin].wave;
     m_tolerance = m_step > 1 ? std::max(rollout.tolerate.of(m_hosts.size()), tolerated.size()) : 0;
@@ -64,7 +99,7 @@ StepWatch::Verdict StepWatch::update(const Store &store, const IsHostAlive &isAl
     m_healthySince = m_healthySince.value_or(now);
 
     const bool isSettled = m_turns.count == m_stepBegin || now >= *m_healthySince + TurnBudget::settleTime;
-    const auto awaitsTurn = [](const Host &host) { return host.takesTurns && !host.hasTurn; };
+    const auto awaitsTurn = [](const Host &host) { return host.takesTurns && !host.hasTurn(); };
     const std::span<const Host> step = std::span(m_hosts).subspan(m_stepBegin, m_stepEnd - m_stepBegin);
     if (std::ranges::any_of(step, awaitsTurn))
         return {.turns = isSettled ? nextBatch(now) : std::nullopt};
@@ -103,7 +138,10 @@ void StepWatch::follow(const RolloutTurns &turns)
         if (!host.takesTurns)
             continue;
         // A turn that no record shows may not have reached its host. It is given again.
-        host.hasTurn = i < m_turns.count || (host.hasTurn && (host.usedVersion() == m_version || host.failure));
+        if (i < m_turns.count)
+            host.giveTurn();
+        else if (host.usedVersion() != m_version && !host.failure)
+            host.revokeTurn();
         host.isSkipped = absent.contains(asStd(host.path.text()));
     }
 }
@@ -116,10 +154,10 @@ SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &i
     m_readHosts = std::min(m_readHosts + WatchedHost::maxFirstReadings, m_hosts.size());
     const bool readsAll = m_readHosts == m_hosts.size();
     for (Host &host : std::span(m_hosts).first(m_readHosts)) {
-        if (!host.hasTurn && !host.takesTurns && !host.ownSite)
+        if (!host.hasTurn() && !host.takesTurns && !host.ownSite)
             continue;
         host.hasNewSign = false;
-        if (readsLaterWaves || host.hasTurn || host.wave <= m_wave) {
+        if (readsLaterWaves || host.hasTurn() || host.wave <= m_wave) {
             const RecordPointer before = host.record;
             host.read(store, isAlive, m_application);
             noteRecord(host, before, now);
@@ -131,7 +169,7 @@ SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &i
     for (Host &host : std::span(m_hosts).first(m_readHosts)) {
         if (host.ownSite)
             examineLink(host, now);
-        if (host.hasTurn || host.takesTurns)
+        if (host.hasTurn() || host.takesTurns)
             examine(host, now);
     }
     return sites;
@@ -141,7 +179,7 @@ SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &i
 size_t StepWatch::currentWave(qint64 now) const
 {
     const auto next = std::find_if(m_hosts.begin() + qsizetype(m_stepBegin), m_hosts.end(), [&](const Host &host) {
-        return host.hasTurn ? !host.isGone : isAvailable(host, now);
+        return host.hasTurn() ? host.phase != Phase::Gone : isAvailable(host, now);
     });
     size_t wave = next == m_hosts.end() ? m_wave : next->wave;
     for (const Host &host : m_hosts)
@@ -168,41 +206,48 @@ void StepWatch::examineLink(Host &host, qint64 now)
     if (host.isAlive || isLost)
         host.aliveAt = now;
     if (host.failure || host.isIn(SiteWatch::State::Down)) {
-        host.isOutOfReach = false;
+        host.link = Link::Irrelevant;
         host.excusedUntil = SiteWatch::never;
         return;
     }
-    host.isOutOfReach = isLost || host.ownSite->heardAt < now - ttl / 2;
+    if (isLost) {
+        host.link = Link::Lost;
+        host.missingSince.reset();
+    } else {
+        host.link = host.ownSite->heardAt < now - ttl / 2 ? Link::Quiet : Link::Up;
+    }
     // A heartbeat that other nodes have passed on late shows nothing about the link.
     const bool isAmongLast
         = host.record && !host.isAlive && host.ownSite->lastSign < host.lastSign.toMicroseconds() + ttl / 2;
-    if (isAmongLast || (host.isOutOfReach && host.ownSite->heardAt <= host.aliveAt))
+    if (isAmongLast || (host.isOutOfReach() && host.ownSite->heardAt <= host.aliveAt))
         host.excusedUntil = now + std::max(expiryGrace, ttl);
-    if (isLost)
-        host.missingSince.reset();
 }
 
 void StepWatch::examine(Host &host, qint64 now)
 {
     const bool usesCandidate = host.usedVersion() == m_version;
-    std::optional<RolloutHost> failure = host.refusalOf(m_version); // It says more than any other failure.
-    if (!failure && host.hasRefused)
-        failure = host.failure;
     host.hasReported = host.hasReported || usesCandidate;
-    host.hasRefused = failure.has_value();
-    host.hasTurn = host.hasTurn || usesCandidate || failure;
-    host.isGone = host.hasTurn && !failure
-        && (host.isSkipped || host.hasStopped(m_version) || host.isIn(SiteWatch::State::LeftOut));
-    if (!host.hasTurn || host.isGone || (host.isAlive && usesCandidate))
+    if (std::optional<RolloutHost> refusal = host.refusalOf(m_version)) // It says more than any other failure.
+        return host.fail(Phase::Refused, *std::move(refusal), now);
+    if (usesCandidate)
+        host.giveTurn();
+    if (host.phase == Phase::Waiting)
+        return host.missingSince.reset();
+    if (host.phase == Phase::Refused)
+        return;
+    if (host.isSkipped || host.hasStopped(m_version) || host.isIn(SiteWatch::State::LeftOut))
+        return host.leave();
+
+    if (host.isAlive && usesCandidate) {
         host.missingSince.reset();
-    else
+    } else {
         host.missingSince = host.missingSince.value_or(now);
-    if (!failure && host.hasTurn && !host.isGone)
-        failure = failureOf(host, now);
-    if (!host.failure)
-        host.failedAt = now;
-    host.failure = host.isTolerated ? std::nullopt : std::move(failure);
-    host.isBaking = host.isBaking && host.isOnTrial() && !host.missingSince;
+        host.interruptBake();
+    }
+    if (std::optional<RolloutHost> failure = failureOf(host, now))
+        host.fail(Phase::Failed, *std::move(failure), now);
+    else
+        host.resume();
 }
 
 /// Counts restarts. before: the host's record at the last call.
@@ -222,14 +267,14 @@ void StepWatch::noteRecord(Host &host, const RecordPointer &before, qint64 now)
     if (before && before->changedAt == record->changedAt)
         return;
     if (before && record->replaces != before->changedAt) // The host may have been deleted between two calls.
-        host.isBaking = false;
-    if (!host.attributes || host.attributes->trialId.isEmpty() || !host.hasTurn)
+        host.interruptBake();
+    if (!host.attributes || host.attributes->trialId.isEmpty() || !host.hasTurn())
         return;
     // An instance that is killed does not delete its host, and may be back before that expires.
     if (const QByteArray last = std::exchange(host.trialId, host.attributes->trialId);
         !last.isEmpty() && last != host.trialId) {
         ++host.restarts;
-        host.isBaking = false;
+        host.interruptBake();
     }
 }
 
@@ -242,7 +287,7 @@ std::optional<RolloutHost> StepWatch::failureOf(const Host &host, qint64 now) co
     if (host.restarts > maxRestarts)
         return RolloutHost{host.path.text().toStdString(), HostCause::Restarts,
                            "It has restarted again and again since the change."};
-    return isOverdue(host, now) && !host.isOutOfReach ? std::optional(silence(host)) : std::nullopt;
+    return isOverdue(host, now) && !host.isOutOfReach() ? std::optional(silence(host)) : std::nullopt;
 }
 
 RolloutHost StepWatch::silence(const Host &host) const
@@ -256,13 +301,14 @@ RolloutHost StepWatch::silence(const Host &host) const
 /// Returns nothing unless a canary has failed, or more hosts than the rollout tolerates.
 std::optional<RolloutHost> StepWatch::failureOfStep() const
 {
-    const auto hasFailed = [](const Host &host) { return host.failure || host.isTolerated; };
+    const auto hasFailed = [](const Host &host) { return host.failure || host.role == Role::Tolerated; };
     if (size_t(std::ranges::count_if(m_hosts, hasFailed)) <= m_tolerance) {
         const auto canary
-            = std::ranges::find_if(m_hosts, [](const Host &host) { return host.isCanary && host.failure; });
+            = std::ranges::find_if(m_hosts, [](const Host &host) { return host.role == Role::Canary && host.failure; });
         return canary == m_hosts.end() ? std::nullopt : canary->failure;
     }
-    const auto weight = [](const Host &host) { return std::pair(host.failure.has_value(), host.hasRefused); };
+    const auto weight
+        = [](const Host &host) { return std::pair(host.failure.has_value(), host.phase == Phase::Refused); };
     return std::ranges::max_element(m_hosts, {}, weight)->failure;
 }
 
@@ -297,14 +343,14 @@ std::optional<RolloutTurns> StepWatch::nextBatch(qint64 now) const
 {
     TurnBudget budget(m_maxUnavailable);
     for (const Host &host : m_hosts) {
-        const bool isUnread = !host.hasTurn && !host.takesTurns;
+        const bool isUnread = !host.hasTurn() && !host.takesTurns;
         if (host.isAlive || isUnread)
             budget.count(host, false);
     }
     size_t count = m_turns.count;
     for (; count < m_stepEnd; ++count) {
         const Host &host = m_hosts[count];
-        if (!host.hasTurn && isAvailable(host, now) && !budget.take(host))
+        if (!host.hasTurn() && isAvailable(host, now) && !budget.take(host))
             break;
     }
     return turnsUpTo(count, now);
@@ -318,7 +364,7 @@ std::optional<RolloutTurns> StepWatch::turnsUpTo(size_t count, qint64 now) const
     RolloutTurns turns = m_turns;
     for (; turns.count < count; ++turns.count) {
         const Host &host = m_hosts[turns.count];
-        if (host.hasTurn || !host.takesTurns)
+        if (host.hasTurn() || !host.takesTurns)
             continue;
         if (!isAvailable(host, now))
             turns.absent.push_back(host.path.text().toStdString());
@@ -343,11 +389,12 @@ StepWatch::Verdict StepWatch::awaitAnyHost(qint64 now)
 /// All hosts on trial are alive with the candidate. Returns whether they have been for the whole bake.
 bool StepWatch::bake(qint64 now)
 {
-    if (std::ranges::any_of(m_hosts, [](const Host &host) { return host.isOnTrial() && !host.isBaking; })) {
+    const auto awaitsBake = [](const Host &host) { return host.isOnTrial() && host.phase != Phase::Baking; };
+    if (std::ranges::any_of(m_hosts, awaitsBake)) {
         m_bakingSince = now;
         for (Host &host : m_hosts) {
-            host.isBaking = host.isOnTrial();
-            host.bakedAt = host.isBaking ? host.record->updatedAt().toMicroseconds() + m_bake : 0;
+            if (host.isOnTrial())
+                host.beginBake(m_bake);
         }
     }
     const qint64 end = m_bakingSince + m_bake;
@@ -370,7 +417,7 @@ MetricHosts StepWatch::metricHosts() const
     for (const Host &host : m_hosts) {
         if (host.isOnTrial())
             hosts.candidates.push_back(host.path);
-        else if (!host.hasTurn && (host.isAlive || !host.takesTurns))
+        else if (!host.hasTurn() && (host.isAlive || !host.takesTurns))
             hosts.others.push_back(host.path);
         if (host.isOnTrial() && host.step < m_step)
             hosts.earlier.push_back(host.path);
@@ -387,7 +434,7 @@ void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const
             continue;
         if (host.isIn(SiteWatch::State::LeftOut) && !host.failure)
             rollout.skipped.push_back({host.path.text().toStdString(), HostCause::CutOff});
-        else if (host.isGone)
+        else if (host.phase == Phase::Gone)
             rollout.skipped.push_back(
                 {host.path.text().toStdString(), host.hasStopped(m_version) ? HostCause::Stopped : HostCause::Dead});
     }
@@ -397,8 +444,8 @@ void StepWatch::conclude(Rollout &rollout, const Verdict &verdict) const
     for (const Host &host : std::span(m_hosts).subspan(m_stepBegin)) {
         // In a site, a host keeps its seat after its turn. It may come back with the candidate, and the others
         // need the same places for a rollback even if they have missed this record.
-        if (host.ownSite ? host.hasTurn || !host.isIn(SiteWatch::State::LeftOut) : !host.isGone)
-            steps[size_t(host.hasTurn ? m_step : host.step) - 1].push_back(host.path);
+        if (host.ownSite ? host.hasTurn() || !host.isIn(SiteWatch::State::LeftOut) : host.phase != Phase::Gone)
+            steps[size_t(host.hasTurn() ? m_step : host.step) - 1].push_back(host.path);
     }
     // The number of the step is the rank of the record, so the steps that have begun stay even without any host.
     for (size_t step = 0; step < size_t(m_step); ++step) {

@@ -46,29 +46,61 @@ public:
     [[nodiscard]] MetricHosts metricHosts() const;
 
 private:
+    /// What the failure of a host means for the step.
+    enum class Role : quint8 {
+        Ordinary,
+        Canary, ///< No host of its wave has passed a step, so its failure is never tolerated.
+        Tolerated, ///< It has failed in an earlier step, and is not on trial again.
+    };
+    enum class Phase : quint8 {
+        Waiting, ///< It has not had its turn. In all other phases, it has.
+        Trying,
+        Baking, ///< It has run the candidate without a break since the bake began.
+        Gone, ///< It was absent at its turn, has been stopped, or its site is left out.
+        Failed, ///< It tries again if it recovers.
+        Refused, ///< This is final, even if a restart makes it forget its refusal.
+    };
+    /// The link to the site of a host.
+    enum class Link : quint8 {
+        Irrelevant, ///< The host has no site or has failed already, or its site is down.
+        Up,
+        Quiet, ///< Nothing has come from the site lately, so the host's timeout does not count yet.
+        Lost, ///< The same, and the timeout starts again when the site is back.
+    };
+
     struct Host : WatchedHost {
-        bool hasTurn = false;
-        bool isGone = false; ///< It has had its turn, but was absent then, has been stopped, or isIn(LeftOut).
-        bool isTolerated = false; ///< It has failed in an earlier step.
-        std::optional<RolloutHost> failure{};
-        bool hasRefused = false; ///< It stays failed, even if a restart makes it forget its refusal.
+        Role role = Role::Ordinary;
+        Phase phase = Phase::Waiting; ///< Only the transitions below change it.
+        Link link = Link::Irrelevant;
+        std::optional<RolloutHost> failure{}; ///< Only in the phases Failed and Refused.
         qint64 failedAt = 0;
         std::optional<qint64> missingSince{}; ///< Nothing while it is alive with the candidate.
         int restarts = 0;
         QByteArray trialId{}; ///< The last one since the last restart that was counted.
-        bool isBaking = false; ///< It has run without a break since the bake began.
         qint64 bakedAt = 0; ///< The end of the bake, by the times of its records.
         qint64 heardAt = 0; ///< When its record has arrived.
         SiteWatch::Site *ownSite = nullptr; ///< Null if it has none.
-        bool isCanary = false; ///< No host of its wave has passed a step.
         bool hasReported = false; ///< It has been seen with the candidate.
-        bool isOutOfReach = false; ///< Nothing has come from its site lately.
         qint64 aliveAt = SiteWatch::never;
         qint64 excusedUntil = SiteWatch::never; ///< Until then, the link may be the cause of its expiry.
 
         [[nodiscard]] bool isIn(SiteWatch::State state) const { return ownSite && ownSite->state == state; }
+        [[nodiscard]] bool hasTurn() const { return phase != Phase::Waiting; }
+        [[nodiscard]] bool isOutOfReach() const { return link == Link::Quiet || link == Link::Lost; }
         /// Returns whether the step waits for it.
-        [[nodiscard]] bool isOnTrial() const { return hasTurn && !isGone && !isTolerated && !failure; }
+        [[nodiscard]] bool isOnTrial() const
+        {
+            return role != Role::Tolerated && (phase == Phase::Trying || phase == Phase::Baking);
+        }
+
+        void giveTurn() { phase = hasTurn() ? phase : Phase::Trying; }
+        void revokeTurn() { phase = Phase::Waiting; }
+        void beginBake(qint64 length);
+        void interruptBake() { phase = phase == Phase::Baking ? Phase::Trying : phase; }
+        void leave();
+        /// next: Failed or Refused.
+        void fail(Phase next, RolloutHost cause, qint64 now);
+        void resume();
     };
 
     void follow(const RolloutTurns &turns);
