@@ -39,6 +39,7 @@ add_library(nesoi-simulation STATIC
     simulatedwrites.cpp
     simulation.cpp
     sitechecker.cpp
+    statereporter.cpp
     timeline.cpp
     tokenclients.cpp
     tracelog.cpp

@@ -4,6 +4,7 @@
 #include "instancechecker.h"
 
 #include "config/rollout/candidaterule.h"
+#include "store/keepalive.h"
 
 #include <algorithm>
 #include <chrono>
@@ -102,7 +103,7 @@ void InstanceChecker::committed(const SimulatedNode &node, const Commit &commit)
     for (const Change &change : commit.changes) {
         const Record &record = *change.after;
         if (!m_isHealthy || record.author != node.author() || record.pathKind() != ResourceKind::Host
-            || record.isTombstone())
+            || record.isTombstone() || isMarkedExpired(record))
             continue;
         const Instance &instance = m_instances.at(record.path());
         if (now() > instance.healthyAt + newsTime / 2)

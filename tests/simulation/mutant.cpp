@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 70> mutantNames{{
+const std::array<MutantName, 71> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -51,6 +51,7 @@ const std::array<MutantName, 70> mutantNames{{
     {"mute-stop", Mutant::MuteStop},
     {"mute-failure", Mutant::MuteFailure},
     {"failure-as-stop", Mutant::FailureAsStop},
+    {"crash-as-stop", Mutant::CrashAsStop},
     {"forget-refusal", Mutant::ForgetRefusal},
     {"tolerate-more", Mutant::TolerateMore},
     {"report-by-heartbeat", Mutant::ReportByHeartbeat},

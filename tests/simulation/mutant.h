@@ -56,6 +56,7 @@ enum class Mutant : quint8 {
     MuteStop, ///< Instances do not report that they are stopped.
     MuteFailure, ///< Instances do not say that they have refused a candidate.
     FailureAsStop, ///< An instance that is stopped while it fails reports only the stop.
+    CrashAsStop, ///< An instance reports its crash as a stop.
     ForgetRefusal, ///< An instance loses its refusals when it is stopped.
     TolerateMore, ///< A rollout tolerates more failures than its client has asked for.
     ReportByHeartbeat, ///< A report also writes the host.
@@ -90,7 +91,7 @@ struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 70> mutantNames;
+extern const std::array<MutantName, 71> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

@@ -73,7 +73,7 @@ const RevertChecker::Config &RevertChecker::configIn(QByteArrayView text) const
     return m_configs.at(topLevelMember(text, "config").toUInt());
 }
 
-QByteArray RevertChecker::print(const ResourcePath &host, const Claims &claims)
+QByteArray RevertChecker::attributesOf(const Claims &claims)
 {
     QByteArrayList used;
     QByteArrayList refused;
@@ -84,10 +84,15 @@ QByteArray RevertChecker::print(const ResourcePath &host, const Claims &claims)
             refused.append(jsonString(claim.refused->pathText()) + R"(: {"cause": "exit", "version": )"
                            + jsonString(claim.refused->time.toUpdatedAt()) + '}');
     }
+    return R"("nesoi_rollout": 1, "using": {)" + used.join(',') + (refused.isEmpty() ? "" : R"(}, "refused": {)")
+        + refused.join(',') + '}';
+}
+
+QByteArray RevertChecker::print(const ResourcePath &host, const Claims &claims)
+{
     m_claims.push_back(claims);
-    return R"({"endpoints": {}, "nesoi_rollout": 1, "reap": 3600, "ttl": 3, "name": )" + jsonString(host.name())
-        + R"(, "claims": )" + QByteArray::number(m_claims.size() - 1) + R"(, "using": {)" + used.join(',')
-        + (refused.isEmpty() ? "" : R"(}, "refused": {)") + refused.join(',') + "}}";
+    return R"({"endpoints": {}, "reap": 3600, "ttl": 3, "name": )" + jsonString(host.name()) + R"(, "claims": )"
+        + QByteArray::number(m_claims.size() - 1) + ", " + attributesOf(claims) + '}';
 }
 
 RecordPointer RevertChecker::versionAt(const ResourcePath &application, HybridTime time) const

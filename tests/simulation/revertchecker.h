@@ -41,6 +41,7 @@ public:
     [[nodiscard]] const Config &configIn(QByteArrayView text) const;
     /// Returns the body of a host.
     [[nodiscard]] QByteArray print(const ResourcePath &host, const Claims &claims);
+    [[nodiscard]] static QByteArray attributesOf(const Claims &claims); ///< Without braces.
     /// Returns the last version before or at a time, on any node; may be null.
     [[nodiscard]] RecordPointer versionAt(const ResourcePath &application, HybridTime time) const;
 

@@ -54,6 +54,7 @@ SimulatedInstance::SimulatedInstance(Cluster &cluster, RolloutChecker &rollouts,
     , m_random(cluster.random().split())
     , m_host(std::move(host))
     , m_isOld(isOld)
+    , m_reporter(cluster, m_host, isOld)
     , m_process(newProcess({}, {Ledger::Memory()}))
     , m_nextStop(m_random.between(10 * second, sites ? 15 * minute : 2 * minute))
 {
@@ -79,8 +80,14 @@ void SimulatedInstance::tick()
         m_node = m_cluster.anyLive();
     if (m_sites)
         m_node = m_sites->nodeOf(m_host, m_node);
-    if (m_node)
+    if (m_node && m_reporter.hasFate() && m_reporter.isServing())
+        m_reporter.meetFate(*m_node, sharedAttributes(version()));
+    if (m_reporter.hasEnded())
+        return;
+    if (m_node) {
+        m_reporter.sendPending(*m_node);
         read();
+    }
     if (!m_application)
         return;
     if (isFailing())
@@ -264,6 +271,7 @@ void SimulatedInstance::followPlan()
 void SimulatedInstance::rename(const Program &program)
 {
     m_process.running = program;
+    m_process.base = m_application->version();
     m_process.rollbackSeenAt.reset();
     m_process.flaw = m_process.flaw == Flaw::None ? Flaw::None : flawOf(program);
     m_clockAhead.reset();
@@ -275,6 +283,8 @@ void SimulatedInstance::start(const Program &program)
     const bool wasHealthy = isHealthy();
     const bool isRolledBack = m_process.rollbackSeenAt.has_value();
     const Program last = m_process.running;
+    if (!last.version.isEmpty())
+        unregister(InstanceState::Restarting);
     rename(program);
     trace("starts with", program.config);
     restartProgram();
@@ -302,7 +312,6 @@ void SimulatedInstance::start(const Program &program)
 
 void SimulatedInstance::restartProgram()
 {
-    unregister();
     const Flaw flaw = flawOf(m_process.running);
     m_process.flaw = flaw;
     m_process.readyAt = now() + m_random.between(300 * millisecond, 2 * second);
@@ -331,7 +340,7 @@ void SimulatedInstance::showFlaw()
         noteFailure("exit");
         controller().exited({HostCause::Exit, "The program has exited."}, ruleTime());
     } else if (m_process.flaw == Flaw::Hang) {
-        m_checker.failed(m_host, m_process.running.config, m_isRegistered ? "expired" : "silent", false);
+        m_checker.failed(m_host, m_process.running.config, m_reporter.isServing() ? "expired" : "silent", false);
     }
 }
 
@@ -352,7 +361,7 @@ void SimulatedInstance::check()
         = std::min<Controller::Duration>(controller().checked(isHealthy(), ruleTime()), SimulatedRunner::ttl / 3);
     if (isHealthy())
         sendHeartbeat();
-    if (m_isRegistered && m_node)
+    if (m_reporter.isServing() && m_node)
         m_nextCheck = now() + pause / std::chrono::microseconds(1);
 }
 
@@ -366,7 +375,7 @@ void SimulatedInstance::stop()
     controller().judgeStop(ruleTime());
     controller().stop(ruleTime());
     m_process.refusal = has(Mutant::FailureAsStop) ? std::nullopt : ledger().refusal();
-    unregister();
+    unregister(InstanceState::Stopped);
     sendReport(!has(Mutant::MuteStop));
     m_checker.stopped(m_host);
     if (m_sites)
@@ -382,42 +391,48 @@ void SimulatedInstance::stop()
 
 // ---- The host
 
-void SimulatedInstance::unregister()
+void SimulatedInstance::unregister(InstanceState state)
 {
     m_checker.unhealthy(m_host);
-    if (std::exchange(m_isRegistered, false) && m_node)
-        m_node->write(m_host, std::nullopt);
+    m_reporter.leave(m_node, state, sharedAttributes(version()));
+}
+
+/// Returns what the host and the report of a state have in common.
+QByteArray SimulatedInstance::sharedAttributes(const QByteArray &usedVersion) const
+{
+    QByteArray text = R"("nesoi_rollout": 1, )" + attributeOfShop(host_attribute::used, jsonString(usedVersion));
+    if (m_process.refusal && !has(Mutant::MuteFailure))
+        text += ", " + refusedAttribute(*m_process.refusal);
+    if (m_sites)
+        text += R"(, "labels": [)" + jsonString(QByteArray(1, siteOf(m_host))) + ']';
+    if (m_process.lateState)
+        text += ", "
+            + attributeOfShop(host_attribute::late,
+                              jsonString(QByteArrayView(lateStateNames.at(size_t(*m_process.lateState)))));
+    return text;
 }
 
 void SimulatedInstance::sendHeartbeat()
 {
     if (!m_node)
         return;
-    QByteArray body = R"({"endpoints": {}, "nesoi_rollout": 1, "reap": 3600, "ttl": )"
-        + QByteArray::number(SimulatedRunner::ttl.count()) + R"(, "name": )" + jsonString(m_host.name()) + ", "
-        + attributeOfShop(host_attribute::used, jsonString(toByteArray(ledger().usedVersion())));
+    QByteArray body = R"({"endpoints": {}, "reap": 3600, "ttl": )" + QByteArray::number(SimulatedRunner::ttl.count())
+        + R"(, "name": )" + jsonString(m_host.name()) + ", " + sharedAttributes(toByteArray(ledger().usedVersion()));
     if (!m_isOld)
         body += R"(, "nesoi_turns": 1)";
     if (controller().isTrying())
         body += R"(, "nesoi_trial": )" + jsonString(m_process.trialId);
-    if (m_process.refusal && !has(Mutant::MuteFailure))
-        body += ", " + refusedAttribute(*m_process.refusal);
     if (m_sites) {
         const bool hasRefusedStored = m_checker.hasRefused(m_host, m_stored.version);
-        body += R"(, "labels": [)" + jsonString(QByteArray(1, siteOf(m_host))) + ']';
         m_sites->checker().beats(m_host, m_process.running.config,
                                  hasRefusedStored ? std::optional(m_stored.config) : std::nullopt);
     }
-    if (m_process.lateState)
-        body += ", "
-            + attributeOfShop(host_attribute::late,
-                              jsonString(QByteArrayView(lateStateNames.at(size_t(*m_process.lateState)))));
     noteClock();
     if (m_isOld)
         m_node->write(m_host, body + '}');
     else
         m_node->heartbeat(m_host, body + '}', m_heartbeats);
-    m_isRegistered = true;
+    m_reporter.noteHeartbeat();
 }
 
 void SimulatedInstance::sendReport(bool isStopped)

@@ -7,7 +7,9 @@
 #include "instancechecker.h"
 #include "simulatedrunner.h"
 #include "simulatedsites.h"
+#include "statereporter.h"
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
@@ -32,14 +34,19 @@ public:
     /// From now on it is not stopped, and takes the application of its node, even if that is older than what it had.
     void heal() { m_isHealed = true; }
     [[nodiscard]] const ResourcePath &host() const { return m_host; }
+    [[nodiscard]] StateReporter &reporter() { return m_reporter; }
     [[nodiscard]] const QByteArray &version() const { return m_process.running.version; }
     /// Returns the configuration that it runs, if that is a candidate.
     [[nodiscard]] std::optional<int> runningCandidate() const
     {
         return m_process.running.isCandidate ? std::optional(m_process.running.config) : std::nullopt;
     }
-    /// Only valid while it runs a program.
-    [[nodiscard]] RecordVersion applicationVersion() const { return m_application->version(); }
+    /// Only valid while it runs a program. An older application from a node that is behind does not count, because the
+    /// instance keeps its candidate then.
+    [[nodiscard]] RecordVersion applicationVersion() const
+    {
+        return std::max(m_process.base, m_application->version());
+    }
 
 private:
     struct Program {
@@ -63,6 +70,7 @@ private:
         Offer offered{}; ///< In the last rollout that the rule has accepted.
         SharedOffer candidate{}; ///< Of the rule; may be null.
         Program running{};
+        RecordVersion base{}; ///< The application at the time when the program got its version.
         VirtualTime asksAt = 0; ///< For its place as a latecomer.
         std::optional<VirtualTime> rollbackSeenAt{}; ///< Or its last turns.
         std::optional<RefusedVersion> refusal{}; ///< What the host reports.
@@ -91,7 +99,8 @@ private:
     void noteFailure(const char *cause);
     void check();
     void stop();
-    void unregister();
+    void unregister(InstanceState state);
+    [[nodiscard]] QByteArray sharedAttributes(const QByteArray &usedVersion) const;
     void sendHeartbeat();
     void sendReport(bool isStopped);
     void noteClock();
@@ -113,6 +122,7 @@ private:
     Random m_random;
     const ResourcePath m_host;
     const bool m_isOld;
+    StateReporter m_reporter;
     SimulatedNode *m_node = nullptr;
     RecordPointer m_application; ///< As in the cache, it outlasts a stop.
     Program m_stored; ///< Of m_application.
@@ -122,7 +132,6 @@ private:
     HeartbeatState m_heartbeats;
     VirtualTime m_nextStop = 0;
     VirtualTime m_nextStart = 0;
-    bool m_isRegistered = false;
     bool m_isHealed = false;
 };
 

@@ -20,6 +20,11 @@ constexpr double meanChangePause = 8 * second;
 constexpr VirtualTime maxExitDelay = 2 * second;
 constexpr std::chrono::seconds fallbackTime{4}; // An instance has noticed the exit by then.
 
+ResourcePath hostOfInstance(size_t index)
+{
+    return *RevertChecker::service().member(QByteArray::number(index).prepend('w'));
+}
+
 bool isRevertDecision(const LeaderWrites &decision)
 {
     const WriteRequest &first = decision.writes.front();
@@ -48,6 +53,7 @@ SimulatedReverts::SimulatedReverts(Cluster &cluster)
     drive();
     for (size_t index = 0; index < m_instances.size(); ++index) {
         Instance &instance = m_instances.at(index);
+        instance.reporter = std::make_unique<StateReporter>(cluster, hostOfInstance(index), false);
         instance.watches.resize(index + 2 < m_instances.size() ? 2 : 1);
         startRunner(instance, std::vector<Ledger::Memory>(instance.watches.size()));
         tick(index);
@@ -142,10 +148,16 @@ void SimulatedReverts::tick(size_t index)
     if (!instance.node || !instance.node->isServing() || instance.node->isLeaving() || m_random.chance(0.03))
         instance.node = m_cluster.anyLive();
     const bool hasLink = instance.node && (now >= instance.silentUntil || m_isHealed);
+    StateReporter &reporter = *instance.reporter;
+    if (hasLink && reporter.hasFate() && reporter.isServing())
+        reporter.meetFate(*instance.node, RevertChecker::attributesOf(instance.claims));
+    if (reporter.hasEnded())
+        return;
     for (size_t application = 0; hasLink && application < instance.watches.size(); ++application)
         receive(instance, application);
-    runProgram(index);
-    if (hasLink && instance.runner->controller().isRunning())
+    if (const std::optional<InstanceState> state = runProgram(index))
+        reporter.leave(hasLink ? instance.node : nullptr, *state, RevertChecker::attributesOf(instance.claims));
+    else if (hasLink && instance.runner->controller().isRunning())
         sendHeartbeat(index);
 }
 
@@ -171,17 +183,21 @@ void SimulatedReverts::receive(Instance &instance, size_t application)
     instance.runner->ledger(application).store(offer);
 }
 
-/// The program is healthy while it runs, but exits soon if one of its configurations hits it.
-void SimulatedReverts::runProgram(size_t index)
+/// The program is healthy while it runs, but exits soon if one of its configurations hits it. Returns the state to
+/// report if it has exited.
+std::optional<InstanceState> SimulatedReverts::runProgram(size_t index)
 {
     Instance &instance = m_instances.at(index);
     const VirtualTime now = m_cluster.timeline().now();
-    if (instance.exitsAt && now >= *instance.exitsAt)
+    const bool wasRunning = instance.runner->controller().isRunning();
+    if (instance.exitsAt && now >= *instance.exitsAt && !instance.reporter->hasFate())
         instance.runner->controller().exited({HostCause::Exit, "The program has exited."}, instance.runner->now());
-    if (instance.runner->controller().program() == Controller::Program::Stopping) // A supervisor starts it again.
+    const bool hasCrashed = instance.runner->controller().program() == Controller::Program::Stopping;
+    if (hasCrashed) // A supervisor starts it again.
         startRunner(instance, instance.runner->memories());
     SimulatedRunner &runner = *instance.runner;
-    if (runner.followPlan()) {
+    const bool hasStarted = runner.followPlan();
+    if (hasStarted) {
         instance.exitsAt.reset();
         for (size_t application = 0; application < instance.watches.size(); ++application) {
             if (index < m_checker.config(std::stoul(runner.ledger(application).written()->configuration.bytes)).hits)
@@ -190,6 +206,9 @@ void SimulatedReverts::runProgram(size_t index)
     }
     if (runner.controller().isRunning())
         runner.controller().checked(true, runner.now());
+    if (hasCrashed)
+        return InstanceState::Crashed;
+    return wasRunning && hasStarted ? std::optional(InstanceState::Restarting) : std::nullopt;
 }
 
 void SimulatedReverts::sendHeartbeat(size_t index)
@@ -204,11 +223,12 @@ void SimulatedReverts::sendHeartbeat(size_t index)
             truth.refused = watch.versions.at(refusal->version);
         claims.at(application) = watch.lie.value_or(truth);
     }
-    const ResourcePath host = *RevertChecker::service().member(QByteArray::number(index).prepend('w'));
+    const ResourcePath host = hostOfInstance(index);
     if (claims != instance.claims)
         instance.body = m_checker.print(host, claims);
     instance.claims = claims;
     instance.node->heartbeat(host, instance.body, instance.heartbeats);
+    instance.reporter->noteHeartbeat();
 }
 
 /// Lets all instances claim that they have refused their version, and run the one before it or an older one.
@@ -292,6 +312,15 @@ void SimulatedReverts::change(SimulatedNode &node, size_t application)
 }
 
 // ---- The end
+
+std::vector<StateReporter *> SimulatedReverts::reporters()
+{
+    std::vector<StateReporter *> all;
+    all.reserve(m_instances.size());
+    for (const Instance &instance : m_instances)
+        all.push_back(instance.reporter.get());
+    return all;
+}
 
 std::optional<QByteArray> SimulatedReverts::trouble() const
 {

@@ -5,6 +5,7 @@
 
 #include "revertchecker.h"
 #include "simulatedrunner.h"
+#include "statereporter.h"
 
 #include <array>
 #include <map>
@@ -27,6 +28,7 @@ public:
     void heal() { m_isHealed = true; } ///< Stops the clients, and keeps the instances running.
     /// Returns what is wrong if the nodes differ, or if a revert is missing.
     [[nodiscard]] std::optional<QByteArray> trouble() const;
+    [[nodiscard]] std::vector<StateReporter *> reporters();
     [[nodiscard]] qsizetype count() const { return m_checker.count(); }
 
 private:
@@ -41,6 +43,7 @@ private:
         SimulatedNode *node = nullptr;
         std::vector<Watch> watches{};
         std::unique_ptr<SimulatedRunner> runner{};
+        std::unique_ptr<StateReporter> reporter{};
         std::optional<VirtualTime> exitsAt{};
         RevertChecker::Claims claims{};
         QByteArray body{}; ///< With these claims.
@@ -60,7 +63,7 @@ private:
     void tick(size_t index);
     void startRunner(Instance &instance, const std::vector<Ledger::Memory> &memories);
     static void receive(Instance &instance, size_t application);
-    void runProgram(size_t index);
+    [[nodiscard]] std::optional<InstanceState> runProgram(size_t index);
     void sendHeartbeat(size_t index);
     void lie(size_t application);
 

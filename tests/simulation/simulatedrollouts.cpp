@@ -292,6 +292,15 @@ SimulatedConfig SimulatedRollouts::randomConfig()
 
 // ---- The end
 
+std::vector<StateReporter *> SimulatedRollouts::reporters()
+{
+    std::vector<StateReporter *> all;
+    all.reserve(m_instances.size());
+    for (SimulatedInstance &instance : m_instances)
+        all.push_back(&instance.reporter());
+    return all;
+}
+
 void SimulatedRollouts::heal()
 {
     m_isHealed = true;

@@ -43,6 +43,7 @@ public:
 
     /// Returns what is wrong if a rollout has not ended on all nodes, or if an instance does not use the application.
     [[nodiscard]] std::optional<QByteArray> trouble();
+    [[nodiscard]] std::vector<StateReporter *> reporters();
     [[nodiscard]] Hooks &hooks() { return m_hooks; }
     [[nodiscard]] RolloutChecker &checker() { return m_checker; }
     [[nodiscard]] InstanceChecker &instanceChecker() { return m_instanceChecker; }

@@ -310,6 +310,20 @@ void runUntilSettled(Cluster &cluster, int seconds, const std::function<std::opt
     }
 }
 
+/// Leaves the instances in different states, which all nodes must then know.
+void checkStates(Cluster &cluster, const std::vector<StateReporter *> &reporters, const ResourcePath &application)
+{
+    for (StateReporter *reporter : reporters)
+        reporter->chooseFate();
+    runUntilSettled(cluster, 3, [&]() -> std::optional<QByteArray> {
+        for (const StateReporter *reporter : reporters) {
+            if (std::optional<QByteArray> trouble = reporter->trouble(application))
+                return trouble;
+        }
+        return std::nullopt;
+    });
+}
+
 Verdict runReverts(const Scenario &scenario, const TraceLog::Listener &trace)
 {
     Cluster cluster(settingsOf(scenario, trace));
@@ -323,9 +337,11 @@ Verdict runReverts(const Scenario &scenario, const TraceLog::Listener &trace)
     faults.heal();
     reverts.heal();
     runUntilSettled(cluster, 10, [&] { return reverts.trouble(); });
+    const VirtualTime healing = cluster.timeline().now() - end;
+    checkStates(cluster, reverts.reporters(), RevertChecker::applications().front());
     return {.violation = cluster.writeChecker().violation(),
             .writes = cluster.writeChecker().acknowledgedCount(),
-            .healing = cluster.timeline().now() - end,
+            .healing = healing,
             .reverts = reverts.count()};
 }
 
@@ -355,9 +371,11 @@ Verdict runRollouts(const Scenario &scenario, const TraceLog::Listener &trace)
         const std::optional<QByteArray> trouble = rollouts.trouble();
         return !trouble && protection ? protection->trouble() : trouble;
     });
+    const VirtualTime healing = cluster.timeline().now() - end;
+    checkStates(cluster, rollouts.reporters(), RolloutChecker::application());
     return {.violation = checker.violation(),
             .writes = checker.acknowledgedCount(),
-            .healing = cluster.timeline().now() - end,
+            .healing = healing,
             .promoted = rollouts.checker().count(RolloutState::Promoted),
             .takenBack = rollouts.checker().count(RolloutState::TakenBack)};
 }

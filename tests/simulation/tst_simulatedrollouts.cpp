@@ -153,14 +153,15 @@ private Q_SLOTS:
               };
         add(Mutant::RollOutCutOff, "partition", "no majority");
         add(Mutant::TryOutOfTurn, "none", "tries it");
-        add(Mutant::ReturnOutOfTurn, "none", "returns", 2);
+        add(Mutant::ReturnOutOfTurn, "none", "returns", 4);
         add(Mutant::ReturnAtNextRollout, "none", "returns in the next rollout", 5);
-        add(Mutant::NoSubstitute, "none", "without an instance that has baked", 2);
+        add(Mutant::NoSubstitute, "none", "without an instance that has baked", 3);
         add(Mutant::MuteStop, "none", "is good, and fails");
-        add(Mutant::MuteFailure, "none", "a wrong cause", 2);
-        add(Mutant::FailureAsStop, "none", "step 1 with more failures", 6);
-        add(Mutant::ForgetRefusal, "none", "starts again", 2);
-        add(Mutant::TolerateMore, "none", "more failures than it tolerates");
+        add(Mutant::MuteFailure, "none", "a wrong cause", 3);
+        add(Mutant::FailureAsStop, "none", "step 1 with more failures", 14);
+        add(Mutant::CrashAsStop, "none", "is crashed, but stopped", 5);
+        add(Mutant::ForgetRefusal, "none", "starts again", 6);
+        add(Mutant::TolerateMore, "none", "more failures than it tolerates", 2);
         add(Mutant::ReportByHeartbeat, "none", "is made alive");
         isProtected = true;
         add(Mutant::SkipPolicy, "none", "becomes the application");
@@ -168,9 +169,9 @@ private Q_SLOTS:
         add(Mutant::KeepProposalId, "none", "another candidate or base");
         add(Mutant::RebaseProposal, "none", "another candidate or base");
         add(Mutant::NeverStart, "none", "is still waiting");
-        add(Mutant::MissingAsZero, "none", "without a good reading", 8);
+        add(Mutant::MissingAsZero, "none", "without a good reading", 97);
         add(Mutant::CachedReading, "none", "without a good reading");
-        add(Mutant::MeasureOthers, "none", "with a bad metric", 3);
+        add(Mutant::MeasureOthers, "none", "with a bad metric", 6);
     }
     void aBrokenRuleIsCaught()
     {
@@ -184,7 +185,8 @@ private Q_SLOTS:
                                 .mutant = mutant,
                                 .hasRollouts = true,
                                 .isProtected = isProtected};
-        QVERIFY(isCaught(scenario, 60, [&](const QByteArray &text) { return text.contains(violation); }));
+        // Only about 1 % of the seeds catch MissingAsZero.
+        QVERIFY(isCaught(scenario, 400, [&](const QByteArray &text) { return text.contains(violation); }));
     }
 };
 

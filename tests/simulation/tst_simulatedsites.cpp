@@ -54,13 +54,13 @@ private Q_SLOTS:
         };
         add(Mutant::SwapWaves, "out of order");
         add(Mutant::TryOutOfTurn, "tries while");
-        add(Mutant::BlameLostSite, "is blamed for a lost link", 10);
-        add(Mutant::LoseCanary, "counts as lost");
+        add(Mutant::BlameLostSite, "is blamed for a lost link", 13);
+        add(Mutant::LoseCanary, "counts as lost", 3);
         add(Mutant::LeaveOutMore, "leaves out more sites");
-        add(Mutant::ReturnTogether, "returns while");
+        add(Mutant::ReturnTogether, "returns while", 8);
         add(Mutant::LateTogether, "catches up while", 3);
         add(Mutant::LateForever, "does not use the application", 3);
-        add(Mutant::IgnoreRefusal, "has refused");
+        add(Mutant::IgnoreRefusal, "has refused", 5);
         add(Mutant::ForgetRefusal, "starts again");
         add(Mutant::KeepWaves, "waits for a direct write");
     }
