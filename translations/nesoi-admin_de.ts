@@ -4239,6 +4239,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
         <translation>Gestörte Instanzen erhalten die Änderung, sobald sie gespeichert ist. In einem Rollout können sie sie nicht testen.</translation>
     </message>
+    <message>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
+        <translation>Diese Änderung baut auf einer Version auf, die Instanzen abgelehnt haben. Wenn sie die Ursache nicht behebt, schlägt auch sie fehl. Der Tab „Status“ führt zurück zur funktionierenden Version.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4607,6 +4611,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A floor holds this host, so clients still use it.</source>
         <translation>Eine Untergrenze hält diesen Host. Clients nutzen ihn also noch.</translation>
     </message>
+    <message>
+        <source>This returns to the last version that worked, and undoes all later changes.</source>
+        <translation>Dies stellt die letzte funktionierende Version wieder her und macht alle späteren Änderungen rückgängig.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4947,6 +4955,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>To approve, you need write permission on the application.</source>
         <translation>Zum Genehmigen brauchen Sie die Schreibberechtigung für die Anwendung.</translation>
+    </message>
+    <message>
+        <source>These instances may pass without loading the file: %1.</source>
+        <translation>Diese Instanzen könnten bestehen, ohne die Datei zu laden: %1.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>Diese Standorte haben keine laufende Instanz: %1.</translation>
+    </message>
+    <message>
+        <source>These services get the change untested: %1.</source>
+        <translation>Diese Dienste erhalten die Änderung ungetestet: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try these patches: %1.</source>
+        <translation>Keine Instanz kann diese Patches ausprobieren: %1.</translation>
+    </message>
+    <message>
+        <source>No instance could try the change when it was proposed.</source>
+        <translation>Als die Änderung vorgeschlagen wurde, konnte keine Instanz sie ausprobieren.</translation>
     </message>
 </context>
 <context>
@@ -7186,6 +7214,34 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>A person other than its author must review and approve it.</source>
         <translation>Eine andere Person als der Autor muss ihn prüfen und genehmigen.</translation>
+    </message>
+    <message>
+        <source>Host names that several instances use: %1.</source>
+        <translation>Hostnamen, die mehrere Instanzen verwenden: %1.</translation>
+    </message>
+    <message>
+        <source>Give each instance its own name.</source>
+        <translation>Geben Sie jeder Instanz einen eigenen Namen.</translation>
+    </message>
+    <message>
+        <source>Instances whose reload keeps failing: %1.</source>
+        <translation>Instanzen, bei denen das Neuladen wiederholt fehlschlägt: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that cannot render a template: %1.</source>
+        <translation>Instanzen, die eine Vorlage nicht ausfüllen können: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose file was edited or deleted outside of Nesoi: %1.</source>
+        <translation>Instanzen, deren Datei außerhalb von Nesoi bearbeitet oder gelöscht wurde: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose health keeps changing: %1.</source>
+        <translation>Instanzen, deren Zustand ständig wechselt: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that are waiting for their configuration: %1.</source>
+        <translation>Instanzen, die auf ihre Konfiguration warten: %1.</translation>
     </message>
 </context>
 <context>

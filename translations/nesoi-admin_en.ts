@@ -4239,6 +4239,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
         <translation>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</translation>
     </message>
+    <message>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
+        <translation>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4607,6 +4611,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A floor holds this host, so clients still use it.</source>
         <translation>A floor holds this host, so clients still use it.</translation>
     </message>
+    <message>
+        <source>This returns to the last version that worked, and undoes all later changes.</source>
+        <translation>This returns to the last version that worked, and undoes all later changes.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4947,6 +4955,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>To approve, you need write permission on the application.</source>
         <translation>To approve, you need write permission on the application.</translation>
+    </message>
+    <message>
+        <source>These instances may pass without loading the file: %1.</source>
+        <translation>These instances may pass without loading the file: %1.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>These sites have no live instance: %1.</translation>
+    </message>
+    <message>
+        <source>These services get the change untested: %1.</source>
+        <translation>These services get the change untested: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try these patches: %1.</source>
+        <translation>No instance can try these patches: %1.</translation>
+    </message>
+    <message>
+        <source>No instance could try the change when it was proposed.</source>
+        <translation>No instance could try the change when it was proposed.</translation>
     </message>
 </context>
 <context>
@@ -7186,6 +7214,34 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>A person other than its author must review and approve it.</source>
         <translation>A person other than its author must review and approve it.</translation>
+    </message>
+    <message>
+        <source>Host names that several instances use: %1.</source>
+        <translation>Host names that several instances use: %1.</translation>
+    </message>
+    <message>
+        <source>Give each instance its own name.</source>
+        <translation>Give each instance its own name.</translation>
+    </message>
+    <message>
+        <source>Instances whose reload keeps failing: %1.</source>
+        <translation>Instances whose reload keeps failing: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that cannot render a template: %1.</source>
+        <translation>Instances that cannot render a template: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose file was edited or deleted outside of Nesoi: %1.</source>
+        <translation>Instances whose file was edited or deleted outside of Nesoi: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose health keeps changing: %1.</source>
+        <translation>Instances whose health keeps changing: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that are waiting for their configuration: %1.</source>
+        <translation>Instances that are waiting for their configuration: %1.</translation>
     </message>
 </context>
 <context>

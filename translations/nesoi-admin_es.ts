@@ -4239,6 +4239,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
         <translation>Las instancias con fallos reciben este cambio cuando se guarda. No pueden probarlo en un despliegue.</translation>
     </message>
+    <message>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
+        <translation>Este cambio se basa en una versión que algunas instancias han rechazado. Si no corrige la causa, también fallará. La pestaña «Estado» permite volver a la versión que funciona.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4607,6 +4611,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A floor holds this host, so clients still use it.</source>
         <translation>Un mínimo retiene este host, así que los clientes aún lo usan.</translation>
     </message>
+    <message>
+        <source>This returns to the last version that worked, and undoes all later changes.</source>
+        <translation>Esto vuelve a la última versión que funcionó y deshace todos los cambios posteriores.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4947,6 +4955,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>To approve, you need write permission on the application.</source>
         <translation>Para aprobar, necesita permiso de escritura en la aplicación.</translation>
+    </message>
+    <message>
+        <source>These instances may pass without loading the file: %1.</source>
+        <translation>Estas instancias pueden superar la prueba sin cargar el archivo: %1.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>Estos sitios no tienen ninguna instancia activa: %1.</translation>
+    </message>
+    <message>
+        <source>These services get the change untested: %1.</source>
+        <translation>Estos servicios reciben el cambio sin probar: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try these patches: %1.</source>
+        <translation>Ninguna instancia puede probar estos parches: %1.</translation>
+    </message>
+    <message>
+        <source>No instance could try the change when it was proposed.</source>
+        <translation>Ninguna instancia podía probar el cambio cuando se propuso.</translation>
     </message>
 </context>
 <context>
@@ -7186,6 +7214,34 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>A person other than its author must review and approve it.</source>
         <translation>Debe revisarlo y aprobarlo una persona distinta de su autor.</translation>
+    </message>
+    <message>
+        <source>Host names that several instances use: %1.</source>
+        <translation>Nombres de host que usan varias instancias: %1.</translation>
+    </message>
+    <message>
+        <source>Give each instance its own name.</source>
+        <translation>Asigne a cada instancia su propio nombre.</translation>
+    </message>
+    <message>
+        <source>Instances whose reload keeps failing: %1.</source>
+        <translation>Instancias cuya recarga sigue fallando: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that cannot render a template: %1.</source>
+        <translation>Instancias que no pueden procesar una plantilla: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose file was edited or deleted outside of Nesoi: %1.</source>
+        <translation>Instancias cuyo archivo se editó o eliminó fuera de Nesoi: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose health keeps changing: %1.</source>
+        <translation>Instancias cuyo estado de salud cambia continuamente: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that are waiting for their configuration: %1.</source>
+        <translation>Instancias que esperan su configuración: %1.</translation>
     </message>
 </context>
 <context>

@@ -4239,6 +4239,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
         <translation>Les instances défaillantes reçoivent la modification une fois enregistrée. Elles ne peuvent pas l’essayer dans un déploiement.</translation>
     </message>
+    <message>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
+        <translation>Cette modification repose sur une version que des instances ont refusée. Si elle n’en corrige pas la cause, elle échouera aussi. L’onglet «&#xa0;Statut&#xa0;» permet de revenir à la version qui fonctionne.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4607,6 +4611,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A floor holds this host, so clients still use it.</source>
         <translation>Un plancher retient cet hôte. Les clients l’utilisent donc encore.</translation>
     </message>
+    <message>
+        <source>This returns to the last version that worked, and undoes all later changes.</source>
+        <translation>Cela rétablit la dernière version qui fonctionnait et annule toutes les modifications ultérieures.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4947,6 +4955,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>To approve, you need write permission on the application.</source>
         <translation>Pour approuver, il faut l’autorisation d’écriture sur l’application.</translation>
+    </message>
+    <message>
+        <source>These instances may pass without loading the file: %1.</source>
+        <translation>Ces instances peuvent réussir sans charger le fichier&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>Ces sites n’ont aucune instance active&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>These services get the change untested: %1.</source>
+        <translation>Ces services reçoivent la modification sans test&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try these patches: %1.</source>
+        <translation>Aucune instance ne peut essayer ces patchs&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>No instance could try the change when it was proposed.</source>
+        <translation>Aucune instance ne pouvait essayer la modification lorsqu’elle a été proposée.</translation>
     </message>
 </context>
 <context>
@@ -7186,6 +7214,34 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>A person other than its author must review and approve it.</source>
         <translation>Une autre personne que son auteur doit le vérifier et l’approuver.</translation>
+    </message>
+    <message>
+        <source>Host names that several instances use: %1.</source>
+        <translation>Noms d’hôte utilisés par plusieurs instances&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Give each instance its own name.</source>
+        <translation>Donnez à chaque instance son propre nom.</translation>
+    </message>
+    <message>
+        <source>Instances whose reload keeps failing: %1.</source>
+        <translation>Instances dont le rechargement échoue sans cesse&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that cannot render a template: %1.</source>
+        <translation>Instances qui ne peuvent pas générer un modèle&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose file was edited or deleted outside of Nesoi: %1.</source>
+        <translation>Instances dont le fichier a été modifié ou supprimé hors de Nesoi&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose health keeps changing: %1.</source>
+        <translation>Instances dont l’état de santé change sans cesse&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that are waiting for their configuration: %1.</source>
+        <translation>Instances qui attendent leur configuration&#xa0;: %1.</translation>
     </message>
 </context>
 <context>

@@ -4175,6 +4175,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
         <translation>異常なインスタンスには、保存後にこの変更が届きます。ロールアウトで試すことはできません。</translation>
     </message>
+    <message>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
+        <translation>この変更は、インスタンスが拒否したバージョンに基づいています。原因を修正しない限り、この変更も失敗します。「ステータス」タブから正常に動作するバージョンに戻せます。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4530,6 +4534,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A floor holds this host, so clients still use it.</source>
         <translation>このホストは下限により保持されており、クライアントがまだ使用しています。</translation>
     </message>
+    <message>
+        <source>This returns to the last version that worked, and undoes all later changes.</source>
+        <translation>最後に正常に動作したバージョンに戻し、それ以降の変更をすべて取り消します。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4868,6 +4876,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>To approve, you need write permission on the application.</source>
         <translation>承認するには、アプリケーションの書き込み権限が必要です。</translation>
+    </message>
+    <message>
+        <source>These instances may pass without loading the file: %1.</source>
+        <translation>次のインスタンスはファイルを読み込まずに合格する可能性があります: %1。</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>次のサイトには稼働中のインスタンスがありません: %1。</translation>
+    </message>
+    <message>
+        <source>These services get the change untested: %1.</source>
+        <translation>次のサービスには未テストのまま変更が適用されます: %1。</translation>
+    </message>
+    <message>
+        <source>No instance can try these patches: %1.</source>
+        <translation>次のパッチを試せるインスタンスがありません: %1。</translation>
+    </message>
+    <message>
+        <source>No instance could try the change when it was proposed.</source>
+        <translation>提案の時点で、この変更を試せるインスタンスはありませんでした。</translation>
     </message>
 </context>
 <context>
@@ -7085,6 +7113,34 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>A person other than its author must review and approve it.</source>
         <translation>作成者以外の人が確認して承認する必要があります。</translation>
+    </message>
+    <message>
+        <source>Host names that several instances use: %1.</source>
+        <translation>複数のインスタンスが使用しているホスト名: %1 件。</translation>
+    </message>
+    <message>
+        <source>Give each instance its own name.</source>
+        <translation>各インスタンスに固有の名前を付けてください。</translation>
+    </message>
+    <message>
+        <source>Instances whose reload keeps failing: %1.</source>
+        <translation>再読み込みに失敗し続けているインスタンス: %1 件。</translation>
+    </message>
+    <message>
+        <source>Instances that cannot render a template: %1.</source>
+        <translation>テンプレートを展開できないインスタンス: %1 件。</translation>
+    </message>
+    <message>
+        <source>Instances whose file was edited or deleted outside of Nesoi: %1.</source>
+        <translation>ファイルが Nesoi の外部で編集または削除されたインスタンス: %1 件。</translation>
+    </message>
+    <message>
+        <source>Instances whose health keeps changing: %1.</source>
+        <translation>正常と異常を繰り返しているインスタンス: %1 件。</translation>
+    </message>
+    <message>
+        <source>Instances that are waiting for their configuration: %1.</source>
+        <translation>設定を待っているインスタンス: %1 件。</translation>
     </message>
 </context>
 <context>

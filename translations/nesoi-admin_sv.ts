@@ -4239,6 +4239,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
         <translation>Felande instanser får ändringen när den har sparats. De kan inte prova den i en utrullning.</translation>
     </message>
+    <message>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
+        <translation>Ändringen bygger på en version som instanser har avvisat. Om den inte åtgärdar orsaken misslyckas den också. Fliken ”Status” leder tillbaka till versionen som fungerar.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4607,6 +4611,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A floor holds this host, so clients still use it.</source>
         <translation>En miniminivå håller kvar värden, så klienter använder den fortfarande.</translation>
     </message>
+    <message>
+        <source>This returns to the last version that worked, and undoes all later changes.</source>
+        <translation>Detta återgår till den senaste versionen som fungerade och ångrar alla senare ändringar.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4947,6 +4955,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>To approve, you need write permission on the application.</source>
         <translation>För att godkänna behöver du skrivbehörighet till applikationen.</translation>
+    </message>
+    <message>
+        <source>These instances may pass without loading the file: %1.</source>
+        <translation>Dessa instanser kan klara steget utan att läsa in filen: %1.</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>Dessa platser har ingen aktiv instans: %1.</translation>
+    </message>
+    <message>
+        <source>These services get the change untested: %1.</source>
+        <translation>Dessa tjänster får ändringen otestad: %1.</translation>
+    </message>
+    <message>
+        <source>No instance can try these patches: %1.</source>
+        <translation>Ingen instans kan prova dessa patchar: %1.</translation>
+    </message>
+    <message>
+        <source>No instance could try the change when it was proposed.</source>
+        <translation>Ingen instans kunde prova ändringen när den föreslogs.</translation>
     </message>
 </context>
 <context>
@@ -7186,6 +7214,34 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>A person other than its author must review and approve it.</source>
         <translation>Någon annan än författaren måste granska och godkänna den.</translation>
+    </message>
+    <message>
+        <source>Host names that several instances use: %1.</source>
+        <translation>Värdnamn som flera instanser använder: %1.</translation>
+    </message>
+    <message>
+        <source>Give each instance its own name.</source>
+        <translation>Ge varje instans ett eget namn.</translation>
+    </message>
+    <message>
+        <source>Instances whose reload keeps failing: %1.</source>
+        <translation>Instanser vars omladdning fortsätter att misslyckas: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that cannot render a template: %1.</source>
+        <translation>Instanser som inte kan fylla i en mall: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose file was edited or deleted outside of Nesoi: %1.</source>
+        <translation>Instanser vars fil har redigerats eller tagits bort utanför Nesoi: %1.</translation>
+    </message>
+    <message>
+        <source>Instances whose health keeps changing: %1.</source>
+        <translation>Instanser vars hälsa ständigt växlar: %1.</translation>
+    </message>
+    <message>
+        <source>Instances that are waiting for their configuration: %1.</source>
+        <translation>Instanser som väntar på sin konfiguration: %1.</translation>
     </message>
 </context>
 <context>

@@ -4175,6 +4175,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Unhealthy instances get this change once it is stored. They cannot try it in a rollout.</source>
         <translation>异常实例会在更改保存后收到它，无法在灰度发布中试用。</translation>
     </message>
+    <message>
+        <source>This change builds on a version that instances have refused. Unless it fixes the cause, it will fail too. The tab “Status” leads back to the version that works.</source>
+        <translation>此更改基于已被实例拒绝的版本。除非它修复了原因，否则同样会失败。可通过“状态”选项卡回到正常工作的版本。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PlanModel</name>
@@ -4530,6 +4534,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A floor holds this host, so clients still use it.</source>
         <translation>此主机因下限而保留，客户端仍在使用它。</translation>
     </message>
+    <message>
+        <source>This returns to the last version that worked, and undoes all later changes.</source>
+        <translation>这将回到最后一个正常工作的版本，并撤销之后的所有更改。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PoliciesPage</name>
@@ -4868,6 +4876,26 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>To approve, you need write permission on the application.</source>
         <translation>批准需要该应用的写入权限。</translation>
+    </message>
+    <message>
+        <source>These instances may pass without loading the file: %1.</source>
+        <translation>这些实例可能未加载文件就通过：%1。</translation>
+    </message>
+    <message>
+        <source>These sites have no live instance: %1.</source>
+        <translation>这些站点没有存活的实例：%1。</translation>
+    </message>
+    <message>
+        <source>These services get the change untested: %1.</source>
+        <translation>这些服务将收到未经测试的更改：%1。</translation>
+    </message>
+    <message>
+        <source>No instance can try these patches: %1.</source>
+        <translation>没有实例可以试用这些补丁：%1。</translation>
+    </message>
+    <message>
+        <source>No instance could try the change when it was proposed.</source>
+        <translation>提出此更改时，没有实例可以试用它。</translation>
     </message>
 </context>
 <context>
@@ -7085,6 +7113,34 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>A person other than its author must review and approve it.</source>
         <translation>必须由作者以外的人检查并批准。</translation>
+    </message>
+    <message>
+        <source>Host names that several instances use: %1.</source>
+        <translation>被多个实例使用的主机名：%1 个。</translation>
+    </message>
+    <message>
+        <source>Give each instance its own name.</source>
+        <translation>请为每个实例指定不同的名称。</translation>
+    </message>
+    <message>
+        <source>Instances whose reload keeps failing: %1.</source>
+        <translation>重新加载持续失败的实例：%1 个。</translation>
+    </message>
+    <message>
+        <source>Instances that cannot render a template: %1.</source>
+        <translation>无法渲染模板的实例：%1 个。</translation>
+    </message>
+    <message>
+        <source>Instances whose file was edited or deleted outside of Nesoi: %1.</source>
+        <translation>文件在 Nesoi 之外被编辑或删除的实例：%1 个。</translation>
+    </message>
+    <message>
+        <source>Instances whose health keeps changing: %1.</source>
+        <translation>健康状态反复变化的实例：%1 个。</translation>
+    </message>
+    <message>
+        <source>Instances that are waiting for their configuration: %1.</source>
+        <translation>正在等待配置的实例：%1 个。</translation>
     </message>
 </context>
 <context>

@@ -154,7 +154,7 @@ void Console::countProblems()
             ++m_problems[placeOfEntry({.path = path}).page];
     }
     const auto needsApproval = [](const AttentionEntry &entry) {
-        return entry.type == "rollout-waiting"
+        return entry.type == StatusType::RolloutWaiting
             && entry.details[u"approved"].toInt() < entry.details[u"approvals"].toInt();
     };
     m_window.setBadge(pageId::overview,

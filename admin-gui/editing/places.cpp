@@ -66,21 +66,22 @@ Place placeOfChange(const QByteArray &path, qint64 updatedAt)
 
 Place placeOfEntry(const AttentionEntry &entry)
 {
-    static const QByteArrayList aboutLatestChange{"version-refused", "revert-blocked",      "emergency-write",
-                                                  "stored-untested", "application-deleted", "policy-deleted"};
+    using enum StatusType;
     const auto detail = [&entry](QStringView key) { return entry.details[key].toString().toLatin1(); };
-    if (entry.type == "cluster-open")
+    if (entry.type == ClusterOpen)
         return {pageId::tokens};
     const auto path = ResourcePath::parse(entry.path);
     if (!path || entry.path.startsWith("/cluster"))
         return placeOfMember(entry.member());
     if (const auto changedAt = parseTime(detail(u"changed_at")))
-        return placeOfChange(detail(u"application"), *changedAt);
-    if (aboutLatestChange.contains(entry.type))
+        return placeOfChange(entry.blamedPath(), *changedAt);
+    if (entry.isOneOf(
+            {VersionRefused, RevertBlocked, EmergencyWrite, StoredUntested, ApplicationDeleted, PolicyDeleted}))
         return placeOfChange(entry.path);
-    if (entry.type == "version-reverted")
+    if (entry.type == VersionReverted)
         return placeOfChange(entry.path, changeBeforeLatest);
-    if (entry.type == "version-outdated" || entry.type == "version-kept" || entry.type == "patch-ignored")
+    if (path->kind() == ResourceKind::Application
+        && entry.isOneOf({VersionOutdated, VersionKept, PatchIgnored, InstancesWaiting}))
         return {pageId::applications, QString::fromLatin1(entry.path) + QLatin1StringView("/status")};
     if (const auto secret = ResourcePath::secrets().member(detail(u"secret")))
         return placeOf(*secret);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "models/policytexts.h"
+#include "rollout/requests/lostprotection.h"
 
 #include <QLocale>
 
@@ -13,11 +14,8 @@ namespace nesoi
 namespace
 {
 
-/// Returns those of the clients that a list does not name, with commas between them.
-QString clientsBeyond(QByteArrayList clients, const QByteArrayList &list = {})
+QString clientsText(const QByteArrayList &clients)
 {
-    clients.removeIf(
-        [&list](const QByteArray &client) { return list.contains(client) || namesClient(list, client, {}); });
     return QString::fromUtf8(clients.join(", "));
 }
 
@@ -25,44 +23,42 @@ QString clientsBeyond(QByteArrayList clients, const QByteArrayList &list = {})
 
 QStringList PolicyTexts::rulesBeyond(const Policy &policy, const Policy &other)
 {
+    using enum PolicyRule;
     QStringList rules;
-    const auto add = [&rules](bool isStricter, const QString &rule) {
-        if (isStricter)
-            rules << rule;
+    const auto add = [&rules, lost = findLostRules(policy, other)](PolicyRule rule, const QString &text) {
+        if (lost.contains(rule) && !rules.contains(text))
+            rules << text;
     };
-    const auto limit = [&add](std::optional<InstanceShare> own, std::optional<InstanceShare> to, const QString &rule) {
-        if (own) // Whether a count or a percentage is stricter depends on the number of instances.
-            add(!to || to->number > own->number || (to->isPercentage != own->isPercentage && to->number > 0),
-                rule.arg(QString::fromStdString(own->toText())));
+    const auto limit = [&add](PolicyRule rule, std::optional<InstanceShare> share, const QString &text) {
+        add(rule, text.arg(QString::fromStdString(share.value_or(InstanceShare()).toText())));
     };
-    const bool isAlone = other.covers.isEmpty() && !policy.coversServices();
-    add(isAlone, tr("Each change needs a rollout."));
-    add(policy.approvals > other.approvals, tr("Each change needs %Ln approval(s).", nullptr, policy.approvals));
-    if (!policy.approvers.isEmpty())
-        add(other.approvers.isEmpty() || !clientsBeyond(other.approvers, policy.approvers).isEmpty(),
-            //: %1: names of tokens or people.
-            tr("Only %1 may approve.").arg(clientsBeyond(policy.approvers)));
-    add(policy.minBake > other.minBake, tr("The bake time is at least %L1 s.").arg(double(policy.minBake) / 1e6));
+    add(Rollouts, tr("Each change needs a rollout."));
+    add(Approvals, tr("Each change needs %Ln approval(s).", nullptr, policy.approvals));
+    //: %1: names of tokens or people.
+    add(Approvers, tr("Only %1 may approve.").arg(clientsText(policy.approvers)));
+    add(Bake, tr("The bake time is at least %L1 s.").arg(double(policy.minBake) / 1e6));
     //: Here and in the next two texts, %1 is a number of instances or a percentage.
-    limit(policy.maxFirstStep, other.maxFirstStep, tr("The first step is limited to %1."));
-    limit(policy.maxUnavailable, other.maxUnavailable, tr("Unavailable instances are limited to %1."));
-    limit(policy.maxTolerate, other.maxTolerate, tr("Tolerated failures are limited to %1."));
+    limit(FirstStep, policy.maxFirstStep, tr("The first step is limited to %1."));
+    limit(Unavailable, policy.maxUnavailable, tr("Unavailable instances are limited to %1."));
+    limit(Tolerate, policy.maxTolerate, tr("Tolerated failures are limited to %1."));
     const QByteArray groups = policy.waveSteps.isEmpty() ? QByteArray() : QByteArray(" (" + policy.waveSteps + ')');
-    add(!policy.waves.isEmpty() && (policy.waves != other.waves || policy.waveSteps != other.waveSteps),
+    add(Waves,
         //: %1: labels of sites, such as "eu,us".
         tr("Rollouts have the waves %1.").arg(QString::fromUtf8(QByteArray(policy.waves + groups))));
-    if (const auto &metric = policy.metric)
-        add(!other.metric || other.metric->query != metric->query || other.metric->limit > metric->limit,
+    const MetricGate metric = policy.metric.value_or(MetricGate());
+    for (const PolicyRule rule : {Metric, MetricQuery, MetricLimit})
+        add(rule,
             tr("The metric “%1” must not exceed %2.")
-                .arg(QString::fromUtf8(metric->name), QLocale().toString(metric->limit)));
-    add(policy.forbidsUntested && !other.forbidsUntested, tr("Untested changes are forbidden."));
-    add(policy.autoRevert && !other.autoRevert, tr("A version that most instances refuse is reverted."));
+                .arg(QString::fromUtf8(metric.name), QLocale().toString(metric.limit)));
+    add(Untested, tr("Untested changes are forbidden."));
+    add(AutoRevert, tr("A version that most instances refuse is reverted."));
     //: The floor is the share of a service's hosts that discovery keeps listing, even if they have expired.
-    add(policy.floor > other.floor, tr("The floor is %1 percent.").arg(policy.floor));
-    add(isAlone || !clientsBeyond(other.emergency, policy.emergency).isEmpty(),
-        policy.emergency.isEmpty()
-            ? tr("Only administrators may bypass the policy.")
-            : tr("Only administrators and %1 may bypass the policy.").arg(clientsBeyond(policy.emergency)));
+    add(Floor, tr("The floor is %1 percent.").arg(policy.floor));
+    for (const PolicyRule rule : {Rollouts, Emergency})
+        add(rule,
+            policy.emergency.isEmpty()
+                ? tr("Only administrators may bypass the policy.")
+                : tr("Only administrators and %1 may bypass the policy.").arg(clientsText(policy.emergency)));
     return rules;
 }
 
@@ -97,7 +93,7 @@ QStringList PolicyTexts::losses(const std::optional<PolicySet> &stored, const Po
             //: %1: a path such as /app/prod-*. %3: sentences such as "Each change needs 2 approvals."
             losses << tr("%1 loses these rules of the policy “%2”: %3")
                           .arg(path, QString::fromUtf8(before->name), rules.join(u' '));
-        if (const QString dropped = after ? clientsBeyond(before->emergency, after->emergency) : QString();
+        if (const QString dropped = after ? clientsText(clientsBeyond(before->emergency, after->emergency)) : QString();
             !dropped.isEmpty())
             //: %1: names of tokens or people. %2: a path such as /app/prod-*.
             losses << tr("%1 may no longer change %2 in an emergency.").arg(dropped, path);

@@ -60,7 +60,7 @@ StatusTexts::Description StatusTexts::describe(const AttentionEntry &entry)
 {
     const EntryDetails details{entry.details};
     for (const auto describeKind :
-         {describeService, describeResource, describeInstances, describeChange, describeNodes}) {
+         {describeService, describeCondition, describeResource, describeInstances, describeChange, describeNodes}) {
         std::optional<Description> known = describeKind(entry);
         if (!known)
             continue;
@@ -93,32 +93,32 @@ StatusTexts::Description StatusTexts::describeHealth(const AttentionEntry &entry
 std::optional<StatusTexts::Description> StatusTexts::describeService(const AttentionEntry &entry)
 {
     const EntryDetails details{entry.details};
-    if (entry.type == "service-unhealthy" || entry.type == "instances-unhealthy")
+    if (entry.type == StatusType::ServiceUnhealthy || entry.type == StatusType::InstancesUnhealthy)
         return describeHealth(entry);
-    if (entry.type == "service-down")
+    if (entry.type == StatusType::ServiceDown)
         return {{tr("No host is usable (expired: %1, out of service: %2).")
                      .arg(details.number(u"expired"), details.number(u"maintenance")),
                  tr("Start an instance, or put a host back into service."),
                  //: State of a service that has no usable host.
                  tr("down")}};
-    if (entry.type == "service-gone")
+    if (entry.type == StatusType::ServiceGone)
         return {{tr("The last instance of the service is gone."),
                  tr("If this is not intended, see the logs of its instances and the recent changes."),
                  //: State of a service whose last host was deleted.
                  tr("gone")}};
-    if (entry.type == "hosts-expired")
+    if (entry.type == StatusType::HostsExpired)
         return {{tr("%1 of %Ln host(s) expired.", nullptr, details.count(u"hosts")).arg(details.number(u"expired")),
                  tr("Restart their programs, or delete the hosts that are gone for good.")}};
-    if (entry.type == "hosts-disabled")
+    if (entry.type == StatusType::HostsDisabled)
         return {{tr("%1 of %Ln host(s) out of service.", nullptr, details.count(u"hosts"))
                      .arg(details.number(u"maintenance")),
                  tr("Put them back in service when they are ready.")}};
-    if (entry.type == "floor-holding")
+    if (entry.type == StatusType::FloorHolding)
         //: The floor is the smallest share of a service's hosts that must be alive.
         return {{tr("The service is below its floor, so clients also get expired hosts (alive: %1, held: %2).")
                      .arg(details.number(u"alive"), details.number(u"held")),
                  tr("Restart their programs, or delete the hosts that are gone for good."), tr("below its floor")}};
-    if (entry.type == "token-refused")
+    if (entry.type == StatusType::TokenRefused)
         //: %1: name of a token.
         return {{tr("%Ln host(s) expired because of refused tokens, such as “%1”.", nullptr, details.count(u"count"))
                      .arg(details.text(u"client")),
@@ -126,20 +126,43 @@ std::optional<StatusTexts::Description> StatusTexts::describeService(const Atten
     return std::nullopt;
 }
 
+std::optional<StatusTexts::Description> StatusTexts::describeCondition(const AttentionEntry &entry)
+{
+    const EntryDetails details{entry.details};
+    const auto counted = [&details](const QString &text, const QString &nextStep) {
+        const QString example = attributedText(details.text(u"host").section(u'/', 2), details.text(u"detail"));
+        return Description{text.arg(details.number(u"count")) + u' ' + example, nextStep};
+    };
+    const QString seeLogs = tr("See the logs of these instances.");
+    if (entry.type == StatusType::NameShared)
+        return counted(tr("Host names that several instances use: %1."), tr("Give each instance its own name."));
+    if (entry.type == StatusType::ReloadFailing)
+        return counted(tr("Instances whose reload keeps failing: %1."), seeLogs);
+    if (entry.type == StatusType::TemplateFailing)
+        return counted(tr("Instances that cannot render a template: %1."), seeLogs);
+    if (entry.type == StatusType::FileEdited)
+        return counted(tr("Instances whose file was edited or deleted outside of Nesoi: %1."), seeLogs);
+    if (entry.type == StatusType::HealthFlapping)
+        return counted(tr("Instances whose health keeps changing: %1."), seeLogs);
+    if (entry.type == StatusType::InstancesWaiting)
+        return counted(tr("Instances that are waiting for their configuration: %1."), seeLogs);
+    return std::nullopt;
+}
+
 std::optional<StatusTexts::Description> StatusTexts::describeResource(const AttentionEntry &entry)
 {
     const EntryDetails details{entry.details};
-    if (entry.type == "policy-deleted")
+    if (entry.type == StatusType::PolicyDeleted)
         return {{tr("The policy was deleted, so its rules no longer apply."),
                  tr("If this is not intended, undo the deletion.")}};
-    if (entry.type == "secret-destroyed")
+    if (entry.type == StatusType::SecretDestroyed)
         return {{tr("Its version of the secret “%1” was destroyed, so no new instance can start.")
                      .arg(details.text(u"secret")),
                  tr("Roll out another version of the secret.")}};
-    if (entry.type == "web-hook-failing")
+    if (entry.type == StatusType::WebHookFailing)
         return {{tr("%Ln delivery attempt(s) failed.", nullptr, details.count(u"attempts")),
                  tr("See its deliveries for the cause, and check the receiver.")}};
-    if (entry.type == "token-expiring")
+    if (entry.type == StatusType::TokenExpiring)
         //: %1: date and time.
         return {{(details.hasExpired() ? tr("The token expired on %1.") : tr("The token expires on %1."))
                      .arg(details.expiryText()),
@@ -151,22 +174,22 @@ std::optional<StatusTexts::Description> StatusTexts::describeInstances(const Att
 {
     const EntryDetails details{entry.details};
     const int instances = details.count(u"instances");
-    if (entry.type == "version-refused")
+    if (entry.type == StatusType::VersionRefused)
         return {
             {tr("%1 of %Ln instance(s) refused the current version.", nullptr, instances).arg(details.number(u"count")),
              tr("Correct the configuration, or undo the change."), tr("refused")}};
-    if (entry.type == "version-outdated")
+    if (entry.type == StatusType::VersionOutdated)
         return {
             {tr("An outdated version runs on %1 of %Ln instance(s).", nullptr, instances).arg(details.number(u"count")),
              tr("See the logs of these instances."), tr("old version")}};
-    if (entry.type == "version-kept")
+    if (entry.type == StatusType::VersionKept)
         return {{tr("A version that the restored backup lacks runs on %1 of %Ln instance(s).", nullptr, instances)
                      .arg(details.number(u"count")),
                  tr("Roll that configuration out again, because new instances cannot get it.")}};
-    if (entry.type == "application-deleted")
+    if (entry.type == StatusType::ApplicationDeleted)
         return {{tr("The application was deleted, but is still used by %Ln instance(s).", nullptr, instances),
                  tr("If this is not intended, undo the deletion.")}};
-    if (entry.type == "patch-ignored")
+    if (entry.type == StatusType::PatchIgnored)
         return {{tr("Patches are ignored by %Ln instance(s) with an older nesoi.", nullptr, details.count(u"count")),
                  tr("Upgrade nesoi on these hosts.")}};
     return std::nullopt;
@@ -175,35 +198,35 @@ std::optional<StatusTexts::Description> StatusTexts::describeInstances(const Att
 std::optional<StatusTexts::Description> StatusTexts::describeChange(const AttentionEntry &entry)
 {
     const EntryDetails details{entry.details};
-    if (entry.type == "version-reverted")
+    if (entry.type == StatusType::VersionReverted)
         return {{tr("The last change was reverted, because most instances had refused it."),
                  tr("Fix the cause, and roll the change out again."), tr("reverted")}};
-    if (entry.type == "revert-blocked")
+    if (entry.type == StatusType::RevertBlocked)
         return {{tr("The refused version cannot be reverted automatically.") + u' '
                      + obstacleText(details.text(u"obstacle")),
                  tr("Correct the configuration, or undo the change.")}};
-    if (entry.type == "stored-untested")
+    if (entry.type == StatusType::StoredUntested)
         return {{tr("A change was stored untested, because no instance could try it."),
                  tr("Review the change in the history."), tr("untested")}};
-    if (entry.type == "proposal-failed")
+    if (entry.type == StatusType::ProposalFailed)
         //: %1: English text that says why.
         return {{tr("A proposed change could not start. %1").arg(details.text(u"detail")),
                  tr("Fix the cause, and roll the change out again."), tr("not started")}};
-    if (entry.type == "rollout-running")
+    if (entry.type == StatusType::RolloutRunning)
         return {{tr("A rollout is in step %1 of %2.").arg(details.number(u"step"), details.number(u"steps")),
                  tr("Follow its progress, or abort it."), tr("rolling out")}};
-    if (entry.type == "rollout-waiting" && details.count(u"approved") < details.count(u"approvals"))
+    if (entry.type == StatusType::RolloutWaiting && details.count(u"approved") < details.count(u"approvals"))
         return {{tr("A rollout is waiting for approval (%1 of %2).")
                      .arg(details.number(u"approved"), details.number(u"approvals")),
                  tr("A person other than its author must review and approve it."), tr("needs approval")}};
-    if (entry.type == "rollout-waiting")
+    if (entry.type == StatusType::RolloutWaiting)
         return {{tr("A rollout is waiting to start."), tr("Follow its progress, or abort it."), tr("waiting")}};
-    if (entry.type == "proposal-rejected")
+    if (entry.isRejection)
         return {{tr("Your proposal was rejected."), tr("Edit the change, and propose it again."), tr("rejected")}};
-    if (entry.type == "rollout-rolled-back")
+    if (entry.type == StatusType::RolloutRolledBack)
         return {{tr("The rollout was rolled back."), tr("Fix the cause, and roll the change out again."),
                  tr("rolled back")}};
-    if (entry.type == "emergency-write")
+    if (entry.type == StatusType::EmergencyWrite)
         return {{tr("An emergency write or an urgent rollout bypassed the policy."),
                  tr("Review the change in the history."), tr("emergency")}};
     return std::nullopt;
@@ -228,42 +251,42 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
     const EntryDetails details{entry.details};
     const QString checkNetwork = tr("Check that the nodes are running and can reach each other.");
     const QString checkDisk = tr("Check the free disk space and the node's log.");
-    if (entry.type == "node-dead")
+    if (entry.type == StatusType::NodeDead)
         return {{tr("The node is dead."), tr("Start it again, or remove it from the cluster.")}};
-    if (entry.type == "node-left")
+    if (entry.type == StatusType::NodeLeft)
         return {{tr("The node has left the cluster."), tr("Start it again if it is still needed.")}};
-    if (entry.type == "node-suspect")
+    if (entry.type == StatusType::NodeSuspect)
         return {{tr("The node has been silent for longer than usual."), checkNetwork}};
-    if (entry.type == "node-cut-off")
+    if (entry.type == StatusType::NodeCutOff)
         return {{tr("The node is cut off from the majority."), checkNetwork}};
-    if (entry.type == "node-behind")
+    if (entry.type == StatusType::NodeBehind)
         return {{tr("The node may lack recent changes."), checkNetwork}};
-    if (entry.type == "no-leader")
+    if (entry.type == StatusType::NoLeader)
         return {{tr("There is no leader, so web-hooks and rollouts are paused."), checkNetwork}};
-    if (entry.type == "node-disk-failing")
+    if (entry.type == StatusType::NodeDiskFailing)
         return {{tr("The node cannot write to its disk."), checkDisk}};
-    if (entry.type == "node-disk-low")
+    if (entry.type == StatusType::NodeDiskLow)
         return {{tr("The node's disk is nearly full."), checkDisk}};
-    if (entry.type == "backup-old")
+    if (entry.type == StatusType::BackupOld)
         return {{tr("The last backup has failed or is too old."), checkDisk}};
-    if (entry.type == "node-storage-full")
+    if (entry.type == StatusType::NodeStorageFull)
         return {{tr("The data uses more than 80 % of --max-storage."), tr("Delete data, or raise the limit.")}};
-    if (entry.type == "node-clock-wrong")
+    if (entry.type == StatusType::NodeClockWrong)
         return {{tr("The node's clock is wrong."), tr("Synchronize the clocks with NTP.")}};
-    if (entry.type == "secrets-key-missing")
+    if (entry.type == StatusType::SecretsKeyMissing)
         return {{tr("The node lacks a key that secrets are encrypted with."), tr("Give all nodes the same keys.")}};
-    if (entry.type == "issuer-keys-missing")
+    if (entry.type == StatusType::IssuerKeysMissing)
         return {{tr("The node has no keys of a trusted issuer, so sign-ins with its JWTs fail."),
                  tr("See the node's log for the issuer and the cause.")}};
-    if (entry.type == "certificate-expiring" || entry.type == "certificate-expired")
+    if (entry.type == StatusType::CertificateExpiring || entry.type == StatusType::CertificateExpired)
         //: %1: date and time.
         return {{(details.hasExpired() ? tr("The certificate expired on %1.") : tr("The certificate expires on %1."))
                      .arg(details.expiryText()),
                  tr("Renew the certificate.")}};
-    if (entry.type == "mixed-releases")
+    if (entry.type == StatusType::MixedReleases)
         return {
             {tr("The nodes run different releases: %1.").arg(details.text(u"releases")), tr("Finish the upgrade.")}};
-    if (entry.type == "cluster-open")
+    if (entry.type == StatusType::ClusterOpen)
         return {{tr("The cluster is open: anyone who can reach a node can read and change everything."),
                  tr("Give the nodes a cluster key.")}};
     return std::nullopt;

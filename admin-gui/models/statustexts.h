@@ -35,6 +35,7 @@ public:
 
 private:
     [[nodiscard]] static std::optional<Description> describeService(const AttentionEntry &entry);
+    [[nodiscard]] static std::optional<Description> describeCondition(const AttentionEntry &entry);
     [[nodiscard]] static std::optional<Description> describeResource(const AttentionEntry &entry);
     [[nodiscard]] static std::optional<Description> describeInstances(const AttentionEntry &entry);
     [[nodiscard]] static std::optional<Description> describeChange(const AttentionEntry &entry);

@@ -375,10 +375,8 @@ private:
             m_isUnknown = response.isRepeated && !isUnsafe;
             return isUnsafe;
         }
-        for (const std::string &warning : splitWarnings(response.warning)) {
-            if (!change.knownWarnings.contains(warning))
-                log("Warning: " + change.path + ": " + warning);
-        }
+        for (const ApiWarning &warning : withoutKnownWarnings(response.warnings, change.knownWarnings))
+            log("Warning: " + change.path + ": " + warning.text);
         if (!confirmCopies(response, m_nodes))
             m_exitCode = Failure;
         return true;

@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <set>
 #include <string_view>
 #include <utility>
 
@@ -175,14 +176,12 @@ FolderWarnings findFolderWarnings(const FolderApplication &files, const ConfigVa
         }
     }
     const std::string name = file.path + (file.sources.empty() ? ": " : ", as nesoi diff --print shows them: ");
-    std::vector<std::string> messages;
-    for (const FileWarning &warning : warningsOfFolderFile(file, schemas)) {
-        messages.push_back(warning.message());
+    const std::vector<FileWarning> merged = warningsOfFolderFile(file, schemas);
+    for (const FileWarning &warning : merged) {
         if (!named.contains({warning.kind, warning.key}))
-            result.lines.push_back(name + messages.back());
+            result.lines.push_back(name + warning.message());
     }
-    for (std::string &message : splitWarnings(joinWarnings(messages))) // The header escapes and limits them.
-        result.ofNode.insert(std::move(message));
+    result.ofMergedFile = toApiWarnings(merged);
     return result;
 }
 

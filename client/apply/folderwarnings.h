@@ -4,9 +4,9 @@
 #pragma once
 
 #include "apply/folder.h"
+#include "config/advice/apiwarning.h"
 #include "config/values/value.h"
 
-#include <set>
 #include <string>
 #include <vector>
 
@@ -16,7 +16,7 @@ namespace nesoi
 struct FolderWarnings {
     std::vector<std::string> lines; ///< Such as "base/shop.yaml: Line 3…"
     std::vector<std::string> doubts; ///< Further lines about what may be intended, so that --strict accepts them
-    std::set<std::string> ofNode; ///< What a node says about the merged file. `lines` covers it.
+    ApiWarnings ofMergedFile; ///< A node finds these, too. `lines` covers them.
 };
 
 /// Returns the warnings about a configuration, each with the line of the file that the user has written. Only a warning

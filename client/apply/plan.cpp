@@ -215,13 +215,11 @@ private:
         if (schema.exists() && application.schema.type == ConfigValue::Type::Null)
             return fail(schema.path + ": A schema must be an object, true or false.");
         const FolderWarnings warnings = findFolderWarnings(application.files, application.schema);
-        m_knownWarnings = warnings.ofNode;
+        m_knownWarnings = warnings.ofMergedFile;
         for (const std::string &line : warnings.lines)
             warn(line);
-        for (const std::string &line : warnings.doubts) {
-            m_progress.clear();
-            log("Warning: " + line);
-        }
+        for (const std::string &line : warnings.doubts)
+            warn(line, true);
         if (config.exists() && !makeDocument(application))
             return;
         const bool changesConfig = config.exists()
@@ -546,18 +544,18 @@ private:
     /// Like accept(), for the check of what an application will be in the end. Logs the node's further warnings.
     bool acceptResult(const std::string &subject, const HttpResponse &response)
     {
-        for (const std::string &warning : splitWarnings(response.warning)) {
-            if (m_knownWarnings.insert(warning).second)
-                warn((subject + ": ").append(warning));
+        for (const ApiWarning &warning : withoutKnownWarnings(response.warnings, m_knownWarnings)) {
+            m_knownWarnings.push_back(warning);
+            warn(subject + ": " + warning.text, warning.isAdvisory);
         }
         return accept(subject, response);
     }
 
-    void warn(const std::string &line)
+    void warn(const std::string &line, bool isAdvisory = false)
     {
         m_progress.clear();
         log("Warning: " + line);
-        m_plan.hasWarnings = true;
+        m_plan.hasWarnings |= !isAdvisory;
     }
 
     /// Like accept(), but also accepts that a configuration violates a schema.
@@ -592,7 +590,7 @@ private:
     Progress m_progress;
     Plan m_plan;
     std::vector<PlannedChange> m_deletions; ///< They come last, so that a failure deletes nothing.
-    std::set<std::string> m_knownWarnings; ///< PlannedChange::knownWarnings of the present application
+    ApiWarnings m_knownWarnings; ///< PlannedChange::knownWarnings of the present application
     std::map<std::string, std::string> m_failedVersions; ///< Of secrets, each with an application that has tried it
     bool m_isHopeless = false;
 };

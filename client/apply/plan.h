@@ -33,7 +33,7 @@ struct PlannedChange {
     SecretPins storedPins{};
     ConfigValue base{};
     std::vector<std::string> differences{};
-    std::set<std::string> knownWarnings{}; ///< Those of a node that the plan has logged already, in its own words
+    ApiWarnings knownWarnings{}; ///< Those of a node that the plan has logged already, in its own words
     bool leavesJson = false; ///< Compat(0.1.0): The configuration was JSON, which is all that its hosts deliver.
     bool isPending = false; ///< Its rollout or proposal continues without this command.
 

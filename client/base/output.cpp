@@ -3,7 +3,6 @@
 
 #include "base/output.h"
 
-#include "config/advice/warnings.h"
 #include "config/text/encoding.h"
 
 #include <termios.h>
@@ -121,8 +120,15 @@ int logError(std::string_view message, ExitCode exitCode)
 
 void logWarnings(std::string_view header)
 {
-    for (const std::string &message : splitWarnings(header))
-        log("Warning: " + message);
+    logWarnings(WarningHeaders{std::string(header)}.parse());
+}
+
+void logWarnings(const ApiWarnings &warnings, std::string_view restored)
+{
+    for (const ApiWarning &warning : warnings) {
+        if (restored.empty() || warning.fields.at("working_version").text != restored)
+            log("Warning: " + warning.text);
+    }
 }
 
 bool confirm(int terminal, const std::string &question)
@@ -140,14 +146,6 @@ bool confirm(int terminal, const std::string &question)
 std::string shortTime(const std::string &time)
 {
     return time.substr(0, time.find('.'));
-}
-
-std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed)
-{
-    std::string list;
-    for (std::size_t index = 0; index < names.size() && index < maxNamed; ++index)
-        list.append(index == 0 ? "" : ", ").append(names[index]);
-    return names.size() > maxNamed ? list + " and " + std::to_string(names.size() - maxNamed) + " more" : list;
 }
 
 void printTable(const std::vector<std::vector<std::string>> &rows)

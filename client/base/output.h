@@ -4,6 +4,8 @@
 #pragma once
 
 #include "base/exitcode.h"
+#include "config/advice/apiwarning.h"
+#include "config/text/names.h"
 
 #include <cstddef>
 #include <string>
@@ -41,15 +43,14 @@ void log(std::string_view message);
 
 /// Prints each message in the header Nesoi-Warning.
 void logWarnings(std::string_view header);
+/// restored: the timestamp of the version that an undo brings back. The advice to return to it is left out.
+void logWarnings(const ApiWarnings &warnings, std::string_view restored = {});
 
 /// Asks a question on the standard error output, and returns whether the user types "yes" on this terminal.
 bool confirm(int terminal, const std::string &question);
 
 /// Returns the time without fractions of a second.
 std::string shortTime(const std::string &time);
-
-/// Returns a list such as "web1, web2 and 3 more".
-std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed = 10);
 
 /// Prints rows with aligned columns. The first row is the heading.
 void printTable(const std::vector<std::vector<std::string>> &rows);

@@ -6,6 +6,7 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
+#include "config/status/statustype.h"
 
 #include <algorithm>
 #include <memory>
@@ -28,8 +29,7 @@ int acknowledgeWarnings(CommonOptions &common, const std::string &path)
     std::vector<std::string> lines;
     for (const ConfigValue &entry : status.at("entries").children) {
         const std::string &type = entry.at("type").text;
-        if (type == "rollout-rolled-back" || type == "emergency-write" || type == "stored-untested"
-            || type == "proposal-failed" || type == "version-reverted") {
+        if (isAcknowledgeable(parseStatusType(type))) {
             until = std::max(until, entry.at("since").text);
             lines.push_back("acknowledged " + type + " of " + shortTime(entry.at("since").text) + " UTC");
         }

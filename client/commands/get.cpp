@@ -10,6 +10,7 @@
 #include "config/instances/instanceconfig.h"
 #include "config/rollout/hostcause.h"
 #include "config/rollout/rolloutstate.h"
+#include "config/status/statustype.h"
 #include "net/instancelist.h"
 #include "net/refusal.h"
 
@@ -226,8 +227,9 @@ std::vector<std::string> ResourcePrinter::markUnhealthyHosts(const std::string &
         rows.push_back({host, detail.first, {}, {}, {}, {}, detail.second});
     std::vector<std::string> lines;
     for (const ConfigValue &entry : status.at("entries").children) {
-        const std::string &type = entry.at("type").text;
-        if (type == "service-unhealthy" || type == "instances-unhealthy" || type == "token-refused")
+        using enum StatusType;
+        const std::optional<StatusType> type = parseStatusType(entry.at("type").text);
+        if (type == ServiceUnhealthy || type == InstancesUnhealthy || type == TokenRefused)
             lines.insert(lines.end(), {std::string(), entry.at("summary").text});
     }
     return lines;

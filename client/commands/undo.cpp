@@ -239,6 +239,7 @@ int UndoCommand::rollOut(const HttpResponse &current)
     Candidate candidate{nameInPath(m_path), earlier->file.bytes(), earlier->file.format, current.etag,
                         earlierPins(current)};
     candidate.patches = patchesOf(parseResponse(m_earlier.body));
+    candidate.restored = stringMember(parseResponse(m_earlier.body), "updated_at");
     return rollOutChange(m_common.nodes, parseResponse(current.body), candidate, "That version", m_options).exitCode;
 }
 
@@ -282,7 +283,7 @@ void UndoCommand::printResult(const HttpResponse &response, bool isNew)
         printLines({"Its new token, which is shown only now: " + stored.at("token").text});
     if (isNew && matchesPath(m_path, {"/*/*/web-hooks/*"}))
         log("Warning: a web-hook is restored without its secret. If it had one, set a new one.");
-    logWarnings(response.warning);
+    logWarnings(response.warnings, stringMember(parseResponse(m_earlier.body), "updated_at"));
 }
 
 } // namespace

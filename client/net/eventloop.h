@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "config/advice/apiwarning.h"
+
 #include <curl/curl.h>
 
 #include <array>
@@ -146,6 +148,7 @@ struct HttpResponse {
     std::string etag;
     std::string date;
     std::string warning; ///< The field Nesoi-Warning
+    ApiWarnings warnings; ///< The same with their kinds, and the advisory ones
     std::string copies; ///< The field Nesoi-Copies
     std::string updatedAt; ///< The field Nesoi-Updated-At
     bool allowsKeepAlives = false; ///< The field Preference-Applied says so.

@@ -3,6 +3,7 @@
 
 #include "net/refusedapplications.h"
 #include "base/document.h"
+#include "config/status/statustype.h"
 
 namespace nesoi
 {
@@ -15,7 +16,7 @@ Result<std::set<std::string>, HttpResponse> findRefusedApplications(Nodes &nodes
     const ConfigValue status = parseResponse(response.body);
     std::set<std::string> refused;
     for (const ConfigValue &entry : status.at("entries").children) {
-        if (entry.at("type").text == "version-refused")
+        if (parseStatusType(entry.at("type").text) == StatusType::VersionRefused)
             refused.insert(entry.at("path").text);
     }
     return refused;

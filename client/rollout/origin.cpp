@@ -8,7 +8,6 @@
 #include "net/resourcechanges.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <iterator>
 #include <utility>
 
@@ -68,32 +67,27 @@ Origin describeOrigin(Nodes &nodes, const std::string &path, const ProposalRecor
     return withDifferences(std::move(origin), nodes, path, proposal, showsSecrets);
 }
 
-std::vector<std::string> describeRisks(const ProposalRecord &proposal)
+std::string describeRisk(const OptionRisk &risk)
 {
-    std::vector<std::string> risks;
-    const bool hasLabel = std::ranges::count(proposal.options, "label", &ConfigValue::key) > 0;
-    for (const ConfigValue &option : proposal.options) {
-        const std::string value = option.text.substr(0, option.text.find(','));
-        const double number = std::strtod(value.c_str(), nullptr);
-        const bool isShare = value.ends_with('%');
-        const std::string instances = value == "100%" ? "all instances" : value + " of the instances";
-        if (option.key == "allow_untested" && value == "true")
-            risks.emplace_back("If no instance can try the change, it is stored untested, and reaches all at once.");
-        else if (option.key == "label")
-            risks.push_back("The first step changes all instances with the label " + option.text
-                            + ", instead of one canary.");
-        else if (option.key == "steps" && !hasLabel && value != "1")
-            risks.push_back("The first step changes " + instances + ", instead of one canary.");
-        else if (option.key == "bake" && number < 30)
-            risks.push_back("Each step is watched for only " + value + " s, instead of the usual 30 s.");
-        else if (option.key == "max_unavailable" && number > (isShare ? 25 : 1))
-            risks.push_back("In each service, " + instances + " may be unavailable at the same time.");
-        else if (option.key == "tolerate" && number > 0)
-            risks.push_back("After the first step, " + instances + " may fail without a rollback.");
-        else if (option.key == "tolerate_sites" && number > 0)
-            risks.push_back("The rollout may leave out " + value + " of the sites if they fall silent.");
+    using enum OptionRisk::Kind;
+    const std::string instances = risk.value == "100%" ? "all instances" : risk.value + " of the instances";
+    switch (risk.kind) {
+    case Label:
+        return "The first step changes all instances with the label " + risk.value + ", instead of one canary.";
+    case FirstStep:
+        return "The first step changes " + instances + ", instead of one canary.";
+    case ShortBake:
+        return "Each step is watched for only " + risk.value + " s, instead of the usual 30 s.";
+    case Unavailable:
+        return "In each service, " + instances + " may be unavailable at the same time.";
+    case Failures:
+        return "After the first step, " + instances + " may fail without a rollback.";
+    case LostSites:
+        return "The rollout may leave out " + risk.value + " of the sites if they fall silent.";
+    case Untested:
+        break;
     }
-    return risks;
+    return "If no instance can try the change, it is stored untested, and reaches all at once.";
 }
 
 std::string optionOfParameter(std::string name)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "config/rollout/rolloutrecord.h"
+#include "config/rollout/rolloutrisks.h"
 #include "net/nodes.h"
 
 #include <optional>
@@ -24,8 +25,7 @@ struct Origin {
 Origin describeOrigin(Nodes &nodes, const std::string &path, const RolloutRecord &rollout, bool showsSecrets);
 Origin describeOrigin(Nodes &nodes, const std::string &path, const ProposalRecord &proposal, bool showsSecrets);
 
-/// Returns a sentence for each option of a proposal that makes its rollout less careful than the default.
-std::vector<std::string> describeRisks(const ProposalRecord &proposal);
+std::string describeRisk(const OptionRisk &risk);
 
 /// Converts "max_unavailable" to "--max-unavailable".
 std::string optionOfParameter(std::string name);

@@ -5,6 +5,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "config/advice/warnings.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 #include "rollout/earlierchanges.h"
@@ -32,6 +33,18 @@ Result<ProposalRecord, int> readProposal(Nodes &nodes, const std::string &path, 
     if (response.status / 100 != 2)
         return reportRefusal(response, printsJson);
     return logUnexpectedResponse("is not a proposal");
+}
+
+void warnApprover(Nodes &nodes, const std::string &path, const ProposalRecord &proposal)
+{
+    for (const OptionRisk &risk : findOptionRisks(proposal.options))
+        log("Warning: " + describeRisk(risk));
+    logWarnings(proposal.warnings);
+    // The node finds the other warnings again, as far as the approver may read the schema and the secrets.
+    HttpRequest check
+        = commandRequest("POST", path + "/check", printCompact(parseResponse(proposal.text).at("application")));
+    check.isRepeatable = true;
+    logWarnings(withoutKnownWarnings(sendAndWait(nodes, std::move(check)).warnings, proposal.warnings));
 }
 
 /// verdict: "approve" or "reject".
@@ -70,8 +83,7 @@ int approveProposal(Nodes &nodes, const std::string &application, const ReviewOp
         return logRefusal(*origin.failure, "Nothing is approved, because the differences are unknown.");
     if (origin.isMasked)
         log("Warning: Part of this change is masked. To see all that you approve, add --show-secrets.");
-    for (const std::string &risk : describeRisks(*shown))
-        log("Warning: " + risk);
+    warnApprover(nodes, path, *shown);
     pointOutEarlierChanges(nodes, path, parseResponse(shown->text).at("application"));
     if (!options.isConfirmed && isatty(STDIN_FILENO) == 0)
         return logError(

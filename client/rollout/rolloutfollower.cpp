@@ -7,6 +7,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "config/instances/instanceconfig.h"
+#include "config/rollout/rolloutrisks.h"
 #include "config/rollout/rolloutstate.h"
 #include "net/refusal.h"
 
@@ -141,10 +142,8 @@ std::string RolloutFollower::describeReadings(std::size_t step)
 
 void RolloutFollower::warn(const RolloutRecord &state)
 {
-    if (!state.hasEnded() && !std::exchange(m_hasWarned, true)) {
-        for (const std::string &warning : RolloutReport(state).warnings())
-            log("Warning: " + warning);
-    }
+    if (!state.hasEnded() && !std::exchange(m_hasWarned, true))
+        logWarnings(warnOfPlan(state));
 }
 
 HttpResponse RolloutFollower::poll(const std::string &part, std::string &etag, std::chrono::seconds wait)

@@ -70,15 +70,8 @@ std::string describeSkipping(const RolloutHost &skipped)
 
 RolloutReport::RolloutReport(const RolloutRecord &state)
     : m_state(state)
+    , m_hasOneService(state.services().size() == 1)
 {
-    std::set<std::string> services;
-    for (const std::vector<std::string> &hosts : state.steps) {
-        for (const std::string &host : hosts)
-            services.insert(nameInPath(host));
-    }
-    for (const RolloutHost &skipped : state.skipped)
-        services.insert(nameInPath(skipped.path));
-    m_hasOneService = services.size() == 1;
 }
 
 std::string RolloutReport::nameOf(const std::string &host) const
@@ -91,48 +84,6 @@ std::string RolloutReport::namesOf(const std::vector<std::string> &hosts) const
     std::vector<std::string> names(hosts.size());
     std::ranges::transform(hosts, names.begin(), [this](const std::string &host) { return nameOf(host); });
     return listOf(names);
-}
-
-std::vector<std::string> RolloutReport::skippedServices() const
-{
-    std::set<std::string> services;
-    for (const RolloutHost &skipped : m_state.skipped)
-        services.insert("/srv/" + nameInPath(skipped.path));
-    for (const std::vector<std::string> &hosts : m_state.steps) {
-        for (const std::string &host : hosts)
-            services.erase("/srv/" + nameInPath(host));
-    }
-    return {services.begin(), services.end()};
-}
-
-std::vector<std::string> RolloutReport::warnings() const
-{
-    std::vector<std::string> lines;
-    if (const std::vector<std::string> services = skippedServices(); !services.empty())
-        lines.push_back("The rollout skips all instances of " + listOf(services)
-                        + ". They get the change untested when it is promoted.");
-    // Compat(0.2.0): Its nodes give no turns, and its instances take none.
-    if (!m_state.maxUnavailable)
-        lines.emplace_back("A node runs an older release, so the rollout uses the old rules: the instances of a step "
-                           "change at once, and so do all instances in a rollback. Upgrade nesoid on all nodes.");
-    if (!m_state.oldClients.empty())
-        lines.push_back("Instances with nesoi 0.2.0 change with their whole step, and roll back at once. Upgrade nesoi "
-                        "on "
-                        + namesOf(m_state.oldClients) + '.');
-    if (!m_state.waves.unusedLabels.empty())
-        lines.push_back(
-            "No live instance is in the site " + listOf(m_state.waves.unusedLabels)
-            + ". Check --waves, and --label of nesoi run. A site that is cut off gets the change when it is back.");
-    if (!m_state.waves.oldClients.empty()) // Compat(0.3.0): Its instances take no turns as latecomers.
-        lines.push_back(
-            "Instances with nesoi 0.3.0 or older change together if they miss the promotion. Upgrade nesoi on "
-            + namesOf(m_state.waves.oldClients) + '.');
-    if (!m_state.unproven.empty())
-        lines.push_back(namesOf(m_state.unproven)
-                        + " cannot show that the program has loaded the file, and may pass without trying it. Give "
-                          "nesoi run a health check that fails after a rejected reload, with --check-proves-reload. Or "
-                          "use --on-change restart, or without a program, --restart and any health check.");
-    return lines;
 }
 
 std::vector<std::string> RolloutReport::linesByCause(const std::string &title, const std::vector<RolloutHost> &hosts,

@@ -33,8 +33,6 @@ public:
     /// The state must outlive the report.
     explicit RolloutReport(const RolloutRecord &state);
 
-    /// Returns what weakens the trial, and what to do about it.
-    [[nodiscard]] std::vector<std::string> warnings() const;
     /// Return a line for each cause for which some of these hosts are skipped, or have failed.
     [[nodiscard]] std::vector<std::string> skippedLines(const std::vector<RolloutHost> &hosts) const;
     [[nodiscard]] std::vector<std::string> toleratedLines(const std::vector<RolloutHost> &hosts) const;
@@ -56,7 +54,6 @@ private:
                                                         std::string (*describe)(const RolloutHost &)) const;
     [[nodiscard]] std::vector<std::string> hostsOfStep(std::size_t step) const;
     [[nodiscard]] std::string substituteAt(std::size_t turns) const;
-    [[nodiscard]] std::vector<std::string> skippedServices() const;
     [[nodiscard]] std::string outcomeOfLastStep(const Recovery &recovery) const;
     [[nodiscard]] std::string healthOf(const Recovery &recovery) const;
 

@@ -9,6 +9,7 @@
 #include "base/newfile.h"
 #include "base/output.h"
 #include "base/pins.h"
+#include "config/advice/warnings.h"
 #include "config/formats/configfile.h"
 #include "config/instances/patches.h"
 #include "net/affectedinstances.h"
@@ -95,12 +96,11 @@ RolloutResult RolloutStarter::run()
     preview(); // If the dry run fails, the real request tells why.
     if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body))
         m_follower.warn(*plan);
-    if (const auto untested = elementTexts(parseResponse(m_preview.body).at("untested_patches")); !untested.empty())
-        log("Warning: no instance can try the patch for " + listOf(untested) + ", so it will be stored untested.");
+    logWarnings(m_preview.warnings, m_candidate.restored);
 
     const std::optional<ProposalRecord> other = m_options.isUrgent ? m_follower.fetchProposal() : std::nullopt;
     const HttpResponse response = sendStart(false);
-    logWarnings(response.warning);
+    logWarnings(withoutKnownWarnings(response.warnings, m_preview.warnings), m_candidate.restored);
     if (other && other->isWaiting() && response.status / 100 == 2)
         log("This replaces the waiting proposal by " + other->client + '.');
     if (const std::optional<RolloutRecord> state = RolloutRecord::parse(response.body))
@@ -331,7 +331,7 @@ RolloutResult RolloutStarter::store()
     if (m_options.printsJson)
         printBody(response.body);
     affected.logChange(m_path);
-    logWarnings(response.warning);
+    logWarnings(response.warnings, m_candidate.restored);
     return {confirmCopies(response, m_nodes) ? Success : Failure};
 }
 

@@ -238,7 +238,7 @@ bool differBesideConfiguration(QByteArrayView one, QByteArrayView other)
     return otherMembers(one) != otherMembers(other);
 }
 
-std::vector<std::string> takeWarnings(Document &application, QByteArrayView schemaText)
+ApiWarnings takeWarnings(Document &application, QByteArrayView schemaText)
 {
     const std::shared_ptr<const ParsedFile> parsed = std::exchange(application.parsedFile, nullptr);
     if (!parsed)
@@ -246,10 +246,7 @@ std::vector<std::string> takeWarnings(Document &application, QByteArrayView sche
     std::vector<ConfigValue> schemas;
     if (auto schema = parseConfig(ConfigFormat::Json, asStd(schemaText)))
         schemas.push_back(*std::move(schema));
-    std::vector<std::string> messages;
-    for (const FileWarning &warning : findWarnings(parsed->file, parsed->source, schemas))
-        messages.push_back(warning.message());
-    return messages;
+    return toApiWarnings(findWarnings(parsed->file, parsed->source, schemas));
 }
 
 std::optional<EffectiveFile> storedFile(QByteArrayView text)

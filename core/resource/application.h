@@ -56,7 +56,7 @@ struct FileMembers {
 /// Returns the warnings for a client that writes an application, and frees its Document::parsedFile.
 ///
 /// schemaText: of the schema that the application has after the write; empty if there is none.
-[[nodiscard]] std::vector<std::string> takeWarnings(Document &application, QByteArrayView schemaText);
+[[nodiscard]] ApiWarnings takeWarnings(Document &application, QByteArrayView schemaText);
 
 /// Returns the effectiveFile() of a stored application.
 [[nodiscard]] std::optional<EffectiveFile> storedFile(QByteArrayView text);

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/advice/apiwarning.h"
 #include "config/problems/apiproblem.h"
 
 #include <QByteArray>
@@ -39,5 +40,10 @@ struct Problem {
 
 /// Returns the reason phrase of an HTTP status ("Not Found"), or "Unknown" for a status that Nesoi never sends.
 [[nodiscard]] QByteArrayView reasonPhrase(int status);
+
+[[nodiscard]] inline ApiWarning warningOf(WarningKind kind, const QByteArray &sentences)
+{
+    return ApiWarning::of(kind, sentences.toStdString());
+}
 
 } // namespace nesoi

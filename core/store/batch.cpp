@@ -306,7 +306,7 @@ WriteOutcome Batch::check(WriteRequest &request, QByteArray &fields)
             .created = !live,
             .newSecret = std::move(newSecret),
             .replaced = before,
-            .warning = losesReason ? QByteArray(reasonDropped) : request.warning};
+            .warnings = losesReason ? ApiWarnings{warningOf("reason-dropped", reasonDropped)} : request.warnings};
 }
 
 std::optional<Problem> Batch::refusal(const WriteRequest &request, const RecordPointer &live) const

@@ -81,7 +81,7 @@ struct WriteRequest {
     /// schema, otherwise the schema.
     bool hasHiddenCounterpart = false;
     DecidedBy decidedBy = DecidedBy::None; ///< For the outcome of Batch::decide().
-    QByteArray warning{}; ///< For the outcome, if the write succeeds.
+    ApiWarnings warnings{}; ///< For the outcome, if the write succeeds.
 };
 
 /// The outcome of a write.
@@ -94,7 +94,7 @@ struct WriteOutcome {
     RecordPointer replaced{}; ///< The record or tombstone that the write has found; null if there was none.
     DecidedBy decidedBy = DecidedBy::None;
     int copies = 0; ///< How many disks have the write or a later one; 0: the client has not asked.
-    QByteArray warning{}; ///< The header Nesoi-Warning; usually empty.
+    ApiWarnings warnings{};
 };
 
 /// Receives the outcomes of writes, once per batch. It is called on the Writer's thread or on the thread of another

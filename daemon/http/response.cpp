@@ -16,6 +16,15 @@ Response Response::of(const Problem &problem)
             .problem = std::make_shared<const Problem>(problem)};
 }
 
+void Response::addWarnings(const ApiWarnings &warnings)
+{
+    const WarningHeaders headers = WarningHeaders::of(warnings);
+    if (!headers.sentences.empty())
+        addField("Nesoi-Warning", QByteArray::fromStdString(headers.sentences));
+    if (!headers.fields.empty())
+        addField("Nesoi-Warning-Fields", QByteArray::fromStdString(headers.fields));
+}
+
 Response Response::refusal(const Problem &problem)
 {
     Response response = of(problem);

@@ -41,6 +41,7 @@ struct Response {
     [[nodiscard]] bool hasBody() const { return status != 204 && status != 304; }
 
     void addField(QByteArrayView name, QByteArray value) { fields.emplace_back(name, std::move(value)); }
+    void addWarnings(const ApiWarnings &warnings); ///< Call it at most once.
 };
 
 /// The status and all header fields of a response, which must outlive it.

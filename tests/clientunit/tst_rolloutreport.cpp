@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "config/rollout/rolloutrecord.h"
+#include "config/rollout/rolloutrisks.h"
 #include "rollout/rolloutreport.h"
 
 #include <QTest>
@@ -32,8 +33,8 @@ QString warningsWith(const std::string &fields)
 {
     const RolloutRecord record = inSecondStep("running", fields);
     QString lines;
-    for (const std::string &line : RolloutReport(record).warnings())
-        lines += QString::fromStdString(line + '\n');
+    for (const ApiWarning &warning : warnOfPlan(record))
+        lines += QString::fromStdString(warning.text + '\n');
     return lines;
 }
 

@@ -102,6 +102,7 @@ void TestCrossOrigin::listedOriginsMayRead()
         QCOMPARE(answer.field("Vary"), QByteArray("Origin"));
         QVERIFY(answer.field("Access-Control-Expose-Headers").contains("ETag"));
         QVERIFY(answer.field("Access-Control-Expose-Headers").contains("Nesoi-Cut-Off"));
+        QVERIFY(answer.field("Access-Control-Expose-Headers").contains("Nesoi-Warning-Fields"));
     }
     QCOMPARE(allowed(m_client->head(target, origin(console))), console);
 }

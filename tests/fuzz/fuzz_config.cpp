@@ -30,7 +30,8 @@ void fuzzFile(QByteArrayView input)
     const ResourcePath path = *ResourcePath::parse("/app/shop");
     auto document = replaceConfigFile(path, {}, *members);
     require(document.ok(), "a valid file makes a document");
-    const std::string header = joinWarnings(takeWarnings(*document, R"({"properties":{"a":{"properties":{"b":{}}}}})"));
+    const std::string header
+        = WarningHeaders::of(takeWarnings(*document, R"({"properties":{"a":{"properties":{"b":{}}}}})")).sentences;
     require(header.size() <= maxWarningHeaderBytes
                 && std::ranges::all_of(header, [](char c) { return c >= ' ' && c <= '~'; }),
             "the warnings fit into a header");

@@ -74,7 +74,7 @@ private:
 /// Returns the row of the first entry of this type, or −1.
 qsizetype rowOf(const StatusList &list, const QByteArray &type)
 {
-    const auto found = std::ranges::find(list.entries(), type, &AttentionEntry::type);
+    const auto found = std::ranges::find(list.entries(), parseStatusType(type.toStdString()), &AttentionEntry::type);
     return found == list.entries().end() ? -1 : found - list.entries().begin();
 }
 
@@ -110,8 +110,12 @@ void OverviewPageTest::everyDocumentedTypeHasAText()
     QVERIFY(rows.hasNext());
     while (rows.hasNext()) {
         const QByteArray type = rows.next().captured(1).toLatin1();
-        QVERIFY2(!StatusTexts::describe({.type = type}).nextStep.isEmpty(), type.constData());
+        QVERIFY2(!StatusTexts::describe({.type = parseStatusType(type.toStdString())}).nextStep.isEmpty(),
+                 type.constData());
     }
+    for (size_t type = 0; type < statusTypeCount; ++type)
+        QVERIFY2(!StatusTexts::describe({.type = StatusType(type)}).nextStep.isEmpty(),
+                 traitsOf(StatusType(type)).name);
 }
 
 void OverviewPageTest::onlyWritersAcknowledgeWarnings()
@@ -270,7 +274,9 @@ void OverviewPageTest::serviceWithoutAUsableHostIsAProblemEverywhere()
 
 void OverviewPageTest::entriesOpenTheirPlaces()
 {
-    const auto place = [](const char *type, const char *path) { return placeOfEntry({.type = type, .path = path}); };
+    const auto place = [](const char *type, const char *path) {
+        return placeOfEntry({.type = parseStatusType(type), .path = path});
+    };
     QCOMPARE(place("rollout-waiting", "/app/a"), (Place{pageId::applications, u"/app/a/rollout"_s}));
     QCOMPARE(place("version-outdated", "/app/a"), (Place{pageId::applications, u"/app/a/status"_s}));
     QCOMPARE(place("emergency-write", "/app/a"), placeOfChange("/app/a"));
@@ -337,7 +343,8 @@ void OverviewPageTest::laterReleasesSpeakForThemselves()
 
 void OverviewPageTest::expiryIsShownInLocalTime()
 {
-    const AttentionEntry entry{.type = "token-expiring", .details = {{u"expires"_s, u"2001-09-09 01:46:40"_s}}};
+    const AttentionEntry entry{.type = StatusType::TokenExpiring,
+                               .details = {{u"expires"_s, u"2001-09-09 01:46:40"_s}}};
     const QString time = QLocale().toString(QDateTime::fromSecsSinceEpoch(1'000'000'000), QLocale::ShortFormat);
     QCOMPARE(StatusTexts::describe(entry).summary, u"The token expired on %1."_s.arg(time.simplified()));
 }

@@ -147,6 +147,7 @@ private Q_SLOTS:
     void keepsUnhealthyInstancesListed();
     void showsSitesPatchesAndAFloor();
     void explainsAProposalAndOffersWhatTheTokenMayDo();
+    void showsAnApproverTheWarningsOfTheAuthor();
     void rollsOutAnUndoAndClearsItsBanner();
     void promotesAndDeletesUnderAPolicyOnlyInAnEmergency();
     void rollsOutOnlyTheProtectedPartOfAPlan();
@@ -511,6 +512,27 @@ void RolloutsTest::showsSitesPatchesAndAFloor()
     QVERIFY(f.waitForText(u"floor"_s) && f.waitForText(u"A site was lost"_s));
     QTRY_VERIFY(f.showsLine(u"30"_s));
     takePicture(f.window, u"status-floor"_s);
+}
+
+void RolloutsTest::showsAnApproverTheWarningsOfTheAuthor()
+{
+    KeyFile key;
+    Fixture f;
+    QVERIFY(key.create() && f.node.start(key.options()));
+    createToken(f.node.port(), key, "anonymous", R"({"/": "write"})");
+    QVERIFY(f.connect());
+    f.rest().put("/app/shop/config?format=yaml", "max: 20\n");
+    f.rest().put("/app/shop/schema", R"({"properties": {"max": {"maximum": 50}}})");
+    f.rest().put("/policies/prod", R"({"name": "prod", "covers": "/app/*", "approvals": 1})", adminField(key));
+    QCOMPARE(f.rest().post("/app/shop/rollout?allow_untested=true", "- 010\n", adminField(key)).status, 202);
+    delete f.page;
+    f.client.connectTo({f.address()}, {.token = createToken(f.node.port(), key, "ann", R"({"/": "write"})")});
+    QVERIFY(f.open());
+    f.showRollout();
+    QVERIFY(f.clickSoon(u"approve"_s));
+    const PlanReview approval(f.window);
+    for (const QString &part : {u"when it was proposed"_s, u"rules for keys did not apply"_s, u"YAML 1.1"_s})
+        QVERIFY2(approval.text().count(part) == 1, qPrintable(approval.text()));
 }
 
 void RolloutsTest::explainsAProposalAndOffersWhatTheTokenMayDo()

@@ -22,6 +22,7 @@
 #include "planreview.h"
 #include "runninginstance.h"
 #include "runningprometheus.h"
+#include "shell/banner/bannerstack.h"
 #include "shell/connection/connectionband.h"
 #include "shell/window/sidebarbutton.h"
 #include "signin.h"
@@ -125,6 +126,7 @@ private Q_SLOTS:
     void findOutWhyAWebHookFails();
     void undoTheCauseOfAnOutage();
     void undoACrashAndKeepALaterChange();
+    void returnToTheVersionThatWorks();
     void findARefusedConfigurationByKeyboard();
     void copyAnApplicationToProduction();
     void rotateASecret();
@@ -332,7 +334,7 @@ void TasksTest::undoACrashAndKeepALaterChange()
     MainWindow &window = fixture.console().window();
     const auto &problems = *window.findChild<StatusList *>();
     QVERIFY(fixture.put(file, "max: 2000\nvat: 19\n"));
-    QTRY_VERIFY(instance.hasExited() && problems.entries().value(0).type == "service-gone");
+    QTRY_VERIFY(instance.hasExited() && problems.entries().value(0).type == StatusType::ServiceUnhealthy);
     QVERIFY(fixture.put(file, "max: 2000\nvat: 25\n"));
 
     User user(window);
@@ -341,6 +343,47 @@ void TasksTest::undoACrashAndKeepALaterChange()
     const PlanReview review(window);
     QVERIFY(review.text().contains(u"later changes") && review.toggleChange(u"vat"_s) && review.send());
     QCOMPARE(rest.get("/app/shop/config").body, "max: 20\nvat: 25\n"_ba);
+}
+
+void TasksTest::returnToTheVersionThatWorks()
+{
+    const QByteArray file = "/app/shop/config?format=yaml";
+    const QByteArray good = "max: 20\nvat: 19";
+    ConsoleFixture fixture;
+    QVERIFY(fixture.startNodes(1) && fixture.put(file, good) && fixture.connect());
+    RestClient rest(fixture.node(0).port());
+    const RunningInstance instance(fixture.node(0).port(), u"web1"_s, {u"--verify"_s, u"grep -q '20$'"_s});
+    const auto count = [&rest](QStringView state) {
+        return jsonOf(rest.get("/status?path=/app/shop")).value(u"instances")[state].toInt();
+    };
+    QTRY_COMPARE(count(u"current"), 1);
+    rest.put(file, "max: 900\nvat: 19", "Nesoi-Reason: larger pool\r\n");
+    QTRY_COMPARE(count(u"refused"), 1);
+    const QByteArray harmless = jsonOf(rest.put(file, "max: 900\nvat: 25")).value(u"updated_at").toString().toLatin1();
+    QTRY_VERIFY(rest.get("/srv/shop/web1").body.contains(harmless) && count(u"refused") == 1);
+    MainWindow &window = fixture.console().window();
+    const auto &problems = *window.findChild<StatusList *>();
+    QTRY_VERIFY(problems.entries().value(0).type == StatusType::VersionRefused);
+
+    User user(window);
+    user.click(*problems.viewport(), problems.visualRect(problems.currentIndex()).center());
+    QVERIFY(user.click(u"undoChanges"_s));
+    QCOMPARE(window.findChild<ChangesPage *>()->versions().selectedVersions().first().reason, u"larger pool"_s);
+    PlanReview(window).cancel();
+
+    BannerStack banners;
+    const Plan edit{.paths = {*ResourcePath::parse("/app/shop")},
+                    .decide = [](const PlanStep &step) { step.write(R"({"name": "shop", "config": 1})"); }};
+    review({fixture.console().client(), fixture.console().catalog(), banners}, edit, window);
+    QTRY_VERIFY(PlanReview(window).text().contains(u"instances have refused"));
+    PlanReview(window).cancel();
+
+    window.open({pageId::applications, u"/app/shop/status"_s});
+    QVERIFY(user.click(u"Undo…"_s));
+    const PlanReview undo(window);
+    QVERIFY(undo.text().contains(u"last version that worked") && !undo.text().contains(u"instances have refused"));
+    QVERIFY(undo.send() && !showsText(window, u"with warnings"_s));
+    QCOMPARE(rest.get("/app/shop/config").body, good);
 }
 
 void TasksTest::findARefusedConfigurationByKeyboard()
@@ -357,7 +400,7 @@ void TasksTest::findARefusedConfigurationByKeyboard()
     QVERIFY(fixture.put("/app/shop/config?format=yaml", good + "00"));
 
     const auto &problems = *window.findChild<StatusList *>();
-    QTRY_VERIFY(problems.entries().size() == 2 && problems.entries().last().type == "version-refused");
+    QTRY_VERIFY(problems.entries().size() == 2 && problems.entries().last().type == StatusType::VersionRefused);
     QVERIFY(!showsText(window, u"All is well"_s));
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_1, Qt::ControlModifier);
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);

@@ -66,6 +66,9 @@ private Q_SLOTS:
     void noSecretIsQuoted();
     void theNumberOfWarningsIsLimited();
     void theHeaderIsShortAndPlain();
+    void fieldsAreShortAndPlain();
+    void damagedFieldsLeaveTheSentences();
+    void knownWarningsAreRecognizedByTheirFields();
 };
 
 void TestWarnings::disagreementsAreNamed_data()
@@ -184,14 +187,43 @@ void TestWarnings::theHeaderIsShortAndPlain()
 {
     const auto warnings
         = warningsOf("yaml", asStd("\"\\r\\n | \u00E4" + QByteArray("\u8A9E").repeated(300) + "\": no"));
-    const std::vector<std::string> messages(20, warnings.at(0).message());
-    const std::string header = joinWarnings(messages);
+    const std::string header = WarningHeaders::of(ApiWarnings(20, toApiWarnings(warnings).at(0))).sentences;
     QVERIFY(header.size() <= maxWarningHeaderBytes);
     QVERIFY(std::ranges::all_of(header, [](char c) { return c >= ' ' && c <= '~'; }));
-    const std::vector<std::string> parts = splitWarnings(header);
-    QVERIFY(parts.size() > 1 && parts.front().starts_with("Line 1 (\"\\r\\n \\u007c \\u00e4\\u8a9e"));
-    QCOMPARE(parts.back(), "Further warnings are left out: " + std::to_string(21 - parts.size()) + '.');
-    QVERIFY(splitWarnings(joinWarnings({})).empty());
+    const ApiWarnings parts = WarningHeaders{header}.parse();
+    QVERIFY(parts.size() > 1 && parts.front().text.starts_with("Line 1 (\"\\r\\n \\u007c \\u00e4\\u8a9e"));
+    QCOMPARE(parts.back().text, "Further warnings are left out: " + std::to_string(21 - parts.size()) + '.');
+    QVERIFY(WarningHeaders::of({}).parse().empty());
+}
+
+void TestWarnings::fieldsAreShortAndPlain()
+{
+    const std::string name = "\r\n | \x7f\u00E4\U0001F600";
+    const WarningHeaders headers
+        = WarningHeaders::of(ApiWarnings(100, ApiWarning::of("unknown-token", "No.").with("token", name)));
+    QVERIFY(headers.fields.size() <= 1200);
+    QVERIFY(std::ranges::all_of(headers.fields, [](char c) { return c >= ' ' && c <= '~'; }));
+    const ApiWarnings received = headers.parse();
+    QCOMPARE(received.size(), std::size_t{100});
+    QVERIFY(received[1].is("unknown-token") && received[1].fields.at("token").text == name);
+    QVERIFY(received.back().kind().empty() && received.back().text == "No.");
+}
+
+void TestWarnings::damagedFieldsLeaveTheSentences()
+{
+    for (const char *fields : {"[", "7", "[1, null, []]", R"([{"index": 9}, {"index": -1}, {"index": "x"}])"}) {
+        const ApiWarnings received = WarningHeaders{"One. | Two.", fields}.parse();
+        QVERIFY(received.size() == 2 && received[1].text == "Two." && !received[1].isAdvisory);
+    }
+}
+
+void TestWarnings::knownWarningsAreRecognizedByTheirFields()
+{
+    const ApiWarnings known = toApiWarnings(warningsOf("yaml", "\u00E4: no"));
+    const WarningHeaders sent = WarningHeaders::of(known);
+    QVERIFY(withoutKnownWarnings(WarningHeaders{"Other words.", sent.fields}.parse(), known).empty());
+    QVERIFY(withoutKnownWarnings(WarningHeaders{sent.sentences}.parse(), known).empty()); // From an old node
+    QVERIFY(!withoutKnownWarnings({known.at(0).with("rule", "of-a-later-release")}, known).empty());
 }
 
 QTEST_GUILESS_MAIN(TestWarnings)

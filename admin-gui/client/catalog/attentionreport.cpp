@@ -21,7 +21,7 @@ namespace
 
 AttentionEntry parseAttentionEntry(const QJsonObject &object)
 {
-    AttentionEntry entry{.type = object["type"_L1].toString().toLatin1(),
+    AttentionEntry entry{.type = parseStatusType(object["type"_L1].toString().toStdString()),
                          .path = object["path"_L1].toString().toLatin1(),
                          .since = parseTime(object["since"_L1].toString().toLatin1()).value_or(0),
                          .summary = object["summary"_L1].toString(),
@@ -36,10 +36,14 @@ AttentionEntry parseAttentionEntry(const QJsonObject &object)
 
 } // namespace
 
-bool AttentionEntry::canBeAcknowledged() const
+QByteArray AttentionEntry::blamedPath() const
 {
-    return type == "rollout-rolled-back" || type == "version-reverted" || type == "emergency-write"
-        || type == "stored-untested" || type == "proposal-failed";
+    return details[u"application"].toString(QString::fromLatin1(path)).toLatin1();
+}
+
+qint64 AttentionEntry::timeIn(QStringView detail) const
+{
+    return parseTime(details[detail].toString().toLatin1()).value_or(0);
 }
 
 QByteArray AttentionEntry::service() const
@@ -60,11 +64,11 @@ const AttentionEntry *AttentionReport::worstOf(const QByteArray &path) const
     return index < 0 ? nullptr : &entries.at(index);
 }
 
-QSet<QByteArray> AttentionReport::pathsOf(const QByteArrayList &types) const
+QSet<QByteArray> AttentionReport::pathsOf(const QList<StatusType> &types) const
 {
     QSet<QByteArray> paths;
     for (const AttentionEntry &entry : entries) {
-        if (types.contains(entry.type))
+        if (entry.isOneOf(types))
             paths.insert(entry.path);
     }
     return paths;
@@ -73,8 +77,9 @@ QSet<QByteArray> AttentionReport::pathsOf(const QByteArrayList &types) const
 QList<AttentionEntry> AttentionReport::distinctEntries() const
 {
     QList<AttentionEntry> distinct = entries;
-    distinct.removeIf([explained = pathsOf({"service-unhealthy", "floor-holding"})](const AttentionEntry &entry) {
-        return (entry.type == "service-gone" || entry.type == "service-down") && explained.contains(entry.path);
+    const QSet<QByteArray> explained = pathsOf({StatusType::ServiceUnhealthy, StatusType::FloorHolding});
+    distinct.removeIf([&explained](const AttentionEntry &entry) {
+        return entry.isOneOf({StatusType::ServiceGone, StatusType::ServiceDown}) && explained.contains(entry.path);
     });
     return distinct;
 }

@@ -3,6 +3,8 @@
 
 #pragma once
 
+#include "config/status/statustype.h"
+
 #include <QJsonObject>
 #include <QList>
 #include <QMap>
@@ -16,20 +18,28 @@ namespace nesoi
 
 /// Something that needs attention. docs/reference/status.md lists the types and their details.
 struct AttentionEntry {
-    enum class Severity : quint8 { Critical, Warning, Info };
+    using Severity = StatusSeverity;
 
     Severity severity = Severity::Warning;
-    QByteArray type{};
+    std::optional<StatusType> type{}; ///< Nothing for a type of a later release, and for a rejection.
     QByteArray path{};
     qint64 since = 0; ///< Microseconds since 1970. 0: not known.
     QString summary{}; ///< In English, like nextStep.
     QString nextStep{};
     QJsonObject details{};
+    bool isRejection = false; ///< It is from the RejectionWatch, and not from a node.
 
+    [[nodiscard]] bool isOneOf(const QList<StatusType> &types) const { return type && types.contains(*type); }
     [[nodiscard]] bool isProblem() const { return severity != Severity::Info; }
     /// Returns whether all instances of a service are unhealthy or have exited.
-    [[nodiscard]] bool isOutage() const { return type == "service-unhealthy" || type == "service-gone"; }
-    [[nodiscard]] bool canBeAcknowledged() const;
+    [[nodiscard]] bool isOutage() const
+    {
+        return type == StatusType::ServiceUnhealthy || type == StatusType::ServiceGone;
+    }
+    [[nodiscard]] bool canBeAcknowledged() const { return isAcknowledgeable(type); }
+    /// Returns the path of the resource that the details `changed_at` and `working_version` are about.
+    [[nodiscard]] QByteArray blamedPath() const;
+    [[nodiscard]] qint64 timeIn(QStringView detail) const; ///< Like `since`.
     [[nodiscard]] QByteArray service() const; ///< Returns the name of the service that the entry is about, if any.
     [[nodiscard]] QByteArray member() const; ///< Returns the id of the member that the entry is about, if any.
     bool operator==(const AttentionEntry &) const = default;
@@ -78,7 +88,7 @@ struct AttentionReport {
     /// Returns the most severe entry of a resource, or null.
     [[nodiscard]] const AttentionEntry *worstOf(const QByteArray &path) const;
     /// Returns the paths that have an entry of one of these types.
-    [[nodiscard]] QSet<QByteArray> pathsOf(const QByteArrayList &types) const;
+    [[nodiscard]] QSet<QByteArray> pathsOf(const QList<StatusType> &types) const;
     /// Returns the entries without those that only repeat the outage that another entry explains.
     [[nodiscard]] QList<AttentionEntry> distinctEntries() const;
     /// Returns whether the report has all entries of applications and services.

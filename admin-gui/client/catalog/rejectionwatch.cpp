@@ -61,8 +61,8 @@ void RejectionWatch::readIfOutdated()
     QMap<QByteArray, qint64> pending;
     for (const AttentionEntry &entry : report.entries) {
         if (m_rejections.contains(entry.path)
-                ? entry.type.startsWith("rollout-")
-                : entry.type == "rollout-waiting" && m_client.isUser(entry.details[u"by"].toString()))
+                ? entry.isOneOf({StatusType::RolloutWaiting, StatusType::RolloutRunning, StatusType::RolloutRolledBack})
+                : entry.type == StatusType::RolloutWaiting && m_client.isUser(entry.details[u"by"].toString()))
             pending.insert(entry.path, entry.since);
     }
     if (std::exchange(m_pending, pending) != pending) {
@@ -113,9 +113,9 @@ void RejectionWatch::publish()
         const QJsonValue proposal = row->value(u"rollout");
         if (index >= 0 && applications.at(index).updatedAt <= proposalTimeOf(*row) && isOfLastWeek(*row))
             entries.append({.severity = AttentionEntry::Severity::Info,
-                            .type = "proposal-rejected",
                             .path = row.key(),
-                            .details = {{u"by"_s, proposal[u"rejected_by"]}, {u"reason"_s, proposal[u"detail"]}}});
+                            .details = {{u"by"_s, proposal[u"rejected_by"]}, {u"reason"_s, proposal[u"detail"]}},
+                            .isRejection = true});
     }
     StatusWatch::of(m_client).setOwnEntries(entries);
 }

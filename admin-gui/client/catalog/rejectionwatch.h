@@ -17,7 +17,7 @@ class Catalog;
 class ClusterClient;
 
 /// Finds the user's rejected proposals of the last week in the history, and adds them to the shared status as entries
-/// of the type `proposal-rejected`. An entry ends with the next change, proposal or rollout of its application.
+/// with `isRejection`. An entry ends with the next change, proposal or rollout of its application.
 class RejectionWatch : public QObject
 {
     Q_OBJECT

@@ -109,7 +109,7 @@ void ServiceCatalog::setStatus(const AttentionReport &status)
 {
     QHash<QByteArray, int> troubled;
     for (const AttentionEntry &entry : status.entries) {
-        const bool matters = entry.isOutage() || entry.type == "floor-holding";
+        const bool matters = entry.isOutage() || entry.type == StatusType::FloorHolding;
         if (const QByteArray service = matters ? entry.service() : QByteArray(); !service.isEmpty())
             troubled[service] += entry.details["held"_L1].toInt();
     }

@@ -33,12 +33,13 @@ ServiceSurvey::Exceptions ServiceSurvey::parseExceptions(const QByteArray &statu
     const auto report = parseAttentionReport(status); // Compat(0.2.0): such nodes have no status.
     if (!report || std::ranges::any_of(report->gaps, [](const auto &gap) { return gap.reason == "limit"; }))
         return std::nullopt;
-    const QSet<QByteArray> holding = report->pathsOf({"floor-holding"});
+    const QSet<QByteArray> holding = report->pathsOf({StatusType::FloorHolding});
     QHash<QByteArray, Alive> exceptions;
     for (const AttentionEntry &entry : report->entries) {
-        if (entry.type == "hosts-expired" || entry.type == "hosts-disabled" || holding.contains(entry.path))
+        if (entry.type == StatusType::HostsExpired || entry.type == StatusType::HostsDisabled
+            || holding.contains(entry.path))
             exceptions.insert(entry.service(), Alive::Unknown);
-        else if (entry.type == "service-down")
+        else if (entry.type == StatusType::ServiceDown)
             exceptions.insert(entry.service(), Alive::None);
     }
     return exceptions;

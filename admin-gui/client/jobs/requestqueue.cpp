@@ -48,7 +48,7 @@ ApiResponse parseInBatch(const ConfigValue &value, const NodeAddress &node)
         return member ? toByteArray(member->text) : QByteArray();
     };
     ApiResponse response{.status = text("status").toInt(), .etag = text("etag"), .body = text("body"), .node = node};
-    response.warning = text("warning");
+    response.warnings = WarningHeaders{value.at("warning").text, printCompact(value.at("warning_fields"))}.parse();
     if (!response.ok())
         response.problem = parseProblem(response.body);
     return response;

@@ -88,7 +88,7 @@ struct ApiResponse {
     bool hasNext = false; ///< The response is a page of a collection, and more pages follow.
     bool didWait = false; ///< The node supports the `Prefer: wait` of the request.
     bool lacksHistory = false; ///< The header Nesoi-History: versions are missing.
-    QByteArray warning{}; ///< The header Nesoi-Warning.
+    ApiWarnings warnings{};
 
     [[nodiscard]] bool ok() const { return status >= 200 && status < 300; }
     [[nodiscard]] bool isConflict() const { return status == 412 || status == 409; }

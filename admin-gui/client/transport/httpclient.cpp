@@ -239,7 +239,9 @@ void PendingRequest::finished()
         return;
     }
     response.etag = m_reply->rawHeader("ETag");
-    response.warning = m_reply->rawHeader("Nesoi-Warning");
+    response.warnings = WarningHeaders{m_reply->rawHeader("Nesoi-Warning").toStdString(),
+                                       m_reply->rawHeader("Nesoi-Warning-Fields").toStdString()}
+                            .parse();
     response.lacksHistory = m_reply->rawHeader("Nesoi-History") == "incomplete";
     response.didWait = m_reply->hasRawHeader("Preference-Applied");
     response.hasNext = m_reply->rawHeader("Link").contains("rel=\"next\"");

@@ -61,6 +61,9 @@ struct PlanItem {
     std::shared_ptr<const Policy> policy{}; ///< That protects the application. Null: none.
     bool mayBypass = false; ///< The policy allows the user emergencies and urgent rollouts.
     Pending pending = Pending::Nothing; ///< Another change of the application that is in progress.
+    /// Set if instances have refused the stored version: the time of the one that works, or 0 if that is unknown.
+    std::optional<qint64> workingVersion{};
+    std::optional<qint64> restoredVersion{}; ///< The time of the version that an undo brings back.
     bool isRollout = false; ///< Sending only starts or proposes a rollout, so the application stays as it is for now.
 
     /// Returns the path that the user knows: that of the host, if the item takes it out of service or puts it back.
@@ -92,6 +95,8 @@ public:
     void removeExpired() const; ///< Deletes a host, unless it sends a heartbeat first.
     void refuse(const QString &why) const;
     void warn(const QString &text) const; ///< Call it before the decision.
+    void setRestored(const QByteArray &etag) const; ///< Names the version that the step brings back.
+    void fetch(const ApiRequest &request, const std::function<void(const ApiResponse &)> &then) const;
     /// Reads a text from the history. If this is impossible, refuses the resource instead of calling back.
     void readEarlier(const QByteArray &version, const std::function<void(const QByteArray &text)> &read) const;
 
@@ -178,7 +183,7 @@ void reportWarnings(const PlanTarget &target, const QStringList &warnings);
 /// Brings back what was there before these changes. Resources that have been changed since stay as they are.
 [[nodiscard]] Plan undoPlan(const QList<UndoableChange> &changes);
 /// The same for one change. If the status suspects its application of a problem, this also undoes later changes, and
-/// needs no instance to try it during an outage.
+/// needs no instance to try it during an outage. If the status names an earlier version that works, it returns to that.
 [[nodiscard]] Plan undoPlan(const UndoableChange &change, const AttentionReport &status);
 /// Brings back a version from the history, also of a deleted resource. version: its ETag.
 [[nodiscard]] Plan restorePlan(const ResourcePath &path, const QByteArray &version);

@@ -97,7 +97,7 @@ PlanEffects::PlanEffects(const PlanTarget &target, const Plan &plan, const QList
             continue;
         m_instances.insert(item.path.name().toByteArray(), {});
         const AttentionEntry *entry = status.worstOf(item.path.text());
-        m_hasUnhealthy |= entry && entry->type.endsWith("-unhealthy");
+        m_hasUnhealthy |= entry && entry->isOneOf({StatusType::ServiceUnhealthy, StatusType::InstancesUnhealthy});
     }
     const SortedTable<HostRow> &hosts = target.catalog.hosts();
     for (qsizetype row = 0; row < hosts.size() && !m_instances.isEmpty(); ++row) {
@@ -250,11 +250,19 @@ QStringList PlanEffects::patchWarnings(const PlanItem &item) const
     return warnings;
 }
 
+QString PlanEffects::refusedBaseText()
+{
+    return tr("This change builds on a version that instances have refused. Unless it fixes the cause, it will fail "
+              "too. The tab “Status” leads back to the version that works.");
+}
+
 QStringList PlanEffects::warningsOf(const PlanItem &item) const
 {
     QStringList warnings = item.warnings;
     if (item.state != PlanItem::State::Ready)
         return warnings;
+    if (item.workingVersion && item.workingVersion != item.restoredVersion && !item.text.isNull())
+        warnings << refusedBaseText();
     if (!item.isRollout && item.pending != PlanItem::Pending::Nothing)
         warnings << tr("This ends the rollout that is running or waiting for this application.");
     else if (item.isToSend() && item.pending != PlanItem::Pending::Nothing)

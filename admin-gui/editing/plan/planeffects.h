@@ -25,6 +25,7 @@ public:
     [[nodiscard]] QStringList patchTexts(const PlanItem &item) const; ///< Says which host gets which patch of `for`.
     [[nodiscard]] QStringList warningsOf(const PlanItem &item) const;
     [[nodiscard]] QByteArrayList labels() const; ///< Of all instances, sorted.
+    [[nodiscard]] static QString refusedBaseText();
 
 private:
     struct Instances;

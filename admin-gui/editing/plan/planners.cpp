@@ -6,6 +6,9 @@
 #include "client/catalog/attentionreport.h"
 #include "client/catalog/catalog.h"
 #include "client/jobs/resourcetexts.h"
+#include "client/transport/timeparser.h"
+#include "config/formats/format.h"
+#include "store/entitytag.h"
 
 #include <QCoreApplication>
 #include <QMap>
@@ -33,6 +36,7 @@ QString shownName(const ResourcePath &path)
 
 void bringBack(const PlanStep &step, const QByteArray &version, const QByteArray &text = {})
 {
+    step.setRestored(version);
     if (step.now().etag.isEmpty() && step.path().traits().hasIssuedSecret)
         step.warn(Planners::tr("The token gets a new secret, which is shown only once."));
     if (!text.isNull())
@@ -41,6 +45,23 @@ void bringBack(const PlanStep &step, const QByteArray &version, const QByteArray
         step.warn(Planners::tr(
             "If the web-hook had a secret, it is restored without the secret. Enter the secret again afterwards."));
     step.readEarlier(version, [step](const QByteArray &earlier) { step.write(earlier); });
+}
+
+/// working: the time of the version that instances still run, or ran before they failed.
+void bringBackWorking(const PlanStep &step, qint64 working)
+{
+    const ApiRequest request{.path = step.path().text() + "/history", .query = {{"limit"_ba, "1000"_ba}}};
+    step.fetch(request, [=](const ApiResponse &response) {
+        const ConfigValue history = parseResponse(asStd(response.body));
+        for (const ConfigValue &version : history.children) { // The newest comes first.
+            if (const auto time = parseTime(toByteArray(version.at("updated_at").text)); !time || *time > working)
+                continue;
+            if (&version - history.children.data() > 1)
+                step.warn(Planners::tr("This returns to the last version that worked, and undoes all later changes."));
+            return bringBack(step, toByteArray(version.at("etag").text));
+        }
+        step.refuse(response.ok() ? Planners::tr("Its earlier content is not known.") : response.reason());
+    });
 }
 
 void decideUndo(const PlanStep &step, const UndoableChange &change)
@@ -191,6 +212,15 @@ Plan undoPlan(const UndoableChange &change, const AttentionReport &status)
 {
     Plan plan = undoPlan({change});
     const AttentionEntry *entry = status.worstOf(change.path.text());
+    const qint64 changedAt = parseRecordTag(change.etag).value_or(RecordVersion()).time.toMicroseconds();
+    for (const AttentionEntry &problem : status.entries) {
+        const qint64 working = problem.blamedPath() == change.path.text() ? problem.timeIn(u"working_version") : 0;
+        if (working > 0 && working < changedAt) {
+            plan.delivery.allowsUntested = entry && entry->isOutage();
+            plan.decide = [working](const PlanStep &step) { bringBackWorking(step, working); };
+            return plan;
+        }
+    }
     if (!entry || entry->service().isEmpty() || !change.existed || change.before.isEmpty())
         return plan;
     plan.delivery.allowsUntested = entry->isOutage();

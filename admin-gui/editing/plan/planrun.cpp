@@ -13,6 +13,7 @@
 #include "resource/document.h"
 #include "resource/policy.h"
 #include "resource/schemaviolations.h"
+#include "store/entitytag.h"
 
 #include <QDeadlineTimer>
 #include <QTimer>
@@ -327,18 +328,23 @@ bool PlanRun::updatePending()
     using Pending = PlanItem::Pending;
     const AttentionReport &report = StatusWatch::of(m_client).report();
     QHash<QByteArray, Pending> found;
+    QHash<QByteArray, std::optional<qint64>> working;
     for (const AttentionEntry &entry : report.entries) {
-        if (entry.type == "rollout-running")
+        if (entry.type == StatusType::RolloutRunning)
             found[entry.path] = Pending::Rollout;
-        else if (entry.type == "rollout-waiting") // Without a token, only the node knows who the user is.
+        else if (entry.type == StatusType::RolloutWaiting) // Without a token, only the node knows who the user is.
             found[entry.path] = !m_client.ownToken() || m_client.isUser(entry.details[u"by"].toString())
                 ? Pending::OwnProposal
                 : Pending::Proposal;
+        else if (entry.type == StatusType::VersionRefused && m_plan.verdict.isEmpty())
+            working[entry.path] = entry.timeIn(u"working_version");
     }
     if (m_plan.request || report.phase == AttentionReport::Phase::Failed)
         found.clear();
     bool hasChanged = false;
     for (PlanItem &item : m_items) {
+        hasChanged |= item.workingVersion != working.value(item.path.text());
+        item.workingVersion = working.value(item.path.text());
         if (const Pending now = found.value(item.path.text()); std::exchange(item.pending, now) != now) {
             checkAgain(item);
             hasChanged = true;
@@ -391,6 +397,7 @@ void PlanRun::write(qsizetype index)
     const PlanItem &item = m_items.at(index);
     ResourceWrite write{item.path, item.text, item.before, m_reason, item.keepsRevived};
     write.schema = schemaOf(item);
+    write.isRefusalKnown = item.workingVersion.has_value();
     if (m_plan.request) {
         const Result<ApiRequest, QString> request = m_plan.request(item);
         if (!request)
@@ -476,6 +483,17 @@ void PlanStep::warn(const QString &text) const
 {
     if (m_guard)
         m_run->m_items[m_index].warnings << text;
+}
+
+void PlanStep::setRestored(const QByteArray &etag) const
+{
+    if (const auto version = parseRecordTag(etag); version && m_guard)
+        m_run->m_items[m_index].restoredVersion = version->time.toMicroseconds();
+}
+
+void PlanStep::fetch(const ApiRequest &request, const std::function<void(const ApiResponse &)> &then) const
+{
+    m_run->m_queue->add(request, then);
 }
 
 void PlanStep::readEarlier(const QByteArray &version, const std::function<void(const QByteArray &)> &read) const

@@ -38,7 +38,7 @@ public:
     void applyChoice(qsizetype index);
     [[nodiscard]] const PlanDelivery &delivery() const { return m_delivery; }
     void setDelivery(const PlanDelivery &delivery);
-    /// Takes the running rollouts and the waiting proposals from the status. Returns whether an item has changed.
+    /// Takes running rollouts, waiting proposals and refusals from the status. Returns whether an item has changed.
     bool updatePending();
 
 Q_SIGNALS:

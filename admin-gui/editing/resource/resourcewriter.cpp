@@ -64,17 +64,14 @@ void ResourceWriter::written(const ApiResponse &response)
 
 QStringList ResourceWriter::newWarningsOf(const ApiResponse &response) const
 {
-    if (response.warning.isEmpty())
+    if (response.warnings.empty())
         return {};
-    const auto split = [](std::string_view header) {
-        QStringList texts;
-        for (const std::string &message : splitWarnings(header))
-            texts << QString::fromStdString(message);
-        return texts;
-    };
-    QStringList warnings = split(asStd(response.warning));
-    for (const FileWarning &known : warningsOfFile(path(), text(), m_write.schema)) // In the header's ASCII
-        warnings.removeOne(split(joinWarnings(std::vector{known.message()})).value(0));
+    const ApiWarnings known = toApiWarnings(warningsOfFile(path(), text(), m_write.schema));
+    QStringList warnings;
+    for (const ApiWarning &warning : withoutKnownWarnings(response.warnings, known)) {
+        if (!m_write.isRefusalKnown || !warning.is("refused-base"))
+            warnings << QString::fromStdString(warning.text);
+    }
     return warnings;
 }
 

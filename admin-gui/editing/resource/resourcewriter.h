@@ -47,6 +47,7 @@ struct ResourceWrite {
     bool isExact = false; ///< A heartbeat is a conflict, too.
     std::optional<ApiRequest> request{}; ///< Sent once, instead of PUT or DELETE.
     QByteArray schema{}; ///< With which the console has looked for warnings.
+    bool isRefusalKnown = false; ///< The review has dealt with the fact that instances have refused the base.
     bool isEmergency = false; ///< See ApiRequest::isEmergency.
 };
 

@@ -24,7 +24,8 @@ StatusLook StatusLook::of(const AttentionEntry &entry)
         return {symbol(u"error"_s, theme.bad), theme.bad, theme.badTint};
     if (entry.severity == AttentionEntry::Severity::Warning)
         return {symbol(u"warning"_s, theme.warning), theme.warning, theme.warningTint};
-    return {symbol(entry.type == "rollout-running" ? u"retry"_s : u"info"_s, theme.info), theme.info, theme.infoTint};
+    return {symbol(entry.type == StatusType::RolloutRunning ? u"retry"_s : u"info"_s, theme.info), theme.info,
+            theme.infoTint};
 }
 
 StatusDelegate::StatusDelegate(const Drafts &drafts, const StatusWatch &status, QAbstractItemView &view)

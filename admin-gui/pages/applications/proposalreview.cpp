@@ -4,6 +4,8 @@
 #include "pages/applications/proposalreview.h"
 
 #include "client/transport/clusterclient.h"
+#include "config/text/names.h"
+#include "editing/plan/planeffects.h"
 #include "models/agetext.h"
 #include "rollout/requests/reviews.h"
 
@@ -67,35 +69,63 @@ QStringList ProposalReview::risks(const RolloutOptions &options, const Policy &p
     QStringList risks;
     if (options.isUrgent)
         risks << urgencyText();
-    const QString first = proposedShareText(options.sizes.front());
-    if (!options.label.isEmpty())
-        risks << tr("The first step changes all instances with the label %1, instead of one canary.")
-                     .arg(QString::fromUtf8(options.label));
-    else if (first == "100%"_L1 && options.waves.isEmpty() && policy.waves.isEmpty())
-        risks << tr("All instances get the change in one step, without a canary.");
-    else if (first != "1"_L1)
-        //: %1: a number or a percentage.
-        risks << tr("The first step changes %1 of the instances, instead of one canary.").arg(first);
-    if (options.bake == 0)
-        risks << tr("There is no bake time, so a failure that takes a moment is not rolled back.");
-    else if (options.bake < RolloutOptions().bake)
-        //: %1: a duration, such as "5 s".
-        risks << tr("Each step is watched for only %1.").arg(proposedTimeText(options.bake));
-    if (const auto &share = options.maxUnavailable; share && share->number > (share->isPercentage ? 25 : 1))
-        //: %1: a number or a percentage.
-        risks << tr("In each service, %1 of the instances may be unavailable at the same time.")
-                     .arg(proposedShareText(*share));
-    if (options.tolerate.number > 0)
-        //: %1: a number or a percentage.
-        risks << tr("After the first step, %1 of the instances may fail without a rollback.")
-                     .arg(proposedShareText(options.tolerate));
-    if (options.waves.tolerate.number > 0)
-        //: %1: a number or a percentage.
-        risks << tr("The rollout may leave out %1 of the sites if they cannot be reached.")
-                     .arg(proposedShareText(options.waves.tolerate));
-    if (options.allowsUntested)
-        risks << tr("If no instance can try the change, it is stored untested, and reaches all at once.");
+    ConfigValue given{ConfigValue::Type::Object};
+    for (const auto &[name, member] : RolloutOptions::names) {
+        if (const std::optional<QByteArray> &value = options.given.*member)
+            given.set(name, ConfigValue::string(value->toStdString()));
+    }
+    for (const OptionRisk &risk : findOptionRisks(given.children))
+        risks << describe(risk, !options.waves.isEmpty() || !policy.waves.isEmpty());
     return risks;
+}
+
+QString ProposalReview::describe(const OptionRisk &risk, bool hasWaves)
+{
+    const QString value = QString::fromStdString(risk.value);
+    switch (risk.kind) {
+    case OptionRisk::Kind::Label:
+        return tr("The first step changes all instances with the label %1, instead of one canary.").arg(value);
+    case OptionRisk::Kind::FirstStep:
+        if (value == "100%"_L1 && !hasWaves)
+            return tr("All instances get the change in one step, without a canary.");
+        //: %1: a number or a percentage.
+        return tr("The first step changes %1 of the instances, instead of one canary.").arg(value);
+    case OptionRisk::Kind::ShortBake:
+        if (value.toDouble() == 0)
+            return tr("There is no bake time, so a failure that takes a moment is not rolled back.");
+        //: %1: a duration, such as "5 s".
+        return tr("Each step is watched for only %1.").arg(durationText(value.toDouble()));
+    case OptionRisk::Kind::Unavailable:
+        //: %1: a number or a percentage.
+        return tr("In each service, %1 of the instances may be unavailable at the same time.").arg(value);
+    case OptionRisk::Kind::Failures:
+        //: %1: a number or a percentage.
+        return tr("After the first step, %1 of the instances may fail without a rollback.").arg(value);
+    case OptionRisk::Kind::LostSites:
+        //: %1: a number or a percentage.
+        return tr("The rollout may leave out %1 of the sites if they cannot be reached.").arg(value);
+    case OptionRisk::Kind::Untested:
+        break;
+    }
+    return tr("If no instance can try the change, it is stored untested, and reaches all at once.");
+}
+
+QString ProposalReview::describe(const ApiWarning &warning)
+{
+    const std::vector<std::string> first = elementTexts(warning.fields.at("names"));
+    const bool hasMore = countMember(warning.fields, "count") > first.size();
+    const QString names = QString::fromStdString(listOf(first) + (hasMore ? ", …" : ""));
+    if (warning.is("unproven-reload"))
+        return tr("These instances may pass without loading the file: %1.").arg(names);
+    if (warning.is("empty-sites"))
+        return tr("These sites have no live instance: %1.").arg(names);
+    if (warning.is("skipped-services"))
+        return tr("These services get the change untested: %1.").arg(names);
+    if (warning.is("untested-patches"))
+        return tr("No instance can try these patches: %1.").arg(names);
+    if (warning.is("no-instances"))
+        return tr("No instance could try the change when it was proposed.");
+    return warning.is("refused-base") ? PlanEffects::refusedBaseText() : QString::fromStdString(warning.text);
 }
 
 QString ProposalReview::urgencyText()

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/rollout/rolloutrisks.h"
 #include "resource/policy.h"
 #include "rollout/records/proposal.h"
 
@@ -24,12 +25,17 @@ public:
     /// Explains the options that may be riskier than the defaults, as `nesoi approve` does.
     [[nodiscard]] static QStringList risks(const RolloutOptions &options, const Policy &policy);
     [[nodiscard]] static QString urgencyText();
+    /// Returns the English text of the node if the console has none for this kind.
+    [[nodiscard]] static QString describe(const ApiWarning &warning);
 
     [[nodiscard]] static bool mayReject(const ClusterClient &client, const RolloutProposal &proposal,
                                         const Policy &policy);
     /// Returns why the user may not approve, or an empty text.
     [[nodiscard]] static QString obstacle(const ClusterClient &client, const RolloutProposal &proposal,
                                           const Policy &policy);
+
+private:
+    [[nodiscard]] static QString describe(const OptionRisk &risk, bool hasWaves);
 };
 
 } // namespace nesoi

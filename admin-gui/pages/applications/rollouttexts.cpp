@@ -186,6 +186,8 @@ RolloutTexts proposalTexts(const RolloutProposal &proposal, const Policy &policy
     if (options && proposal.state == ProposalState::Waiting) {
         texts.details << ProposalReview::steps(*options, policy);
         texts.risks = ProposalReview::risks(*options, policy);
+        for (const ApiWarning &warning : proposal.warnings)
+            texts.risks << ProposalReview::describe(warning);
     }
     return texts;
 }

@@ -5,6 +5,7 @@
 
 #include "client/catalog/catalog.h"
 #include "client/jobs/applicationfile.h"
+#include "config/advice/warnings.h"
 #include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/resource/resourceeditor.h"
@@ -271,10 +272,23 @@ void RolloutView::judge(bool approves)
     Plan plan = RolloutPlans::judge(*reading.proposal, approves, reading.candidate, m_now);
     const RolloutTexts texts = rolloutTexts(reading, m_context.catalog.hosts());
     plan.notes << texts.details;
-    if (approves && !texts.risks.isEmpty()) {
-        plan.decide = [decide = plan.decide, risks = texts.risks.join(u' ')](const PlanStep &step) {
-            step.warn(risks); // As one warning, because the review shows only the first few.
-            decide(step);
+    if (approves) {
+        // The node finds the other warnings again, as far as the approver may read the schema and the secrets.
+        const ApiRequest check{.method = ApiRequest::Method::Post,
+                               .path = reading.proposal->candidate.path.text() + "/check",
+                               .body = reading.candidate,
+                               .isBatchOfReads = true};
+        plan.decide = [decide = plan.decide, check, texts, known = reading.proposal->warnings](const PlanStep &step) {
+            step.fetch(check, [=](const ApiResponse &response) {
+                QStringList risks = texts.risks;
+                for (const ApiWarning &warning : withoutKnownWarnings(response.warnings, known)) {
+                    if (!warning.is("file")) // Each review has these.
+                        risks << ProposalReview::describe(warning);
+                }
+                if (!risks.isEmpty())
+                    step.warn(risks.join(u' ')); // As one warning, because the review shows only the first few.
+                decide(step);
+            });
         };
     }
     plan.changed = [this] { m_watch.poll(); };

@@ -120,7 +120,7 @@ void StatusView::refresh()
 {
     const QStringList lines = problems();
     const bool warns = !lines.isEmpty() || m_instances.count(InstanceRow::State::Unhealthy) > 0
-        || !m_instances.status().pathsOf({"version-refused"}).isEmpty();
+        || !m_instances.status().pathsOf({StatusType::VersionRefused}).isEmpty();
     m_editor.views().setTabIcon(m_editor.views().indexOf(this),
                                 warns ? symbol(u"warning"_s, Theme::current().warning) : QIcon());
     m_problems->showText(joinFirst(lines, u"\n"_s, 3));
@@ -137,12 +137,13 @@ QStringList StatusView::problems() const
         services << row.servicePath();
     QStringList lines;
     for (const AttentionEntry &entry : StatusWatch::of(m_context.client).report().entries) {
-        if ((entry.type == "floor-holding" || entry.type == "token-refused") && services.contains(entry.path))
+        if ((entry.type == StatusType::FloorHolding || entry.type == StatusType::TokenRefused)
+            && services.contains(entry.path))
             lines << StatusTexts::subject(entry) + u": "_s + StatusTexts::describe(entry).summary;
     }
-    const QByteArrayList inTimeline{"version-refused", "rollout-rolled-back", "proposal-failed"};
+    const QList inTimeline{StatusType::VersionRefused, StatusType::RolloutRolledBack, StatusType::ProposalFailed};
     for (const AttentionEntry &entry : m_instances.status().entries) {
-        if (entry.isProblem() && !inTimeline.contains(entry.type))
+        if (entry.isProblem() && !entry.isOneOf(inTimeline))
             lines << StatusTexts::describe(entry).summary;
     }
     return lines;
@@ -178,13 +179,21 @@ bool StatusView::isStored(const ShownVersion &change) const
     return !change.rollout && change.updatedAt == m_instances.storedVersion();
 }
 
+bool StatusView::isBlamed(const ShownVersion &change) const
+{
+    return !change.rollout && std::ranges::any_of(m_instances.status().entries, [&change](const AttentionEntry &entry) {
+        return entry.timeIn(u"changed_at") == change.updatedAt && entry.timeIn(u"working_version") > 0;
+    });
+}
+
 QString StatusView::failureOf(const ShownVersion &change) const
 {
     if (change.rollout)
         return VersionModel::causeText(change);
     const AttentionReport &status = m_instances.status();
     for (const AttentionEntry &entry : status.entries) {
-        if (entry.type == "version-refused" && status.instances && status.instances->version == change.updatedAt)
+        if (entry.type == StatusType::VersionRefused
+            && (isBlamed(change) || (status.instances && status.instances->version == change.updatedAt)))
             return StatusTexts::describe(entry).summary;
     }
     const auto count = std::ranges::count_if(
@@ -198,7 +207,7 @@ void StatusView::forgetSelection()
     m_hasUserChosen = false;
 }
 
-/// Selects the stored version if it fails, and otherwise the newest row. A row that the user has chosen stays selected.
+/// Selects the first failing change, or else the newest row. A row that the user has chosen stays selected.
 void StatusView::selectLatest()
 {
     const int count = m_timeline->rows().rowCount();
@@ -209,6 +218,10 @@ void StatusView::selectLatest()
         ++row;
     if (row == count || failureOf(m_timeline->version(row)).isEmpty())
         row = 0;
+    for (int earlier = row; earlier < count; ++earlier) {
+        if (isBlamed(m_timeline->version(earlier)))
+            row = earlier;
+    }
     if (const QByteArray etag = m_timeline->version(row).etag; std::exchange(m_suggested, etag) != etag)
         m_timeline->setCurrentIndex(m_timeline->rows().index(row, 0));
 }
@@ -226,18 +239,19 @@ void StatusView::showSelection()
     origin.removeAll(QString());
     m_author->showText(origin.join(u" · "_s));
     m_failure->showText(failureOf(change));
-    const bool hasTarget
-        = isStored(change) ? change.kind == ShownVersion::Kind::Replaced : !change.restorable().isEmpty();
-    m_goBack->setText(isStored(change) ? tr("Undo…") : tr("Restore…"));
+    const bool undoes = isStored(change) || isBlamed(change);
+    const bool hasTarget = undoes ? change.kind == ShownVersion::Kind::Replaced : !change.restorable().isEmpty();
+    m_goBack->setText(undoes ? tr("Undo…") : tr("Restore…"));
     m_goBack->setVisible(!change.rollout && hasTarget && m_context.client.mayWrite(change.path));
 }
 
 void StatusView::goBack()
 {
     const ShownVersion change = m_timeline->selectedVersions().constFirst();
-    Plan plan = isStored(change) ? undoPlan({.path = change.path, .etag = change.etag, .before = change.replaces},
-                                            StatusWatch::of(m_context.client).report())
-                                 : restorePlan(change.path, change.restorable());
+    Plan plan = isStored(change) || isBlamed(change)
+        ? undoPlan({.path = change.path, .etag = change.etag, .before = change.replaces},
+                   StatusWatch::of(m_context.client).report())
+        : restorePlan(change.path, change.restorable());
     // A policy makes this a rollout, which unhealthy instances cannot try.
     const AttentionReport &status = m_instances.status();
     plan.delivery.allowsUntested |= !status.unhealthy.isEmpty() && status.instances && status.instances->total == 0;

@@ -43,6 +43,7 @@ private:
     [[nodiscard]] QString caveat() const;
     [[nodiscard]] QString failureOf(const ShownVersion &change) const;
     [[nodiscard]] bool isStored(const ShownVersion &change) const;
+    [[nodiscard]] bool isBlamed(const ShownVersion &change) const; ///< It is the first change that has failed.
 
     PageContext &m_context;
     ResourceEditor &m_editor;

@@ -148,7 +148,7 @@ void HookList::setCondition()
 
 void HookList::followStatus()
 {
-    const QSet<QByteArray> paths = m_status.report().pathsOf({"web-hook-failing"});
+    const QSet<QByteArray> paths = m_status.report().pathsOf({StatusType::WebHookFailing});
     const bool hasChanged = std::exchange(m_failingPaths, paths) != paths;
     showCounts();
     if (hasChanged && m_failing->isChecked())

@@ -178,11 +178,13 @@ void SecretsPage::store(StoreDialog &dialog, const ResourcePath &secret, bool ro
     dialog.store(secret, [=, this, reason = dialog.reason()](const ApiResponse &response) {
         const QString path = QString::fromLatin1(secret.text());
         const QString version = QJsonDocument::fromJson(response.body).object().value(u"version").toString();
-        m_context.banners.post(
-            {.severity = response.warning.isEmpty() ? Banner::Severity::Good : Banner::Severity::Warning,
-             .text = tr("Version %1 of %2 was stored").arg(version, path),
-             .reason = QString::fromUtf8(response.warning),
-             .key = storedBannerKey});
+        QStringList warnings;
+        for (const ApiWarning &warning : response.warnings)
+            warnings << QString::fromStdString(warning.text);
+        m_context.banners.post({.severity = warnings.isEmpty() ? Banner::Severity::Good : Banner::Severity::Warning,
+                                .text = tr("Version %1 of %2 was stored").arg(version, path),
+                                .reason = warnings.join(u'\n'),
+                                .key = storedBannerKey});
         select(path);
         if (rollsOut)
             rollOut(QString::fromLatin1(secret.name()), version, reason);

@@ -57,7 +57,7 @@ void ServiceProblems::showEntries()
     std::optional<Place> cause;
     for (const AttentionEntry &entry : entries) {
         // The header already counts the hosts that have expired or are out of service.
-        if (!entry.service().isEmpty() && !entry.type.startsWith("hosts-"))
+        if (!entry.service().isEmpty() && !entry.isOneOf({StatusType::HostsExpired, StatusType::HostsDisabled}))
             lines << StatusTexts::describe(entry).summary;
         if (entry.details.contains(u"changed_at"))
             cause = placeOfEntry(entry);

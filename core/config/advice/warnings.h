@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/advice/apiwarning.h"
 #include "config/formats/configfile.h"
 #include "config/formats/outline.h"
 #include "config/values/value.h"
@@ -11,7 +12,6 @@
 #include <cstdint>
 #include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace nesoi
@@ -60,12 +60,8 @@ struct FileWarning {
 [[nodiscard]] std::vector<FileWarning> findWarnings(const ConfigFile &file, const ParsedSource &source,
                                                     std::span<const ConfigValue> schemas = {});
 
-/// Returns the value of the header Nesoi-Warning: printable ASCII, with " | " between the messages. It has at most
-/// maxWarningHeaderBytes, and its last message counts those that do not fit.
-[[nodiscard]] std::string joinWarnings(std::span<const std::string> messages);
-/// Returns the messages in such a header. Returns none if it is empty.
-[[nodiscard]] std::vector<std::string> splitWarnings(std::string_view header);
-
-inline constexpr std::size_t maxWarningHeaderBytes = 2000; ///< By default, nginx passes on 4 KiB of headers.
+[[nodiscard]] ApiWarnings toApiWarnings(std::span<const FileWarning> warnings);
+/// Returns those warnings of a node about one application that the program has not found or received already.
+[[nodiscard]] ApiWarnings withoutKnownWarnings(ApiWarnings received, const ApiWarnings &known);
 
 } // namespace nesoi

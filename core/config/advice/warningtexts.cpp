@@ -2,11 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "config/advice/warnings.h"
-#include "config/text/encoding.h"
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 
 namespace nesoi
 {
@@ -14,7 +12,12 @@ namespace nesoi
 namespace
 {
 
-constexpr std::string_view warningSeparator = " | ";
+/// In the order of FileWarning::Kind.
+constexpr auto fileRuleNames
+    = std::to_array<std::string_view>({"yaml-versions", "tag-without-value", "empty-document", "profiles", "dotted-key",
+                                       "cut-comment", "kept-comment", "backticks", "repeated-key", "repeated-section",
+                                       "continued-line", "no-break-space", "not-latin1", "byte-order-mark"});
+static_assert(fileRuleNames.size() == std::size_t(FileWarning::Kind::ByteOrderMark) + 1);
 
 std::string readingsOf(const FileWarning &warning)
 {
@@ -69,19 +72,6 @@ std::string readingsOf(const FileWarning &warning)
     return {};
 }
 
-/// Escapes all that is not printable ASCII, and the separator.
-std::string escapeForHeader(std::string_view message)
-{
-    std::string escaped;
-    for (const char32_t character : toUtf32(message)) {
-        std::array<char, 11> text{char(character)};
-        if (character < ' ' || character > '~' || character == '|')
-            std::snprintf(text.data(), text.size(), character > 0xFFFF ? "\\U%08x" : "\\u%04x", unsigned(character));
-        escaped += text.data();
-    }
-    return escaped;
-}
-
 } // namespace
 
 std::string FileWarning::message() const
@@ -93,28 +83,30 @@ std::string FileWarning::message() const
     return text;
 }
 
-std::string joinWarnings(std::span<const std::string> messages)
+ApiWarnings toApiWarnings(std::span<const FileWarning> warnings)
 {
-    constexpr std::size_t roomForCount = 50;
-    std::string header;
-    for (std::size_t i = 0; i < messages.size(); ++i) {
-        header += i == 0 ? "" : warningSeparator;
-        const std::string escaped = escapeForHeader(messages[i]);
-        if (header.size() + escaped.size() + roomForCount > maxWarningHeaderBytes)
-            return header + "Further warnings are left out: " + std::to_string(messages.size() - i) + '.';
-        header += escaped;
-    }
-    return header;
+    ApiWarnings result;
+    for (const FileWarning &warning : warnings)
+        result.push_back(ApiWarning::of("file", warning.message())
+                             .with("rule", fileRuleNames.at(std::size_t(warning.kind)))
+                             .with("line", jsonNumber(warning.line)));
+    return result;
 }
 
-std::vector<std::string> splitWarnings(std::string_view header)
+ApiWarnings withoutKnownWarnings(ApiWarnings received, const ApiWarnings &known)
 {
-    std::vector<std::string> messages;
-    while (!header.empty()) {
-        const std::string &message = messages.emplace_back(header.substr(0, header.find(warningSeparator)));
-        header.remove_prefix(std::min(message.size() + warningSeparator.size(), header.size()));
-    }
-    return messages;
+    const ApiWarnings asSent = WarningHeaders::of(known).parse();
+    std::erase_if(received, [&](const ApiWarning &warning) {
+        const auto isSame = [&warning](const ApiWarning &other) {
+            const auto agrees
+                = [&](const char *name) { return warning.fields.at(name).text == other.fields.at(name).text; };
+            if (warning.is("file") || warning.is("refused-base"))
+                return agrees("kind") && agrees("rule") && agrees("line");
+            return warning.text == other.text; // Compat(0.4.0): Also for a file, because these nodes send no fields.
+        };
+        return std::ranges::any_of(known, isSame) || std::ranges::any_of(asSent, isSame);
+    });
+    return received;
 }
 
 } // namespace nesoi

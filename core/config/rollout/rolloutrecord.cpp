@@ -72,6 +72,7 @@ RolloutRecord RolloutRecord::read(const ConfigValue &json)
     std::ranges::transform(json.at("skipped").children, std::back_inserter(state.skipped), RolloutHost::parse);
     std::ranges::transform(json.at("tolerated").children, std::back_inserter(state.tolerated), RolloutHost::parse);
     state.unproven = elementTexts(json.at("unproven"));
+    state.untestedPatches = elementTexts(json.at("untested_patches"));
     state.oldClients = elementTexts(json.at("old_clients"));
     state.maxUnavailable
         = turnLimitOf(json.at("max_unavailable").text, json.at("step").text, json.at("turns_step").text);
@@ -137,6 +138,18 @@ std::size_t RolloutRecord::hostsInSteps(std::size_t count) const
     return hosts;
 }
 
+std::set<std::string> RolloutRecord::services() const
+{
+    std::set<std::string> paths;
+    for (const std::vector<std::string> &hosts : steps) {
+        for (const std::string &host : hosts)
+            paths.insert(host.substr(0, host.rfind('/')));
+    }
+    for (const RolloutHost &host : skipped)
+        paths.insert(host.path.substr(0, host.path.rfind('/')));
+    return paths;
+}
+
 std::optional<ProposalRecord> ProposalRecord::parse(std::string_view text)
 {
     const ConfigValue json = parseResponse(text);
@@ -149,6 +162,7 @@ std::optional<ProposalRecord> ProposalRecord::parse(std::string_view text)
     proposal.state = *state;
     proposal.approvals = countMember(json, "approvals");
     proposal.options = json.at("options").children;
+    proposal.warnings = WarningHeaders{.fields = printCompact(json.at("warnings"))}.parse();
     proposal.policy = stringMember(json, "policy");
     proposal.rejectedBy = stringMember(json, "rejected_by");
     proposal.detail = stringMember(json, "detail");

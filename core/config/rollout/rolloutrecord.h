@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/advice/apiwarning.h"
 #include "config/rollout/hostcause.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/rollout/rolloutturns.h"
@@ -41,6 +42,7 @@ struct RolloutRecord : ChangeRecord {
     std::vector<RolloutHost> tolerated;
     std::set<std::string> reached; ///< The hosts that have had their turn. It is exact only after the end.
     std::vector<std::string> unproven; ///< The hosts that cannot show that they have loaded the candidate
+    std::vector<std::string> untestedPatches;
     std::vector<std::string> oldClients; ///< Compat(0.2.0): These hosts change with their whole step.
     std::optional<InstanceShare> maxUnavailable; ///< Compat(0.2.0): Nothing if it has no turns; see turnLimitOf().
     InstanceShare tolerate;
@@ -71,6 +73,8 @@ struct RolloutRecord : ChangeRecord {
     [[nodiscard]] bool isAheadOf(const RolloutRecord &other) const;
     /// Returns the hosts of all steps, without those that have gone during the rollout.
     [[nodiscard]] std::vector<std::string> remainingHosts() const;
+    /// Returns the paths of the services of all hosts, including the skipped ones.
+    [[nodiscard]] std::set<std::string> services() const;
     /// Returns how many hosts the first steps have.
     [[nodiscard]] std::size_t hostsInSteps(std::size_t count) const;
 };
@@ -81,6 +85,7 @@ struct ProposalRecord : ChangeRecord {
     ProposalState state = ProposalState::Waiting;
     std::size_t approvals = 0; ///< How many it needs
     std::vector<ConfigValue> options; ///< The parameters of its rollout
+    ApiWarnings warnings; ///< As in RolloutProposal
     std::string policy;
     std::string rejectedBy;
     std::string detail; ///< Why it was rejected, or has failed

@@ -81,4 +81,11 @@ std::optional<StatusType> parseStatusType(std::string_view name)
     return row == statusTypes.end() ? std::nullopt : std::optional(StatusType(row - statusTypes.begin()));
 }
 
+bool isAcknowledgeable(std::optional<StatusType> type)
+{
+    using enum StatusType;
+    return type == RolloutRolledBack || type == VersionReverted || type == EmergencyWrite || type == StoredUntested
+        || type == ProposalFailed;
+}
+
 } // namespace nesoi

@@ -75,5 +75,6 @@ struct StatusTraits {
 [[nodiscard]] const StatusTraits &traitsOf(StatusType type);
 /// Returns nothing for a type of a later release.
 [[nodiscard]] std::optional<StatusType> parseStatusType(std::string_view name);
+[[nodiscard]] bool isAcknowledgeable(std::optional<StatusType> type);
 
 } // namespace nesoi

@@ -33,4 +33,12 @@ std::size_t ruleRank(std::string_view rule, bool isPrefix)
     return 2 * rule.size() + (isPrefix ? 0 : 1);
 }
 
+std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed)
+{
+    std::string list;
+    for (std::size_t index = 0; index < names.size() && index < maxNamed; ++index)
+        list.append(index == 0 ? "" : ", ").append(names[index]);
+    return names.size() > maxNamed ? list + " and " + std::to_string(names.size() - maxNamed) + " more" : list;
+}
+
 } // namespace nesoi

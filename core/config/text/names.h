@@ -35,4 +35,8 @@ template <typename Labels>
 /// longest one, and at the same length the one without "*".
 [[nodiscard]] std::size_t ruleRank(std::string_view rule, bool isPrefix);
 
+inline constexpr std::size_t maxListedNames = 10;
+/// Returns a list such as "web1, web2 and 3 more".
+std::string listOf(const std::vector<std::string> &names, std::size_t maxNamed = maxListedNames);
+
 } // namespace nesoi

@@ -82,6 +82,7 @@ std::optional<RolloutProposal> RolloutProposal::parse(const Record &record)
                            .approvals = int(fields->approvals),
                            .createdAt = *moment,
                            .id = toByteArray(fields->id),
+                           .warnings = fields->warnings,
                            .state = fields->state,
                            .approvedBy = toByteArrays<QByteArrayList>(fields->approvedBy),
                            .rejectedBy = toByteArray(fields->rejectedBy),
@@ -102,6 +103,8 @@ Document RolloutProposal::print() const
     setCompact(object, "options", JsonMember::Type::Object, printProposalOptions(options));
     setCompact(object, "approvals", JsonMember::Type::Number, QByteArray::number(approvals));
     setCompact(object, "approved_by", JsonMember::Type::Array, printCompactArray(approvedBy, jsonString));
+    if (!warnings.empty())
+        setCompact(object, "warnings", JsonMember::Type::Array, toByteArray(printWarnings(warnings)));
     for (const auto &[key, text] : {std::pair("reason", reason),
                                     {"policy", policy},
                                     {"rejected_by", rejectedBy},

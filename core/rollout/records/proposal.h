@@ -35,6 +35,9 @@ struct RolloutProposal {
     qint64 createdAt = 0; ///< In microseconds since 1970.
     /// Stands for this candidate with this base and these options. That of a later proposal is greater.
     QByteArray id{};
+    /// Those that its author got, except for those that depend on the permissions of a client. Compat(0.4.0): As the
+    /// leader, such a node drops them when it rewrites the record.
+    ApiWarnings warnings{};
 
     // The leader writes these:
     ProposalState state = ProposalState::Waiting;

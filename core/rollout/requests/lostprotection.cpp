@@ -74,52 +74,46 @@ QByteArrayList onlyReaders(const Store &store, const QByteArray &scope, QByteArr
 
 QByteArrayList listWeakerRules(const Store &store, const Policy &before, const Policy &after)
 {
+    using enum PolicyRule;
     QByteArrayList losses;
-    const auto note = [&losses](bool isLost, const QByteArray &text) {
-        if (isLost)
+    const auto note = [&losses, lost = findLostRules(before, after)](PolicyRule rule, const QByteArray &text) {
+        if (lost.contains(rule))
             losses.append(text);
     };
-    const auto minimum = [&note](const char *falls, double from, double to, const char *unit) {
-        note(to < from,
+    const auto minimum = [&note](PolicyRule rule, const char *falls, double from, double to, const char *unit) {
+        note(rule,
              QByteArray(falls) + " from " + QByteArray::number(from) + unit + " to " + QByteArray::number(to) + unit);
     };
-    const auto limit = [&note](const char *what, std::optional<InstanceShare> from, std::optional<InstanceShare> to) {
-        // Whether a count or a percentage is stricter depends on the number of instances.
+    const auto limit = [&note](PolicyRule rule, const std::string &what, const auto &from, const auto &to) {
         if (from)
-            note(!to || to->number > from->number || (to->isPercentage != from->isPercentage && to->number > 0),
-                 "the limit for " + QByteArray(what) + " changes from "
-                     + toByteArray(from->toText() + " to " + (to ? to->toText() : "none")));
+            note(rule,
+                 toByteArray("the limit for " + what + " changes from " + from->toText() + " to "
+                             + (to ? to->toText() : "none")));
     };
-    const auto newcomers = [&note](const QByteArrayList &from, QByteArrayList to, const char *may) {
-        to.removeIf(
-            [&from](const QByteArray &client) { return from.contains(client) || namesClient(from, client, {}); });
-        note(!to.isEmpty(), firstFewOf(to) + may);
-    };
-    const bool isCovered = !after.covers.isEmpty();
-    note(!isCovered && !before.coversServices(), "every writer may change it without a rollout");
-    minimum("approvals fall", before.approvals, after.approvals, "");
-    minimum("the minimum bake time falls", double(before.minBake) / 1e6, double(after.minBake) / 1e6, " s");
-    minimum("the floor falls", before.floor, after.floor, "%");
-    limit("the first step", before.maxFirstStep, after.maxFirstStep);
-    limit("unavailable instances", before.maxUnavailable, after.maxUnavailable);
-    limit("tolerated failures", before.maxTolerate, after.maxTolerate);
-    note(!before.waves.isEmpty() && (before.waves != after.waves || before.waveSteps != after.waveSteps),
+    note(Rollouts, "every writer may change it without a rollout");
+    minimum(Approvals, "approvals fall", before.approvals, after.approvals, "");
+    minimum(Bake, "the minimum bake time falls", double(before.minBake) / 1e6, double(after.minBake) / 1e6, " s");
+    minimum(Floor, "the floor falls", before.floor, after.floor, "%");
+    limit(FirstStep, "the first step", before.maxFirstStep, after.maxFirstStep);
+    limit(Unavailable, "unavailable instances", before.maxUnavailable, after.maxUnavailable);
+    limit(Tolerate, "tolerated failures", before.maxTolerate, after.maxTolerate);
+    note(Waves,
          after.waves.isEmpty() ? "rollouts no longer need waves" : "rollouts have other waves, which may be larger");
-    note(before.metric && !after.metric, "the metric is no longer checked");
-    if (before.metric && after.metric) {
-        note(before.metric->query != after.metric->query, "the metric has another query, which may be weaker");
-        note(before.metric->limit < after.metric->limit,
-             "the limit of the metric rises to " + QByteArray::number(after.metric->limit));
+    note(Metric, "the metric is no longer checked");
+    note(MetricQuery, "the metric has another query, which may be weaker");
+    if (after.metric)
+        note(MetricLimit, "the limit of the metric rises to " + QByteArray::number(after.metric->limit));
+    note(Untested, "untested changes are allowed");
+    note(AutoRevert, "refused versions are no longer reverted");
+    if (!after.approvers.isEmpty())
+        note(Approvers, firstFewOf(clientsBeyond(after.approvers, before.approvers)) + " may approve");
+    else if (!after.covers.isEmpty())
+        note(Approvers, "every writer may approve, not only " + firstFewOf(before.approvers));
+    if (before.approvers.isEmpty() && before.approvals > 0) { // So far, every writer may approve.
+        if (const QByteArrayList readers = onlyReaders(store, after.covers, after.approvers); !readers.isEmpty())
+            losses.append(firstFewOf(readers) + " may approve");
     }
-    note(before.forbidsUntested && !after.forbidsUntested, "untested changes are allowed");
-    note(before.autoRevert && !after.autoRevert, "refused versions are no longer reverted");
-    if (isCovered && !before.approvers.isEmpty()) {
-        note(after.approvers.isEmpty(), "every writer may approve, not only " + firstFewOf(before.approvers));
-        newcomers(before.approvers, after.approvers, " may approve");
-    } else if (before.approvals > 0) { // So far, every writer may approve.
-        newcomers({}, onlyReaders(store, after.covers, after.approvers), " may approve");
-    }
-    newcomers(before.emergency, after.emergency, " may write in an emergency");
+    note(Emergency, firstFewOf(clientsBeyond(after.emergency, before.emergency)) + " may write in an emergency");
     return losses;
 }
 
@@ -143,7 +137,7 @@ QByteArray describeScope(const Store &store, const QByteArray &scope, const std:
 }
 
 /// policies: all of them, after the changes.
-QByteArrayList describeWeakerScopes(const Store &store, const NamedTexts &changes, const NamedTexts &policies)
+ApiWarnings describeWeakerScopes(const Store &store, const NamedTexts &changes, const NamedTexts &policies)
 {
     const NamedTexts stored = textsAfter(store, ResourcePath::policies(), {});
     std::set<QByteArray> scopes;
@@ -153,17 +147,20 @@ QByteArrayList describeWeakerScopes(const Store &store, const NamedTexts &change
                 scopes.insert(plainStringIn(texts->at(name), "covers").toByteArray());
         }
     }
-    QByteArrayList sentences;
+    ApiWarnings warnings;
     for (const QByteArray &scope : scopes) {
         const Policy before = policyOfScope(stored, scope);
         if (before.covers.isEmpty())
             continue;
         if (const QByteArrayList losses = listWeakerRules(store, before, policyOfScope(policies, scope));
             !losses.isEmpty())
-            sentences.append(describeScope(store, scope, scopes) + " loses protection of the policy " + before.name
-                             + ": " + losses.join("; ") + '.');
+            warnings.push_back(warningOf("lost-protection",
+                                         describeScope(store, scope, scopes) + " loses protection of the policy "
+                                             + before.name + ": " + losses.join("; ") + '.')
+                                   .with("covers", asStd(scope))
+                                   .with("policy", asStd(before.name)));
     }
-    return sentences;
+    return warnings;
 }
 
 // ---- Tokens
@@ -222,9 +219,9 @@ QByteArrayList describeVacancies(const Store &store, const QByteArray &token, co
     return sentences;
 }
 
-/// text: the new one of a token.
+/// Says whose permissions grow as a side effect. text: the new one of a token.
 QByteArrayList describeTokenChange(const Store &store, const QByteArray &name, const QByteArray &text,
-                                   const NamedTexts &policies, const NamedTexts &tokens, qint64 now)
+                                   const NamedTexts &tokens, qint64 now)
 {
     const auto before = store.accountOf(name).token;
     const auto after = parseToken(text);
@@ -235,12 +232,49 @@ QByteArrayList describeTokenChange(const Store &store, const QByteArray &name, c
             after ? QByteArray("If " + name + " no longer accepts them") : QByteArray("Without " + name), now);
     if (after && after->trust && after->expires < (before ? before->expires : Token().expires))
         sentences += describeSuccessors(*after, tokens, "When " + name + " expires", std::max(now, after->expires));
-    if (before && !after)
-        sentences += describeVacancies(store, name, policies, tokens);
     return sentences;
 }
 
 } // namespace
+
+QByteArrayList clientsBeyond(QByteArrayList clients, const QByteArrayList &list)
+{
+    clients.removeIf(
+        [&list](const QByteArray &client) { return list.contains(client) || namesClient(list, client, {}); });
+    return clients;
+}
+
+std::set<PolicyRule> findLostRules(const Policy &before, const Policy &after)
+{
+    using enum PolicyRule;
+    std::set<PolicyRule> lost;
+    const auto note = [&lost](PolicyRule rule, bool isLost) {
+        if (isLost)
+            lost.insert(rule);
+    };
+    const auto isWider = [](std::optional<InstanceShare> from, std::optional<InstanceShare> to) {
+        // Whether a count or a percentage is stricter depends on the number of instances.
+        return from && (!to || to->number > from->number || (to->isPercentage != from->isPercentage && to->number > 0));
+    };
+    note(Rollouts, after.covers.isEmpty() && !before.coversServices());
+    note(Approvals, after.approvals < before.approvals);
+    note(Approvers,
+         !before.approvers.isEmpty()
+             && (after.approvers.isEmpty() || !clientsBeyond(after.approvers, before.approvers).isEmpty()));
+    note(Bake, after.minBake < before.minBake);
+    note(Floor, after.floor < before.floor);
+    note(FirstStep, isWider(before.maxFirstStep, after.maxFirstStep));
+    note(Unavailable, isWider(before.maxUnavailable, after.maxUnavailable));
+    note(Tolerate, isWider(before.maxTolerate, after.maxTolerate));
+    note(Waves, !before.waves.isEmpty() && (before.waves != after.waves || before.waveSteps != after.waveSteps));
+    note(Metric, before.metric && !after.metric);
+    note(MetricQuery, before.metric && after.metric && before.metric->query != after.metric->query);
+    note(MetricLimit, before.metric && after.metric && before.metric->limit < after.metric->limit);
+    note(Untested, before.forbidsUntested && !after.forbidsUntested);
+    note(AutoRevert, before.autoRevert && !after.autoRevert);
+    note(Emergency, !clientsBeyond(after.emergency, before.emergency).isEmpty());
+    return lost;
+}
 
 bool ProtectionChanges::add(const WriteRequest &write)
 {
@@ -251,7 +285,7 @@ bool ProtectionChanges::add(const WriteRequest &write)
     return true;
 }
 
-std::vector<std::string> ProtectionChanges::describeLosses(const Store &store, qint64 now) const
+ApiWarnings ProtectionChanges::describeLosses(const Store &store, qint64 now) const
 {
     // A fleet may have thousands of ordinary tokens, so writing one must not read the others.
     const bool affectsOthers = std::ranges::any_of(m_tokens, [&store](const auto &change) {
@@ -262,18 +296,21 @@ std::vector<std::string> ProtectionChanges::describeLosses(const Store &store, q
         return {};
     const Texts policies = textsAfter(store, ResourcePath::policies(), m_policies);
     const Texts tokens = affectsOthers ? textsAfter(store, ResourcePath::tokens(), m_tokens) : Texts();
-    QByteArrayList sentences = describeWeakerScopes(store, m_policies, policies);
-    for (const auto &[name, text] : m_tokens)
-        sentences += describeTokenChange(store, name, text, policies, tokens, now);
-    std::vector<std::string> warnings;
-    for (const QByteArray &sentence : std::as_const(sentences))
-        warnings.push_back(sentence.toStdString());
+    ApiWarnings warnings = describeWeakerScopes(store, m_policies, policies);
+    for (const auto &[name, text] : m_tokens) {
+        for (const QByteArray &sentence : describeTokenChange(store, name, text, tokens, now))
+            warnings.push_back(warningOf("wider-token", sentence).with("token", asStd(name)));
+        if (!store.accountOf(name).token || parseToken(text))
+            continue;
+        for (const QByteArray &sentence : describeVacancies(store, name, policies, tokens))
+            warnings.push_back(warningOf("token-needed", sentence).with("token", asStd(name)));
+    }
     return warnings;
 }
 
-std::vector<std::string> ProtectionChanges::describeWiderTokens(const Store &store) const
+ApiWarnings ProtectionChanges::describeWiderTokens(const Store &store) const
 {
-    std::vector<std::string> warnings;
+    ApiWarnings warnings;
     for (const auto &[name, text] : m_tokens) {
         const auto before = store.accountOf(name).token;
         const auto after = before ? parseToken(text) : std::nullopt;
@@ -285,8 +322,9 @@ std::vector<std::string> ProtectionChanges::describeWiderTokens(const Store &sto
         if (after->trust && after->trust != before->trust)
             gains.append("sign-in with other JWTs");
         if (!gains.isEmpty())
-            warnings.push_back("The token " + name.toStdString()
-                               + " gets more permissions: " + firstFewOf(gains).toStdString() + '.');
+            warnings.push_back(
+                warningOf("wider-token", "The token " + name + " gets more permissions: " + firstFewOf(gains) + '.')
+                    .with("token", asStd(name)));
     }
     return warnings;
 }

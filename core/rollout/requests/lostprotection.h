@@ -3,15 +3,38 @@
 
 #pragma once
 
+#include "resource/policy.h"
 #include "store/store.h"
 #include "store/writerequest.h"
 
 #include <map>
-#include <string>
-#include <vector>
+#include <set>
 
 namespace nesoi
 {
+
+enum class PolicyRule : quint8 {
+    Rollouts,
+    Approvals,
+    Approvers,
+    Bake,
+    Floor,
+    FirstStep,
+    Unavailable,
+    Tolerate,
+    Waves,
+    Metric,
+    MetricQuery,
+    MetricLimit,
+    Untested,
+    AutoRevert,
+    Emergency
+};
+
+/// Returns the rules of a policy that another one does not guarantee. A default Policy stands for none.
+[[nodiscard]] std::set<PolicyRule> findLostRules(const Policy &before, const Policy &after);
+/// Returns those of the clients that a list does not name.
+[[nodiscard]] QByteArrayList clientsBeyond(QByteArrayList clients, const QByteArrayList &list);
 
 /// Writes of policies and tokens that are not stored yet. It describes what they weaken together
 /// (docs/reference/policies.md#lost-protection).
@@ -25,9 +48,9 @@ public:
 
     /// Returns sentences that say which protection is lost, and whose permissions grow as a side effect. now: in
     /// microseconds since 1970.
-    [[nodiscard]] std::vector<std::string> describeLosses(const Store &store, qint64 now) const;
+    [[nodiscard]] ApiWarnings describeLosses(const Store &store, qint64 now) const;
     /// Returns a sentence for each token that gets more permissions itself.
-    [[nodiscard]] std::vector<std::string> describeWiderTokens(const Store &store) const;
+    [[nodiscard]] ApiWarnings describeWiderTokens(const Store &store) const;
 
 private:
     Texts m_policies;

@@ -130,7 +130,7 @@ ReviewTally ReviewTally::of(const Store &store, const RolloutProposal &proposal,
     return tally;
 }
 
-QByteArray warnOfAuthor(const Store &store, const Record &proposal)
+ApiWarnings warnOfAuthor(const Store &store, const Record &proposal)
 {
     if (proposalStateOf(proposal.body()) != ProposalState::Waiting)
         return {};
@@ -138,8 +138,9 @@ QByteArray warnOfAuthor(const Store &store, const Record &proposal)
     const Account account = store.accountOf(author);
     if ((account.token || !account.isOfToken) && !isRevokedSince(store, author, proposal.time))
         return {};
-    return "The author's token " + tokenNameOf(author).toByteArray()
-        + " has been revoked. If it has leaked, reject this proposal.";
+    return {warningOf("author-revoked",
+                      "The author's token " + tokenNameOf(author).toByteArray()
+                          + " has been revoked. If it has leaked, reject this proposal.")};
 }
 
 Problem noProposal(const ResourcePath &application)

@@ -37,8 +37,8 @@ struct ReviewTally {
     [[nodiscard]] static ReviewTally of(const Store &store, const RolloutProposal &proposal, const Policy *policy);
 };
 
-/// Returns the header Nesoi-Warning for the reviewers of a proposal, or an empty text.
-[[nodiscard]] QByteArray warnOfAuthor(const Store &store, const Record &proposal);
+/// Returns the warnings about its author for the reviewers of a proposal.
+[[nodiscard]] ApiWarnings warnOfAuthor(const Store &store, const Record &proposal);
 
 /// Returns the 404 Problem of an application without a proposal.
 [[nodiscard]] Problem noProposal(const ResourcePath &application);

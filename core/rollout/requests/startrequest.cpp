@@ -3,6 +3,8 @@
 
 #include "rollout/requests/startrequest.h"
 
+#include "config/formats/format.h"
+#include "config/rollout/rolloutrisks.h"
 #include "rollout/instances/refusals.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/recordmembers.h"
@@ -63,9 +65,25 @@ std::optional<Problem> checkAuthorOf(const std::optional<RolloutProposal> &waiti
                        + "\" has proposed is still waiting: approve or reject it first. " + urgentAdvice};
 }
 
+/// Returns RolloutProposal::warnings. The others may reveal something about a secret or a schema, so each approver asks
+/// for them with /check.
+ApiWarnings warningsForApprovers(const RolloutStart &start, const Result<Rollout, Problem> &plan)
+{
+    constexpr size_t maxWarnings = 20;
+    ApiWarnings warnings = plan
+        ? warnOfPlan(RolloutRecord::read(parseResponse(asStd(plan->print().text))))
+        : ApiWarnings{warningOf("no-instances", "No instance could try the change when it was proposed.")};
+    for (const ApiWarning &warning : start.warnings) {
+        if (warnings.size() < maxWarnings
+            && (warning.is("refused-base") || warning.is("kept-pin") || warning.is("text-reference")))
+            warnings.push_back(warning);
+    }
+    return warnings;
+}
+
 /// policy: may be null.
 DeriveRollout deriveProposal(const Store &store, const RolloutStart &start, const Policy *policy,
-                             const RolloutCaller &caller)
+                             const RolloutCaller &caller, const Result<Rollout, Problem> &plan)
 {
     const RolloutProposal proposal{.candidate = start.candidate,
                                    .base = start.base->version(),
@@ -73,7 +91,8 @@ DeriveRollout deriveProposal(const Store &store, const RolloutStart &start, cons
                                    .client = caller.client,
                                    .reason = caller.reason,
                                    .policy = policy ? policy->name : QByteArray(),
-                                   .approvals = policy && !start.options.isUrgent ? policy->approvals : 0};
+                                   .approvals = policy && !start.options.isUrgent ? policy->approvals : 0,
+                                   .warnings = warningsForApprovers(start, plan)};
     // Whatever the clocks say, it comes after the last rollout, because a later one would supersede it.
     const qint64 earliest = std::max({caller.now, momentAfterRanks(store.findIncludingTombstone(proposal.path())),
                                       momentAfterRanks(store.find(proposal.path().collection()))});
@@ -195,9 +214,10 @@ Result<WriteRequest, Problem> startRollout(const Store &store, const IsHostAlive
         return std::nullopt;
     };
     WriteRequest request = confirmedWrite(store, path, caller,
-                                          proposes ? deriveProposal(store, start, policy.get(), caller)
+                                          proposes ? deriveProposal(store, start, policy.get(), caller, rollout)
                                                    : deriveStart(store, *std::move(rollout), earliest));
     request.addGuard(guard);
+    request.warnings = start.warnings;
     if (proposes)
         request.fields = withPerson(request.fields, caller.person);
     if (request.document.text.size() > maxRolloutBytes)

@@ -18,6 +18,7 @@ struct RolloutStart {
     RolloutOptions options;
     Precondition precondition{}; ///< About the application.
     bool isPreview = false; ///< The client wants to see the rollout, even if that must be proposed first.
+    ApiWarnings warnings{}; ///< About the candidate.
 };
 
 /// Plans a rollout that meets the policy of its application. It lacks only its time. The Problems are `no-change`,

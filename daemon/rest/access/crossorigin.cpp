@@ -36,7 +36,7 @@ HeaderFields CrossOrigin::fields(const QHttpServerRequest &message) const
         answer.addField("Access-Control-Allow-Origin", origin);
         answer.addField("Access-Control-Expose-Headers",
                         "ETag, Link, Preference-Applied, Nesoi-Cut-Off, Nesoi-Format, Nesoi-Stale, Nesoi-Warning, "
-                        "X-Consul-Index");
+                        "Nesoi-Warning-Fields, X-Consul-Index");
     }
     return answer.fields;
 }

@@ -3,7 +3,6 @@
 
 #include "rest/handlers/batchhandler.h"
 
-#include "config/advice/warnings.h"
 #include "config/formats/format.h"
 #include "http/httpworker.h"
 #include "resource/canonicaljson.h"
@@ -43,13 +42,12 @@ struct BatchResponses {
     Reply reply;
     QByteArrayList texts{};
     size_t missing = 0;
-    std::vector<std::string> warnings{}; ///< Of all writes, with their paths.
+    ApiWarnings warnings{}; ///< Of all writes, with their paths.
 
     [[nodiscard]] Response print() const
     {
         Response response{.body = "{\"responses\": [\n" + texts.join(",\n") + "\n]}\n"};
-        if (!warnings.empty())
-            response.addField("Nesoi-Warning", toByteArray(joinWarnings(warnings)));
+        response.addWarnings(warnings);
         return response;
     }
 };
@@ -196,6 +194,8 @@ QByteArray printBatchResponse(const Response &response)
             text += R"(, "copies": )" + value;
         else if (name == "Nesoi-Warning")
             text += R"(, "warning": )" + jsonString(value);
+        else if (name == "Nesoi-Warning-Fields")
+            text += R"(, "warning_fields": )" + value;
     }
     if (response.hasBody())
         text += R"(, "body": )" + jsonString(response.body);
@@ -243,8 +243,8 @@ std::optional<Response> RequestBatches::begin(const ApiCall &call)
         };
         const auto done = [responses, finish, index = responses->texts.size()](const WriteOutcome &outcome) {
             responses->texts[index] = finish(responseTo(outcome));
-            for (const std::string &warning : splitWarnings(asStd(outcome.warning)))
-                responses->warnings.push_back(std::string(asStd(outcome.record->pathText())) + ": " + warning);
+            for (const ApiWarning &warning : outcome.warnings)
+                responses->warnings.push_back(warning.about(asStd(outcome.record->pathText())));
             if (--responses->missing == 0)
                 responses->reply.send(responses->print());
         };
@@ -283,7 +283,7 @@ void RequestBatches::submitAll(std::map<ResourcePath, Write> &&writes)
 /// Writes an application and its schema in such a way that only the state after both has to be valid.
 void RequestBatches::submitPair(Write &&application, Write &&schema)
 {
-    schema.pending.request.warning.clear(); // It is about the stored application.
+    schema.pending.request.warnings.clear(); // They are about the stored application.
     if (application.pending.request.isDeletion())
         return submitInOrder(std::move(application), std::move(schema));
     if (schema.pending.request.isDeletion())

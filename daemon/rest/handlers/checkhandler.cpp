@@ -3,7 +3,6 @@
 
 #include "rest/handlers/checkhandler.h"
 
-#include "config/advice/warnings.h"
 #include "resource/application.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/handlers/applicationhandler.h"
@@ -130,27 +129,27 @@ std::optional<Problem> checkProposedConditions(const ApiCall &call, const Resour
     return preconditionFailed(path, RefusedRequest::Check);
 }
 
-QByteArray takeWarningsOfCheck(const ApiCall &call, ProposedChange &change)
+ApiWarnings takeWarningsOfCheck(const ApiCall &call, ProposedChange &change)
 {
-    QByteArray header = takeWarningHeader(call, change.document, change.newSchema);
-    std::vector<std::string> warnings = warnOfPinnedSecrets(call.node, call.access, change.document, true);
+    ApiWarnings warnings = warnOfPinnedSecrets(call.node, call.access, change.document, true);
     if (change.skipsSchema)
-        warnings.insert(warnings.begin(), "No schema was checked, because the token has no read permission on it.");
-    if (warnings.empty())
-        return header;
-    for (std::string &warning : splitWarnings(asStd(header)))
+        warnings.insert(
+            warnings.begin(),
+            warningOf("schema-hidden", "No schema was checked, because the token has no read permission on it."));
+    for (ApiWarning &warning : takeWriteWarnings(call, change.document, change.newSchema)) {
+        warning.isAdvisory = warning.is("refused-base"); // The change may be the repair.
         warnings.push_back(std::move(warning));
-    return toByteArray(joinWarnings(warnings));
+    }
+    return warnings;
 }
 
-Response responseToCheck(const Document &document, const QByteArray &warning, const std::optional<Problem> &problem)
+Response responseToCheck(const Document &document, const ApiWarnings &warnings, const std::optional<Problem> &problem)
 {
     if (problem)
         return Response::refusal(*problem);
     const bool isSchema = document.path.kind() == ResourceKind::Schema;
     Response response{.body = isSchema ? document.text : withoutUpdatedAt(document.text)};
-    if (!warning.isEmpty())
-        response.addField("Nesoi-Warning", warning);
+    response.addWarnings(warnings);
     return response;
 }
 
@@ -161,9 +160,9 @@ std::optional<Response> postCheck(const ApiCall &call)
     auto change = parseProposedChange(call);
     if (const auto problem = change ? checkProposedConditions(call, change->document.path) : change.error())
         return Response::refusal(*problem);
-    const QByteArray warning = takeWarningsOfCheck(call, *change);
-    const auto respond = [document = change->document, warning](const std::optional<Problem> &problem) {
-        return responseToCheck(document, warning, problem);
+    const ApiWarnings warnings = takeWarningsOfCheck(call, *change);
+    const auto respond = [document = change->document, warnings](const std::optional<Problem> &problem) {
+        return responseToCheck(document, warnings, problem);
     };
     SchemaChecker &checker = *call.node.schemaChecker;
     if (const auto problem = checker.run(change->check, SchemaChecker::Effort::Quick);

@@ -79,22 +79,27 @@ std::optional<Problem> Import::read(const Spool &file)
         return interruption ? interruption : error->problem;
     // Compat(0.1.0): An export may contain what such a node has stored unchecked.
     if (!m_mismatches.isEmpty())
-        m_pass.warn("`config` and `config_file` disagree in " + m_mismatches.toText()
-                    + ", so programs get `config` instead of the file. To import a changed file, edit `text` and "
-                      "remove `config`.");
+        m_pass.warn("file-mismatch",
+                    "`config` and `config_file` disagree in " + m_mismatches.toText()
+                        + ", so programs get `config` instead of the file. To import a changed file, edit `text` and "
+                          "remove `config`.");
     if (!m_ambiguous.isEmpty())
-        m_pass.warn("Programs may read the files of " + m_ambiguous.toText()
-                    + " differently than Nesoi does. To see the lines, store them again with nesoi put.");
+        m_pass.warn("ambiguous-files",
+                    "Programs may read the files of " + m_ambiguous.toText()
+                        + " differently than Nesoi does. To see the lines, store them again with nesoi put.");
     if (!m_unpinned.isEmpty())
-        m_pass.warn("The programs of " + m_unpinned.toText()
-                    + " get a reference as ordinary text, because it has no pin. If it means a secret, store that, and "
-                      "then run nesoi apply.");
-    if (!m_unsigned.isEmpty())
         m_pass.warn(
-            "An export has no secrets, so notifications of " + m_unsigned.toText()
-            + " are not signed, or for a chat service not sent. Set new secrets or addresses, or restore a backup.");
+            "text-reference",
+            "The programs of " + m_unpinned.toText()
+                + " get a reference as ordinary text, because it has no pin. If it means a secret, store that, and "
+                  "then run nesoi apply.");
+    if (!m_unsigned.isEmpty())
+        m_pass.warn("unsigned-hooks",
+                    "An export has no secrets, so notifications of " + m_unsigned.toText()
+                        + " are not signed, or for a chat service not sent. Set new secrets or addresses, or restore a "
+                          "backup.");
     if (const QByteArray gaps = reader.member("gaps").text; !gaps.isEmpty() && gaps != "[]")
-        m_pass.warn("The file is incomplete: its field `gaps` lists what is missing.");
+        m_pass.warn("incomplete-file", "The file is incomplete: its field `gaps` lists what is missing.");
     return std::nullopt;
 }
 

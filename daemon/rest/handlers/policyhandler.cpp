@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/advice/warnings.h"
 #include "resource/policy.h"
 #include "rest/handlers/handlers.h"
 #include "rest/writes/httpwrite.h"
@@ -25,17 +24,20 @@ bool coversAnything(const Store &store, const Policy &policy)
                                    : !store.members(ResourcePath::applications(), first).records.empty();
 }
 
-/// Returns the header Nesoi-Warning for a policy that has probably a typo. It would show only when it is too late.
-QByteArray warnOfPolicy(const Store &store, const Policy &policy)
+/// Returns the warnings for a policy that has probably a typo. It would show only when it is too late.
+ApiWarnings warnOfPolicy(const Store &store, const Policy &policy)
 {
-    std::vector<std::string> warnings;
-    const auto warn = [&warnings](const QByteArray &sentence) { warnings.push_back(sentence.toStdString()); };
+    ApiWarnings warnings;
     if (!coversAnything(store, policy))
-        warn("The policy protects nothing yet, because no "
-             + QByteArray(policy.coversServices() ? "service" : "application") + " matches " + policy.covers + '.');
+        warnings.push_back(warningOf("unused-policy",
+                                     "The policy protects nothing yet, because no "
+                                         + QByteArray(policy.coversServices() ? "service" : "application") + " matches "
+                                         + policy.covers + '.'));
     for (const QByteArray &client : policy.approvers + policy.emergency) {
         if (client != "admin" && !store.accountOf(client).token)
-            warn("The policy names " + client + ", but there is no such token.");
+            warnings.push_back(
+                warningOf("unknown-token", "The policy names " + client + ", but there is no such token.")
+                    .with("token", asStd(client)));
     }
     const auto standsForMany = [&store](const QByteArray &client) {
         const auto token = store.accountOf(client).token;
@@ -43,8 +45,9 @@ QByteArray warnOfPolicy(const Store &store, const Policy &policy)
     };
     if (!policy.approvers.isEmpty() && policy.approvers.size() < policy.approvals
         && std::ranges::none_of(policy.approvers, standsForMany))
-        warn("No change can pass, because the policy needs more approvals than it has approvers.");
-    return toByteArray(joinWarnings(warnings));
+        warnings.push_back(warningOf(
+            "too-few-approvers", "No change can pass, because the policy needs more approvals than it has approvers."));
+    return warnings;
 }
 
 } // namespace
@@ -54,7 +57,7 @@ std::optional<Response> putPolicy(const ApiCall &call)
     auto document = parseBody(call.node, *call.resource, call.request.body, documentLimits(call.node));
     auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
     if (const auto policy = write ? Policy::parse(write->request.document.text) : std::nullopt)
-        write->request.warning = warnOfPolicy(call.node.store, *policy);
+        write->request.warnings = warnOfPolicy(call.node.store, *policy);
     return submitWrite(std::move(write), call.request.isAlone);
 }
 

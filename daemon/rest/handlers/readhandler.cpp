@@ -56,8 +56,8 @@ Response fileResponse(const Record &application)
     response.addField("Nesoi-Format", toByteArray(formatName(file.format)));
     // Compat(0.1.0): These nodes can store a `config` that disagrees with the file.
     if (stored->source == EffectiveFile::Source::Mismatch)
-        response.addField("Nesoi-Warning",
-                          "This is `config`, because `config_file` disagrees with it: store the file again.");
+        response.addWarnings({warningOf(
+            "file-mismatch", "This is `config`, because `config_file` disagrees with it: store the file again.")});
     // A file may be HTML or JavaScript. No browser may run it with the rights of this origin.
     response.addField("X-Content-Type-Options", "nosniff");
     response.addField("Content-Security-Policy", "default-src 'none'; sandbox");
@@ -79,10 +79,8 @@ Response getRecord(const Store &store, const Read &read)
     } else {
         response.body = record->shownBody();
         response.entityTag = std::move(tag);
-        if (path.kind() == ResourceKind::Proposal) {
-            if (const QByteArray warning = warnOfAuthor(store, *record); !warning.isEmpty())
-                response.addField("Nesoi-Warning", warning);
-        }
+        if (path.kind() == ResourceKind::Proposal)
+            response.addWarnings(warnOfAuthor(store, *record));
     }
     if (path.kind()
         == ResourceKind::Application) // Also on a 404, because clients may subscribe before the resource exists.

@@ -142,9 +142,9 @@ std::optional<Problem> Restore::read(Spool &file)
                        "The backup has nothing at " + m_unmatched.front().front()
                            + ": check the path, or use another backup."};
     if (m_hasSkippedTokens)
-        m_pass.warn("Tokens are left out, because this node has no cluster key.");
+        m_pass.warn("no-cluster-key", "Tokens are left out, because this node has no cluster key.");
     if (m_hasSkippedSecrets)
-        m_pass.warn("Secrets are left out, because this node has no cluster key.");
+        m_pass.warn("no-cluster-key", "Secrets are left out, because this node has no cluster key.");
     problem = m_secrets.end(m_pass);
     return problem ? problem : handleOthers();
 }

@@ -164,13 +164,14 @@ Result<PendingWrite, Problem> parseRolloutStart(const ApiCall &call, const Rollo
     if (!file)
         return file.error();
     write.request.document = *std::move(file);
-    write.plan = [&call, caller, base, options, conditions, isPreview](Document &&candidate) {
-        const QByteArray warning = takeWarningHeader(call, candidate);
-        auto record = startRollout(call.node.store, std::bind_front(&Liveness::isAlive, &call.node.liveness),
-                                   {base, std::move(candidate), *options, *conditions, isPreview}, caller);
-        if (record)
-            record->warning = warning;
-        return record;
+    write.plan = [&call, caller, base, options, conditions, isPreview](Document &&candidate, ApiWarnings warnings) {
+        for (ApiWarning &warning : takeWriteWarnings(call, candidate)) {
+            if (!options->retries || !warning.is("refused-base"))
+                warnings.push_back(std::move(warning));
+        }
+        return startRollout(call.node.store, std::bind_front(&Liveness::isAlive, &call.node.liveness),
+                            {base, std::move(candidate), *options, *conditions, isPreview, std::move(warnings)},
+                            caller);
     };
     return write;
 }
@@ -183,8 +184,7 @@ Response previewRollout(const WriteRequest &write, qint64 now)
         return Response::of(document.error());
     document->stamp(HybridTime::fromMicroseconds(now).toUpdatedAt());
     Response response{.body = document->text};
-    if (!write.warning.isEmpty())
-        response.addField("Nesoi-Warning", write.warning);
+    response.addWarnings(write.warnings);
     return response;
 }
 

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/advice/warnings.h"
 #include "history/historyservice.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/access/requestnote.h"
@@ -105,8 +104,7 @@ std::optional<Response> putSecret(const ApiCall &call)
                                      QRandomGenerator::system()->generate64(), node.liveness.now());
     auto write = prepareWrite(call, WriteRequest::Operation::Create, std::move(document));
     if (write)
-        write->request.warning
-            = toByteArray(joinWarnings(warnOfNewValue(node.store, call.access, *call.resource, call.request.body)));
+        write->request.warnings = warnOfNewValue(node.store, call.access, *call.resource, call.request.body);
     return submitWrite(std::move(write), false);
 }
 

@@ -48,13 +48,15 @@ std::optional<Response> submitTokenWrite(const ApiCall &call, Result<PendingWrit
     return submitWrite(std::move(write), call.request.isAlone);
 }
 
-/// Returns the header Nesoi-Warning for a token whose claims seem to have a pattern, or an empty text.
-QByteArray warnOfWildcards(const QByteArray &text)
+/// Returns a warning for a token whose claims seem to have a pattern.
+ApiWarnings warnOfWildcards(const QByteArray &text)
 {
     const QJsonObject claims = parseToken(text).value_or(Token()).trust.value_or(Trust()).claims;
     if (!QJsonDocument(claims).toJson().contains('*'))
         return {};
-    return "A * in a claim is no wildcard, and matches only itself. List each value, or use another claim.";
+    return {
+        warningOf("literal-wildcard",
+                  "A * in a claim is no wildcard, and matches only itself. List each value, or use another claim.")};
 }
 
 /// Returns the overlap in microseconds.
@@ -102,7 +104,7 @@ struct Leftovers {
     QJsonArray rollouts;
     QJsonArray hooks;
     QJsonArray proposals;
-    QJsonArray warnings; ///< Those that its deletion would get.
+    ApiWarnings warnings; ///< Those that its deletion would get.
 };
 
 /// Returns them by the names of the tokens. In open mode, these are addresses.
@@ -144,7 +146,7 @@ std::optional<Response> putToken(const ApiCall &call)
     const auto document = parseBody(call.node, path, call.request.body, documentLimits(call.node));
     auto write = prepareWrite(call, WriteRequest::Operation::Put, Result(document));
     if (write)
-        write->request.warning = warnOfWildcards(write->request.document.text);
+        write->request.warnings = warnOfWildcards(write->request.document.text);
     const auto derive = [path, document, precondition = write ? write->request.precondition : Precondition()](
                             const RecordPointer &base) -> Result<Document, Problem> {
         if (!base && !precondition.allowsWrite({}))
@@ -183,8 +185,8 @@ std::optional<Response> getLeftovers(const ApiCall &call)
     if (const auto path = ResourcePath::tokens().member(wanted.value_or(QByteArray()))) {
         ProtectionChanges deletion;
         deletion.add({WriteRequest::Operation::Delete, {*path, {}}});
-        for (const std::string &warning : deletion.describeLosses(call.node.store, call.node.liveness.now()))
-            all[path->name().toByteArray()].warnings.append(QString::fromStdString(warning));
+        if (ApiWarnings losses = deletion.describeLosses(call.node.store, call.node.liveness.now()); !losses.empty())
+            all[path->name().toByteArray()].warnings = std::move(losses);
     }
     QJsonObject listed;
     for (const auto &[name, left] : all) {
@@ -192,8 +194,13 @@ std::optional<Response> getLeftovers(const ApiCall &call)
             QJsonObject one{{u"hosts"_s, left.hosts}, {u"rollouts"_s, left.rollouts}, {u"web_hooks"_s, left.hooks}};
             if (!left.proposals.isEmpty())
                 one[u"proposals"_s] = left.proposals;
-            if (!left.warnings.isEmpty())
-                one[u"warnings"_s] = left.warnings;
+            QJsonArray sentences;
+            for (const ApiWarning &warning : left.warnings)
+                sentences.append(QString::fromStdString(warning.text));
+            if (!sentences.isEmpty()) {
+                one[u"warnings"_s] = sentences;
+                one[u"warning_fields"_s] = QJsonDocument::fromJson(toByteArray(printWarnings(left.warnings))).array();
+            }
             listed[QString::fromLatin1(name)] = one;
         }
     }

@@ -3,9 +3,10 @@
 
 #include "rest/transfer/pass.h"
 
-#include "config/advice/warnings.h"
 #include "rest/schemas/schemachecker.h"
 
+#include <algorithm>
+#include <iterator>
 #include <string>
 #include <vector>
 
@@ -51,11 +52,9 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const Origin 
         problem->detail.prepend("Nothing was changed, because the file does not fit. ");
         return *std::move(problem);
     }
-    std::vector<std::string> warnings = checking.m_protection.describeLosses(node.store, node.liveness.now());
-    for (const std::string &warning : checking.m_protection.describeWiderTokens(node.store))
-        warnings.push_back(warning);
-    const QByteArray losses = toByteArray(joinWarnings(warnings));
-    checking.warn(losses);
+    ApiWarnings losses = checking.m_protection.describeLosses(node.store, node.liveness.now());
+    std::ranges::copy(checking.m_protection.describeWiderTokens(node.store), std::back_inserter(losses));
+    std::ranges::copy(losses, std::back_inserter(checking.m_report.warnings));
     if (isDryRun || !checking.m_hasWrites)
         return checking.m_report;
     checking.m_report = {};
@@ -67,7 +66,7 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const Origin 
     auto problem = read(file, writing);
     if (!problem)
         problem = writing.finishSchemas();
-    writing.warn(losses);
+    std::ranges::copy(losses, std::back_inserter(writing.m_report.warnings));
     if (!problem)
         return writing.m_report;
     problem->detail.prepend("Not all changes were written. Repeat the request to write the rest. ");
@@ -92,9 +91,9 @@ std::optional<Problem> Pass::list(QByteArrayView path, QByteArrayView change, QB
     return m_report.changes->append(line.append('\n'));
 }
 
-void Pass::warn(const QByteArray &sentence)
+void Pass::warn(WarningKind kind, const QByteArray &sentence)
 {
-    m_report.warning += (m_report.warning.isEmpty() || sentence.isEmpty() ? "" : " ") + sentence;
+    m_report.warnings.push_back(warningOf(kind, sentence));
 }
 
 PendingWrite Pass::begin(WriteRequest &&request) const
@@ -147,8 +146,9 @@ std::optional<Problem> Pass::finishSchemas()
             return problem;
     }
     if (!m_state.unchecked().isEmpty())
-        warn("The schema's rules for keys did not apply to " + m_state.unchecked().toText()
-             + R"(, because `config` is no object. Add "type": "object" to the schema.)");
+        warn("skipped-rules",
+             "The schema's rules for keys did not apply to " + m_state.unchecked().toText()
+                 + R"(, because `config` is no object. Add "type": "object" to the schema.)");
     return flush();
 }
 

@@ -21,7 +21,7 @@ namespace nesoi
 struct TransferReport {
     std::shared_ptr<Spool> changes; ///< One line for each resource: its path, a space, and a word such as "created".
                                     ///< A tab and a document may follow.
-    QByteArray warning{};
+    ApiWarnings warnings{};
     int copies = 0; ///< WriteOutcome::copies.
 };
 
@@ -61,7 +61,7 @@ public:
     [[nodiscard]] std::optional<Problem> checkCancelled() { return advance(m_done); }
     /// Adds a resource to the report. document: its new text, for a client that shows the differences.
     [[nodiscard]] std::optional<Problem> list(QByteArrayView path, QByteArrayView change, QByteArrayView document = {});
-    void warn(const QByteArray &sentence);
+    void warn(WarningKind kind, const QByteArray &sentence);
 
     [[nodiscard]] PendingWrite begin(WriteRequest &&request) const;
     [[nodiscard]] std::optional<Problem> write(PendingWrite &&change);

@@ -113,16 +113,18 @@ std::optional<Problem> RestoredSecrets::end(Pass &pass)
             return problem;
     }
     if (!m_repinned.isEmpty())
-        pass.warn("The cluster's present pins stay in place of these destroyed versions: " + m_repinned.toText() + '.');
+        pass.warn("kept-pin",
+                  "The cluster's present pins stay in place of these destroyed versions: " + m_repinned.toText() + '.');
     SomePaths broken;
     for (const auto &[version, application] : m_pins) {
         if (!existsAfterwards(version))
             broken.add(version.text() + " in " + application);
     }
     if (!broken.isEmpty())
-        pass.warn("Instances cannot get these versions of secrets: " + broken.toText()
-                  + ". nesoi secret list shows all. Store a new value for each with nesoi secret put, and then run "
-                    "nesoi secret rotate NAME --to latest.");
+        pass.warn("missing-secrets",
+                  "Instances cannot get these versions of secrets: " + broken.toText()
+                      + ". nesoi secret list shows all. Store a new value for each with nesoi secret put, and then run "
+                        "nesoi secret rotate NAME --to latest.");
     return std::nullopt;
 }
 

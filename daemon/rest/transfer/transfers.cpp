@@ -107,8 +107,10 @@ public:
             part += result.error().toJson().replace("\n  ", "").replace("\n}", "}");
             return State::Complete;
         }
-        if (!result->warning.isEmpty())
-            part += R"({"warning":)" + jsonString(result->warning) + "}\n";
+        if (const auto warned = WarningHeaders::of(result->warnings, 10 * maxWarningHeaderBytes);
+            !warned.fields.empty())
+            part += R"({"warning":)" + jsonString(toByteArray(warned.sentences)) + R"(,"warning_fields":)"
+                + toByteArray(warned.fields) + "}\n";
         m_changes = std::make_unique<ChangesSource>(*result, true);
         return State::More;
     }
@@ -123,8 +125,7 @@ Response reportResponse(const Result<TransferReport, Problem> &result)
     if (!result)
         return Response::refusal(result.error());
     Response response{.source = [report = *result] { return std::make_unique<ChangesSource>(report, false); }};
-    if (!result->warning.isEmpty())
-        response.addField("Nesoi-Warning", result->warning);
+    response.addWarnings(result->warnings);
     if (result->copies > 0)
         response.addField("Nesoi-Copies", QByteArray::number(result->copies));
     return response;

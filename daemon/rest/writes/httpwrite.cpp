@@ -3,7 +3,6 @@
 
 #include "rest/writes/httpwrite.h"
 
-#include "config/advice/warnings.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "resource/application.h"
@@ -13,11 +12,14 @@
 #include "rest/writes/copies.h"
 #include "rest/writes/pinning.h"
 #include "rest/writes/writeentrance.h"
+#include "status/statusservice.h"
 #include "store/batch.h"
 #include "store/expiryindex.h"
 #include "store/keepalive.h"
 #include "store/recordfields.h"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace nesoi
@@ -34,6 +36,29 @@ void addReason(Document &maintenance, const QByteArray &reason)
         return;
     object->set({"reason", JsonMember::Type::String, jsonString(reason), reason});
     maintenance = printDocument(maintenance.path, *std::move(object));
+}
+
+/// Asks the status, which has counted the instances already, so that a write reads no host.
+std::optional<ApiWarning> warnOfRefusedBase(const NodeContext &node, const Document &application)
+{
+    const RecordPointer base
+        = node.status && !application.text.isEmpty() ? node.store.find(application.path) : RecordPointer();
+    const auto counts = base ? node.status->board().refusalOf(*base) : std::nullopt;
+    if (!counts)
+        return std::nullopt;
+    const QByteArray working = HybridTime::fromMicroseconds(counts->workingVersion).toUpdatedAt();
+    QByteArray text = "This change builds on a version that " + QByteArray::number(counts->refused) + " of "
+        + QByteArray::number(counts->total())
+        + " instances have refused. Unless it fixes the cause, it will fail too. ";
+    if (counts->workingVersion == 0)
+        text += "To find the version that works: nesoi history " + application.path.text();
+    else
+        text += "To return to the version that works: nesoi undo " + application.path.text() + " '" + working + '\''
+            + (node.store.policyOf(application.path) ? " --rollout" : "");
+    const ApiWarning warning = warningOf("refused-base", text)
+                                   .with("count", jsonNumber(counts->refused))
+                                   .with("instances", jsonNumber(counts->total()));
+    return counts->workingVersion == 0 ? warning : warning.with("working_version", asStd(working));
 }
 
 Response resultOf(const WriteOutcome &outcome)
@@ -85,29 +110,31 @@ RecordPointer findReadableSchema(const Store &store, const TokenPointer &access,
     return schema && mayRead(access, schema->pathText()) ? schema : RecordPointer();
 }
 
-QByteArray takeWarningHeader(const ApiCall &call, Document &document, QByteArrayView newSchema)
+ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArrayView newSchema)
 {
     const Store &store = call.node.store;
     if (document.path.kind() == ResourceKind::Schema) {
         const RecordPointer application = store.find(document.path.subject());
-        return toByteArray(application ? warnOfSkippedRules(document.text, application->body()).value_or("") : "");
+        const auto skipped = application ? warnOfSkippedRules(document.text, application->body()) : std::nullopt;
+        return skipped ? ApiWarnings{ApiWarning::of("skipped-rules", *skipped)} : ApiWarnings();
     }
     if (document.path.kind() != ResourceKind::Application)
         return {};
     const RecordPointer stored
         = newSchema.isEmpty() ? findReadableSchema(store, call.access, document.path) : RecordPointer();
     const QByteArrayView schema = stored ? stored->body() : newSchema;
-    std::vector<std::string> warnings = takeWarnings(document, schema);
-    if (auto warning = warnOfSkippedRules(schema, document.text))
-        warnings.insert(warnings.begin(), *std::move(warning));
+    ApiWarnings warnings = warnOfFailedPins(store, document, call.target.values("pin"));
+    if (auto refusal = warnOfRefusedBase(call.node, document))
+        warnings.insert(warnings.begin(), *std::move(refusal));
     if (hasMalformedReference(document.text) && hasSecrets(call.node))
-        warnings.emplace(warnings.begin(),
-                         "A program will get the text nesoi-secret( as it is. A reference must stand in a value, as "
-                         "nesoi-secret(NAME) without quotes, blanks or slashes. Its encoding can be url, json, xml or "
-                         "base64-decode.");
-    const std::vector<std::string> ofPins = warnOfFailedPins(store, document, call.target.values("pin"));
-    warnings.insert(warnings.begin(), ofPins.begin(), ofPins.end());
-    return toByteArray(joinWarnings(warnings));
+        warnings.push_back(warningOf("text-reference",
+                                     "A program will get the text nesoi-secret( as it is. A reference must stand in a "
+                                     "value, as nesoi-secret(NAME) without quotes, blanks or slashes. Its encoding can "
+                                     "be url, json, xml or base64-decode."));
+    if (const auto skipped = warnOfSkippedRules(schema, document.text))
+        warnings.push_back(ApiWarning::of("skipped-rules", *skipped));
+    std::ranges::move(takeWarnings(document, schema), std::back_inserter(warnings));
+    return warnings;
 }
 
 PendingWrite beginWrite(const ApiCall &call, PendingWrite::Way way, const ResourcePath &path,
@@ -147,7 +174,7 @@ std::optional<Problem> completeWrite(const ApiCall &call, PendingWrite &write, R
     }
     request.precondition = *std::move(conditions);
     request.fields = *std::move(fields);
-    request.warning = takeWarningHeader(call, request.document, newSchema);
+    request.warnings = takeWriteWarnings(call, request.document, newSchema);
     request.isHeartbeat = isHeartbeat(request, call.node.store);
     call.handling.isHeartbeat = request.isHeartbeat;
     // The master is the claimant with the latest heartbeat, so a crash must not lose that of a claimant.
@@ -183,8 +210,8 @@ std::optional<Response> submitWrite(Result<PendingWrite, Problem> &&write, bool 
 Response responseTo(const WriteOutcome &outcome)
 {
     Response response = resultOf(outcome);
-    if (!outcome.problem && !outcome.warning.isEmpty())
-        response.addField("Nesoi-Warning", outcome.warning);
+    if (!outcome.problem)
+        response.addWarnings(outcome.warnings);
     if (outcome.decidedBy != DecidedBy::None)
         response.addField("Nesoi-Decided-By", outcome.decidedBy == DecidedBy::Leader ? "leader" : "node");
     if (outcome.copies > 0)

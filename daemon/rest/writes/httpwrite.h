@@ -20,9 +20,9 @@ namespace nesoi
 /// Returns the schema of an application. Returns null if there is none, or if the client may not read it.
 [[nodiscard]] RecordPointer findReadableSchema(const Store &store, const TokenPointer &access,
                                                const ResourcePath &application);
-/// Returns the header Nesoi-Warning for a write of any document, or an empty text. It frees Document::parsedFile.
+/// Returns the warnings for a write of any document. It frees Document::parsedFile.
 /// newSchema: the text of a schema that is written with the document, and replaces the stored one.
-[[nodiscard]] QByteArray takeWarningHeader(const ApiCall &call, Document &document, QByteArrayView newSchema = {});
+[[nodiscard]] ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArrayView newSchema = {});
 /// Returns a write of the request's client, with its choice of pins and its claim of an emergency.
 [[nodiscard]] PendingWrite beginWrite(const ApiCall &call, PendingWrite::Way way, const ResourcePath &path,
                                       WriteRequest::Operation operation = WriteRequest::Operation::Put);

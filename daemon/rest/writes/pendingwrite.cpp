@@ -3,7 +3,6 @@
 
 #include "rest/writes/pendingwrite.h"
 
-#include "config/advice/warnings.h"
 #include "resource/hookregistration.h"
 #include "rest/access/accesscontrol.h"
 #include "rest/schemas/schemachecker.h"
@@ -19,8 +18,6 @@
 #include <QVarLengthArray>
 
 #include <array>
-#include <string>
-#include <vector>
 
 namespace nesoi
 {
@@ -49,26 +46,22 @@ std::optional<Problem> checkAuthor(PendingWrite &write)
             + "\" needs approvals, so a change needs an author: send a token, on a node with a cluster key."};
 }
 
-void prependWarnings(WriteRequest &request, std::vector<std::string> warnings)
+void prependWarnings(WriteRequest &request, const ApiWarnings &warnings)
 {
-    for (std::string &earlier : splitWarnings(asStd(request.warning)))
-        warnings.push_back(std::move(earlier));
-    request.warning = toByteArray(joinWarnings(warnings));
+    request.warnings.insert(request.warnings.begin(), warnings.begin(), warnings.end());
 }
 
 std::optional<Problem> warnOfSecrets(PendingWrite &write)
 {
-    if (auto warnings = warnOfPinnedSecrets(write.node, write.access, write.request.document); !warnings.empty())
-        prependWarnings(write.request, std::move(warnings));
+    prependWarnings(write.request, warnOfPinnedSecrets(write.node, write.access, write.request.document));
     return std::nullopt;
 }
 
 std::optional<Problem> planCandidate(PendingWrite &write)
 {
-    auto record = write.plan(std::move(write.request.document));
+    auto record = write.plan(std::move(write.request.document), std::move(write.request.warnings));
     if (!record)
         return withOtherTokens(record.error(), write.access.get());
-    prependWarnings(*record, splitWarnings(asStd(write.request.warning)));
     write.request = *std::move(record);
     return checkLevelOfKind(write);
 }
@@ -92,7 +85,9 @@ std::optional<Problem> checkUntestedCreation(PendingWrite &write)
     if (policy->forbidsUntested && !write.isForced)
         return refuseUntestedCreation(*policy, write.path());
     write.request.fields = withUntested(write.request.fields);
-    prependWarnings(write.request, {"Live instances use the name of this protected application, and get it untested."});
+    prependWarnings(write.request,
+                    {warningOf("untested-creation",
+                               "Live instances use the name of this protected application, and get it untested.")});
     return std::nullopt;
 }
 

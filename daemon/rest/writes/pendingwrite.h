@@ -66,7 +66,7 @@ public:
     bool fitsSchema = false; ///< The state after all writes of its request has passed the check of schemas.
     RecordPointer restored; ///< A record of a backup that returns with its own version. `request` describes it.
     /// For a Candidate: makes the write of the rollout or the proposal, which replaces `request`.
-    std::function<Result<WriteRequest, Problem>(Document &&candidate)> plan;
+    std::function<Result<WriteRequest, Problem>(Document &&candidate, ApiWarnings warnings)> plan;
     IsHostAlive isNewInstance; ///< For the Leader: as in CheckCandidate.
 
 private:

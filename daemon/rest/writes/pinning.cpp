@@ -94,11 +94,11 @@ Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values)
     return choice;
 }
 
-std::vector<std::string> warnOfFailedPins(const Store &store, const Document &application, const QByteArrayList &values)
+ApiWarnings warnOfFailedPins(const Store &store, const Document &application, const QByteArrayList &values)
 {
     const auto choice = parsePinChoice(values);
     const RecordPointer base = choice && choice->takesLatest ? store.find(application.path) : RecordPointer();
-    std::vector<std::string> warnings;
+    ApiWarnings warnings;
     for (const auto &[name, id] : base ? failedLatestVersions(store, *base) : SecretPins()) {
         const QByteArray secret = toByteArray(name);
         const QByteArray warning = "The pin of the secret " + secret
@@ -108,7 +108,7 @@ std::vector<std::string> warnOfFailedPins(const Store &store, const Document &ap
         if (!choice->given.contains(name)
             && (application.text.contains(QByteArray('(' + secret + ')'))
                 || application.text.contains(QByteArray('(' + secret + '|'))))
-            warnings.push_back(warning.toStdString());
+            warnings.push_back(warningOf("kept-pin", warning).with("secret", name).with("version", id));
     }
     return warnings;
 }

@@ -21,8 +21,8 @@ namespace nesoi
 [[nodiscard]] Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values);
 
 /// Returns a warning for each secret whose latest version ?pin=latest does not give to this application.
-[[nodiscard]] std::vector<std::string> warnOfFailedPins(const Store &store, const Document &application,
-                                                        const QByteArrayList &values);
+[[nodiscard]] ApiWarnings warnOfFailedPins(const Store &store, const Document &application,
+                                           const QByteArrayList &values);
 
 /// Compat(0.3.0): Refuses the dry run of its `secret rotate` if each reference to the secret has an encoding. That
 /// client would see no change, and report the rotation as done. values: those of ?pin.

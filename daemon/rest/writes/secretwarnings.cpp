@@ -64,29 +64,31 @@ SecretValues findReadableValues(const NodeContext &node, const TokenPointer &acc
 
 } // namespace
 
-std::vector<std::string> warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access,
-                                             const Document &application, bool isCheck)
+ApiWarnings warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access, const Document &application,
+                                bool isCheck)
 {
     if (application.path.kind() != ResourceKind::Application || !mentionsSecrets(application.text) || !hasSecrets(node))
         return {};
     const ConfigValue document = parseJsonOrNull(asStd(application.text));
-    auto [warnings, isRefusal] = warnOfValuesIn(document, findReadableValues(node, access, secretPinsOf(document)));
-    if (isRefusal && isCheck)
-        warnings.clear();
+    auto [lines, isRefusal] = warnOfValuesIn(document, findReadableValues(node, access, secretPinsOf(document)));
+    ApiWarnings warnings;
+    for (const std::string &line : lines)
+        warnings.emplace_back(ApiWarning::of("misread-secret", line)).isAdvisory = isRefusal && isCheck;
     const SecretNames marks = secretMarksOf(document);
     const auto isText
         = [&marks](const std::string &key) { return !encodingOfKey(key).empty() && !marks.contains(key); };
     if (!isCheck && std::ranges::any_of(referenceKeysOf(document), isText))
-        warnings.emplace_back("A reference with an encoding stays ordinary text, which a program will get as it is. To "
-                              "resolve it, store its secret, and use nesoi apply or ?pin=latest.");
+        warnings.push_back(warningOf("text-reference",
+                                     "A reference with an encoding stays ordinary text, which a program will get as it "
+                                     "is. To resolve it, store its secret, and use nesoi apply or ?pin=latest."));
     return warnings;
 }
 
-std::vector<std::string> warnOfNewValue(const Store &store, const TokenPointer &access, const ResourcePath &secret,
-                                        QByteArrayView value)
+ApiWarnings warnOfNewValue(const Store &store, const TokenPointer &access, const ResourcePath &secret,
+                           QByteArrayView value)
 {
     const std::string name(asStd(secret.name()));
-    std::vector<std::string> warnings;
+    ApiWarnings warnings;
     bool hasHiddenWarning = false;
     for (const RecordPointer &application : store.recordsMentioning(secret, ResourceKind::Application)) {
         if (!secretPinsIn(application->body()).contains(name))
@@ -96,10 +98,11 @@ std::vector<std::string> warnOfNewValue(const Store &store, const TokenPointer &
         for (const std::string &warning : found.lines) {
             if (mayRead(access, application->pathText())) // The header may not have room for all.
                 warnings.insert(found.isRefusal ? warnings.begin() : warnings.end(),
-                                std::string(asStd(application->pathText())).append(": ").append(warning));
+                                ApiWarning::of("misread-secret", warning).about(asStd(application->pathText())));
             else if (!std::exchange(hasHiddenWarning, true))
-                warnings.emplace_back("The value may not suit the file of an application that the token cannot read. "
-                                      "For a password, letters, digits, - and _ are safe.");
+                warnings.push_back(warningOf("misread-secret",
+                                             "The value may not suit the file of an application that the token cannot "
+                                             "read. For a password, letters, digits, - and _ are safe."));
         }
     }
     return warnings;

@@ -5,9 +5,6 @@
 
 #include "rest/writes/pendingwrite.h"
 
-#include <string>
-#include <vector>
-
 // Warns a client that a program would not get the value of a secret exactly. A warning tells a little about the value,
 // so only a client that has sent the value, or may read it, gets one.
 
@@ -15,12 +12,12 @@ namespace nesoi
 {
 
 /// Returns the warnings for a client that writes an application. The application has its pins.
-/// isCheck: leaves out those about what may be intended, because they would fail --strict.
-[[nodiscard]] std::vector<std::string> warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access,
-                                                           const Document &application, bool isCheck = false);
+/// isCheck: those about what may be intended are advisory or left out, so that they do not fail --strict.
+[[nodiscard]] ApiWarnings warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &access,
+                                              const Document &application, bool isCheck = false);
 
 /// Returns the warnings for a client that stores a value, about the applications that pin a version of its secret.
-[[nodiscard]] std::vector<std::string> warnOfNewValue(const Store &store, const TokenPointer &access,
-                                                      const ResourcePath &secret, QByteArrayView value);
+[[nodiscard]] ApiWarnings warnOfNewValue(const Store &store, const TokenPointer &access, const ResourcePath &secret,
+                                         QByteArrayView value);
 
 } // namespace nesoi
