@@ -45,12 +45,13 @@ std::string explainWaitCause(const std::string &cause)
 void appendInstanceNotes(std::vector<std::string> &lines, const ConfigValue &instance)
 {
     const auto note = [&](const std::string &text) { lines.push_back(instance.at("host").text + ": " + text); };
+    const bool hasEnded = instance.at("state").text == "crashed" || instance.at("state").text == "stopped";
     if (flagMember(instance, "out_of_service") && instance.at("state").text != "disabled")
         note("It is also out of service.");
     for (const ConfigValue &condition : instance.at("conditions").children)
         note(condition.text + " (" + condition.key + ')');
     for (const ConfigValue &use : instance.at("applications").children) {
-        if (const ConfigValue *cause = use.find("waiting"))
+        if (const ConfigValue *cause = use.find("waiting"); cause != nullptr && !hasEnded)
             note("It waits for " + use.key + ", " + explainWaitCause(cause->text) + '.');
         if (const ConfigValue *refused = use.find("refused"))
             note("It has refused " + use.key + " of " + refused->at("version").text + ": "
@@ -71,8 +72,9 @@ void printInstanceList(const InstanceList &list)
         std::vector<std::string> versions;
         for (const ConfigValue &use : instance.at("applications").children) {
             const std::string &version = use.at("version").text;
-            versions.push_back(use.key + (version.empty() ? "" : " of " + version) + " (" + use.at("status").text
-                               + ')');
+            const std::string &status = use.at("status").text;
+            versions.push_back(use.key + (version.empty() ? "" : " of " + version) + " ("
+                               + (status == "refused" ? "has refused the stored version" : status) + ')');
         }
         rows.push_back({instance.at("host").text, instance.at("state").text, shortTime(instance.at("since").text),
                         versions.empty() ? "-" : versions.front(), instance.at("reason").text});
@@ -155,12 +157,16 @@ int judgeInstanceList(Nodes &nodes, const InstanceList &list, const std::string 
             exitCode = Failure;
     }
     if (const std::vector<std::string> down = elementTexts(list.json.at("down")); !down.empty())
-        return logError("No instance is serving for " + listOf(down) + '.');
+        return logError(
+            (namesApplication(path) ? "No instance is serving with a version of " : "No instance is serving for ")
+            + listOf(down) + '.');
     if (path.starts_with("/srv/") && list.instances().empty())
-        return logError(path + " is not known. To list all instances: nesoi instances");
+        return logError(path + " has no instance that you can see. To list all: nesoi instances");
     if (!namesApplication(path))
         return exitCode;
     const HttpResponse application = sendAndWait(nodes, commandRequest("GET", path));
+    if (application.status == 404)
+        return logError(path + " does not exist. To list all applications: nesoi get /app");
     return application.status == 200 ? exitCode : logRefusal(application);
 }
 

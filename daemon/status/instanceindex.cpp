@@ -35,7 +35,7 @@ void InstanceIndex::put(const Store &store, const ResourcePath &host, const std:
         return;
     for (const auto &[application, versions] : ReportedVersions::parse(instance->attributes())) {
         concerned.insert(application);
-        if (!instance->mayRead(store, application))
+        if (!instance->tokenRefusal && !instance->mayRead(store, application))
             continue;
         ++m_services[application][service];
         m_hosts[host.text()].emplace_back(application, versions);

@@ -49,8 +49,11 @@ ResourceChecks::ResourceChecks(const Store &store, const Liveness &liveness, con
 
 void ResourceChecks::load(qint64 now)
 {
+    update(m_store.liveRecords(ResourceKind::Health), now);
+    for (const RecordPointer &host : m_store.liveRecords(ResourceKind::Host))
+        m_troubles.noteNewHost(*host); // Its record no longer says whether its name was new.
     for (const ResourceKind kind : {ResourceKind::Rollout, ResourceKind::Proposal, ResourceKind::Application,
-                                    ResourceKind::Health, ResourceKind::Host, ResourceKind::Token})
+                                    ResourceKind::Host, ResourceKind::Token})
         update(m_store.liveRecords(kind), now);
     update(m_store.tombstones(), now);
 }
@@ -212,6 +215,8 @@ void ResourceChecks::notePins(const ResourcePath &application)
                         {{u"secret"_s, QString::fromStdString(name)}},
                         version->time.toMicroseconds()}};
     }
+    if (const PolicyPointer policy = entries.empty() ? nullptr : m_store.policyOf(application))
+        entries.front().details[u"policy"] = QString::fromLatin1(policy->name);
     m_board.replace(application.text() + "/secrets", entries, m_now);
 }
 
@@ -302,6 +307,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             }
         }
     }
+    counts.workingHash = m_suspects.hashOf(path, counts.workingVersion);
     m_board.setInstances(path.text(), counts);
     if (const auto next = m_suspects.noteRunning(application, counts.refused > 0 ? 0 : newest, m_now))
         hasCome(*next, path);

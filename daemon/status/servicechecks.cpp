@@ -161,7 +161,10 @@ ServiceChecks::Entries ServiceChecks::checkHealth(const ResourcePath &service, c
                                                   Troubles troubles)
 {
     const bool isDown = counts.inService == 0;
-    std::erase_if(troubles, [&](const auto *one) { return !isFailing(*one, isDown); });
+    const QSet<QByteArray> replaced = m_troubles.of(service).findReplaced();
+    std::erase_if(troubles, [&](const auto *one) {
+        return !isFailing(*one, isDown, replaced.contains(one->instance.path.text()));
+    });
     UnhealthyInstances unhealthy;
     qint64 since = m_now;
     for (const TroubleIndex::Trouble *trouble : troubles) {
@@ -180,7 +183,7 @@ ServiceChecks::Entries ServiceChecks::checkHealth(const ResourcePath &service, c
     return {{isDown ? StatusType::ServiceUnhealthy : StatusType::InstancesUnhealthy, service.text(), details, since}};
 }
 
-bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown)
+bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown, bool isReplaced)
 {
     if (!trouble.outage)
         return false;
@@ -189,8 +192,6 @@ bool ServiceChecks::isFailing(const TroubleIndex::Trouble &trouble, bool isDown)
     const auto hasLasted = [&] { return m_hasCome(instance.since + unhealthyAfterUs, service); };
     if (!trouble.outage->isFailure)
         return (isDown || instance.state == InstanceState::Waiting) && hasLasted();
-    const bool isReplaced
-        = instance.state == InstanceState::Crashed && m_troubles.of(service).newHostAt > instance.since;
     return !isReplaced || !hasLasted();
 }
 
@@ -241,6 +242,9 @@ ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &servic
         const Instance &instance = trouble->instance;
         const QString host = QString::fromLatin1(instance.path.text());
         for (const auto &[condition, sentence] : trouble->conditions) {
+            if (condition == InstanceCondition::HealthFlapping && instance.crashLoopEnd
+                && m_hasCome(*instance.crashLoopEnd, service))
+                continue;
             const StatusType type = parseStatusType(instanceConditionNames.at(size_t(condition))).value();
             if (++numbers[type] == 1)
                 examples[type] = {{u"host"_s, host}, {u"detail"_s, sentence}};

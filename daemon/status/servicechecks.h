@@ -49,7 +49,7 @@ private:
     [[nodiscard]] Entries checkDeparture(const ResourcePath &service, const ServiceIndex::Counts &counts);
     [[nodiscard]] Entries checkHealth(const ResourcePath &service, const ServiceIndex::Counts &counts,
                                       Troubles troubles);
-    [[nodiscard]] bool isFailing(const TroubleIndex::Trouble &trouble, bool isDown);
+    [[nodiscard]] bool isFailing(const TroubleIndex::Trouble &trouble, bool isDown, bool isReplaced);
     [[nodiscard]] QJsonObject describeFailures(const Troubles &troubles, bool isDown);
     [[nodiscard]] QJsonObject withWait(QJsonObject details, const TroubleIndex::Wait &wait) const;
     [[nodiscard]] Entries checkConditions(const ResourcePath &service, const ServiceIndex::Counts &counts,

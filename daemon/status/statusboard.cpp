@@ -60,6 +60,11 @@ std::vector<StatusEntry> StatusBoard::replace(const QByteArray &source, std::vec
 void StatusBoard::setInstances(const QByteArray &application, const InstanceCounts &counts)
 {
     const std::lock_guard lock(m_mutex);
+    const std::lock_guard refusalsLock(m_refusalsMutex);
+    if (counts.refused > 0)
+        m_refusals.insert(application, counts);
+    else
+        m_refusals.remove(application);
     if (counts.total() == 0 ? m_state.instances.remove(application)
                             : std::exchange(m_state.instances[application], counts) != counts)
         touch();
@@ -67,8 +72,8 @@ void StatusBoard::setInstances(const QByteArray &application, const InstanceCoun
 
 std::optional<InstanceCounts> StatusBoard::refusalOf(const Record &application) const
 {
-    const std::lock_guard lock(m_mutex);
-    const InstanceCounts counts = m_state.instances.value(application.path().text());
+    const std::lock_guard lock(m_refusalsMutex);
+    const InstanceCounts counts = m_refusals.value(application.path().text());
     const bool isRefused = counts.refused > 0 && counts.version == application.updatedAt().toMicroseconds();
     return isRefused ? std::optional(counts) : std::nullopt;
 }

@@ -29,6 +29,7 @@ struct InstanceCounts {
     qint64 outdated = 0;
     qint64 unconfirmed = 0; ///< They count as current, too.
     qint64 workingVersion = 0; ///< What the instances run that have refused the stored one; 0: unknown.
+    quint64 workingHash = 0; ///< Its textHashOf(); 0: unknown.
 
     [[nodiscard]] qint64 total() const { return current + candidate + refused + outdated; }
     bool operator==(const InstanceCounts &) const = default;
@@ -99,6 +100,9 @@ private:
     std::array<std::atomic<quint64>, 1024> m_instanceRevisions{}; ///< By the hashes of the subjects.
     mutable std::mutex m_mutex; ///< Guards m_state. The thread that changes it reads it without the lock.
     State m_state;
+
+    mutable std::mutex m_refusalsMutex; ///< Writes ask for refusals, and must not wait for a long read().
+    QHash<QByteArray, InstanceCounts> m_refusals; ///< Those of State::instances that have any.
 };
 
 } // namespace nesoi

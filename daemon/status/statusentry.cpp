@@ -59,7 +59,8 @@ constexpr auto statusTable = [] {
         {CertificateExpired, "The certificate of the node {address} expired at {expires} UTC.",
          "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA."},
         {SecretDestroyed, "Its version of the secret {secret} was destroyed, so no new instance can start.",
-         "Give it another version with nesoi secret rotate {secret}."},
+         "Give it another version with nesoi secret rotate {secret}. If no instance runs, add --emergency --reason "
+         "TEXT."},
         {TokenRefused,
          "{count} of {hosts} hosts have expired because their tokens are refused, such as {client} ({refusal}).",
          "See nesoi token list. An administrator must extend or correct these tokens, or give the instances new ones."},
@@ -72,9 +73,8 @@ constexpr auto statusTable = [] {
          "See nesoi instances {path}. The logs of these instances say what the template lacks."},
         {FileEdited, "A file was edited or deleted on {count} of {instances} instances.",
          "See nesoi instances {path}. Store the edit in Nesoi, or restart nesoi run there to get the file back."},
-        {HealthFlapping, "The health check keeps passing and failing on {count} of {instances} instances.",
-         unhealthyAdvice},
-        {InstancesWaiting, "{count} of {instances} instances serve, but still wait for an application.",
+        {HealthFlapping, "{count} of {instances} instances keep failing and coming back.", unhealthyAdvice},
+        {InstancesWaiting, "Instances are listed, but still wait for an application: {count}.",
          "See nesoi instances {path}, which names the application and the cause."},
         {ServiceGone, "The last host of the service has gone.",
          "If this is not intended, read the logs of its instances."},
@@ -83,7 +83,8 @@ constexpr auto statusTable = [] {
         {PatchIgnored, "Instances with an older nesoi run without their patches: {count}, such as {host}.",
          "Upgrade nesoi on these hosts, or stop the instances."},
         {VersionRefused, "The current version was refused by {count} of {instances} instances.",
-         "Fix it, return to a good version from nesoi history {path}, or roll it out again with --retry."},
+         "Fix it, return to a good version from nesoi history {path}, or try again with nesoi rollout {path} FILE "
+         "--retry."},
         {RevertBlocked, "The refused version cannot be reverted.", goodVersionAdvice},
         {VersionReverted, "The last change was reverted, because most instances had refused it.",
          "See nesoi history {path} --diff. Revert your own files and run nesoi acknowledge {path}, or roll the change "
@@ -133,7 +134,7 @@ constexpr auto statusTable = [] {
          "Review it with nesoi approve {path}, or end it with nesoi reject {path} --reason TEXT."},
         {RolloutRunning, "A rollout is in step {step} of {steps}.", "Follow it with nesoi rollout {path}."},
         {HostsDisabled, "Hosts are out of service: {maintenance} of {hosts}.",
-         "See nesoi instances {path}. After the maintenance, put them back with nesoi enable."},
+         "See nesoi instances {path}. After the maintenance, put them back with nesoi enable {path}."},
         {NodeLeft, "The node {address} has left the cluster, so there is one copy of the data less.",
          "Start it again, unless you have removed it for good."},
         {ClusterOpen, "Anyone who can reach this node may read and change all data.",
@@ -166,8 +167,8 @@ const char *adviceForWait(WaitCause cause, const QJsonObject &details)
         return "See nesoi instances {path}. An administrator must let their tokens read the application, with nesoi "
                "token set.";
     if (cause == WaitCause::Secret)
-        return "See nesoi instances {path}. An administrator must let their tokens read its secrets, with nesoi token "
-               "set. If they may, their logs have the cause.";
+        return "Unless nesoi status /app shows a destroyed secret, an administrator must let their tokens read its "
+               "secrets, with nesoi token set. If they may, their logs have the cause.";
     if (!details.contains(u"application"))
         return unhealthyAdvice;
     if (details.contains(u"deleted_at"))
@@ -183,7 +184,7 @@ void leadToWorkingVersion(StatusWording &wording, const QJsonObject &details)
 {
     if (wording.type == StatusType::VersionRefused) {
         wording.nextStep = "See nesoi instances {path} --diff. Return to the version that works with nesoi undo {path} "
-                           "'{working_version}'{rollout}, or roll it out again with --retry.";
+                           "'{working_version}'{rollout}, or try again with nesoi rollout {path} FILE --retry.";
         return;
     }
     wording.summary = wording.type == StatusType::ServiceGone
@@ -218,7 +219,8 @@ StatusWording wordingOf(const StatusEntry &entry)
             std::tie(traits.summary, traits.nextStep) = obstacleSentences.at(i);
     }
     if (entry.details[u"state"] == "crashed"_L1)
-        traits.nextStep = "See nesoi instances {path}. Read the logs of these instances, and start them again. If one "
+        traits.nextStep = "See nesoi instances {path}. Read the logs of these instances and nesoi history /app, and "
+                          "start them again. If one "
                           "is gone for good, run nesoi delete {instance}/health.";
     if (const auto cause
         = parseEnumName<WaitCause>(waitCauseNames, entry.details[u"wait_cause"].toString().toStdString()))
@@ -268,9 +270,13 @@ QByteArray StatusEntry::print() const
     const StatusWording traits = wordingOf(*this);
     QJsonObject object = toJson();
     object[u"severity"] = QLatin1StringView(statusSeverityNames.at(size_t(traitsOf(type).severity)));
-    object[u"summary"] = fillSentence(traits.summary, *this);
+    QString summary = fillSentence(traits.summary, *this);
+    if (type == StatusType::VersionRefused && details.contains(u"changed_at")
+        && details[u"changed_at"] != object[u"since"])
+        summary += fillSentence(" It builds on the refused change of {changed_at} UTC.", *this);
+    object[u"summary"] = summary;
     QString nextStep = fillSentence(traits.nextStep, *this);
-    if (nextStep.contains(u" --emergency "))
+    if (nextStep.contains(u" --emergency ") && details.contains(u"policy"))
         nextStep += u" Only administrators and those that the policy %1 names may use --emergency."_s.arg(
             details[u"policy"].toString());
     object[u"next_step"] = nextStep;

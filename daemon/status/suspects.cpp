@@ -7,6 +7,7 @@
 #include "rollout/records/recordmembers.h"
 #include "status/statusentry.h"
 #include "store/recordfields.h"
+#include "store/version.h"
 
 using namespace Qt::StringLiterals;
 
@@ -40,6 +41,8 @@ QJsonObject Suspects::blameFailure(const Record &application, bool isOutage)
         suspect = suspectOf(application, application.replaces.toMicroseconds());
     if (isOutage)
         m_suspects[path] = suspect;
+    if (const quint64 hash = hashOf(path, suspect.working); hash != 0 && hash == m_hashes[path].last())
+        return {};
     QJsonObject details = detailsOf(suspect, path);
     details[u"application"] = QString::fromLatin1(path.text());
     return details;
@@ -48,8 +51,12 @@ QJsonObject Suspects::blameFailure(const Record &application, bool isOutage)
 std::optional<qint64> Suspects::noteRunning(const Record &application, qint64 version, qint64 now)
 {
     constexpr qint64 repairTimeUs = 10'000'000; // Without a health check, a program that keeps crashing serves briefly.
-    if (application.isTombstone())
+    if (application.isTombstone()) {
         m_suspects.remove(application.path());
+        m_hashes.remove(application.path());
+    } else if (version != 0) {
+        rememberHash(application);
+    }
     const auto suspect = m_suspects.find(application.path());
     if (suspect == m_suspects.end() || suspect->isRepaired)
         return std::nullopt;
@@ -66,6 +73,23 @@ void Suspects::noteChange(const ResourcePath &application)
 {
     if (const auto suspect = m_suspects.find(application); suspect != m_suspects.end() && suspect->repairedAt)
         suspect->isRepaired = true;
+    if (const RecordPointer stored = m_hashes.contains(application) ? m_store.find(application) : RecordPointer())
+        rememberHash(*stored);
+}
+
+quint64 Suspects::hashOf(const ResourcePath &application, qint64 version) const
+{
+    return m_hashes.value(application).value(version);
+}
+
+void Suspects::rememberHash(const Record &application)
+{
+    constexpr qsizetype maxVersions = 16;
+    QMap<qint64, quint64> &hashes = m_hashes[application.path()];
+    if (quint64 &hash = hashes[application.time.toMicroseconds()]; hash == 0)
+        hash = textHashOf(application.path(), application.body());
+    if (hashes.size() > maxVersions)
+        hashes.erase(hashes.cbegin());
 }
 
 Suspects::Suspect Suspects::suspectOf(const Record &application, qint64 working)

@@ -7,6 +7,7 @@
 
 #include <QHash>
 #include <QJsonObject>
+#include <QMap>
 
 namespace nesoi
 {
@@ -30,7 +31,8 @@ public:
     // These two return the details of an entry.
     /// Instances have refused a version, and run an earlier one.
     [[nodiscard]] QJsonObject blameRefusal(const Record &application, qint64 working);
-    /// Instances fail with a version. isOutage: none of their service serves.
+    /// Instances fail with a version. isOutage: none of their service serves. A change that is undone gets no
+    /// blame.
     [[nodiscard]] QJsonObject blameFailure(const Record &application, bool isOutage);
 
     /// Notes the newest version that live instances run without a refusal, or 0. If that may be a repair, returns when
@@ -38,6 +40,8 @@ public:
     std::optional<qint64> noteRunning(const Record &application, qint64 version, qint64 now);
     /// A version that has run until the next change counts as a repair, too.
     void noteChange(const ResourcePath &application);
+    /// Returns the textHashOf() a recent version of an application that has had instances, or 0.
+    [[nodiscard]] quint64 hashOf(const ResourcePath &application, qint64 version) const;
 
 private:
     struct Suspect {
@@ -48,11 +52,13 @@ private:
         bool isRepaired = false;
     };
 
+    void rememberHash(const Record &application);
     [[nodiscard]] static Suspect suspectOf(const Record &application, qint64 working);
     [[nodiscard]] QJsonObject detailsOf(const Suspect &suspect, const ResourcePath &application) const;
 
     const Store &m_store;
     QHash<ResourcePath, Suspect> m_suspects; ///< By application.
+    QHash<ResourcePath, QMap<qint64, quint64>> m_hashes; ///< For hashOf().
 };
 
 } // namespace nesoi

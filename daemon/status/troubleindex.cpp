@@ -3,6 +3,7 @@
 
 #include "status/troubleindex.h"
 
+#include "resource/statusrecords.h"
 #include "resource/token.h"
 #include "rollout/records/recordmembers.h"
 #include "status/suspects.h"
@@ -93,8 +94,36 @@ TroubleIndex::Trouble TroubleIndex::examine(const Instance &instance, const std:
 
 void TroubleIndex::noteNewHost(const Record &host)
 {
-    if (const auto service = m_services.find(host.path().collection()); service != m_services.end())
-        service->newHostAt = std::max(service->newHostAt, host.time.toMicroseconds());
+    const auto service = m_services.find(host.path().collection());
+    if (service == m_services.end())
+        return;
+    service->newHosts[host.changedAt.toMicroseconds()] = host.path().text();
+    if (service->newHosts.size() > 2 * maxExitReports)
+        service->newHosts.erase(service->newHosts.begin());
+}
+
+QSet<QByteArray> TroubleIndex::Service::findReplaced() const
+{
+    QHash<QByteArray, qint64> starts;
+    for (const auto &[time, host] : newHosts)
+        starts[host] = time;
+    std::multimap<qint64, QByteArray> crashes;
+    for (const auto &[host, trouble] : troubles) {
+        const Instance &instance = trouble.instance;
+        if (instance.state != InstanceState::Crashed)
+            continue;
+        crashes.emplace(instance.since, host);
+        // It may have crashed before it could register.
+        if (const qint64 start = timeBefore(instance.since, instance.report->body(), "uptime_ms");
+            start < instance.since)
+            starts[host] = start;
+    }
+    QSet<QByteArray> replaced;
+    for (const qint64 start : std::multiset(starts.cbegin(), starts.cend())) {
+        if (const auto later = crashes.lower_bound(start); later != crashes.begin())
+            replaced.insert(crashes.extract(std::prev(later)).mapped());
+    }
+    return replaced;
 }
 
 const TroubleIndex::Service &TroubleIndex::of(const ResourcePath &service) const

@@ -44,7 +44,10 @@ public:
 
     struct Service {
         std::map<QByteArray, Trouble> troubles; ///< By the paths of their hosts.
-        qint64 newHostAt = 0; ///< When a host has last registered with a new name.
+        std::map<qint64, QByteArray> newHosts; ///< The paths of the last hosts with new names, by when they registered.
+
+        /// Returns the paths of the crashed instances that have a successor. Each new name replaces one of them.
+        [[nodiscard]] QSet<QByteArray> findReplaced() const;
     };
 
     explicit TroubleIndex(const Store &store);

@@ -312,6 +312,46 @@ private Q_SLOTS:
         QVERIFY(placeOf("b2").isPaused);
     }
 
+    void aReportReplacesTheGuessThatADeletedHostIsRestarting_data()
+    {
+        QTest::addColumn<QByteArray>("state");
+        QTest::addColumn<bool>("holdsOwnSite");
+        QTest::addColumn<bool>("holdsOtherSite");
+        QTest::newRow("restarting") << QByteArray("restarting") << true << false;
+        QTest::newRow("starting") << QByteArray("starting") << true << true;
+        QTest::newRow("stopped") << QByteArray("stopped") << false << false;
+    }
+
+    void aReportReplacesTheGuessThatADeletedHostIsRestarting()
+    {
+        QFETCH(const QByteArray, state);
+        QFETCH(const bool, holdsOwnSite);
+        QFETCH(const bool, holdsOtherSite);
+        Sites sites("a1 a2 b1");
+        sites.begin();
+        sites.promote();
+        sites.run(3);
+        for (const char *name : {"a2", "b1"})
+            sites.beat(name, ", 'nesoi_late': {'/app/shop': 'waiting'}");
+        sites.remove(pathOf("/srv/web/a1"));
+        const QByteArray report = "{'nesoi_state': '" + state + "', 'reason': 'So it is.', 'labels': ['a'], "
+            + "'using': {'/app/shop': '" + sites.used["a1"] + "'}}";
+        sites.write({.document = *parseDocument(pathOf("/srv/web/a1/health"), json(report), {})});
+        sites.run(1);
+        Latecomers latecomers(sites.store, sites.isAlive());
+        const auto waits = [&](const char *host) {
+            return latecomers.placeOf(shop, pathOf(host), sites.now()).value().batchesAhead == 1U;
+        };
+        QCOMPARE(waits("/srv/web/a2"), holdsOwnSite);
+        QCOMPARE(waits("/srv/web/b1"), holdsOtherSite);
+
+        const RecordPointer stored = sites.store.find(shop);
+        sites.dead.insert("b1");
+        sites.beat("a2", ", 'refused': {'/app/shop': {'version': '" + stored->time.toUpdatedAt() + "'}}");
+        const RefusalTally tally = RefusalTally::of(sites.store, sites.isAlive(), *stored);
+        QCOMPARE(tally.awaitsRestarts(sites.store, *stored, sites.now()), holdsOwnSite);
+    }
+
     void theRefusalOfALaterCandidateCanStandForThatOfTheStoredVersion_data()
     {
         QTest::addColumn<bool>("usesStored");

@@ -107,6 +107,8 @@ void HealthReporter::send(Message message)
         JsonMembers members = m_report;
         // The clock of this machine may be wrong, so the node computes the start.
         members["duration_ms"] = jsonNumber(1 + (m_sentAt - report->since) / 1ms);
+        if (report->state == InstanceState::Crashed)
+            members["uptime_ms"] = jsonNumber(1 + (report->since - m_startedAt) / 1ms);
         request.body = printCompact(jsonObject(members));
         m_sentState = report->state;
     } else if (!m_etag.empty()) {

@@ -6,6 +6,7 @@
 #include "config/formats/format.h"
 #include "resource/statusrecords.h"
 #include "resource/token.h"
+#include "rollout/instances/crashloop.h"
 #include "rollout/records/recordmembers.h"
 #include "store/expiryindex.h"
 #include "store/rotation.h"
@@ -62,13 +63,6 @@ bool isNewerThanHost(const Record &report, const RecordPointer &host)
     // A state may have crossed the first heartbeat. But a node's restart counts as a keep-alive, and ends no failure.
     const InstanceState state = stateOfHealthReport(report.body());
     return (state == InstanceState::Unhealthy || hasExited(state) ? host->time : host->updatedAt()) < report.time;
-}
-
-qint64 startOfReportedState(const Record &report)
-{
-    const qint64 written = report.time.toMicroseconds();
-    const qint64 durationMs = topLevelMember(report.body(), "duration_ms").toLongLong();
-    return written - 1000 * std::clamp<qint64>(durationMs, 0, written / 1000);
 }
 
 /// Returns the hosts of a subject, or their health reports. Some may only mention an application.
@@ -160,6 +154,8 @@ Instance::Conditions Instance::conditions() const
     Conditions all = rival ? conditionsIn(*rival) : Conditions();
     if (isAlive() || (report && !hasExited(state)))
         all.merge(conditionsIn(report ? *report : *host));
+    if (crashLoopEnd)
+        all[InstanceCondition::HealthFlapping] = u"The program keeps crashing and being started again."_s;
     return all;
 }
 
@@ -175,6 +171,8 @@ std::optional<Instance> instanceAt(const Store &store, const IsHostAlive &isAliv
         report.reset();
     if (report && conditionsIn(*report).contains(InstanceCondition::NameShared))
         instance.rival.swap(report);
+    if (const qint64 end = report ? endOfCrashLoop(*report) : 0; end > now)
+        instance.crashLoopEnd = end;
 
     if (instance.host && isAlive(host)) {
         instance.state = maintenance ? InstanceState::Disabled : InstanceState::Serving;
@@ -190,7 +188,7 @@ std::optional<Instance> instanceAt(const Store &store, const IsHostAlive &isAliv
     if (report && isNewerThanHost(*report, latest)) {
         instance.report = report;
         instance.state = stateOfHealthReport(report->body());
-        instance.since = startOfReportedState(*report);
+        instance.since = timeBefore(report->time.toMicroseconds(), report->body(), "duration_ms");
     }
     return instance.host || instance.report ? std::optional(instance) : std::nullopt;
 }

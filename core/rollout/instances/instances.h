@@ -24,6 +24,7 @@ struct Instance {
     RecordPointer rival{}; ///< The health report of another instance with the same name; may be null.
     InstanceState state = InstanceState::Serving;
     qint64 since = 0;
+    std::optional<qint64> crashLoopEnd{}; ///< Set while it keeps crashing.
     bool isOutOfService = false;
     const char *tokenRefusal = nullptr; ///< What is wrong with the token of its expired host, such as "revoked".
 

@@ -79,7 +79,7 @@ void destroyUnlessRunning(const ApiCall &call, const std::shared_ptr<PendingWrit
         if (!uses)
             return Response::refusal(uses.error());
         for (const SecretUse &use : (*uses)[std::string(asStd(write->path().collection().name()))]) {
-            if (use.version == asStd(write->path().name()))
+            if (use.kind == SecretUse::Kind::Running && use.version == asStd(write->path().name()))
                 return Response::of(
                     {409, "secret-in-use",
                      "Live instances of "

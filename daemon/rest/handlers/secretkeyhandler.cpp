@@ -74,7 +74,7 @@ std::optional<Problem> checkFirstKeyOfMembers(const NodeContext &node, const QBy
     for (const MemberKeys &one : survey.get()) {
         const QByteArray name = "Node " + one.member.address.toText();
         if (!one.keys && !one.error.isEmpty())
-            pass.warn("no-cluster-key", name + ' ' + one.error + ": make sure that it has the key " + key + '.');
+            pass.warn("unconfirmed-key", name + ' ' + one.error + ": make sure that it has the key " + key + '.');
         if (one.keys && !one.keys->isEmpty() && one.keys->first() != key)
             return Problem{409, "secret-keys-differ",
                            name + " encrypts with the key " + one.keys->first() + ", and this node with " + key

@@ -17,6 +17,7 @@
 #include "store/expiryindex.h"
 #include "store/keepalive.h"
 #include "store/recordfields.h"
+#include "store/version.h"
 
 #include <algorithm>
 #include <iterator>
@@ -44,7 +45,7 @@ std::optional<ApiWarning> warnOfRefusedBase(const NodeContext &node, const Docum
     const RecordPointer base
         = node.status && !application.text.isEmpty() ? node.store.find(application.path) : RecordPointer();
     const auto counts = base ? node.status->board().refusalOf(*base) : std::nullopt;
-    if (!counts)
+    if (!counts || counts->workingHash == textHashOf(application.path, application.text))
         return std::nullopt;
     const QByteArray working = HybridTime::fromMicroseconds(counts->workingVersion).toUpdatedAt();
     QByteArray text = "This change builds on a version that " + QByteArray::number(counts->refused) + " of "

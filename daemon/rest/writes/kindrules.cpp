@@ -8,6 +8,7 @@
 #include "live/serviceindex.h"
 #include "resource/statusrecords.h"
 #include "rest/writes/pinning.h"
+#include "rollout/instances/crashloop.h"
 #include "store/batch.h"
 #include "store/floors.h"
 
@@ -84,9 +85,10 @@ std::optional<Problem> checkFloorOfMaintenance(PendingWrite &write)
 
 std::optional<Problem> checkStateOfInstance(PendingWrite &write)
 {
-    const Document &report = write.request.document;
+    Document &report = write.request.document;
     if (!write.stores(ResourceKind::Health) || stateOfHealthReport(report.text) == InstanceState::Unhealthy)
         return std::nullopt;
+    passOnCrashes(report, write.node.store.find(report.path), write.node.liveness.now());
     // The report of an instance that is gone must not keep the next one from registering.
     const Account account = write.node.store.accountOf(write.request.client);
     if (account.quota() > 0 && 2 * (account.bytes + storedSize(report.path.text(), report.text)) > account.quota())

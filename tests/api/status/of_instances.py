@@ -65,6 +65,30 @@ class States(InstanceTest):
         self.serve("mail/m3")
         self.assertEqual((self.entries(), self.instances("/srv/mail")["counts"]), ({}, {"crashed": 1, "serving": 2}))
 
+    def test_each_new_name_replaces_one_crash_even_after_a_restart(self):
+        for name, seconds_ago, uptime in ("a", 50, 20), ("b", 49, 20), ("successor", 40, 1):
+            self.report(f"mail/{name}", "crashed", duration_ms=seconds_ago * 1000, uptime_ms=uptime * 1000)
+        self.assertIn("0 of 2", self.entries()["service-unhealthy"]["summary"])
+        for _ in "registration", "heartbeat":
+            self.serve("mail/c")
+        self.assertIn("1 of 2", self.entries()["instances-unhealthy"]["summary"])
+        self.restart()
+        self.assertIn("1 of 2", self.entries()["instances-unhealthy"]["summary"])
+        self.serve("mail/d")
+        self.await_status()
+
+    @needs("long")
+    def test_a_crash_loop_is_listed_while_the_program_is_up(self):
+        for seconds_ago in 3, 2, 1:
+            self.assertEqual(self.entries(), {})
+            self.node.request("DELETE", "/srv/mail/m1")
+            self.report("mail/m1", "crashed", status=201 if seconds_ago == 3 else 200, duration_ms=seconds_ago * 1000)
+            self.report("mail/m1", "starting", status=200)
+            self.serve("mail/m1")
+        self.assertIn("keeps crashing", self.entries()["health-flapping"]["details"]["detail"])
+        self.assertIn("health-flapping", self.instances("/srv/mail")["instances"][0]["conditions"])
+        self.await_status()
+
     @needs("long")
     def test_a_crash_loop_with_new_names_keeps_only_the_last_reports(self):
         self.report("mail2/other", "crashed")
@@ -153,6 +177,17 @@ class Blame(InstanceTest):
         self.ask("admin", 204, "DELETE", "/srv/mail/m3")
         self.report("mail/m3", "crashed", using={"/app/mail": bad})
         self.assertEqual(self.blamed("service-unhealthy"), (bad, good))
+
+    def test_a_change_that_is_undone_is_not_blamed(self):
+        good = self.change(1)
+        self.serve("mail/m1", using={"/app/mail": good})
+        self.assertEqual(self.entries(), {})
+        bad = self.change(2)
+        self.ask("admin", 204, "DELETE", "/srv/mail/m1")
+        self.report("mail/m1", "crashed", using={"/app/mail": bad})
+        self.assertEqual(self.blamed("service-unhealthy"), (bad, good))
+        self.change(1)
+        self.assertEqual([self.blamed(kind) for kind in self.entries()], [(None, None)] * 2)
 
     def test_a_report_cannot_blame_an_application_that_its_token_may_not_read(self):
         self.change(1)
