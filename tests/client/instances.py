@@ -49,7 +49,8 @@ class Instances(RolloutTest):
         self.report_state("web4", "waiting", "It waits.", nesoi_waiting={"/app/mail": "missing"})
         output = self.expect(0, "instances").stdout
         for line in (rf"web1 +serving +20\S+ \S+ +{SHOP} of {new} \(current\)", r"web1: It was.* \(file-edited\)",
-                     rf"web2 .*{self.base} \(refused\)", f"web2: It has refused {SHOP} of {new}: No",
+                     rf"web2 .*{self.base} \(has refused the stored version\)",
+                     f"web2: It has refused {SHOP} of {new}: No",
                      f"web3 +crashed .*{CRASH}", "web4: It waits for /app/mail, which does not exist", "2 serving"):
             self.assertRegex(output, line)
         self.assertNotRegex(output, "[\x1b\u202e]")

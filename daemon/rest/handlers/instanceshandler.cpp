@@ -14,6 +14,7 @@
 #include "status/statusservice.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 #include <mutex>
 

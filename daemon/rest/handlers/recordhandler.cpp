@@ -46,7 +46,7 @@ std::optional<Response> putRecord(const ApiCall &call)
     constexpr auto operation = WriteRequest::Operation::Put;
     const ResourcePath &path = *call.resource;
     if (path.kind() == ResourceKind::Host && call.node.store.maintenanceOf(path))
-        call.handling.fields.push_back({"Nesoi-Out-Of-Service", "true"});
+        call.handling.fields.emplace_back("Nesoi-Out-Of-Service", "true");
     const QByteArrayView body = call.request.body;
     DocumentLimits limits = documentLimits(call.node);
     limits.acceptsMismatch = call.target.value("restore") == "true";

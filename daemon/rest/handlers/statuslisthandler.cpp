@@ -10,6 +10,7 @@
 #include "status/statusservice.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 #include <algorithm>
 #include <functional>

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Real instances in each state and condition, with TLS, tokens and the production preset. The person on call follows the
-advice of the status. See docs/reference/instances.md."""
+"""Real instances in each state and condition, with TLS, tokens and the production preset. The person on call follows
+the advice of the status. See docs/reference/instances.md."""
 
 import json
 import re
@@ -231,7 +231,8 @@ class States(SecureFleetTest):
     def test_a_written_password_is_not_a_loaded_one(self):
         instances = self.launch("a"), self.launch("b", "--env", "SHOP_")
         self.await_listed("a +serving.*b +serving")
-        result = self.call(None, "secret", "rotate", "db", *EMERGENCY, text="new-password", environment=self.environment)
+        result = self.call(None, "secret", "rotate", "db", *EMERGENCY, text="new-password",
+                           environment=self.environment)
         self.assertEqual(result.returncode, 0, result)
         self.await_listed("a +serving.*unconfirmed.*b +serving.*outdated")
         self.await_output(r"\(instances\)", 0, "secret", "list")

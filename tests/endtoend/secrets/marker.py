@@ -153,6 +153,8 @@ class Marker(SecretsTest):
             self.command(name, *arguments, "--json")
         for options in (), ("--json",):
             self.command("status", *options, codes=(0, 1))  # On a busy machine, a node or a backup can be late.
+        for options in ("--diff", "--show-secrets"), ("--json",):
+            self.command("instances", *options, codes=(0, 1))
         for name, *arguments in (
                 ("disable", HOST), ("enable", HOST), ("acknowledge", SHOP), ("policy delete", "prod"),
                 ("token create", "ci", "--allow", "/secrets=store"), ("token rotate", "ci"), ("token revoke", "ci"),
