@@ -61,6 +61,9 @@ private Q_SLOTS:
         QCOMPARE(partOf('d', "running", 3, third).meaning(), partOf('d', "running", 1).meaning());
         QVERIFY(partOf('c', "running", 3, third).meaning() != partOf('c', "running", 1).meaning());
         QCOMPARE(partOf('a', "promoting", 3, third).meaning(), partOf('a', "running", 2).meaning());
+        RolloutPart movedUp = partOf('c', "running", 3, third);
+        --movedUp.seat.value().index;
+        QVERIFY(movedUp.meaning() != partOf('c', "running", 3, third).meaning());
         const RolloutTurns back{.version = "v2", .phase = returningPhase, .count = 3};
         QCOMPARE(partOf('d', "aborted", 3, back).meaning(), partOf('d', "aborted", 3).meaning());
         QVERIFY(partOf('c', "aborted", 3, back).meaning() != partOf('c', "aborted", 3).meaning());

@@ -90,6 +90,9 @@ std::string RolloutPart::meaning() const
     std::string text = version + ' ' + base + ' ' + (isUnendedState(state) ? "" : state) + ' ';
     for (const bool flag : {returnsNow, seat.has_value(), seat && seat->takesTurns, mayTry, mayReturn})
         text += flag ? '1' : '0';
+    // It falls when an earlier host leaves the steps. A host that misses the end of the rollout returns by this index.
+    if (mayTry && seat)
+        text += ' ' + std::to_string(seat->index);
     return text;
 }
 
