@@ -3,9 +3,7 @@
 
 """The status beside older nodes."""
 
-import subprocess
-
-from support.patience import PATIENCE, eventually
+from support.patience import eventually
 
 from .releases import Build, ReleaseTest, for_each_release, get_json
 
@@ -32,8 +30,7 @@ class MixedStatus(ReleaseTest):
             old, new = cluster.nodes
 
             def crash(node) -> None:
-                command = [self.present.nesoi, "run", "--node", node.url, "--srv", "shop/web1", "--", "false"]
-                self.assertEqual(subprocess.run(command, capture_output=True, timeout=PATIENCE).returncode, 1)
+                self.nesoi(self.present, node, "run", "--srv", "shop/web1", "--", "false", exit_code=1)
 
             self.restart(self.present, new)
             eventually("the old node is known", lambda: new.members().get(old.id, {}).get("level") == 3)

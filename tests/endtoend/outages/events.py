@@ -99,7 +99,7 @@ class Events(SecureFleetTest):
         eventually(f"the status has {kind}",
                    lambda: kind in [entry["type"] for entry in self.leader.get("/status")["entries"]])
 
-    @needs("faketime")
+    @needs("faketime", cores=1)  # All clients keep repeating their handshakes.
     def test_the_tokens_expire_and_then_the_certificate(self):
         token = {"allow": self.leader.get("/tokens/instance")["allow"]}
         soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=3)
