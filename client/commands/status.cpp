@@ -5,9 +5,9 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
+#include "commands/instances.h"
 #include "config/rollout/rolloutrecord.h"
 #include "config/status/statusproblems.h"
-#include "commands/instances.h"
 
 #include <algorithm>
 #include <memory>
