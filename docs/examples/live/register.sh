@@ -19,6 +19,7 @@ send() {
 deregister() {
     # shellcheck disable=SC2046 # One argument for each job.
     kill $(jobs -p) 2>/dev/null
+    kill -KILL "$heartbeat" 2>/dev/null # A subshell that has only just started can miss SIGTERM.
     wait "$heartbeat" 2>/dev/null # A heartbeat after the deletion would register the host again.
     send -X DELETE
 }
