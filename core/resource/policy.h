@@ -34,7 +34,9 @@ struct Policy {
     QByteArrayList approvers{}; ///< Empty: each writer of the application.
     QByteArrayList emergency{}; ///< Who may write directly, besides administrators.
     bool autoRevert = false; ///< See RevertWatch.
-    int floor = 0; ///< In percent. It is the only rule for services.
+    // The rules for services:
+    int floor = 0; ///< In percent.
+    std::optional<InstanceShare> restartBudget{};
 
     [[nodiscard]] bool coversServices() const { return covers.startsWith("/srv/"); }
 

@@ -34,6 +34,7 @@ enum class RecordTag : char {
     Waves = 13,
     PersonId = 15,
     UnprovenName = 16,
+    NoTurns = 17, ///< An emergency write of an application without a policy.
 };
 
 constexpr qsizetype maxReasonSize = 1000; ///< In bytes.

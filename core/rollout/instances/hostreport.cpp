@@ -99,7 +99,24 @@ ReportedVersions::Map ReportedVersions::parse(const Record &host)
         reported[path].lateState = parseEnumName<LateState>(lateStateNames, late.text);
     for (const auto &[path, cause] : entriesByApplication(host, host_attribute::waiting))
         reported[path].waitCause = parseEnumName<WaitCause>(waitCauseNames, cause.text).value_or(WaitCause::Pending);
+    for (const auto &[path, turn] : entriesByApplication(host, host_attribute::turn)) {
+        reported[path].turnState = parseEnumName<TurnState>(turnStateNames, turn.at("state").text);
+        reported[path].turnVersion = parseMoment(toByteArray(turn.at("version").text)).value_or(0);
+    }
+    for (const auto &[path, fallbacks] : entriesByApplication(host, host_attribute::fallback)) {
+        constexpr size_t maxFallbacks = 3;
+        for (const ConfigValue &fallback : fallbacks.children) {
+            const auto version = parseMoment(toByteArray(fallback.text));
+            if (version && reported[path].fallbacks.size() < maxFallbacks)
+                reported[path].fallbacks.push_back(*version);
+        }
+    }
     return reported;
+}
+
+std::optional<TurnState> ReportedVersions::turnFor(const Record &application) const
+{
+    return turnVersion == application.time.toMicroseconds() ? turnState : std::nullopt;
 }
 
 VersionStatus ReportedVersions::compareWith(const Record *application, qint64 candidate) const
@@ -138,6 +155,7 @@ std::optional<HostReport> HostReport::parse(const Record &host, const ResourcePa
     HostReport report{.support = parseRolloutSupport(document.at(host_attribute::rolloutSupport), application),
                       .takesTurns = document.at(host_attribute::turnSupport).text == "1",
                       .knowsSites = document.at(host_attribute::siteSupport).text == "1",
+                      .knowsBudget = document.at(host_attribute::budgetSupport).text == "1",
                       .isUnproven = flagMember(document, host_attribute::unproven),
                       .usedVersion = toByteArray(stringMember(used, key)),
                       .trialId = toByteArray(stringMember(document, host_attribute::trial)),

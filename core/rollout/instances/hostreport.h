@@ -52,10 +52,15 @@ struct ReportedVersions {
     std::optional<qint64> confirmed{}; ///< Only if nothing has told the program of `used`: what it had, if known.
     std::optional<LateState> lateState{};
     std::optional<WaitCause> waitCause{};
+    std::optional<TurnState> turnState{};
+    qint64 turnVersion = 0;
+    std::vector<qint64> fallbacks{}; ///< Only those that pin secrets.
 
     /// Leaves out all that is no version of an application, because any client may write these attributes.
     [[nodiscard]] static Map parse(const Record &host);
     [[nodiscard]] bool isOnlyWaiting() const { return waitCause && used == 0 && refused == 0 && !lateState; }
+    /// Returns nothing unless the state concerns this version.
+    [[nodiscard]] std::optional<TurnState> turnFor(const Record &application) const;
     [[nodiscard]] bool refuses(const Record &application) const;
     /// application: null if it has never existed. candidate: the version of its running rollout, or 0.
     [[nodiscard]] VersionStatus compareWith(const Record *application, qint64 candidate) const;
@@ -70,6 +75,7 @@ struct HostReport {
     Support support = Support::OldClient;
     bool takesTurns = false; ///< From `nesoi_turns`.
     bool knowsSites = false; ///< From `nesoi_sites`: it patches all formats, and takes turns as a latecomer.
+    bool knowsBudget = false; ///< From `nesoi_budget`.
     bool isUnproven = false; ///< From `nesoi_unproven`: it cannot show that its program has loaded a file.
     QByteArray usedVersion{};
     QByteArray trialId{}; ///< From `nesoi_trial`. It changes if `nesoi run` is started again.
