@@ -332,6 +332,7 @@ void HttpTransfer::readHead()
     m_response.allowsKeepAlives = std::string(field("Preference-Applied")) == "keep-alive";
     m_response.rolloutTag = field("Nesoi-Rollout-Tag");
     m_response.asksForTurns = std::string(field("Nesoi-Take-Turns")) == "true";
+    m_response.hasRestartBudget = std::string(field("Nesoi-Restart-Budget")) == "true";
     m_response.isOutOfService = std::string(field("Nesoi-Out-Of-Service")) == "true";
     m_response.recoveredAt = field("Nesoi-Recovered-At");
     m_response.secretVersion = field("Nesoi-Secret-Version");

@@ -154,6 +154,7 @@ struct HttpResponse {
     bool allowsKeepAlives = false; ///< The field Preference-Applied says so.
     std::string rolloutTag; ///< The header Nesoi-Rollout-Tag
     bool asksForTurns = false; ///< The header Nesoi-Take-Turns
+    bool hasRestartBudget = false; ///< The header Nesoi-Restart-Budget
     bool isOutOfService = false; ///< The header Nesoi-Out-Of-Service
     std::string recoveredAt; ///< The header Nesoi-Recovered-At
     std::string secretVersion; ///< The header Nesoi-Secret-Version

@@ -59,20 +59,32 @@ int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string
     return logUnexpectedResponse("is not a history");
 }
 
-std::optional<HttpResponse> readVersionAt(Nodes &nodes, const std::string &path, const std::string &time)
+std::string historyTargetAt(const std::string &path, const std::string &time)
 {
     const std::string least = versionOfTime(time);
-    if (least.empty())
-        return std::nullopt;
     const std::string endOfMillisecond = least.substr(0, 12) + "ffff-ffffffffffffffff";
-    HttpResponse list = sendAndWait(nodes, comparisonRequest(path + "/history?limit=1000&before=" + endOfMillisecond));
-    if (list.status != 200 && list.status != 404)
-        return list;
+    return least.empty() ? std::string() : path + "/history?limit=1000&before=" + endOfMillisecond;
+}
+
+std::string versionTargetIn(const HttpResponse &list, const std::string &path, const std::string &time)
+{
     for (const ConfigValue &entry : parseResponse(list.body).children) {
         if (const auto name = versionName(entry.at("etag").text); name && entry.at("updated_at").text == time)
-            return sendAndWait(nodes, comparisonRequest(path + "/history/" + *name));
+            return path + "/history/" + *name;
     }
-    return std::nullopt;
+    return {};
+}
+
+std::optional<HttpResponse> readVersionAt(Nodes &nodes, const std::string &path, const std::string &time)
+{
+    const std::string history = historyTargetAt(path, time);
+    if (history.empty())
+        return std::nullopt;
+    HttpResponse list = sendAndWait(nodes, comparisonRequest(history));
+    if (list.status != 200 && list.status != 404)
+        return list;
+    const std::string version = versionTargetIn(list, path, time);
+    return version.empty() ? std::nullopt : std::optional(sendAndWait(nodes, comparisonRequest(version)));
 }
 
 ApplicationVersions::ApplicationVersions(Nodes &nodes, std::string path)

@@ -22,6 +22,9 @@ namespace nesoi
 int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string &parameters,
                         const std::string &attribute, const std::function<bool(const ConfigValue &)> &function);
 
+/// Return the two requests of readVersionAt(), or an empty string. list: the response to the first one.
+std::string historyTargetAt(const std::string &path, const std::string &time);
+std::string versionTargetIn(const HttpResponse &list, const std::string &path, const std::string &time);
 /// Reads the version of a resource that has exactly this `updated_at`. Returns nothing if the history lacks it.
 std::optional<HttpResponse> readVersionAt(Nodes &nodes, const std::string &path, const std::string &time);
 

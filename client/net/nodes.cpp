@@ -567,6 +567,11 @@ ResourceWatch::ResourceWatch(EventLoop &loop, Nodes &nodes, std::string path,
 {
 }
 
+std::string ResourceWatch::target() const
+{
+    return m_companion ? withParameter(m_path, m_companion->query()) : m_path;
+}
+
 void ResourceWatch::stop()
 {
     m_request.cancel();
@@ -600,7 +605,7 @@ void ResourceWatch::scheduleRequest(Clock::duration maxJitter)
 void ResourceWatch::sendRequest()
 {
     HttpRequest request;
-    request.url = m_companion ? withParameter(m_path, m_companion->query()) : m_path;
+    request.url = target();
     request.maxResponse = m_maxResponse;
     if (m_hasResponse) { // The first response comes at once, also if the resource does not exist.
         const auto wait = std::chrono::ceil<std::chrono::seconds>(longPoll - randomDelay(longPollJitter));

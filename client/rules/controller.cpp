@@ -47,12 +47,18 @@ void Controller::advanceTo(Time now)
     const bool hasTurn = std::ranges::count(m_ledgers, std::optional(LateState::Trying), &Ledger::lateState) > 0;
     for (Ledger &ledger : m_ledgers) {
         ledger.advanceTo(now);
+        ledger.losePatience(now);
         if (hasTurn)
-            ledger.shareTurn();
+            ledger.shareTurn(false);
     }
+    followDoubt(now);
     if (!isRunning() || isReloading() || isWriteDue(now))
         return;
-    if (now >= m_trial.failsAt().value_or(Time::max())) {
+    if (m_trial.isFailing(now) && !isTrying() && skipQueues())
+        return;
+    if (now >= failsAt().value_or(Time::max())) {
+        m_hasCompared |= m_doubt.has_value();
+        m_doubt.reset();
         m_trial.setCandidate(nullptr, now);
         const RefusedVersion failure{HostCause::Check, "The health check has been failing since the change."};
         if (m_program == Program::Running && !blame(failure, now) && isLoaded())
@@ -65,6 +71,79 @@ void Controller::advanceTo(Time now)
         }
         m_acquittalsEnd.reset();
     }
+}
+
+/// Returns true if a version that has waited for its turn gets it now.
+bool Controller::skipQueues()
+{
+    bool hasSkipped = false;
+    for (Ledger &ledger : m_ledgers)
+        hasSkipped |= ledger.skipQueue();
+    if (hasSkipped)
+        hurry();
+    return hasSkipped;
+}
+
+void Controller::followDoubt(Time now)
+{
+    if (!isRunning() || !m_trial.failsAt() || !doubtedLedger())
+        m_doubt.reset();
+    else if (!m_doubt)
+        m_doubt.emplace(m_options.ttl.value_or(0s), now);
+}
+
+/// Returns null unless a failing health check would be blamed only on stored versions that have been healthy.
+const Ledger *Controller::doubtedLedger() const
+{
+    const Ledger *doubted = nullptr;
+    for (const Ledger &ledger : m_ledgers) {
+        const Ledger::Entry *culprit = ledger.culprit(HostCause::Check);
+        if (ledger.doubtState() == DoubtState::Comparing
+            || (culprit && (culprit->kind != Ledger::Kind::Stored || !culprit->healthyFor)))
+            return nullptr;
+        if (culprit && ledger.m_options.hasPeers && !ledger.m_isDisplaced)
+            doubted = &ledger;
+    }
+    return doubted;
+}
+
+std::optional<Controller::Time> Controller::failsAt() const
+{
+    const std::optional<Time> time = m_trial.failsAt();
+    return time && m_doubt ? std::max(*time, m_doubt->fallsBackAt()) : time;
+}
+
+std::optional<DoubtState> Controller::doubtState() const
+{
+    if (m_doubt)
+        return m_hasCompared ? DoubtState::WaitingAgain : DoubtState::Waiting;
+    for (const DoubtState state : {DoubtState::Comparing, DoubtState::Excused}) {
+        if (std::ranges::count(m_ledgers, std::optional(state), &Ledger::doubtState) > 0)
+            return state;
+    }
+    return std::nullopt;
+}
+
+Controller::Queue Controller::queueOf(const Ledger &ledger) const
+{
+    if (m_doubt && doubtedLedger() == &ledger)
+        return Queue::Service;
+    if (ledger.awaitedVersion().empty())
+        return Queue::None;
+    return ledger.turn().reason() == TurnReason::Waves ? Queue::Site : Queue::Service;
+}
+
+std::chrono::seconds Controller::observePlace(Ledger &ledger, const LatePlace &place, Time now)
+{
+    if (m_doubt && doubtedLedger() == &ledger)
+        m_doubt->observe(place.advice, now);
+    const bool hasWaited = !ledger.awaitedVersion().empty();
+    ledger.observePlace(place, isHealthy(), now);
+    for (Ledger &other : m_ledgers) {
+        if (hasWaited && ledger.awaitedVersion().empty())
+            other.shareTurn(true);
+    }
+    return m_doubt && advice() != DoubtAdvice::Keep ? 1s : ledger.turn().pause();
 }
 
 Controller::Plan Controller::plan(Files renderings, Duration splay, Time now)
@@ -170,7 +249,7 @@ std::optional<Controller::Time> Controller::dueTime() const
 {
     std::vector<std::optional<Time>> times;
     if (isRunning() && !isReloading())
-        times = {m_writeAt, m_trial.failsAt(), m_reloads.retryAt(), m_acquittalsEnd};
+        times = {m_writeAt, failsAt(), m_reloads.retryAt(), m_acquittalsEnd};
     else if (m_program == Program::Waiting && !isReloading())
         times = {m_writeAt};
     for (const Ledger &ledger : m_ledgers)
@@ -273,8 +352,12 @@ Controller::Duration Controller::checked(bool isHealthy, Time now)
     // A program that is exiting may fail its checks. One that is reloading does not fail because of its old version.
     if (m_program == Program::Running && (isHealthy || !isReloading())) {
         m_lastCheck = check;
-        for (Ledger &ledger : m_ledgers)
+        m_hasCompared &= !isHealthy;
+        for (Ledger &ledger : m_ledgers) {
+            if (isHealthy)
+                ledger.noteHealth(m_options.hasHealthCheck, now);
             ledger.check(isHealthy, now);
+        }
     }
     followTrial(now);
     m_reloads.processCheck(isHealthy, now);
@@ -301,7 +384,7 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     // A reload may have killed the program, and the failure of its command may already have brought the old files back.
     const bool wasReloading = hasCommand() && !isLoaded() && m_options.fallback > Duration();
     const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
-    if (isExplained || blame(failure, now) || wasReloading)
+    if (isExplained || blame(failure, now) || wasReloading || (failure.exitCode != 0 && skipQueues()))
         return restart(now);
     acquit(failure, now);
     stop(now);
@@ -310,10 +393,18 @@ void Controller::exited(const RefusedVersion &failure, Time now)
 /// Blames all candidates, or else all stored versions on trial. Returns false if there is none.
 bool Controller::blame(const RefusedVersion &failure, Time now)
 {
+    // A direct write in its turn must not take down a rollout with which the program was healthy until then.
+    const bool hasFreshTurn = std::ranges::any_of(m_ledgers, [&failure](const Ledger &ledger) {
+        const Ledger::Entry *culprit = ledger.culprit(failure.cause);
+        return culprit && culprit->kind == Ledger::Kind::Late && !culprit->healthyFor;
+    });
     for (const Ledger::Kind lastKind : {Ledger::Kind::Late, Ledger::Kind::Stored}) {
         bool isExplained = false;
-        for (Ledger &ledger : m_ledgers)
-            isExplained |= ledger.blame(failure, lastKind, now);
+        for (Ledger &ledger : m_ledgers) {
+            const Ledger::Entry *culprit = ledger.culprit(failure.cause);
+            if (!hasFreshTurn || !culprit || !culprit->healthyFor)
+                isExplained |= ledger.blame(failure, lastKind, now);
+        }
         if (isExplained) {
             hurry();
             return true;

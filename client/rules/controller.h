@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "rules/doubtrule.h"
 #include "rules/ledger.h"
 #include "rules/reloadrule.h"
 #include "rules/trialrule.h"
@@ -76,6 +77,9 @@ public:
         Unexplained, ///< No version is to blame. If a rendering is, replace it and call hurry().
     };
 
+    /// The queue in which the instance needs its place.
+    enum class Queue { None, Site, Service };
+
     explicit Controller(Options options);
     /// Sets the probation. The reference stays valid.
     Ledger &addLedger(Ledger::Options options, Ledger::Memory memory);
@@ -86,6 +90,10 @@ public:
     /// renderings: the state of the files of templates. splay: the delay for a change that is seen for the first time.
     [[nodiscard]] Plan plan(Files renderings, Duration splay, Time now);
     [[nodiscard]] std::optional<Time> dueTime() const;
+
+    [[nodiscard]] Queue queueOf(const Ledger &ledger) const;
+    /// A node has responded. place: empty if it has refused the request. Returns the time until the next one.
+    std::chrono::seconds observePlace(Ledger &ledger, const LatePlace &place, Time now);
 
     void written(Ledger &ledger, const SharedOffer &offer, Time now);
     void renderingChanged() { m_delivery = Delivery::Written; }
@@ -131,6 +139,8 @@ public:
     [[nodiscard]] bool isTrying() const;
     /// Returns whether the version that the program has got last has failed.
     [[nodiscard]] bool isFallingBack() const;
+    [[nodiscard]] std::optional<DoubtState> doubtState() const;
+    [[nodiscard]] DoubtAdvice advice() const { return m_doubt ? m_doubt->advice() : DoubtAdvice::Unheard; }
     [[nodiscard]] bool isReloadFailing() const { return m_reloads.keepsFailing(); }
 
 private:
@@ -142,6 +152,10 @@ private:
     [[nodiscard]] bool retryReload(Time now);
     void load(Time now);
     void followTrial(Time now);
+    void followDoubt(Time now);
+    bool skipQueues();
+    [[nodiscard]] const Ledger *doubtedLedger() const;
+    [[nodiscard]] std::optional<Time> failsAt() const;
     bool blame(const RefusedVersion &failure, Time now);
     bool acquit(const RefusedVersion &failure, Time now);
     void halt(Program next, Time now);
@@ -153,6 +167,8 @@ private:
     Options m_options;
     std::list<Ledger> m_ledgers;
     TrialRule m_trial;
+    std::optional<DoubtRule> m_doubt;
+    bool m_hasCompared = false; ///< Since the last check that has passed
     ReloadRule m_reloads;
     Program m_program = Program::Waiting;
     Delivery m_delivery = Delivery::Loaded;

@@ -27,6 +27,7 @@ SharedOffer offerWithoutContent(const RefusedVersion &refusal)
 
 Ledger::Ledger(Options options, Memory memory)
     : m_options(options)
+    , m_healthyBefore(memory.healthyVersion)
 {
     if (const std::optional<RefusedVersion> &refusal = memory.candidateRefusal)
         m_entries.push_back({offerWithoutContent(*refusal), Kind::Candidate, Barred, *refusal});
@@ -44,7 +45,7 @@ void Ledger::recall()
 {
     if (!m_memory)
         return;
-    const auto &[versions, refusal, refused, candidateRefusal] = *m_memory;
+    const auto &[versions, refusal, refused, candidateRefusal, healthyVersion] = *m_memory;
     const auto next = m_entries.begin();
     for (const SharedOffer &offer : versions) {
         const VersionState unproven = offer == versions.back() ? OnTrial : Healthy;
@@ -55,11 +56,12 @@ void Ledger::recall()
     m_memory.reset();
 }
 
-void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatches)
+void Ledger::store(const SharedOffer &offer, TurnReason reason, bool hasOtherPatches)
 {
     if (m_memory && m_memory->refusal && m_memory->refusal->version >= offer->version())
         recall();
     const SharedOffer wantedBefore = wanted();
+    const bool wasInTurn = wantedBefore && wantedEntry()->kind == Kind::Late;
     const Entry *own = entryNamed(offer->version());
     if (own && own->kind == Kind::Late)
         return;
@@ -81,15 +83,21 @@ void Ledger::store(const SharedOffer &offer, bool takesTurns, bool hasOtherPatch
         if (entry.kind == Kind::Late) // Now it is a candidate that no rollout offers.
             entry.kind = Kind::Candidate;
     }
+    if (reason == TurnReason::Budget && m_isDisplaced) // It has no clients, and would never get a turn.
+        reason = TurnReason::None;
+    if (!own && !hasVerdict)
+        m_turn = LatecomerRule(wasLate && reason == TurnReason::None ? m_turn.reason() : reason);
+    // A write that is only repeated must not end the trial of its content.
+    const bool isUntried = m_written && (differ(*offer, *wantedBefore) || (wasInTurn && reason == TurnReason::Budget));
+
     if (hasVerdict) {
         keepVerdict(*known);
     } else if (!offer->failure.empty()) {
         fail(m_entries.emplace_back(Entry{offer}), FailsVerification, {offer->failureCause, offer->failure});
     } else if (const Entry *later = own ? nullptr : laterRefusalOf(*offer)) {
         fail(m_entries.emplace_back(Entry{offer}), FailsFinally, later->failure);
-    } else if ((takesTurns || wasLate) && !own && m_written && differ(*offer, *wantedBefore)) {
+    } else if (m_turn.reason() != TurnReason::None && !own && isUntried) {
         m_entries.push_back({offer, Kind::Late, Waiting});
-        m_turn = {};
     } else {
         m_entries.push_back({offer});
     }
@@ -133,46 +141,10 @@ void Ledger::setRollout(std::string base, SharedOffer candidate)
     settle();
 }
 
-void Ledger::observePlace(const LatePlace &place, bool isHealthy, Time now)
-{
-    if (m_isDisplaced || place.version.empty() || place.version != awaitedVersion())
-        return;
-    m_turn.observe(place, isHealthy, now);
-    if (m_turn.state() == LateState::Trying)
-        beginTurn();
-}
-
-void Ledger::shareTurn()
-{
-    if (!awaitedVersion().empty() && m_turn.shareTurn())
-        beginTurn();
-}
-
 void Ledger::setDisplaced(bool isDisplaced)
 {
     m_isDisplaced = isDisplaced;
     settle();
-}
-
-void Ledger::beginTurn()
-{
-    for (Entry &entry : m_entries) {
-        if (entry.kind == Kind::Candidate) // Its refusal would hide the result.
-            apply(entry, Dismissed);
-        if (entry.kind == Kind::Late)
-            entry.offer = storedAsCandidate();
-        apply(entry, GetsTurn);
-    }
-    settle();
-}
-
-/// As a candidate, the version is rolled back if the program fails, even without --fallback.
-SharedOffer Ledger::storedAsCandidate() const
-{
-    Offer offer = *m_stored;
-    offer.source = Offer::Source::Rollout;
-    offer.timeout = std::chrono::duration<double>(m_turn.place().timeout).count();
-    return std::make_shared<const Offer>(std::move(offer));
 }
 
 void Ledger::useLocalCopy(const SharedOffer &copy)
@@ -274,12 +246,11 @@ void Ledger::settle()
     // The host is free while the canary restarts. That must not make this instance a second canary.
     if (m_isDisplaced && m_offered)
         m_foreignCandidate = m_offered->offer->version();
-    const Entry *stored = storedEntry();
-    if (stored && stored->kind == Kind::Late && stateAfter(stored->state, LosesTurn) != stored->state
-        && candidateEntry() != stored) {
-        apply(*stored, LosesTurn);
-        m_turn = {};
+    for (Entry &entry : m_entries) {
+        if (!entry.healthyFor && !m_healthyBefore.empty() && entry.offer->version() == m_healthyBefore)
+            entry.healthyFor = Duration();
     }
+    settleTurn();
     for (const Entry *entry = entryToVerify(); entry && entry->state == Unverified; entry = entryToVerify()) {
         if (m_options.verifies && (!good() || (differ(*entry->offer, *good()) && differ(*entry->offer, *wanted()))))
             break;
@@ -347,11 +318,6 @@ const Ledger::Entry *Ledger::entryToVerify() const
     const Entry *entry = candidate ? candidate : storedEntry();
     const bool isOpen = entry && (entry->state == Unverified || entry->state == Rejected);
     return isOpen && entry->offer->failure.empty() ? entry : nullptr;
-}
-
-std::string Ledger::awaitedVersion() const
-{
-    return has(Waiting) ? m_stored->version() : std::string();
 }
 
 bool Ledger::differ(const Offer &a, const Offer &b) const

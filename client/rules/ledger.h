@@ -35,9 +35,11 @@ public:
         bool verifies = false; ///< New content must be verified or rendered before it is accepted.
         bool waitsForStart = false; ///< A running program gets no changes, because it has only variables.
         Duration probation{}; ///< With 0, a stored version is proven as soon as it is loaded.
+        bool hasPeers = false; ///< The instance can take turns with the others of its service.
+        std::size_t lot = 0; ///< See LatecomerRule::losePatience().
     };
 
-    /// Late is the stored version until it has passed the rollout that the instance has missed.
+    /// Late is the stored version until it has passed the trial in its turn.
     enum class Kind { Candidate, Late, Stored };
     struct Entry {
         SharedOffer offer; ///< A later version with the same content can replace it.
@@ -45,6 +47,8 @@ public:
         VersionState state = VersionState::Unverified;
         RefusedVersion failure{}; ///< The last one
         int retries = 0; ///< Calls of retrySuspect()
+        int retrials = 0; ///< How often it was Reopened
+        std::optional<Duration> healthyFor{}; ///< The longest time after which the program was still healthy with it
     };
     struct Transition {
         VersionState from;
@@ -57,6 +61,7 @@ public:
         std::optional<RefusedVersion> refusal{}; ///< The program has returned from this one to the last of `versions`.
         SharedOffer refused{}; ///< Its content, if that is known
         std::optional<RefusedVersion> candidateRefusal{};
+        std::string healthyVersion{}; ///< It is not proven, but one failure is not enough to blame it.
 
         bool operator==(const Memory &) const = default;
     };
@@ -66,11 +71,12 @@ public:
 
     // Where versions come from
 
-    /// A node has sent this version. takesTurns: its rollout had waves. hasOtherPatches: it has changed `for`.
-    void store(const SharedOffer &offer, bool takesTurns = false, bool hasOtherPatches = false);
+    /// A node has sent this version. reason: why a running program has to wait for it. hasOtherPatches: it has changed
+    /// `for`.
+    void store(const SharedOffer &offer, TurnReason reason = TurnReason::None, bool hasOtherPatches = false);
     /// base: the version of the application that the rollout changes. candidate: null unless this host is to try it.
     void setRollout(std::string base, SharedOffer candidate);
-    /// A node has sent the host's place among the latecomers.
+    /// A node has sent the host's place. Controller::observePlace() calls this.
     void observePlace(const LatePlace &place, bool isHealthy, Time now);
     /// No stored version is available, so the program needs what the last run has left. copy: may be null.
     void useLocalCopy(const SharedOffer &copy);
@@ -111,6 +117,9 @@ public:
     [[nodiscard]] std::string usedVersion() const { return m_loadedOffer ? m_loadedOffer->version() : ""; }
     [[nodiscard]] std::optional<RefusedVersion> refusal() const;
     [[nodiscard]] std::optional<LateState> lateState() const;
+    [[nodiscard]] std::optional<TurnState> turnState() const; ///< Of storedVersion()
+    [[nodiscard]] std::string storedVersion() const { return m_stored ? m_stored->version() : ""; }
+    [[nodiscard]] std::vector<SharedOffer> fallbacks() const;
     /// Returns what the program surely had if nothing has told it of usedVersion(). Otherwise returns null.
     [[nodiscard]] const SharedOffer &lastConfirmed() const { return m_lastConfirmed; }
     /// Returns the version for which the instance needs observePlace(), or an empty string.
@@ -125,12 +134,15 @@ private:
     using enum VersionEvent;
     friend class Controller; // It has the events that concern all applications of a program.
 
-    void shareTurn();
+    void shareTurn(bool hasJustBegun);
+    bool skipQueue();
+    void losePatience(Time now);
     void setDisplaced(bool isDisplaced);
     void write(const SharedOffer &offer, Time now);
     void proveOriginal();
     void load(Time now);
     void check(bool isHealthy, Time now);
+    void noteHealth(bool isChecked, Time now);
     void stop() { m_loadedAt.reset(); }
     void advanceTo(Time now);
     bool blame(const RefusedVersion &failure, Kind lastKind, Time now);
@@ -139,6 +151,7 @@ private:
     void endAcquittals(HostCause::Kind cause);
     [[nodiscard]] bool has(VersionState state) const;
     [[nodiscard]] bool hasReturnedFromReload() const;
+    [[nodiscard]] std::optional<DoubtState> doubtState() const;
     [[nodiscard]] bool canStart() const;
     [[nodiscard]] SharedOffer watched() const;
     [[nodiscard]] std::optional<Time> probationEnd() const;
@@ -149,6 +162,7 @@ private:
     const Entry *addCopy(const SharedOffer &copy);
     void keepVerdict(const Entry &entry);
     void beginTurn();
+    void settleTurn();
     void accept(const Entry &entry);
     void supersede(const Entry &entry, const Entry &successor);
     void settle();
@@ -164,6 +178,10 @@ private:
     [[nodiscard]] const Entry *entryToVerify() const;
     [[nodiscard]] const Entry *culprit(const HostCause &cause) const;
     [[nodiscard]] bool isReturning() const;
+    [[nodiscard]] bool dependsOnEarlier(const Entry &entry) const;
+    [[nodiscard]] bool needsEvidence(const Entry &entry) const;
+    [[nodiscard]] bool isSuspected(const Entry &entry) const;
+    [[nodiscard]] bool mayBeginTurn() const;
     [[nodiscard]] bool isReported(const Entry &entry) const;
     [[nodiscard]] SharedOffer storedAsCandidate() const;
     [[nodiscard]] static SharedOffer offerOf(const Entry *entry) { return entry ? entry->offer : nullptr; }
@@ -179,6 +197,7 @@ private:
     std::list<Entry> m_entries; ///< In the order of their arrival
     std::vector<Transition> m_transitions;
     std::optional<Memory> m_memory; ///< Of the last run, until the nodes have had their chance to replace it
+    std::string m_healthyBefore; ///< Its Memory::healthyVersion
 
     // What the nodes have said
     SharedOffer m_stored;
@@ -198,6 +217,8 @@ private:
     SharedOffer m_loadedOffer; ///< With its name at that time
     SharedOffer m_lastConfirmed;
     std::optional<Time> m_loadedAt; ///< The start of the trial of m_loaded; nothing while the program is stopped
+    Time m_contentSince; ///< When the running program has got the content of m_loaded
+    bool m_hasStartedWithIt = false;
     const Entry *m_replacedCandidate = nullptr; ///< A program does not say when it has stopped using it.
     Time m_replacedAt;
 };

@@ -97,6 +97,13 @@ void Ledger::load(Time now)
         apply(*m_written, Loaded);
         m_loadedAt = now;
     }
+    const bool isRenamed = m_loaded && !differ(*m_loadedOffer, *m_writtenOffer);
+    if (isRenamed)
+        positionOf(*m_written)->healthyFor = std::max(m_written->healthyFor, m_loaded->healthyFor);
+    if (isStart || !isRenamed) {
+        m_contentSince = now;
+        m_hasStartedWithIt = isStart;
+    }
     m_loaded = m_written;
     m_loadedOffer = m_writtenOffer;
     for (const Entry &other : m_entries) {
@@ -132,6 +139,14 @@ void Ledger::check(bool isHealthy, Time now)
         accept(*m_loaded);
     }
     advanceTo(now);
+}
+
+/// A check has passed. isChecked: it says more than that the program is running.
+void Ledger::noteHealth(bool isChecked, Time now)
+{
+    constexpr std::chrono::seconds readingTime{2}; // The program may not have read its files yet.
+    if (m_loaded && ((isChecked && m_hasStartedWithIt) || now >= m_contentSince + readingTime))
+        positionOf(*m_loaded)->healthyFor = std::max(m_loaded->healthyFor, std::optional(now - m_contentSince));
 }
 
 /// Returns nothing unless only time has to pass.
@@ -170,7 +185,14 @@ SharedOffer Ledger::watched() const
 /// Returns whether the program has an earlier version, whose health decides on a later one.
 bool Ledger::isReturning() const
 {
-    return findLast(awaitsCheck) && m_loaded && isUsable(m_loaded->state);
+    return findLast([this](const Entry &entry) { return dependsOnEarlier(entry); }) && m_loaded
+        && isUsable(m_loaded->state);
+}
+
+/// A version that waits for its second trial comes back at once if the earlier one fails, as with a removed password.
+bool Ledger::dependsOnEarlier(const Entry &entry) const
+{
+    return awaitsCheck(entry) || (isSuspected(entry) && m_turn.state() != LateState::HeldBack);
 }
 
 /// Returns the version that may have caused a failure and can be replaced, or null. It may have failed before.
@@ -245,7 +267,7 @@ bool Ledger::acquit(const RefusedVersion &failure, Time now)
         const bool isEarlyExit = failure.cause == HostCause::Exit && m_loadedAt && now < *m_loadedAt + patience;
         const bool isCleared = failure.cause == HostCause::Reload
             ? hasFailedReload(entry, Suspect)
-            : (awaitsCheck(entry) && isReturning()) || isEarlyExit;
+            : (dependsOnEarlier(entry) && isReturning()) || isEarlyExit;
         if (!isCleared || entry.kind == Kind::Candidate || !isOfProgram(entry.failure)
             || stateAfter(entry.state, EarlierFails) == entry.state)
             continue;
@@ -281,8 +303,9 @@ void Ledger::retrySuspect()
 void Ledger::endAcquittals(HostCause::Kind cause)
 {
     for (const Entry &entry : m_entries) {
+        const bool asksPeers = entry.kind == Kind::Stored && needsEvidence(entry);
         if (isAcquittedOf(entry, cause))
-            apply(entry, cause == HostCause::Reload ? Retried : KeepsFailing);
+            apply(entry, cause == HostCause::Reload || asksPeers ? Retried : KeepsFailing);
     }
 }
 
@@ -319,10 +342,26 @@ bool Ledger::isReported(const Entry &entry) const
         && (&entry == storedEntry() || !good() || version > good()->version());
 }
 
-std::optional<LateState> Ledger::lateState() const
+/// Leaves out the wait for advice, which concerns all applications.
+std::optional<DoubtState> Ledger::doubtState() const
 {
-    const Entry *stored = storedEntry();
-    return stored && stored->kind == Kind::Late && !isReported(*stored) ? std::optional(m_turn.state()) : std::nullopt;
+    if (m_options.hasPeers && findLast(awaitsCheck))
+        return DoubtState::Comparing;
+    const auto isExcused
+        = [this](const Entry &entry) { return isAcquittedOf(entry, HostCause::Check) && needsEvidence(entry); };
+    return findLast(isExcused) ? std::optional(DoubtState::Excused) : std::nullopt;
+}
+
+/// Returns the stored versions to which the program may still return.
+std::vector<SharedOffer> Ledger::fallbacks() const
+{
+    std::vector<SharedOffer> versions;
+    for (const Entry &entry : m_entries) {
+        const bool isCurrent = &entry == storedEntry() || entry.offer->version() == usedVersion();
+        if (entry.kind == Kind::Stored && isEstablished(entry.state) && !isCurrent)
+            versions.push_back(entry.offer);
+    }
+    return versions;
 }
 
 Ledger::Memory Ledger::memory() const
@@ -332,6 +371,9 @@ Ledger::Memory Ledger::memory() const
         const bool isKept = isEstablished(entry.state) || (entry.state == Acquitted && &entry == m_loaded);
         if (entry.kind == Kind::Stored && isKept && (entry.state == Proven || !entry.offer->version().empty()))
             memory.versions.push_back(entry.offer);
+        if (entry.state != Proven && entry.state != Withdrawn
+            && (needsEvidence(entry) || (entry.retrials > 0 && !isReported(entry))))
+            memory.healthyVersion = std::max(memory.healthyVersion, entry.offer->version());
         const bool isRefused = isReported(entry) || entry.state == Refused || entry.state == Barred;
         if (!isRefused || !isOfProgram(entry.failure))
             continue;

@@ -13,6 +13,10 @@ void ReportRule::enter(InstanceState state, std::string reason, Time now)
     const bool isNew = !m_phase || m_phase->state != state;
     if (hasEnded() || (m_phase && isNew && state == InstanceState::Waiting))
         return;
+    if (state == InstanceState::Restarting)
+        m_isInterrupted |= m_phase && m_phase->state == InstanceState::Serving && !m_failure;
+    else if (state != InstanceState::Starting)
+        m_isInterrupted = false;
     const bool isUsuallyBrief = state == InstanceState::Waiting || state == InstanceState::Starting;
     if (isNew)
         m_phase = Report{.state = state, .since = now, .dueAt = isUsuallyBrief ? now + std::chrono::seconds(2) : now};

@@ -44,6 +44,8 @@ public:
     [[nodiscard]] bool hasEnded() const;
     [[nodiscard]] bool isDisplaced() const { return m_displacedSince.has_value(); }
     [[nodiscard]] bool isFailing() const { return m_failingSince.has_value(); }
+    /// Returns whether the program has served until a restart, and is not back yet.
+    [[nodiscard]] bool isInterrupted() const { return m_isInterrupted; }
     /// Returns whether the host keeps expiring and coming back.
     [[nodiscard]] bool isFlapping() const { return m_recoveries >= 3; }
 
@@ -54,6 +56,7 @@ private:
     std::optional<Time> m_failingSince;
     std::optional<Time> m_passedAt;
     std::optional<Time> m_displacedSince;
+    bool m_isInterrupted = false;
     int m_recoveries = 0; ///< Number of times that the host has come back, each soon after the one before
     Time m_recoveredAt;
 };

@@ -31,6 +31,7 @@ void TrialRule::programStarted(Time now, bool isMeasurable)
     m_startedAt = now;
     m_exactStart = isMeasurable ? std::optional(now) : std::nullopt;
     m_healthyAt.reset();
+    m_failuresOfProgram = 0;
 }
 
 void TrialRule::setCandidate(const SharedOffer &candidate, Time now)
@@ -47,6 +48,7 @@ void TrialRule::setCandidate(const SharedOffer &candidate, Time now)
 
 TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
 {
+    m_failuresOfProgram = isHealthy ? 0 : m_failuresOfProgram + 1;
     m_lapses <<= 1;
     m_lapses[0] = m_candidate && !isHealthy && m_healthyAt && m_failures == 0;
     if (m_lapses.count() > maxCheckLapses) { // The successes in between would keep the host alive.
@@ -65,6 +67,13 @@ TrialRule::Duration TrialRule::processCheck(bool isHealthy, Time now)
     if (m_candidate)
         return 1s;
     return !isHealthy && now < m_recoveryEnd ? 250ms : m_ttl; // The refusal should arrive before the host expires.
+}
+
+bool TrialRule::isFailing(Time now) const
+{
+    const Duration start = m_startTime ? 3 * *m_startTime : std::chrono::seconds(defaultRolloutTimeout);
+    return m_failuresOfProgram >= 2
+        && now >= (m_healthyAt ? *m_healthyAt + m_ttl * 3 / 4 : m_startedAt + std::max(m_ttl, start));
 }
 
 TrialRule::Time TrialRule::deadline() const

@@ -32,6 +32,8 @@ public:
 
     /// Returns when the candidate has failed unless a check succeeds before. Returns nothing if it is not in doubt.
     [[nodiscard]] std::optional<Time> failsAt() const { return m_failsAt; }
+    /// Returns whether the checks have failed for longer than a lapse or a start explains, with any version.
+    [[nodiscard]] bool isFailing(Time now) const;
 
 private:
     [[nodiscard]] Time deadline() const;
@@ -44,6 +46,7 @@ private:
     SharedOffer m_healthyCandidate; ///< The last one with which a check has succeeded
     int m_failures = 0; ///< Checks with the candidate since the last success
     std::bitset<60> m_lapses; ///< Which of the last checks with the candidate have failed right after a success
+    int m_failuresOfProgram = 0; ///< Checks since its start or the last success
     Time m_startedAt;
     std::optional<Time> m_exactStart; ///< m_startedAt, unless the program may have started earlier
     std::optional<Time> m_healthyAt; ///< The last success since the start

@@ -10,7 +10,7 @@ namespace nesoi
 
 /// What an instance knows about one version of an application. docs/internals/run.md has a diagram.
 enum class VersionState : std::uint8_t {
-    Waiting, ///< The instance has missed its rollout, and waits for its turn.
+    Waiting, ///< The instance waits for its turn.
     Unverified,
     Rejected, ///< It has failed before the program got it. Another verification may accept it.
     Accepted, ///< The program may get it.
@@ -41,6 +41,7 @@ enum class VersionEvent : std::uint8_t {
     EarlierFails,
     KeepsFailing,
     Retried,
+    Reopened, ///< It gets a second trial, because it had been healthy before its failure.
     Dismissed,
     Superseded,
 };

@@ -207,12 +207,20 @@ Refusals ApplicationSet::refusals() const
 HostNotes ApplicationSet::notes() const
 {
     using enum InstanceCondition;
-    HostNotes notes{.refusals = refusals(), .lateStates = collect(&ApplicationWatch::lateState)};
+    HostNotes notes{.refusals = refusals(),
+                    .lateStates = collect(&ApplicationWatch::lateState),
+                    .doubt = m_controller.doubtState()};
     std::string edited = "a template";
     for (const ApplicationWatch &watch : m_watches) {
         notes.waitCauses[watch.path()] = watch.waitCause();
         if (const SharedOffer &confirmed = watch.ledger().lastConfirmed())
             notes.lastConfirmed[watch.path()] = confirmed->version();
+        if (const std::optional<TurnState> turn = watch.ledger().turnState())
+            notes.turns[watch.path()] = {watch.ledger().storedVersion(), *turn};
+        for (const SharedOffer &fallback : watch.ledger().fallbacks()) {
+            if (!fallback->configuration.pins.empty() && !fallback->version().empty())
+                notes.fallbacks[watch.path()].push_back(fallback->version());
+        }
         if (watch.file().hasKnownEdit())
             edited = abbreviate(watch.path());
     }

@@ -161,7 +161,10 @@ void Supervisor::noteExit(const RefusedVersion &failure)
     m_controller.exited(failure, Clock::now());
     const bool restarts = m_controller.program() == Program::Restarting;
     if (isUnexpected && restarts)
-        reportState(InstanceState::Restarting, failure.detail + " It falls back to the last good version.");
+        reportState(InstanceState::Restarting,
+                    failure.detail
+                        + (m_controller.isFallingBack() ? " It falls back to the last good version."
+                                                        : " It is started again."));
     else if (isUnexpected)
         reportState(failure.exitCode == 0 ? InstanceState::Stopped : InstanceState::Crashed, failure.detail);
     else if (!restarts)

@@ -44,6 +44,7 @@ struct Read {
     std::optional<RecordVersion> seen{};
     bool isOfFile = false; ///< Of an Application: only its bare file.
     QByteArray rolloutHost{}; ///< Of a Rollout, its Turns or an Application: the path of the client's host.
+    bool isInService = false; ///< Of Turns: the place of that host in the queue of its service.
     std::optional<QByteArray> rolloutTag{}; ///< Of an Application: the tag of that part, as the client knows it.
 
     Precondition conditions{};

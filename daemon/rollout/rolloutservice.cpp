@@ -154,10 +154,12 @@ void RolloutService::committed(const Commit &commit)
     }
 }
 
-std::optional<LatePlace> RolloutService::latePlaceOf(const ResourcePath &application, const ResourcePath &host) const
+std::optional<LatePlace> RolloutService::latePlaceOf(const ResourcePath &application, const ResourcePath &host,
+                                                     bool isInService) const
 {
     const std::lock_guard lock(m_latecomersMutex);
-    return m_latecomers.placeOf(application, host, m_liveness.now());
+    return isInService ? m_latecomers.placeInService(application, host, m_liveness.now())
+                       : m_latecomers.placeOf(application, host, m_liveness.now());
 }
 
 RolloutService::Statistics RolloutService::statistics() const

@@ -52,8 +52,9 @@ public:
     };
     [[nodiscard]] Statistics statistics() const;
     [[nodiscard]] const RolloutParts &parts() const { return m_parts; }
-    /// See Latecomers::placeOf().
-    [[nodiscard]] std::optional<LatePlace> latePlaceOf(const ResourcePath &application, const ResourcePath &host) const;
+    /// See Latecomers::placeOf() and placeInService().
+    [[nodiscard]] std::optional<LatePlace> latePlaceOf(const ResourcePath &application, const ResourcePath &host,
+                                                       bool isInService) const;
     [[nodiscard]] std::vector<BlockedRevert> blockedReverts() const; ///< Only the leader knows them.
 
 private:

@@ -61,7 +61,7 @@ Driver trying()
 Driver latecomer(Controller::Options options = signalled)
 {
     Driver instance = running(options);
-    instance.ledger.store(stored("v2", "late"), true);
+    instance.ledger.store(stored("v2", "late"), TurnReason::Waves);
     instance.ledger.observePlace({.version = "v2", .timeout = 1min, .bake = 5s}, false, instance.now);
     instance.act();
     return instance;
@@ -396,7 +396,7 @@ private Q_SLOTS:
     {
         Driver instance = latecomer();
         instance.check(true);
-        instance.ledger.store(withoutSecret("v2"), true);
+        instance.ledger.store(withoutSecret("v2"), TurnReason::Waves);
         instance.wait(5s);
         instance.check(true);
         QCOMPARE(instance.good(), "late");
@@ -407,7 +407,7 @@ private Q_SLOTS:
         Driver instance = running(guarded);
         instance.deliver("v2", "wrong");
         instance.check(true);
-        instance.ledger.store(stored("v3", "good"), true);
+        instance.ledger.store(stored("v3", "good"), TurnReason::Waves);
         instance.ledger.observePlace({.version = "v3"}, false, instance.now);
         instance.act();
         QVERIFY(!instance.crash());
@@ -417,9 +417,9 @@ private Q_SLOTS:
     void latecomerWhoseSecretHasArrivedHoldsNoOthersBack()
     {
         Driver instance = running();
-        instance.ledger.store(withoutSecret("v2"), true);
+        instance.ledger.store(withoutSecret("v2"), TurnReason::Waves);
         QCOMPARE(instance.refused(), "v2 secret");
-        instance.ledger.store(stored("v2", "late"), true);
+        instance.ledger.store(stored("v2", "late"), TurnReason::Waves);
         QCOMPARE(instance.refused(), "none");
         QCOMPARE(instance.ledger.awaitedVersion(), "v2");
     }
@@ -427,8 +427,8 @@ private Q_SLOTS:
     void versionThatTheProgramHasHadDoesNotBecomeLate()
     {
         Driver instance = trying();
-        instance.ledger.store(withoutSecret("v1"), true);
-        instance.ledger.store(stored("v1", "good"), true);
+        instance.ledger.store(withoutSecret("v1"), TurnReason::Waves);
+        instance.ledger.store(stored("v1", "good"), TurnReason::Waves);
         QVERIFY(!instance.ledger.lateState());
     }
 
@@ -475,7 +475,7 @@ private Q_SLOTS:
         Driver next = instance.nextRun();
         next.put("v2", "bad");
         QCOMPARE(next.wanted(), "good");
-        next.ledger.store(stored("v3", "bad"), false, true);
+        next.ledger.store(stored("v3", "bad"), TurnReason::None, true);
         QCOMPARE(next.refused(), "v3 exit");
     }
 

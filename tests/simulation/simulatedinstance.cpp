@@ -144,7 +144,7 @@ void SimulatedInstance::receiveApplication()
     const SharedOffer offer = SimulatedRunner::offerOf(*m_application);
     m_process.application = m_application;
     m_stored = programOf(*offer);
-    ledger().store(offer, !m_isOld && hasLatecomerRules(*m_application));
+    ledger().store(offer, !m_isOld && hasLatecomerRules(*m_application) ? TurnReason::Waves : TurnReason::None);
     if (ledger().awaitedVersion().empty())
         return;
     trace("is late for", m_stored.config);

@@ -93,6 +93,7 @@ Ledger::Memory LocalCopy::readMemory()
         m_memory.refusal = RefusedVersion::parse(*refusal);
     if (const ConfigValue *refusal = stored.find("refused_candidate"))
         m_memory.candidateRefusal = RefusedVersion::parse(*refusal);
+    m_memory.healthyVersion = stored.at("healthy").text;
     return m_memory;
 }
 
@@ -153,6 +154,8 @@ bool LocalCopy::writeMemory(const Ledger::Memory &memory) const
         members["refused_document"] = jsonString(documentOf(memory.refused));
     if (memory.candidateRefusal)
         members["refused_candidate"] = refusalEntry(*memory.candidateRefusal);
+    if (!memory.healthyVersion.empty())
+        members["healthy"] = jsonString(memory.healthyVersion);
     const std::string text = printCompact(jsonObject(members));
     if (memory.versions.empty()) // A failed rollout should leave nothing in the program's folder.
         return !file.writeOutsideFolder(text).empty();

@@ -56,7 +56,8 @@ void HealthReporter::update(JsonMembers attributes)
     if (haveSameValues(jsonObject(m_report), jsonObject(attributes)))
         return;
     m_report = std::move(attributes);
-    if (report->state != m_sentState)
+    // Other instances wait for the end of a doubt.
+    if (report->state != m_sentState || jsonObject(m_report).at(host_attribute::doubt).text != m_sentDoubt)
         schedule(std::max(report->dueAt, Clock::now()));
     else if (!m_rule.hasEnded())
         schedule(std::max(report->dueAt, m_sentAt + (isFailure ? 3 * m_interval : 2s))); // Each error may differ.
@@ -111,6 +112,7 @@ void HealthReporter::send(Message message)
             members["uptime_ms"] = jsonNumber(1 + (report->since - m_startedAt) / 1ms);
         request.body = printCompact(jsonObject(members));
         m_sentState = report->state;
+        m_sentDoubt = jsonObject(m_report).at(host_attribute::doubt).text;
     } else if (!m_etag.empty()) {
         request.fields.push_back("If-Match: " + m_etag);
     }

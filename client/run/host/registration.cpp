@@ -3,7 +3,6 @@
 
 #include "run/host/registration.h"
 #include "base/output.h"
-#include "config/rollout/rolloutstate.h"
 #include "config/values/jsonsyntax.h"
 #include "net/watchposition.h"
 
@@ -188,6 +187,8 @@ void Registration::updateReport()
     JsonMembers attributes = instanceAttributes();
     if (const ConfigValue *support = m_options.attributes.find(host_attribute::rolloutSupport))
         attributes[host_attribute::rolloutSupport] = *support;
+    if (m_state.isInterrupted())
+        attributes[host_attribute::interrupted] = jsonBoolean(true);
     m_health.update(std::move(attributes));
 }
 
@@ -511,12 +512,22 @@ JsonMembers Registration::instanceAttributes() const
     JsonMembers waiting;
     for (const auto &[path, cause] : m_notes.waitCauses)
         waiting[path] = jsonString(std::string(waitCauseNames.at(static_cast<std::size_t>(cause))));
+    JsonMembers turns;
+    for (const auto &[path, turn] : m_notes.turns) {
+        const std::string state(turnStateNames.at(static_cast<std::size_t>(turn.second)));
+        turns[path] = jsonObject({{"state", jsonString(state)}, {"version", jsonString(turn.first)}});
+    }
+    JsonMembers fallbacks;
+    for (const auto &[path, versions] : m_notes.fallbacks)
+        fallbacks[path] = jsonArray(versions);
     Conditions conditions = m_notes.conditions;
     if (m_state.isFlapping())
         conditions[InstanceCondition::HealthFlapping] = "The health check keeps failing and passing again.";
     JsonMembers own{{host_attribute::rolloutSupport, m_options.rolloutSupport},
                     {host_attribute::refused, refusalsAttribute(m_notes.refusals)},
                     {host_attribute::waiting, jsonObject(waiting)},
+                    {host_attribute::turn, jsonObject(turns)},
+                    {host_attribute::fallback, jsonObject(fallbacks)},
                     {host_attribute::unconfirmed, versionsAttribute(m_notes.lastConfirmed)},
                     {host_attribute::conditions, conditionsAttribute(conditions)}};
     std::erase_if(own, [this](const auto &one) { return m_options.attributes.find(one.first) != nullptr; });
@@ -526,6 +537,9 @@ JsonMembers Registration::instanceAttributes() const
     std::erase_if(own, [](const auto &one) {
         return one.second.type != ConfigValue::Type::Number && one.second.children.empty();
     });
+    if (m_notes.doubt)
+        own[host_attribute::doubt]
+            = jsonString(std::string(doubtStateNames.at(static_cast<std::size_t>(*m_notes.doubt))));
     return own;
 }
 
@@ -550,6 +564,7 @@ std::string Registration::document() const
         addUnlessSetByUser(host_attribute::fileSupport, jsonNumber(1));
         addUnlessSetByUser(host_attribute::turnSupport, jsonNumber(1));
         addUnlessSetByUser(host_attribute::siteSupport, jsonNumber(1));
+        addUnlessSetByUser(host_attribute::budgetSupport, jsonNumber(1));
         if (m_options.isUnproven)
             addUnlessSetByUser(host_attribute::unproven, jsonBoolean(true));
     }

@@ -5,6 +5,7 @@
 
 #include "base/document.h"
 #include "base/offer.h"
+#include "config/rollout/rolloutstate.h"
 #include "net/nodes.h"
 #include "run/host/healthcheck.h"
 #include "run/host/healthreporter.h"
@@ -40,6 +41,9 @@ using WaitCauses = std::map<std::string, WaitCause>; ///< By the paths of their 
 struct HostNotes {
     Refusals refusals{};
     Versions lateStates{};
+    std::map<std::string, std::pair<std::string, TurnState>> turns{}; ///< Each with its version
+    std::optional<DoubtState> doubt{};
+    std::map<std::string, std::vector<std::string>> fallbacks{};
     Versions lastConfirmed{};
     WaitCauses waitCauses{}; ///< Only those count whose applications are not in `using`.
     Conditions conditions{};

@@ -15,6 +15,7 @@ namespace
 
 /// A version of a secret may reach a node later than the application that pins it.
 constexpr std::chrono::seconds secretPatience{10};
+constexpr std::size_t lotsWithoutNode = 16;
 
 Ledger::Options ledgerOptionsOf(const RunOptions::Application &application, const RunOptions &options)
 {
@@ -23,7 +24,9 @@ Ledger::Options ledgerOptionsOf(const RunOptions::Application &application, cons
     const Ledger::Content withoutFile = application.isOnlyInTemplates ? OnlyTemplates : Values;
     return {.content = application.file.empty() ? withoutFile : withFile,
             .verifies = options.verifies() || options.isInTemplate(application),
-            .waitsForStart = !options.triesCandidates(application)};
+            .waitsForStart = !options.triesCandidates(application),
+            .hasPeers = options.host && options.triesCandidates(application),
+            .lot = options.host ? std::hash<std::string>()(options.host->name) % lotsWithoutNode : 0};
 }
 
 } // namespace
@@ -48,12 +51,12 @@ ApplicationWatch::ApplicationWatch(EventLoop &loop, Nodes &nodes, const RunOptio
     , m_ledger(controller.addLedger(ledgerOptionsOf(application, options), m_copy.readMemory()))
     , m_applicationSecrets(loop, nodes, m_path, !application.file.empty(), [this] { store(); })
     , m_candidateSecrets(loop, nodes, m_path, !application.file.empty(), [this] { followRollout(); })
-    , m_placeRequest(loop, nodes)
-    , m_placePause(loop, [this] { askForPlace(); })
 {
     m_watch.setVeto([this](const HttpResponse &older) { return keepNewerVersion(older); });
-    if (options.host && options.triesCandidates(application))
-        m_watch.setCompanion(m_rollout.emplace(loop, nodes, m_path, options, [this] { followRollout(); }).companion());
+    if (!options.host || !options.triesCandidates(application))
+        return;
+    m_watch.setCompanion(m_rollout.emplace(loop, nodes, m_path, options, [this] { followRollout(); }).companion());
+    m_turns.emplace(loop, nodes, m_path, options.host->path(), controller, m_ledger, m_changed);
 }
 
 void ApplicationWatch::start()
@@ -71,14 +74,14 @@ void ApplicationWatch::receive(const HttpResponse &response)
     else if (response.status == 200 || response.status == 404)
         m_readFailure = response.status == 404 ? WaitCause::Missing : WaitCause::Pending;
     if (response.status == 200)
-        receiveDocument(response);
+        receiveStored(response);
     else if (response.status == 404)
         receiveAbsence();
     else if (m_ledger.good())
         log("Changes to " + m_path + " cannot be received at the moment: " + problemOf(response));
     else
         useLocalCopy("cannot be read: " + problemOf(response));
-    m_hasAsked |= !m_applicationSecrets.isWaiting();
+    m_hasAsked |= !m_postponed && !m_applicationSecrets.isWaiting();
     m_changed();
 }
 
@@ -96,15 +99,43 @@ void ApplicationWatch::receiveAbsence()
         useLocalCopy("does not exist.");
 }
 
-void ApplicationWatch::receiveDocument(const HttpResponse &response)
+void ApplicationWatch::receiveStored(const HttpResponse &response)
+{
+    Received stored{response.body, m_watch.position()};
+    if (m_turns && (response.hasRestartBudget || response.asksForTurns))
+        stored.reason = response.hasRestartBudget ? TurnReason::Budget : TurnReason::Waves;
+    m_postponed.reset();
+    if (stored.reason != TurnReason::Budget || m_ledger.written())
+        return receiveDocument(stored);
+    m_postponed = std::move(stored);
+    m_turns->readStartVersion([this](const std::string &document) { receiveStartVersion(document); });
+}
+
+void ApplicationWatch::receiveStartVersion(const std::string &document)
+{
+    if (!m_postponed)
+        return;
+    const std::string version = stringMember(parseResponse(document), "updated_at");
+    if (configurationFor(m_options.instance, document)
+        && version < stringMember(parseResponse(m_postponed->document), "updated_at")) {
+        log("The program starts with version " + version + " of " + m_path + ", which its service still runs.");
+        receiveDocument({document});
+    } else {
+        receiveDocument(*std::exchange(m_postponed, {}));
+    }
+    m_hasAsked |= !m_applicationSecrets.isWaiting();
+    m_changed();
+}
+
+void ApplicationWatch::receiveDocument(const Received &received)
 {
     SharedOffer offer;
-    if (Result<Configuration, Error> configuration = configurationFor(m_options.instance, response.body)) {
+    if (Result<Configuration, Error> configuration = configurationFor(m_options.instance, received.document)) {
         offer = std::make_shared<const Offer>(
-            Offer{*std::move(configuration), Offer::Source::Application, response.body, m_watch.position()});
+            Offer{*std::move(configuration), Offer::Source::Application, received.document, received.position});
     } else {
         log(m_path + " is ignored: " + configuration.error().text);
-        const ConfigValue document = parseJsonOrNull(response.body);
+        const ConfigValue document = parseJsonOrNull(received.document);
         if (document.find("config") == nullptr)
             return;
         offer = unpatchableOffer(document.at("updated_at").text, Offer::Source::Application);
@@ -114,7 +145,7 @@ void ApplicationWatch::receiveDocument(const HttpResponse &response)
         m_replaced();
     if (!offer->configuration.warning.empty() && (!last || offer->version() != last->version()))
         log(m_path + ": " + offer->configuration.warning);
-    m_takesTurns = response.asksForTurns && m_rollout;
+    m_turnReason = received.reason;
     // A program that has not started must not wait if it has a local copy.
     m_applicationSecrets.resolve(offer, m_ledger.good() ? secretPatience : Clock::duration(), m_candidateSecrets);
     if (m_applicationSecrets.result())
@@ -156,7 +187,7 @@ void ApplicationWatch::store()
     const bool hasOtherPatches = last && (m_ledger.refusal() || m_ledger.memory().refusal || m_ledger.lateState())
         && !haveSameValues(parseResponse(last->document).at("for"), parseResponse(m_stored->document).at("for"));
     m_hasAsked = true;
-    m_ledger.store(offer, m_takesTurns, hasOtherPatches);
+    m_ledger.store(offer, m_turnReason, hasOtherPatches);
     const std::optional<RefusedVersion> refusal = m_ledger.memory().refusal;
     if (refusal && refusal->version == offer->version() && !m_ledger.written())
         log(m_path + " (version " + refusal->version + ") is still refused: " + refusal->detail
@@ -202,6 +233,8 @@ void ApplicationWatch::followRollout()
 
 void ApplicationWatch::follow()
 {
+    if (m_postponed && (m_ledger.written() || (m_ledger.refusal() && !m_ledger.good())))
+        receiveDocument(*std::exchange(m_postponed, {}));
     const SharedOffer &candidate = m_candidateSecrets.result();
     if (m_rollout && m_rollout->rule().isWithdrawn()
         && !(m_controller.isHealthy() && m_ledger.wanted() == candidate && m_ledger.written() == candidate))
@@ -211,37 +244,8 @@ void ApplicationWatch::follow()
         m_changed();
     }
     m_copy.keep(m_ledger);
-    if (m_awaitedVersion == m_ledger.awaitedVersion())
-        return;
-    m_awaitedVersion = m_ledger.awaitedVersion();
-    m_placeRequest.cancel();
-    if (m_awaitedVersion.empty())
-        return m_placePause.stop();
-    log("This instance has missed the rollout of " + m_path + " (version " + m_awaitedVersion
-        + "), and waits for its turn.");
-    m_placePause.start(std::chrono::seconds(1)); // Its heartbeat comes first.
-}
-
-void ApplicationWatch::askForPlace()
-{
-    HttpRequest request;
-    request.url = m_path + "/rollout/turns?for=" + m_options.host->path();
-    request.timeout = LatecomerRule::gatheringTime;
-    m_placeRequest.send(std::move(request), [this](const HttpResponse &response) { receivePlace(response); });
-}
-
-/// Without a place, the program keeps its configuration. receive() logs why requests fail.
-void ApplicationWatch::receivePlace(const HttpResponse &response)
-{
-    const std::optional<LateState> before = m_ledger.lateState();
-    const LatePlace place = LatePlace::parse(parseResponse(response.body));
-    if (response.status == 200)
-        m_ledger.observePlace(place, m_controller.isHealthy(), Clock::now());
-    if (m_ledger.lateState() == LateState::HeldBack && before != LateState::HeldBack)
-        log("The program keeps its configuration, because " + place.refusedBy + " has refused " + m_path + " (version "
-            + place.version + ").");
-    m_placePause.start(m_ledger.turn().pause());
-    m_changed();
+    if (m_turns)
+        m_turns->follow();
 }
 
 void ApplicationWatch::processTransition(const Ledger::Transition &transition)
@@ -255,8 +259,8 @@ void ApplicationWatch::processTransition(const Ledger::Transition &transition)
     // After two quick changes, the version to which the program has returned can fail, too.
     const bool isSecond = m_ledger.memory().refusal.value_or(RefusedVersion()).version > version;
     if (hasFailed)
-        log((to.offer->isCandidate() ? "The rollout of " : "") + name + (isSecond ? " fails, too: " : " is refused: ")
-            + to.failure.detail
+        log((to.offer->isCandidate() && isOfRollout(version) ? "The rollout of " : "") + name
+            + (isSecond ? " fails, too: " : " is refused: ") + to.failure.detail
             + (isOfReload ? " The old files come back." : " The program gets the last good version."));
     else if (to.state == Rejected && m_ledger.written())
         log(name + " is refused: " + to.failure.detail + " The program keeps its configuration.");
@@ -274,6 +278,12 @@ void ApplicationWatch::processTransition(const Ledger::Transition &transition)
         log(name + " is accepted after all.");
     else if (to.state == Accepted && to.kind == Ledger::Kind::Candidate && !to.offer->configuration.warning.empty())
         log(m_path + ": " + to.offer->configuration.warning);
+}
+
+/// Returns whether a version that is tried like a candidate comes from a rollout.
+bool ApplicationWatch::isOfRollout(const std::string &version) const
+{
+    return version != m_ledger.storedVersion() || m_ledger.turn().reason() == TurnReason::Waves;
 }
 
 std::string ApplicationWatch::lateState() const
@@ -316,7 +326,8 @@ bool ApplicationWatch::write(const SharedOffer &offer, bool isStart)
         return false;
     }
     if (offer->isCandidate() && offer != m_ledger.written())
-        log("The program is trying the rollout of " + m_path + " (version " + offer->version() + ").");
+        log(std::string("The program is trying ") + (isOfRollout(offer->version()) ? "the rollout of " : "") + m_path
+            + " (version " + offer->version() + ").");
     const bool mayBeInNewFile = m_file.owesReload() || m_options.isInTemplate(m_application);
     if (m_options.reloads() && mayBeInNewFile && m_ledger.memory().versions.empty())
         m_ledger.setOriginal(std::make_shared<const Offer>(

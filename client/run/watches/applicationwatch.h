@@ -8,6 +8,7 @@
 #include "run/files/localcopy.h"
 #include "run/watches/candidatewatch.h"
 #include "run/watches/secretresolver.h"
+#include "run/watches/turnwatch.h"
 
 #include <functional>
 #include <list>
@@ -53,17 +54,24 @@ public:
     [[nodiscard]] WaitCause waitCause() const;
 
 private:
+    struct Received {
+        std::string document;
+        std::string position{};
+        TurnReason reason = TurnReason::None;
+    };
+
     void receive(const HttpResponse &response);
     void receiveAbsence();
-    void receiveDocument(const HttpResponse &response);
+    void receiveStored(const HttpResponse &response);
+    void receiveStartVersion(const std::string &document);
+    void receiveDocument(const Received &received);
     [[nodiscard]] SharedOffer withRecordedVersion(const SharedOffer &offer) const;
     [[nodiscard]] bool keepNewerVersion(const HttpResponse &older);
     void store();
     void useLocalCopy(const std::string &reason);
     void followRollout();
-    void askForPlace();
-    void receivePlace(const HttpResponse &response);
     void processTransition(const Ledger::Transition &transition);
+    [[nodiscard]] bool isOfRollout(const std::string &version) const;
     [[nodiscard]] std::optional<Error> writeFile(const SharedOffer &offer, bool isStart);
 
     const RunOptions::Application &m_application;
@@ -77,15 +85,14 @@ private:
     LocalCopy m_copy;
     Ledger &m_ledger;
     std::optional<CandidateWatch> m_rollout;
+    std::optional<TurnWatch> m_turns;
     SecretResolver m_applicationSecrets;
     SecretResolver m_candidateSecrets;
     SharedOffer m_stored; ///< The last version that the ledger has got, without its secrets
-    bool m_takesTurns = false; ///< The last version comes from a rollout with waves.
+    TurnReason m_turnReason = TurnReason::None; ///< Of the last version
+    std::optional<Received> m_postponed; ///< The stored version, until the files have the one that the others run
     bool m_hasAsked = false;
     WaitCause m_readFailure = WaitCause::Pending; ///< According to the last response
-    std::string m_awaitedVersion; ///< What m_placeRequest is about
-    NodeRequest m_placeRequest;
-    Timer m_placePause;
 };
 
 /// Returns one version of each application that has it. version: Ledger::wanted() or Ledger::good().

@@ -44,6 +44,7 @@ QByteArray withLatecomerRules(const QByteArray &fields, const Rollout &rollout)
 Latecomers::Latecomers(const Store &store, IsHostAlive isAlive)
     : m_store(store)
     , m_isAlive(std::move(isAlive))
+    , m_services(store, m_isAlive)
 {
 }
 
@@ -72,6 +73,24 @@ std::optional<LatePlace> Latecomers::placeOf(const ResourcePath &application, co
     if (const std::optional<size_t> waiters = member->second.waitersAhead)
         place.batchesAhead
             = (*waiters + group.changing + queue.strangers[host.collection()]) / queue.limit.batchOf(group.size);
+    return place;
+}
+
+std::optional<LatePlace> Latecomers::placeInService(const ResourcePath &application, const ResourcePath &host,
+                                                    qint64 now)
+{
+    const RecordPointer record = m_store.find(application);
+    if (!record)
+        return std::nullopt;
+    LatePlace place = m_services.placeOf(*record, host, now);
+    const std::optional<LatePlace> inSite = hasLatecomerRules(*record) ? placeOf(application, host, now) : std::nullopt;
+    if (!inSite || (!inSite->batchesAhead && place.batchesAhead)) // A second trial
+        return place;
+    place.timeout = inSite->timeout;
+    place.bake = std::max(place.bake, inSite->bake);
+    place.refusedBy = inSite->refusedBy;
+    if (place.batchesAhead)
+        place.batchesAhead = std::max(place.batchesAhead, inSite->batchesAhead);
     return place;
 }
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "config/rollout/latecomerrule.h"
-#include "rollout/instances/instances.h"
+#include "rollout/instances/serviceturns.h"
 
 #include <map>
 #include <optional>
@@ -28,6 +28,9 @@ public:
     /// Returns nothing if the application does not exist. now: cluster time, in microseconds since 1970.
     [[nodiscard]] std::optional<LatePlace> placeOf(const ResourcePath &application, const ResourcePath &host,
                                                    qint64 now);
+    /// Like placeOf(), but in the queue of the service. For a latecomer, the limits of its site apply, too.
+    [[nodiscard]] std::optional<LatePlace> placeInService(const ResourcePath &application, const ResourcePath &host,
+                                                          qint64 now);
 
 private:
     using GroupName = std::pair<ResourcePath, std::string>; ///< A service and a site.
@@ -67,6 +70,7 @@ private:
     const Store &m_store;
     const IsHostAlive m_isAlive;
     std::map<ResourcePath, Queue> m_queues; ///< By their applications.
+    ServiceTurns m_services;
 };
 
 } // namespace nesoi

@@ -45,7 +45,8 @@ Response getRolloutPart(const RolloutParts &parts, const Read &read)
 Response getLatePlace(const RolloutService &rollouts, const Read &read)
 {
     const ResourcePath application = read.path.subject();
-    const auto place = rollouts.latePlaceOf(application, ResourcePath::restore(ResourceKind::Host, read.rolloutHost));
+    const auto place = rollouts.latePlaceOf(application, ResourcePath::restore(ResourceKind::Host, read.rolloutHost),
+                                            read.isInService);
     if (!place)
         return notFound(application);
     const std::string text = place->print();
@@ -69,6 +70,7 @@ std::optional<Problem> parseRolloutQuery(const Target &target, Read &read)
     if (!host || host->kind() != ResourceKind::Host)
         return badParameter(name, "the path of a host, such as /srv/shop/web1");
     read.rolloutHost = host->text();
+    read.isInService = target.value("in") == "service";
     read.rolloutTag = target.value("rollout_tag");
     return std::nullopt;
 }
@@ -84,8 +86,13 @@ Response getForRolloutHost(const NodeContext &node, const Read &read)
         const auto found = node.rollouts.parts().find(rollout, read.rolloutHost);
         response.addField(rolloutTagHeader, found ? tagOfText(found->part.meaning()) : QByteArrayLiteral("none"));
         const RecordPointer record = response.status == 200 ? node.store.find(read.path) : RecordPointer();
-        if (record && hasLatecomerRules(*record) && mayRead(read.access, rollout.part(ResourceKind::Turns).text()))
+        if (!record || !mayRead(read.access, rollout.part(ResourceKind::Turns).text()))
+            return response;
+        if (hasLatecomerRules(*record))
             response.addField("Nesoi-Take-Turns", "true");
+        if (takesTurnsInService(node.store, *record,
+                                ResourcePath::restore(ResourceKind::Host, read.rolloutHost).collection()))
+            response.addField("Nesoi-Restart-Budget", "true");
     }
     return response;
 }

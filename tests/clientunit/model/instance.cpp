@@ -343,7 +343,8 @@ void Instance::receive(Watch &watch, const Version &version, bool lacksSecret)
         offer.configuration.values = ConfigValue::string(version.name);
     // Without its secrets, a version cannot be compared with another one.
     watch.checker.received(version, lacksSecret || watch.lacksSecret ? Version() : watch.received);
-    watch.ledger.store(watch.checker.track(std::make_shared<const Offer>(std::move(offer))), version.hadWaves,
+    watch.ledger.store(watch.checker.track(std::make_shared<const Offer>(std::move(offer))),
+                       version.hadWaves ? TurnReason::Waves : TurnReason::None,
                        version.patches != watch.received.patches);
     watch.received = version;
     watch.lacksSecret = lacksSecret;
