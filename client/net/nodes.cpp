@@ -567,9 +567,9 @@ ResourceWatch::ResourceWatch(EventLoop &loop, Nodes &nodes, std::string path,
 {
 }
 
-std::string ResourceWatch::target() const
+std::string ResourceWatch::withQuery(const std::string &path) const
 {
-    return m_companion ? withParameter(m_path, m_companion->query()) : m_path;
+    return m_companion ? withParameter(path, m_companion->query()) : path;
 }
 
 void ResourceWatch::stop()
@@ -605,7 +605,7 @@ void ResourceWatch::scheduleRequest(Clock::duration maxJitter)
 void ResourceWatch::sendRequest()
 {
     HttpRequest request;
-    request.url = target();
+    request.url = withQuery(m_path);
     request.maxResponse = m_maxResponse;
     if (m_hasResponse) { // The first response comes at once, also if the resource does not exist.
         const auto wait = std::chrono::ceil<std::chrono::seconds>(longPoll - randomDelay(longPollJitter));

@@ -188,8 +188,8 @@ public:
     void setCompanion(Companion companion) { m_companion = std::move(companion); }
     void start() { sendRequest(); }
     [[nodiscard]] bool isActive() const { return m_timer.isActive() || m_request.isInFlight(); }
-    /// Returns the path with the query of the companion.
-    [[nodiscard]] std::string target() const;
+    /// Returns a path with the query of the companion.
+    [[nodiscard]] std::string withQuery(const std::string &path) const;
     /// Returns whether the last response has told the companion something.
     [[nodiscard]] bool servesCompanion() const { return m_servesCompanion; }
     void stop();

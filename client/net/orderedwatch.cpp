@@ -153,7 +153,7 @@ void OrderedWatch::askNextNode()
             receiveInRound(node, seen, false);
             return;
         }
-        m_request.sendTo(node, requestFor(m_watch.target()),
+        m_request.sendTo(node, requestFor(m_watch.withQuery(m_path)),
                          [this, node, hasSeen](const HttpResponse &state) { receiveInRound(node, state, hasSeen); });
     });
 }
@@ -248,7 +248,7 @@ void OrderedWatch::checkOtherNode()
     do
         m_checkedNode = (m_checkedNode + 1) % m_nodes.urls.size();
     while (m_checkedNode == m_nodes.current);
-    HttpRequest request = requestFor(m_watch.target());
+    HttpRequest request = requestFor(m_watch.withQuery(m_path));
     if (m_etag && !m_etag->empty())
         request.fields.push_back("If-None-Match: " + *m_etag);
     m_request.sendTo(m_checkedNode, std::move(request), [this](const HttpResponse &response) {
