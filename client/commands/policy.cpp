@@ -39,7 +39,8 @@ Option policyNameArgument(std::string &name, bool acceptsApplication = false)
 
 void printPolicies(const ConfigValue &policies)
 {
-    std::vector<std::vector<std::string>> rows{{"NAME", "COVERS", "APPROVALS", "MIN BAKE", "METRIC", "FLOOR"}};
+    std::vector<std::vector<std::string>> rows{
+        {"NAME", "COVERS", "APPROVALS", "MIN BAKE", "METRIC", "FLOOR", "RESTART BUDGET"}};
     for (const ConfigValue &policy : policies.children) {
         const ConfigValue *metric = policy.find("metric");
         const std::string name = metric && metric->find("name") ? metric->at("name").text : "metric";
@@ -47,9 +48,11 @@ void printPolicies(const ConfigValue &policies)
                         policy.find("approvals") ? policy.at("approvals").text : "0",
                         policy.find("min_bake") ? policy.at("min_bake").text + 's' : "-",
                         metric ? name + ", limit " + metric->at("limit").text : "-",
-                        policy.find("floor") ? policy.at("floor").text : "-"});
+                        policy.find("floor") ? policy.at("floor").text : "-",
+                        policy.find("restart_budget") ? policy.at("restart_budget").text : "-"});
     }
-    if (std::all_of(rows.begin() + 1, rows.end(), [](const auto &row) { return row.back() == "-"; }))
+    const auto endsWithoutRule = [](const auto &row) { return row.back() == "-"; };
+    while (rows.front().back() != "METRIC" && std::all_of(rows.begin() + 1, rows.end(), endsWithoutRule))
         std::ranges::for_each(rows, [](auto &row) { row.pop_back(); });
     printTable(rows);
 }
@@ -110,17 +113,19 @@ int setPresetPolicies(CommonOptions &common, PolicyArguments arguments)
     const ConfigValue &stored = policies.at(arguments.name);
     if (!arguments.covers.value_or(stringMember(stored, "covers")).starts_with("/app/"))
         return setPolicy(common, arguments);
-    const bool hasFloor = arguments.floor != "";
     const Result<PolicyArguments, Error> floor = planFloorPolicy(policies, arguments);
-    if (hasFloor && !floor)
+    const std::string budget = floor ? policies.at(floor->name).at("restart_budget").text : "";
+    const bool changesServices = arguments.floor != "" || arguments.restartBudget.value_or(budget) != budget;
+    if (changesServices && !floor)
         return logError(floor.error().text, WrongUsage);
     arguments.floor.reset();
+    arguments.restartBudget.reset();
     if (const int exitCode = setPolicy(common, arguments); exitCode != Success)
         return exitCode;
     if (arguments.emergencyClients.empty() && stored.find("emergency") == nullptr)
         log("Only administrators can act in an emergency. Name the people on call with `nesoi policy set "
             + arguments.name + " --emergency-by TOKEN`.");
-    return hasFloor ? setFloorPolicy(common, *floor) : Success;
+    return changesServices ? setFloorPolicy(common, *floor) : Success;
 }
 
 int deletePolicy(CommonOptions &common, const std::string &path)
@@ -160,6 +165,8 @@ std::vector<Option> policyOptions(PolicyArguments &arguments)
          .refusesEmptyValue = true},
         {"--floor N%", &arguments.floor,
          "For services: if fewer hosts are alive, those that\nhave just expired stay listed"},
+        share("--restart-budget N|N%", arguments.restartBudget,
+              "For services: how many instances may restart or\nreload for a new version at the same time", 1),
         {.synopsis = "--approvals N",
          .target = &arguments.approvals,
          .help = "How many approvals a change needs, from 0 to 10",
@@ -259,6 +266,8 @@ Command makePolicySetCommand(CommonOptions &common)
          "nesoi policy set prod --preset production --covers \"/app/prod-*\" --emergency-by alice"},
         {"Add two rules, and keep the others", "nesoi policy set prod --min-bake 5m --emergency-by oncall"},
         {"Keep services listed if most hosts expire", "nesoi policy set keep --covers \"/srv/prod-*\" --floor 50%"},
+        {"Let instances take turns for each change",
+         "nesoi policy set keep --covers \"/srv/prod-*\" --restart-budget 25%"},
     };
     command.run = [arguments, &common] {
         return arguments->preset.empty() ? setPolicy(common, *arguments) : setPresetPolicies(common, *arguments);

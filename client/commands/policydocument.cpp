@@ -54,6 +54,7 @@ Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArgument
     if (!arguments.preset.empty())
         applyProductionPreset(policy);
     changeField(policy, "floor", arguments.floor, jsonString);
+    changeField(policy, "restart_budget", arguments.restartBudget, jsonString);
     changeField(policy, "approvals", arguments.approvals, parseResponse);
     changeField(policy, "min_bake", arguments.minBake, parseResponse);
     changeField(policy, "max_first_step", arguments.maxFirstStep, jsonString);
@@ -84,14 +85,19 @@ Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArgument
 
 Result<PolicyArguments, Error> planFloorPolicy(const ConfigValue &policies, const PolicyArguments &arguments)
 {
-    if (arguments.floor && (!arguments.floor->ends_with('%') || !checkInstanceShare(*arguments.floor, 0).empty()))
+    const bool hasFloor = arguments.floor != "";
+    if (hasFloor && arguments.floor
+        && (!arguments.floor->ends_with('%') || !checkInstanceShare(*arguments.floor, 0).empty()))
         return wrongValue("--floor needs a percentage from 0 to 100, such as 50%", *arguments.floor);
     const std::string coveredBefore = stringMember(policies.at(arguments.name), "covers");
     const std::string services = servicesNamedLike(arguments.covers.value_or(coveredBefore));
     PolicyArguments floor;
-    floor.preset = arguments.preset;
     floor.covers = services;
-    floor.floor = arguments.floor;
+    floor.restartBudget = arguments.restartBudget;
+    if (hasFloor) {
+        floor.preset = arguments.preset;
+        floor.floor = arguments.floor;
+    }
     for (const ConfigValue &policy : policies.children) {
         if (isName(policy.key) && stringMember(policy, "covers") == services) { // Nodes refuse a second one.
             floor.name = policy.key;

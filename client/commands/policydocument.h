@@ -18,6 +18,7 @@ struct PolicyArguments {
     std::string preset; ///< The other options override its rules.
     std::optional<std::string> covers;
     std::optional<std::string> floor;
+    std::optional<std::string> restartBudget;
     std::optional<std::string> approvals;
     std::optional<std::string> minBake;
     std::optional<std::string> maxFirstStep;
@@ -39,8 +40,8 @@ struct PolicyArguments {
 /// Returns a policy with the changes that the options name. policy: null for a new one.
 Result<ConfigValue, Error> changePolicy(ConfigValue policy, const PolicyArguments &arguments);
 
-/// Returns the options for the policy that gives services their floor. arguments: those of a preset for applications.
-/// policies: all that are stored.
+/// Returns the options for the policy that gives services their floor and their restart budget. arguments: those of a
+/// preset for applications. policies: all that are stored.
 Result<PolicyArguments, Error> planFloorPolicy(const ConfigValue &policies, const PolicyArguments &arguments);
 
 } // namespace nesoi

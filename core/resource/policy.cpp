@@ -94,10 +94,12 @@ std::optional<Problem> parsePolicyWaves(const JsonMember &member, Policy &policy
 /// Refuses rules that would have no effect on what a policy covers.
 std::optional<Problem> checkRulesFitCovers(const CanonicalObject &object, const Policy &policy)
 {
-    if (policy.coversServices() && !object.find("floor"))
-        return Problem{400, "bad-policy", R"(A policy for services needs a `floor`, such as "50%".)", "/covers"};
+    if (policy.coversServices() && !object.find("floor") && !policy.restartBudget)
+        return Problem{400, "bad-policy",
+                       R"(A policy for services needs a `floor`, such as "50%", or a `restart_budget`.)", "/covers"};
     for (const JsonMember &member : object.members) {
-        if (member.key != "name" && member.key != "covers" && (member.key == "floor") != policy.coversServices())
+        const bool isForServices = member.key == "floor" || member.key == "restart_budget";
+        if (member.key != "name" && member.key != "covers" && isForServices != policy.coversServices())
             return badPolicyMember(member,
                                    policy.coversServices() ? R"(in a policy for applications, such as "/app/prod-*")"
                                                            : R"(in a policy for services, such as "/srv/prod-*")");
@@ -136,6 +138,8 @@ std::optional<Problem> parsePolicyMember(const JsonMember &member, Policy &polic
         return parsePolicyFlag(member, policy.autoRevert);
     } else if (member.key == "floor") {
         return parseFloor(member, policy.floor);
+    } else if (member.key == "restart_budget") {
+        return parsePolicyShare(member, value, 1, policy.restartBudget);
     } else if (member.key == "metric") {
         auto metric = MetricGate::parse(value);
         if (!metric)
@@ -151,7 +155,7 @@ std::optional<Problem> parsePolicyMember(const JsonMember &member, Policy &polic
         return Problem{400, "unknown-member",
                        "A policy has only the fields `name`, `covers`, `approvals`, `min_bake`, `max_first_step`, "
                        "`max_unavailable`, `max_tolerate`, `metric`, `forbid_untested`, `auto_revert`, `approvers`, "
-                       "`emergency`, `waves`, `wave_steps` and `floor`: leave out all others.",
+                       "`emergency`, `waves`, `wave_steps`, `floor` and `restart_budget`: leave out all others.",
                        pointerStep(member.key)};
     }
     return std::nullopt;

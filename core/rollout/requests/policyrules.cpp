@@ -175,6 +175,8 @@ std::optional<Problem> enforcePolicy(const Store &store, WriteRequest &write, co
         if (policy && isOfApplication)
             return checkEmergency(store, *policy, write.client, person);
         write.fields = fieldsWithReason(reasonIn(write.fields));
+        if (isOfApplication && !write.isDeletion())
+            write.fields += printRecordField(RecordTag::NoTurns, "1");
     }
     if (!policy)
         return std::nullopt;

@@ -103,6 +103,8 @@ std::optional<Problem> checkStateOfInstance(PendingWrite &write)
 
 std::optional<Problem> checkLevelOfPolicy(PendingWrite &write)
 {
+    if (write.stores(ResourceKind::Policy) && !topLevelMember(write.request.document.text, "restart_budget").isNull())
+        return checkLevel(write.node.gossip.view()->members, instanceStateLevel, "A policy with `restart_budget`");
     for (const char *rule : {"floor", "forbid_untested", "auto_revert", "waves"}) {
         if (write.stores(ResourceKind::Policy) && !topLevelMember(write.request.document.text, rule).isNull())
             return checkLevel(write.node.gossip.view()->members, safeguardLevel,
