@@ -283,7 +283,8 @@ void RolloutFollower::awaitRecovery()
         };
         const bool isSettled
             = std::ranges::all_of(m_recovery.missing, isLost) && (m_recovery.unknown.empty() || m_lacksRights);
-        if (isSettled || Clock::now() > lastProgress + m_state.healthTimeout() + (awaitsBatches() ? batchMargin : 0s))
+        const auto margin = batchMargin + (m_state.restartBudgets.empty() ? 0s : RolloutRecord::budgetPatience);
+        if (isSettled || Clock::now() > lastProgress + m_state.healthTimeout() + (awaitsBatches() ? margin : 0s))
             break;
         if (awaitsBatches() && m_turns.isReturning(m_state.version) && m_recovery.missing.size() > 1)
             notify("Healthy instances roll back in batches. To roll all of them back at once: nesoi rollout "

@@ -3,6 +3,7 @@
 
 #include "config/rollout/rolloutpart.h"
 
+#include "config/rollout/candidaterule.h"
 #include "config/rollout/rolloutrecord.h"
 
 #include <algorithm>
@@ -119,6 +120,49 @@ RolloutSeats::RolloutSeats(const ConfigValue &rollout)
     for (const std::string &host : record.oldClients)
         mark(host, &Place::isOldClient);
     m_limit = record.maxUnavailable;
+    if (!record.restartBudgets.empty())
+        planBatches(record);
+}
+
+/// Fills the batches as the leader would, so that the timers of the instances keep to both limits.
+void RolloutSeats::planBatches(const RolloutRecord &rollout)
+{
+    const std::chrono::seconds batchTime = rollout.healthTimeout() + CandidateRule::leaderMargin;
+    m_spareBatches = static_cast<std::size_t>(RolloutRecord::budgetPatience / batchTime) + 1;
+    for (std::size_t index = 0; index < m_places.size(); ++index) {
+        if (const auto service = serviceOfHost(m_places[index].host);
+            rollout.restartBudgets.contains(std::string(service)))
+            m_batchesOfService[service][index] = 0;
+    }
+    for (auto &[service, batches] : m_batchesOfService) {
+        const std::size_t budget = rollout.restartBudgets.at(std::string(service)).batchOf(batches.size());
+        std::map<std::string_view, std::size_t> inSite;
+        std::size_t inAllSites = 0;
+        std::size_t number = 0;
+        for (auto &[index, batch] : batches) {
+            const std::string &site = m_places[index].site;
+            const std::size_t size = m_indexesOfServiceAndSite.at({service, site}).size();
+            if (inAllSites == budget || inSite[site] == m_limit.value_or(InstanceShare()).batchOf(size)) {
+                inSite.clear();
+                inAllSites = 0;
+                ++number;
+            }
+            ++inSite[site];
+            ++inAllSites;
+            batch = number;
+        }
+    }
+}
+
+std::size_t RolloutSeats::batchesAheadOf(std::size_t index, std::size_t released) const
+{
+    const Place &place = m_places[index];
+    const std::size_t next = std::min(released, index);
+    if (const auto batches = m_batchesOfService.find(serviceOfHost(place.host)); batches != m_batchesOfService.end())
+        return m_spareBatches + batches->second.at(index) - batches->second.lower_bound(next)->second;
+    const std::vector<std::size_t> &service = m_indexesOfServiceAndSite.at({serviceOfHost(place.host), place.site});
+    const auto ahead = std::ranges::lower_bound(service, index) - std::ranges::lower_bound(service, next);
+    return static_cast<std::size_t>(ahead) / m_limit.value_or(InstanceShare()).batchOf(service.size());
 }
 
 void RolloutSeats::setTurns(RolloutTurns turns)
@@ -138,11 +182,7 @@ RolloutPart RolloutSeats::partOf(std::string_view host) const
     const bool isLost = m_turns.isLost(place.site);
     part.released = m_turns.isReturning(part.version) && !isLost ? m_turns.count : 0;
 
-    const std::vector<std::size_t> &service = m_indexesOfServiceAndSite.at({serviceOfHost(host), place.site});
-    const auto ahead
-        = std::ranges::lower_bound(service, index) - std::ranges::lower_bound(service, std::min(part.released, index));
-    const std::size_t batchSize = m_limit.value_or(InstanceShare()).batchOf(service.size());
-    const RolloutPart::Seat seat{index, m_limit && !place.isOldClient, static_cast<std::size_t>(ahead) / batchSize,
+    const RolloutPart::Seat seat{index, m_limit && !place.isOldClient, batchesAheadOf(index, part.released),
                                  place.site};
     part.seat = seat;
     part.mayTry = !part.hasFailed() && !place.isSkipped && hasTurn(place, seat);

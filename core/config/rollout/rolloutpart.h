@@ -19,6 +19,8 @@
 namespace nesoi
 {
 
+struct RolloutRecord;
+
 /// What a rollout and its turns mean for one host (docs/reference/rollouts.md). Its size does not grow with the fleet.
 struct RolloutPart {
     /// The place of a host in the steps.
@@ -74,7 +76,11 @@ private:
         bool isSkipped = false;
         bool isOldClient = false;
     };
+    /// The batches in which a service with a restart budget returns.
+    using Batches = std::map<std::size_t, std::size_t>; ///< From the index of a host to the number of its batch
 
+    void planBatches(const RolloutRecord &rollout);
+    [[nodiscard]] std::size_t batchesAheadOf(std::size_t index, std::size_t released) const;
     [[nodiscard]] bool hasTurn(const Place &place, const RolloutPart::Seat &seat) const;
 
     RolloutPart m_common; ///< The part of a host that is in no step
@@ -83,6 +89,8 @@ private:
     std::deque<Place> m_places; ///< In the order of the steps. The keys of both maps point into them.
     std::unordered_map<std::string_view, std::size_t> m_indexOfHost;
     std::map<std::pair<std::string_view, std::string_view>, std::vector<std::size_t>> m_indexesOfServiceAndSite;
+    std::map<std::string_view, Batches> m_batchesOfService;
+    std::size_t m_spareBatches = 0; ///< They give the leader time to wait for other applications.
 };
 
 } // namespace nesoi

@@ -73,6 +73,9 @@ RolloutRecord RolloutRecord::read(const ConfigValue &json)
     std::ranges::transform(json.at("tolerated").children, std::back_inserter(state.tolerated), RolloutHost::parse);
     state.unproven = elementTexts(json.at("unproven"));
     state.untestedPatches = elementTexts(json.at("untested_patches"));
+    state.lastInstances = elementTexts(json.at("last_instances"));
+    for (const ConfigValue &budget : json.at("restart_budgets").children)
+        state.restartBudgets[budget.key] = InstanceShare::parse(budget.text).value_or(InstanceShare());
     state.oldClients = elementTexts(json.at("old_clients"));
     state.maxUnavailable
         = turnLimitOf(json.at("max_unavailable").text, json.at("step").text, json.at("turns_step").text);

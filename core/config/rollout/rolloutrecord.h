@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -34,6 +35,9 @@ struct ChangeRecord {
 
 /// What /app/NAME/rollout says.
 struct RolloutRecord : ChangeRecord {
+    /// Under a restart budget, this is how long the turns of another application may take without any progress.
+    static constexpr std::chrono::seconds budgetPatience{120};
+
     std::string version; ///< The time of the start
     RolloutState phase = RolloutState::Running;
     std::size_t step = 1; ///< From 1 to the number of steps
@@ -43,6 +47,8 @@ struct RolloutRecord : ChangeRecord {
     std::set<std::string> reached; ///< The hosts that have had their turn. It is exact only after the end.
     std::vector<std::string> unproven; ///< The hosts that cannot show that they have loaded the candidate
     std::vector<std::string> untestedPatches;
+    std::vector<std::string> lastInstances; ///< The hosts besides which their services had no serving one
+    std::map<std::string, InstanceShare> restartBudgets; ///< At the start, by the paths of the services
     std::vector<std::string> oldClients; ///< Compat(0.2.0): These hosts change with their whole step.
     std::optional<InstanceShare> maxUnavailable; ///< Compat(0.2.0): Nothing if it has no turns; see turnLimitOf().
     InstanceShare tolerate;

@@ -72,8 +72,9 @@ bool WatchedHost::hasStopped(const QByteArray &version) const
     return isReportLatest() && report->stoppedVersion >= version;
 }
 
-TurnBudget::TurnBudget(InstanceShare limit)
+TurnBudget::TurnBudget(InstanceShare limit, LimitOfService limitOfService)
     : m_limit(limit)
+    , m_limitOfService(std::move(limitOfService))
 {
 }
 
@@ -81,13 +82,19 @@ void TurnBudget::count(const WatchedHost &host, bool isDown)
 {
     Service &service = m_services[{host.service, host.site}];
     ++service.size;
-    service.unavailable += isDown ? 1 : 0;
+    if (isDown) {
+        ++service.unavailable;
+        ++m_unavailable[host.service];
+    }
 }
 
 bool TurnBudget::take(const WatchedHost &host)
 {
     Service &service = m_services[{host.service, host.site}];
-    return service.unavailable++ < m_limit.batchOf(service.size);
+    const size_t inSite = ++service.unavailable;
+    const size_t inAllSites = ++m_unavailable[host.service];
+    return inSite <= m_limit.batchOf(service.size)
+        && inAllSites <= m_limitOfService(host.path.collection()).value_or(inAllSites);
 }
 
 } // namespace nesoi

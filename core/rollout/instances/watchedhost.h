@@ -7,6 +7,7 @@
 #include "rollout/records/rollout.h"
 #include "store/store.h"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -61,7 +62,10 @@ public:
     /// A host must be healthy for this time before the next batch, so that load balancers have noticed it.
     static constexpr qint64 settleTime = 2'000'000;
 
-    explicit TurnBudget(InstanceShare limit);
+    /// Returns the limit for a service in all its sites together, if it has one.
+    using LimitOfService = std::function<std::optional<size_t>(const ResourcePath &service)>;
+
+    TurnBudget(InstanceShare limit, LimitOfService limitOfService);
 
     /// Call it first for each host that belongs to its service and site. isDown: it is unavailable already.
     void count(const WatchedHost &host, bool isDown);
@@ -75,6 +79,8 @@ private:
     };
 
     InstanceShare m_limit;
+    LimitOfService m_limitOfService;
+    std::map<QByteArray, size_t> m_unavailable; ///< For each service, in all sites.
     std::map<std::pair<QByteArray, std::string>, Service> m_services; ///< In each site.
 };
 

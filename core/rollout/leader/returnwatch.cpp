@@ -6,6 +6,7 @@
 #include "store/recovery.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 #include <string_view>
@@ -14,13 +15,14 @@
 namespace nesoi
 {
 
-ReturnWatch::ReturnWatch(const Rollout &rollout, qint64 now)
+ReturnWatch::ReturnWatch(const Rollout &rollout, qint64 now, BatchGate &gate)
     : m_application(rollout.candidate.path)
     , m_version(rollout.version())
     , m_base(rollout.base)
     , m_baseVersion(rollout.base.time.toUpdatedAt())
     , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
     , m_maxUnavailable(rollout.maxUnavailable.value_or(InstanceShare()))
+    , m_gate(&gate)
     , m_quietUntil(now + TurnBudget::settleTime)
 {
     const RolloutReach reach{size_t(rollout.step), rollout.reached};
@@ -51,7 +53,7 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
 
     // The node that has accepted an abort may not have known the last batch.
     const bool isLastBatch = turns.version == next.version && turns.phase == RolloutTurns::Phase::Trying;
-    TurnBudget budget(m_maxUnavailable);
+    TurnBudget budget(m_maxUnavailable, std::bind_front(&BatchGate::limitOf, m_gate));
     m_readHosts = std::min(m_readHosts + WatchedHost::maxFirstReadings, m_hosts.size());
     bool isBatchOpen = now < m_quietUntil || m_readHosts < m_hosts.size();
     for (size_t i = 0; i < m_readHosts; ++i) {
@@ -64,6 +66,8 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
         host.read(store, isAlive, m_application);
         host.wasReached = host.wasReached || (isLastBatch && i < turns.count && !host.isSkipped);
         examine(host, i < m_count, now);
+        if (host.isWaiting)
+            m_gate->noteAwaitingRollback(m_application, host.path);
         isBatchOpen = isBatchOpen || (host.isReturning && isDown(host, now));
         if (host.isAlive || host.isWaiting || isDown(host, now))
             budget.count(host, isDown(host, now));
@@ -87,6 +91,16 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
         releasesAny = releasesAny || host.isWaiting;
     }
     return releasesAny ? std::optional(next) : std::nullopt;
+}
+
+BatchGate::Hosts ReturnWatch::batchOf(const RolloutTurns &next) const
+{
+    BatchGate::Hosts batch;
+    for (size_t i = m_count; i < next.count; ++i) {
+        if (m_hosts[i].isWaiting)
+            batch.insert(m_hosts[i].path);
+    }
+    return batch;
 }
 
 /// A lost site must neither hold up the others, nor find that all its hosts have had their turn when it is back.
@@ -121,6 +135,9 @@ void ReturnWatch::examine(Host &host, bool hasTurn, qint64 now) const
     host.wasReached = host.wasReached || hasCandidate;
     // An instance that is started again forgets its refusal, and may be healthy with the candidate.
     const bool returnsByItself = host.refusalOf(m_version) && host.isReportLatest();
+    // While it restarts for another application, it has no host that shows the candidate.
+    if (host.isWaiting && !hasTurn && !host.record && m_gate->isChangedByOther(m_application, host.path))
+        return;
     const bool hasWaited
         = std::exchange(host.isWaiting, hasCandidate && host.takesTurns && !hasTurn && !returnsByItself);
     if (hasTurn && !host.isReturning && (hasCandidate || hasWaited)) {
@@ -132,6 +149,8 @@ void ReturnWatch::examine(Host &host, bool hasTurn, qint64 now) const
     } else if (!host.isWaiting && (hasCandidate || (host.wasReached && !host.isAlive))) {
         host.downSince = host.downSince.value_or(now);
         host.settlesAt = now + TurnBudget::settleTime;
+        if (isDown(host, now))
+            m_gate->noteChanging(m_application, host.path);
     }
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "rollout/instances/watchedhost.h"
+#include "rollout/leader/batchgate.h"
 
 #include <optional>
 #include <string>
@@ -18,13 +19,15 @@ namespace nesoi
 class ReturnWatch
 {
 public:
-    ReturnWatch(const Rollout &rollout, qint64 now);
+    ReturnWatch(const Rollout &rollout, qint64 now, BatchGate &gate);
 
     /// Returns whether the hosts need no more turns. application: its record or tombstone; may be null.
     [[nodiscard]] bool isOver(const RolloutTurns &turns, const RecordPointer &application) const;
     /// Reads the hosts again, and returns the next record if it is due. turns: the stored record.
     [[nodiscard]] std::optional<RolloutTurns> update(const Store &store, const IsHostAlive &isAlive,
                                                      const RolloutTurns &turns, qint64 now);
+    /// Returns the hosts that the result of the last update() releases.
+    [[nodiscard]] BatchGate::Hosts batchOf(const RolloutTurns &next) const;
 
 private:
     struct Host : WatchedHost {
@@ -45,6 +48,7 @@ private:
     QByteArray m_baseVersion; ///< As in the attribute `using`. Later versions are candidates.
     qint64 m_timeout;
     InstanceShare m_maxUnavailable;
+    BatchGate *m_gate;
     qint64 m_quietUntil; ///< A host may have got its turn just before the rollback, or return before it is read.
     size_t m_count = 0;
     std::vector<Host> m_hosts;

@@ -105,6 +105,7 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
             + size.of(ResourceKind::Report) + size.of(ResourceKind::Health) + size.of(ResourceKind::Policy);
         return {.isBusy = situation.leads && records > 0};
     }
+    m_gate.setTime(now, situation.clusterNow);
     if (!hasLed)
         beginToLead(now);
 
@@ -122,6 +123,7 @@ RolloutDriver::Progress RolloutDriver::advance(const Situation &situation)
 void RolloutDriver::beginToLead(qint64 now)
 {
     m_leadsSince = m_nextPassAt = now;
+    m_gate.beginToLead();
     for (auto &[path, watch] : m_watches)
         watch = {.since = now,
                  .record = watch.record,
@@ -170,6 +172,7 @@ void RolloutDriver::followAll(const Situation &situation, Progress &progress)
     m_nextPassAt = situation.steadyNow + interval;
     for (auto watch = m_watches.begin(); watch != m_watches.end();)
         followRollout(watch++, situation, progress);
+    m_gate.forgetSettled();
     for (auto watch = m_proposals.begin(); watch != m_proposals.end();)
         followProposal(watch++, situation, progress);
     ReportCleaner::Step step = m_reports.advance(situation.steadyNow, situation.horizon.majorityUs);
@@ -218,6 +221,7 @@ bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situati
     const RecordPointer turns = m_store.findIncludingTombstone(path.part(ResourceKind::Turns));
     if (!haveSameVersion(std::exchange(watch.turnsRecord, turns), turns)) {
         watch.turns = turnsIn(turns);
+        watch.ticket = {.issuedAt = now};
         watch.finding = Finding::None;
         watch.nextMoveAt = 0;
     }
@@ -244,14 +248,14 @@ bool RolloutDriver::follow(const ResourcePath &path, Watch &watch, const Situati
 }
 
 /// Adapts a watch to the record of its rollout.
-void RolloutDriver::read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now) const
+void RolloutDriver::read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now)
 {
     if (!haveSameVersion(std::exchange(watch.record, record), record)) {
         const std::optional<Rollout> before = std::exchange(watch.rollout, Rollout::parse(*record));
         // The next rollout may have begun before this node has seen the end of the last one.
         if (!watch.rollback && before && before->maxUnavailable && watch.rollout
             && before->startedAt != watch.rollout->startedAt)
-            watch.rollback.emplace(*before, now);
+            watch.rollback.emplace(*before, now, m_gate);
         watch.step.reset();
         watch.metrics.reset();
         watch.finding = Finding::None;
@@ -260,15 +264,15 @@ void RolloutDriver::read(Watch &watch, const RecordPointer &record, const Record
     if (watch.rollback && watch.rollback->isOver(watch.turns, application))
         watch.rollback.reset();
     if (!watch.rollback && watch.rollout && watch.rollout->isRolledBack())
-        watch.rollback.emplace(*watch.rollout, now);
+        watch.rollback.emplace(*watch.rollout, now, m_gate);
     if (!watch.step && watch.rollout && watch.rollout->state == RolloutState::Running) {
-        watch.step.emplace(*watch.rollout, watch.since);
+        watch.step.emplace(*watch.rollout, watch.since, m_gate);
         watch.metrics.emplace(*watch.rollout, watch.rollout->step, m_askMetric);
     }
 }
 
 RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer &application,
-                                              const Situation &situation) const
+                                              const Situation &situation)
 {
     const qint64 now = situation.steadyNow;
     const std::optional<Rollout> &rollout = watch.rollout;
@@ -296,8 +300,17 @@ RolloutDriver::Finding RolloutDriver::examine(Watch &watch, const RecordPointer 
     if (watch.verdict.failure)
         return Finding::Failed;
     if (watch.verdict.turns)
-        return Finding::NextTurns;
+        return admitBatch(watch) ? Finding::NextTurns : Finding::None;
     return watch.verdict.hasSucceeded ? Finding::Succeeded : Finding::None;
+}
+
+bool RolloutDriver::admitBatch(Watch &watch)
+{
+    const ResourcePath &application = watch.rollout->candidate.path;
+    const RolloutTurns &next = *watch.verdict.turns;
+    if (watch.rollback)
+        return m_gate.admit(application, watch.rollback->batchOf(next), BatchGate::Direction::Back, watch.ticket);
+    return m_gate.admit(application, watch.step->batchOf(next), BatchGate::Direction::Forward, watch.ticket);
 }
 
 RolloutMove RolloutDriver::decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const
@@ -382,8 +395,10 @@ void RolloutDriver::beginNextStep(Rollout &rollout) const
         std::vector<ResourcePath> alive;
         for (const ResourcePath &host : *next) {
             const RecordPointer record = m_store.find(host);
+            const bool isInTurn
+                = (!record || !m_isAlive(host)) && m_gate.isChangedByOther(rollout.candidate.path, host);
             // With waves, the StepWatch decides: the site may be lost, or the wave may need another canary.
-            const bool stays = !rollout.waves.isEmpty() && !oldClients.contains(host.text());
+            const bool stays = (!rollout.waves.isEmpty() || isInTurn) && !oldClients.contains(host.text());
             if (!stays && (!record || !m_isAlive(host)))
                 rollout.skipped.push_back({host.text().toStdString(), HostCause::Dead});
             else if (!stays && !WriterCheck().passes(m_store, *record, host, rollout.candidate.path))

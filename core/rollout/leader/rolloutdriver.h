@@ -84,6 +84,7 @@ private:
         std::optional<ReturnWatch> rollback{}; ///< Of this rollout, or of one that it has replaced.
         RecordPointer turnsRecord{};
         RolloutTurns turns{};
+        BatchGate::Ticket ticket{.issuedAt = since};
         std::optional<StepWatch> step{};
         std::optional<MetricWatch> metrics{}; ///< Of the step.
         StepWatch::Verdict verdict{};
@@ -100,8 +101,9 @@ private:
     void followRollout(Watches::iterator watch, const Situation &situation, Progress &progress);
     void followProposal(Proposals::iterator watch, const Situation &situation, Progress &progress);
     [[nodiscard]] bool follow(const ResourcePath &path, Watch &watch, const Situation &situation, Progress &progress);
-    void read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now) const;
-    [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, const Situation &situation) const;
+    void read(Watch &watch, const RecordPointer &record, const RecordPointer &application, qint64 now);
+    [[nodiscard]] Finding examine(Watch &watch, const RecordPointer &application, const Situation &situation);
+    [[nodiscard]] bool admitBatch(Watch &watch);
     [[nodiscard]] RolloutMove decide(const Watch &watch, const RecordPointer &application, qint64 clusterNow) const;
     void promote(RolloutMove &move, const RolloutTurns &turns) const;
     void beginNextStep(Rollout &rollout) const;
@@ -116,6 +118,7 @@ private:
     qint64 m_nextPassAt = 0; ///< The earliest time for the next followAll().
     qint64 m_recoversAt = 0;
     std::set<ResourcePath> m_noticed;
+    BatchGate m_gate{m_store, m_isAlive}; ///< The watches point to it.
     Watches m_watches; ///< The rollouts that may still need a move.
     Proposals m_proposals; ///< The same, by the paths of their rollouts.
     ReportCleaner m_reports;

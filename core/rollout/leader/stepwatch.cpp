@@ -4,6 +4,7 @@
 #include "rollout/leader/stepwatch.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 #include <span>
 #include <string_view>
@@ -44,7 +45,7 @@ void StepWatch::Host::resume()
     failure.reset();
 }
 
-StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince)
+StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince, BatchGate &gate)
     : m_application(rollout.candidate.path)
     , m_version(rollout.version())
     , m_step(rollout.step)
@@ -52,6 +53,7 @@ StepWatch::StepWatch(const Rollout &rollout, qint64 watchedSince)
     , m_timeout(rollout.timeout.value_or(Rollout::defaultTimeout))
     , m_maxUnavailable(rollout.maxUnavailable.value_or(InstanceShare()))
     , m_watchedSince(watchedSince)
+    , m_gate(&gate)
     , m_sites(std::make_unique<SiteWatch>(rollout))
     , m_stepBegin(rollout.turnsGiven({}))
     , m_stepEnd(m_stepBegin + rollout.steps.at(size_t(m_step) - 1).size())
@@ -171,6 +173,8 @@ SiteWatch::Verdict StepWatch::readHosts(const Store &store, const IsHostAlive &i
             examineLink(host, now);
         if (host.hasTurn() || host.takesTurns)
             examine(host, now);
+        if (isChanging(host, now))
+            m_gate->noteChanging(m_application, host.path);
     }
     return sites;
 }
@@ -244,10 +248,24 @@ void StepWatch::examine(Host &host, qint64 now)
         host.missingSince = host.missingSince.value_or(now);
         host.interruptBake();
     }
+    if ((host.missingSince || host.restarts > 0) && !host.failure && !isChanging(host, now)
+        && m_gate->isChangedByOther(m_application, host.path)) {
+        host.restarts = 0;
+        if (host.missingSince) {
+            host.missingSince = now;
+            host.excusedUntil = now + m_timeout;
+        }
+    }
     if (std::optional<RolloutHost> failure = failureOf(host, now))
         host.fail(Phase::Failed, *std::move(failure), now);
     else
         host.resume();
+}
+
+/// Returns whether a host is awaited because of its turn. If it is missing later, something else may be the cause.
+bool StepWatch::isChanging(const Host &host, qint64 now) const
+{
+    return isAwaited(host, now) && (host.failure || (host.step >= m_step && !host.hasReported));
 }
 
 /// Counts restarts. before: the host's record at the last call.
@@ -341,7 +359,7 @@ bool StepWatch::isAvailable(const Host &host, qint64 now) const
 
 std::optional<RolloutTurns> StepWatch::nextBatch(qint64 now) const
 {
-    TurnBudget budget(m_maxUnavailable);
+    TurnBudget budget(m_maxUnavailable, std::bind_front(&BatchGate::limitOf, m_gate));
     for (const Host &host : m_hosts) {
         const bool isUnread = !host.hasTurn() && !host.takesTurns;
         if (host.isAlive || isUnread)
@@ -354,6 +372,14 @@ std::optional<RolloutTurns> StepWatch::nextBatch(qint64 now) const
             break;
     }
     return turnsUpTo(count, now);
+}
+
+BatchGate::Hosts StepWatch::batchOf(const RolloutTurns &next) const
+{
+    BatchGate::Hosts batch;
+    for (size_t i = m_turns.count; i < next.count; ++i)
+        batch.insert(m_hosts[i].path);
+    return batch;
 }
 
 /// Returns nothing if there is no new turn, or if it is not known yet whether one of the hosts has expired.

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "rollout/instances/watchedhost.h"
+#include "rollout/leader/batchgate.h"
 #include "rollout/leader/metricwatch.h"
 #include "rollout/leader/sitewatch.h"
 
@@ -36,7 +37,7 @@ public:
     };
 
     /// watchedSince: since when this node has watched the rollout without a break.
-    StepWatch(const Rollout &rollout, qint64 watchedSince);
+    StepWatch(const Rollout &rollout, qint64 watchedSince, BatchGate &gate);
 
     /// Reads the hosts again. Call it several times a second. turns: the stored record.
     [[nodiscard]] Verdict update(const Store &store, const IsHostAlive &isAlive, const RolloutTurns &turns, qint64 now);
@@ -44,6 +45,8 @@ public:
     /// hosts that have passed it. verdict: the last one.
     void conclude(Rollout &rollout, const Verdict &verdict) const;
     [[nodiscard]] MetricHosts metricHosts() const;
+    /// Returns the hosts that the turns of the last verdict add, including the absent ones.
+    [[nodiscard]] BatchGate::Hosts batchOf(const RolloutTurns &next) const;
 
 private:
     /// What the failure of a host means for the step.
@@ -82,7 +85,7 @@ private:
         SiteWatch::Site *ownSite = nullptr; ///< Null if it has none.
         bool hasReported = false; ///< It has been seen with the candidate.
         qint64 aliveAt = SiteWatch::never;
-        qint64 excusedUntil = SiteWatch::never; ///< Until then, the link may be the cause of its expiry.
+        qint64 excusedUntil = SiteWatch::never; ///< Until then, the link or another application may explain an expiry.
 
         [[nodiscard]] bool isIn(SiteWatch::State state) const { return ownSite && ownSite->state == state; }
         [[nodiscard]] bool hasTurn() const { return phase != Phase::Waiting; }
@@ -109,6 +112,7 @@ private:
     void countInSite(const Host &host, qint64 now) const;
     static void examineLink(Host &host, qint64 now);
     void examine(Host &host, qint64 now);
+    [[nodiscard]] bool isChanging(const Host &host, qint64 now) const;
     void noteRecord(Host &host, const RecordPointer &before, qint64 now);
     [[nodiscard]] std::optional<RolloutHost> failureOf(const Host &host, qint64 now) const;
     [[nodiscard]] std::optional<RolloutHost> failureOfStep() const;
@@ -130,6 +134,7 @@ private:
     qint64 m_timeout;
     InstanceShare m_maxUnavailable;
     qint64 m_watchedSince;
+    BatchGate *m_gate;
     std::unique_ptr<SiteWatch> m_sites; ///< The hosts point into it.
     size_t m_wave = 0; ///< The last currentWave().
     qint64 m_laterWavesAt = SiteWatch::never; ///< When their hosts are read next.

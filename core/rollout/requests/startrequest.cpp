@@ -6,6 +6,7 @@
 #include "config/formats/format.h"
 #include "config/rollout/rolloutrisks.h"
 #include "rollout/instances/refusals.h"
+#include "rollout/instances/serviceturns.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/recordmembers.h"
 #include "rollout/requests/patchedchange.h"
@@ -17,6 +18,7 @@
 #include "store/recordfields.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace nesoi
 {
@@ -109,6 +111,19 @@ DeriveRollout deriveProposal(const Store &store, const RolloutStart &start, cons
     };
 }
 
+/// The instances need the budgets for a rollback without a leader.
+void noteRestartBudgets(const Store &store, Rollout &rollout)
+{
+    ConfigValue budgets{ConfigValue::Type::Object};
+    for (const ResourcePath &host : rollout.steps | std::views::join) {
+        if (const auto budget = restartBudgetOf(store, host.collection()))
+            budgets.set(host.collection().text().toStdString(), ConfigValue::string(budget->toText()));
+    }
+    if (!budgets.children.empty())
+        setCompact(rollout.otherMembers, "restart_budgets", JsonMember::Type::Object,
+                   toByteArray(printCompact(budgets)));
+}
+
 } // namespace
 
 std::optional<Problem> checkPreviousRollout(const RecordPointer &previous, const RecordVersion &base)
@@ -165,6 +180,7 @@ Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isA
     rollout.steps = std::move(plan->steps);
     rollout.waves = std::move(plan->waves);
     notePinsInRollout(store, *start.base, rollout);
+    noteRestartBudgets(store, rollout);
     rollout.skipped = std::move(plan->skipped);
     rollout.oldClients = std::move(plan->oldClients);
     rollout.unproven = std::move(plan->unproven);
