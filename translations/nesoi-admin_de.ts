@@ -4754,6 +4754,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
         <translation>Verschärft schwächere Regeln. Nutzen Sie sie einmal für Ihre Anwendungen und in einer zweiten Richtlinie für deren Dienste.</translation>
     </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>Neustartbudget</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4853,6 +4857,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 may no longer change %2 in an emergency.</source>
         <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
         <translation>Für %1 entfällt das Recht, %2 im Notfall zu ändern.</translation>
+    </message>
+    <message>
+        <source>Simultaneous restarts are limited to %1.</source>
+        <extracomment>%1: a number of instances or a percentage.</extracomment>
+        <translation>Gleichzeitige Neustarts sind auf %1 begrenzt.</translation>
+    </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>Neustartbudget</translation>
     </message>
 </context>
 <context>
@@ -4975,6 +4988,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance could try the change when it was proposed.</source>
         <translation>Als die Änderung vorgeschlagen wurde, konnte keine Instanz sie ausprobieren.</translation>
+    </message>
+    <message>
+        <source>A restart of these instances interrupts their services: %1.</source>
+        <translation>Ein Neustart dieser Instanzen unterbricht ihre Dienste: %1.</translation>
     </message>
 </context>
 <context>
@@ -7242,6 +7259,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Instances that are waiting for their configuration: %1.</source>
         <translation>Instanzen, die auf ihre Konfiguration warten: %1.</translation>
+    </message>
+    <message>
+        <source>The current version failed on the first instances, so it is held back from the others.</source>
+        <translation>Die aktuelle Version ist auf den ersten Instanzen fehlgeschlagen und wird deshalb für die übrigen zurückgehalten.</translation>
     </message>
 </context>
 <context>

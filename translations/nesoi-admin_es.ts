@@ -4754,6 +4754,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
         <translation>Refuerza las reglas más débiles. Úselo una vez para sus aplicaciones y en otra política para sus servicios.</translation>
     </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>Límite de reinicios</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4853,6 +4857,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 may no longer change %2 in an emergency.</source>
         <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
         <translation>Se retira a %1 el permiso de cambiar %2 en una emergencia.</translation>
+    </message>
+    <message>
+        <source>Simultaneous restarts are limited to %1.</source>
+        <extracomment>%1: a number of instances or a percentage.</extracomment>
+        <translation>Los reinicios simultáneos se limitan a %1.</translation>
+    </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>Límite de reinicios</translation>
     </message>
 </context>
 <context>
@@ -4975,6 +4988,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance could try the change when it was proposed.</source>
         <translation>Ninguna instancia podía probar el cambio cuando se propuso.</translation>
+    </message>
+    <message>
+        <source>A restart of these instances interrupts their services: %1.</source>
+        <translation>Un reinicio de estas instancias interrumpe sus servicios: %1.</translation>
     </message>
 </context>
 <context>
@@ -7242,6 +7259,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Instances that are waiting for their configuration: %1.</source>
         <translation>Instancias que esperan su configuración: %1.</translation>
+    </message>
+    <message>
+        <source>The current version failed on the first instances, so it is held back from the others.</source>
+        <translation>La versión actual falló en las primeras instancias, por lo que no se entrega a las demás.</translation>
     </message>
 </context>
 <context>

@@ -4754,6 +4754,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
         <translation>Renforce les règles plus faibles. Utilisez-le pour vos applications, puis dans une seconde politique pour leurs services.</translation>
     </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>Budget de redémarrages</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4853,6 +4857,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 may no longer change %2 in an emergency.</source>
         <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
         <translation>Le droit de modifier %2 en urgence est retiré à %1.</translation>
+    </message>
+    <message>
+        <source>Simultaneous restarts are limited to %1.</source>
+        <extracomment>%1: a number of instances or a percentage.</extracomment>
+        <translation>Les redémarrages simultanés sont limités à %1.</translation>
+    </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>Budget de redémarrages</translation>
     </message>
 </context>
 <context>
@@ -4975,6 +4988,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance could try the change when it was proposed.</source>
         <translation>Aucune instance ne pouvait essayer la modification lorsqu’elle a été proposée.</translation>
+    </message>
+    <message>
+        <source>A restart of these instances interrupts their services: %1.</source>
+        <translation>Un redémarrage de ces instances interrompt leurs services&#xa0;: %1.</translation>
     </message>
 </context>
 <context>
@@ -7242,6 +7259,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Instances that are waiting for their configuration: %1.</source>
         <translation>Instances qui attendent leur configuration&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>The current version failed on the first instances, so it is held back from the others.</source>
+        <translation>La version actuelle a échoué sur les premières instances, donc les autres ne la reçoivent pas.</translation>
     </message>
 </context>
 <context>

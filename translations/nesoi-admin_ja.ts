@@ -4677,6 +4677,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
         <translation>緩いルールを強化します。アプリケーション用のポリシーと、そのサービス用のポリシーにそれぞれ使用してください。</translation>
     </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>再起動の上限</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4774,6 +4778,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 may no longer change %2 in an emergency.</source>
         <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
         <translation>%1 は緊急時に %2 を変更できなくなります。</translation>
+    </message>
+    <message>
+        <source>Simultaneous restarts are limited to %1.</source>
+        <extracomment>%1: a number of instances or a percentage.</extracomment>
+        <translation>同時に再起動できるのは %1 までです。</translation>
+    </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>再起動の上限</translation>
     </message>
 </context>
 <context>
@@ -4896,6 +4909,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance could try the change when it was proposed.</source>
         <translation>提案の時点で、この変更を試せるインスタンスはありませんでした。</translation>
+    </message>
+    <message>
+        <source>A restart of these instances interrupts their services: %1.</source>
+        <translation>次のインスタンスを再起動すると、サービスが中断されます: %1。</translation>
     </message>
 </context>
 <context>
@@ -7141,6 +7158,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Instances that are waiting for their configuration: %1.</source>
         <translation>設定を待っているインスタンス: %1 件。</translation>
+    </message>
+    <message>
+        <source>The current version failed on the first instances, so it is held back from the others.</source>
+        <translation>現在のバージョンは最初のインスタンスで失敗したため、他のインスタンスへの適用は保留されています。</translation>
     </message>
 </context>
 <context>

@@ -4754,6 +4754,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
         <translation>Skärper svagare regler. Använd det för applikationerna och i en andra policy för deras tjänster.</translation>
     </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>Omstartsbudget</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4853,6 +4857,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 may no longer change %2 in an emergency.</source>
         <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
         <translation>%1 får inte längre ändra %2 i ett nödläge.</translation>
+    </message>
+    <message>
+        <source>Simultaneous restarts are limited to %1.</source>
+        <extracomment>%1: a number of instances or a percentage.</extracomment>
+        <translation>Samtidiga omstarter är begränsade till %1.</translation>
+    </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>Omstartsbudget</translation>
     </message>
 </context>
 <context>
@@ -4975,6 +4988,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance could try the change when it was proposed.</source>
         <translation>Ingen instans kunde prova ändringen när den föreslogs.</translation>
+    </message>
+    <message>
+        <source>A restart of these instances interrupts their services: %1.</source>
+        <translation>En omstart av dessa instanser avbryter deras tjänster: %1.</translation>
     </message>
 </context>
 <context>
@@ -7242,6 +7259,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Instances that are waiting for their configuration: %1.</source>
         <translation>Instanser som väntar på sin konfiguration: %1.</translation>
+    </message>
+    <message>
+        <source>The current version failed on the first instances, so it is held back from the others.</source>
+        <translation>Den aktuella versionen misslyckades på de första instanserna och hålls därför tillbaka från de övriga.</translation>
     </message>
 </context>
 <context>

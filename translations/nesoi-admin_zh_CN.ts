@@ -4677,6 +4677,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>Raises weaker rules. Use it once for your applications, and in a second policy for their services.</source>
         <translation>加强较弱的规则。请对应用使用一次，再在另一个策略中对其服务使用。</translation>
     </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>重启预算</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::PolicyTexts</name>
@@ -4774,6 +4778,15 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>%1 may no longer change %2 in an emergency.</source>
         <extracomment>%1: names of tokens or people. %2: a path such as /app/prod-*.</extracomment>
         <translation>%1 将不能再紧急更改 %2。</translation>
+    </message>
+    <message>
+        <source>Simultaneous restarts are limited to %1.</source>
+        <extracomment>%1: a number of instances or a percentage.</extracomment>
+        <translation>同时重启的实例最多为 %1。</translation>
+    </message>
+    <message>
+        <source>Restart budget</source>
+        <translation>重启预算</translation>
     </message>
 </context>
 <context>
@@ -4896,6 +4909,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
     <message>
         <source>No instance could try the change when it was proposed.</source>
         <translation>提出此更改时，没有实例可以试用它。</translation>
+    </message>
+    <message>
+        <source>A restart of these instances interrupts their services: %1.</source>
+        <translation>重启这些实例会中断其服务：%1。</translation>
     </message>
 </context>
 <context>
@@ -7141,6 +7158,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Instances that are waiting for their configuration: %1.</source>
         <translation>正在等待配置的实例：%1 个。</translation>
+    </message>
+    <message>
+        <source>The current version failed on the first instances, so it is held back from the others.</source>
+        <translation>当前版本在最先尝试的实例上失败，因此暂不下发给其他实例。</translation>
     </message>
 </context>
 <context>

@@ -54,6 +54,8 @@ QStringList PolicyTexts::rulesBeyond(const Policy &policy, const Policy &other)
     add(AutoRevert, tr("A version that most instances refuse is reverted."));
     //: The floor is the share of a service's hosts that discovery keeps listing, even if they have expired.
     add(Floor, tr("The floor is %1 percent.").arg(policy.floor));
+    //: %1: a number of instances or a percentage.
+    limit(RestartBudget, policy.restartBudget, tr("Simultaneous restarts are limited to %1."));
     for (const PolicyRule rule : {Rollouts, Emergency})
         add(rule,
             policy.emergency.isEmpty()
@@ -70,6 +72,8 @@ QString PolicyTexts::describe(const Policy &policy)
 
 QString PolicyTexts::mainRule(const Policy &policy)
 {
+    if (policy.restartBudget && policy.floor == 0)
+        return tr("Restart budget");
     if (policy.coversServices())
         //: Here and in the next two texts: what a policy requires, in very few words.
         return tr("%1% floor").arg(policy.floor);

@@ -174,6 +174,9 @@ std::optional<StatusTexts::Description> StatusTexts::describeInstances(const Att
 {
     const EntryDetails details{entry.details};
     const int instances = details.count(u"instances");
+    if (entry.type == StatusType::VersionRefused && entry.details.contains(u"restart_budget"))
+        return {{tr("The current version failed on the first instances, so it is held back from the others."),
+                 tr("Correct the configuration, or undo the change."), tr("refused")}};
     if (entry.type == StatusType::VersionRefused)
         return {
             {tr("%1 of %Ln instance(s) refused the current version.", nullptr, instances).arg(details.number(u"count")),

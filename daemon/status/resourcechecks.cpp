@@ -28,6 +28,7 @@ namespace
 {
 
 constexpr qint64 outdatedAfterUs = 60'000'000; ///< The time that instances get to load a version.
+constexpr qint64 turnsStuckAfterUs = 300'000'000; ///< Enough for two canaries that fail slowly.
 constexpr qint64 recentForUs = qint64(24) * 3600 * 1'000'000;
 
 QJsonObject detailsOfFailure(const RolloutHost &failure)
@@ -279,6 +280,8 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     qint64 newest = 0;
     qint64 overdue = 0;
     qint64 overdueSince = m_now;
+    std::optional<qint64> heldWith; // The version that instances run from which a restart budget holds this one back.
+    const bool isStuck = areTurnsStuck(application);
     for (const auto &[versions, hosts] : m_instances.groupsOf(path)) {
         const bool hasCandidate = versions.used != 0 && versions.used == rollout.startedAt;
         const VersionStatus status = versions.compareWith(&application, rollout.endedAt == 0 ? rollout.startedAt : 0);
@@ -296,9 +299,14 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             counts.unconfirmed += status == VersionStatus::Unconfirmed ? std::ssize(hosts) : 0;
         } else {
             counts.outdated += std::ssize(hosts);
-            late[versions.lateState] += std::ssize(hosts);
             // The host may also have a version that is still on its way to this node.
             const qint64 since = std::max({storedAt, versions.used, hasCandidate ? rollout.endedAt : 0});
+            const std::optional<TurnState> turn = versions.turnFor(application);
+            if (turn && turn != TurnState::Held && !isStuck)
+                continue;
+            late[versions.lateState] += std::ssize(hosts);
+            if (turn == TurnState::Held)
+                heldWith = versions.used < counts.version ? versions.used : 0;
             if (versions.lateState != LateState::HeldBack && !isKept(path, versions.used)
                 && hasCome(since + outdatedAfterUs, path)) {
                 overdue += std::ssize(hosts);
@@ -307,9 +315,11 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             }
         }
     }
+    if (counts.workingVersion == 0)
+        counts.workingVersion = heldWith.value_or(0);
     counts.workingHash = m_suspects.hashOf(path, counts.workingVersion);
     m_board.setInstances(path.text(), counts);
-    if (const auto next = m_suspects.noteRunning(application, counts.refused > 0 ? 0 : newest, m_now))
+    if (const auto next = m_suspects.noteRunning(application, counts.refused > 0 || heldWith ? 0 : newest, m_now))
         hasCome(*next, path);
 
     Entries entries = checkKeptVersions(path);
@@ -325,10 +335,12 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
             details[u"policy"] = QString::fromLatin1(policy->name);
         entries.push_back({StatusType::ApplicationDeleted, path.text(), details, counts.version});
     }
-    if (counts.refused > 0) {
+    if (counts.refused > 0 || heldWith) {
         QJsonObject details = describeRefusal(application, refusingHost, counts.workingVersion);
         if (late.contains(LateState::HeldBack))
             details[u"held_back"] = late[LateState::HeldBack];
+        if (heldWith)
+            details[u"restart_budget"] = true;
         add(StatusType::VersionRefused, counts.refused, details, counts.version);
     }
     QJsonObject outdated{{u"host"_s, QString::fromLatin1(overdueHost)}};
@@ -339,11 +351,31 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     return entries;
 }
 
-/// working: 0 if the instances run no earlier version.
+/// Returns whether instances wait for their turn under a restart budget, and none has got through for a long time.
+bool ResourceChecks::areTurnsStuck(const Record &application)
+{
+    const ResourcePath path = application.path();
+    TurnProgress present{.version = application.time.toMicroseconds(), .at = m_now};
+    bool isAnyQueued = false;
+    for (const auto &[versions, hosts] : m_instances.groupsOf(path)) {
+        if (versions.used == present.version)
+            present.passed += std::ssize(hosts);
+        else if (versions.turnFor(application))
+            isAnyQueued = true;
+    }
+    const TurnProgress last = m_turns.take(path);
+    if (!isAnyQueued)
+        return false;
+    m_turns[path] = last.version == present.version && last.passed >= present.passed ? last : present;
+    return hasCome(m_turns[path].at + turnsStuckAfterUs, path);
+}
+
+/// host: empty if all that have refused it have left. working: 0 if the instances run no earlier version.
 QJsonObject ResourceChecks::describeRefusal(const Record &application, const QByteArray &host, qint64 working)
 {
     QJsonObject details = working == 0 ? QJsonObject() : m_suspects.blameRefusal(application, working);
-    const RecordPointer record = m_store.find(ResourcePath::restore(ResourceKind::Host, host));
+    const RecordPointer record
+        = host.isEmpty() ? RecordPointer() : m_store.find(ResourcePath::restore(ResourceKind::Host, host));
     const auto report = record ? HostReport::parse(*record, application.path()) : std::nullopt;
     const QJsonObject failure = report ? detailsOfFailure(report->refusal) : QJsonObject();
     for (auto field = failure.begin(); field != failure.end(); ++field)

@@ -38,6 +38,13 @@ private:
         std::optional<StatusEntry> entry{};
     };
 
+    /// How far the turns for the stored version of an application have come.
+    struct TurnProgress {
+        qint64 version = 0;
+        qint64 passed = 0; ///< The highest number of instances that have run it.
+        qint64 at = 0;
+    };
+
     void note(const ResourcePath &path, QSet<ResourcePath> &subjects);
     void noteInstance(const ResourcePath &host, QSet<ResourcePath> &subjects);
     void noteRollout(const ResourcePath &path);
@@ -48,6 +55,7 @@ private:
 
     [[nodiscard]] Entries checkApplication(const ResourcePath &application);
     [[nodiscard]] Entries checkInstances(const Record &application, const RolloutFacts &rollout);
+    [[nodiscard]] bool areTurnsStuck(const Record &application);
     [[nodiscard]] QJsonObject describeRefusal(const Record &application, const QByteArray &host, qint64 working);
     [[nodiscard]] bool isNews(qint64 moment, const ResourcePath &application);
     [[nodiscard]] Entries checkPolicy(const ResourcePath &path);
@@ -70,6 +78,7 @@ private:
     QHash<ResourcePath, RolloutFacts> m_rollouts; ///< By application.
     QHash<ResourcePath, RolloutFacts> m_failedProposals; ///< By application.
     QHash<ResourcePath, PatchNames> m_filePatches; ///< Of the applications whose files are not JSON.
+    QHash<ResourcePath, TurnProgress> m_turns; ///< Of the applications whose instances wait for a restart budget.
     QHash<ResourcePath, qint64> m_nextChecks;
     std::set<std::pair<qint64, ResourcePath>> m_schedule; ///< The same, ordered by time.
 };

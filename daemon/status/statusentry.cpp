@@ -209,9 +209,12 @@ StatusWording wordingOf(const StatusEntry &entry)
     if (entry.type == StatusType::VersionRefused && count(u"held_back") > 0)
         traits.summary = "The current version was refused by {count} of {instances} instances, so it is held back from "
                          "{held_back} more in the same site.";
+    if (entry.type == StatusType::VersionRefused && entry.details.contains(u"restart_budget"))
+        traits.summary = "The current version has failed on its canaries, so it is held back from {held_back} of "
+                         "{instances} instances.";
     if (entry.type == StatusType::VersionOutdated && count(u"waiting") >= count(u"count"))
-        traits.nextStep
-            = "They have missed a rollout with waves, and catch up in turns. If this lasts, read their logs.";
+        traits.nextStep = "They catch up in turns, after a rollout with waves or under a restart budget. If this "
+                          "lasts, read their logs.";
     if (entry.type == StatusType::TokenRefused && count(u"expired") == count(u"count"))
         traits.summary = "{count} of {hosts} hosts have expired because their tokens have expired, such as {client}.";
     for (size_t i = 0; entry.type == StatusType::RevertBlocked && i < obstacleSentences.size(); ++i) {

@@ -28,6 +28,17 @@ class Floors(ReleaseTest):
             self.await_end_of_comparisons(cluster)
             self.assertEqual(list(get_json(first, LIVE)), ["a"])
 
+    @for_each_release(lambda release: release.level == 3)
+    def test_a_restart_budget_needs_all_nodes(self, release: Build):
+        budget = FLOOR | {"restart_budget": "25%"}
+        with self.cluster(release, 2) as cluster:
+            first, second = cluster.nodes
+            self.restart(self.present, first)
+            cluster.await_meeting()
+            self.assertIn(b"old-member", first.ask("PUT", "/policies/keep", budget).body)
+            self.restart(self.present, second)
+            eventually("the budget is accepted", lambda: first.ask("PUT", "/policies/keep", budget).status == 201)
+
     @for_each_release(lambda release: release.level >= 1)
     def test_its_client_lists_a_held_master_and_replaces_it(self, release: Build):
         def instance(name):

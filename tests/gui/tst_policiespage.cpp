@@ -143,11 +143,12 @@ void PoliciesPageTest::findsTheSameLossesAsTheNode()
         {"forbid_untested", "true", "false"},
         {"auto_revert", "true", "false"},
         {"floor", R"("50%")", R"("0%")"},
+        {"restart_budget", R"("25%")", R"("50%")"},
     };
     PolicySet stored;
     for (const QByteArrayList &rule : rules) {
         for (const int value : {1, 2, 1}) {
-            const QByteArray covers = rule[0] == "floor" ? "/srv/*" : "/app/*";
+            const QByteArray covers = rule[0] == "floor" || rule[0] == "restart_budget" ? "/srv/*" : "/app/*";
             const QByteArray text
                 = R"({"name": "p", "covers": ")" + covers + "\", \"" + rule[0] + "\": " + rule[value] + '}';
             const bool isLoss = PolicyTexts::losses(stored, {{"p"_ba, text}}).join(u' ').contains(u"loses");

@@ -123,6 +123,8 @@ QString ProposalReview::describe(const ApiWarning &warning)
         return tr("These services get the change untested: %1.").arg(names);
     if (warning.is("untested-patches"))
         return tr("No instance can try these patches: %1.").arg(names);
+    if (warning.is("last-instances"))
+        return tr("A restart of these instances interrupts their services: %1.").arg(names);
     if (warning.is("no-instances"))
         return tr("No instance could try the change when it was proposed.");
     return warning.is("refused-base") ? PlanEffects::refusedBaseText() : QString::fromStdString(warning.text);

@@ -33,6 +33,7 @@ PolicyForm::PolicyForm(JsonEditor &json)
         {"floor", Type::Text, QT_TR_NOOP("Floor"),
          QT_TR_NOOP("A percentage such as 50%. If fewer hosts of a service are alive, discovery keeps listing those "
                     "that have expired.")},
+        {"restart_budget", Type::Number, QT_TR_NOOP("Restart budget"), share},
         {"approvals", Type::Number, QT_TR_NOOP("Approvals that a change needs")},
         {"approvers", Type::List, QT_TR_NOOP("Who may approve"),
          QT_TR_NOOP(
@@ -97,8 +98,10 @@ void PolicyForm::applyPreset()
 void PolicyForm::showFittingFields()
 {
     const bool coversServices = m_lines.first().input->text().trimmed().startsWith("/srv"_L1);
-    for (const Line &line : m_lines.sliced(1))
-        line.field->setVisible((line.member == "floor") == coversServices || !member(line.member).isNull());
+    for (const Line &line : m_lines.sliced(1)) {
+        const bool isForServices = line.member == "floor" || line.member == "restart_budget";
+        line.field->setVisible(isForServices == coversServices || !member(line.member).isNull());
+    }
 }
 
 /// Writes a text that is no number as a string, so that the check of the policy says what is wrong with it.

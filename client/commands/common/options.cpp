@@ -177,7 +177,8 @@ Option emergencyOption(CommonOptions &common, std::vector<std::string> excludes)
 {
     return {.synopsis = "--emergency",
             .target = &common.nodes.isEmergency,
-            .help = "Writes directly even if a policy protects the\napplication. Needs --reason",
+            .help = "Writes directly even if a policy protects the\napplication, and skips the turns of a "
+                    "restart\nbudget. Needs --reason",
             .excludes = std::move(excludes),
             .check = [&common]() -> std::optional<Error> {
                 if (common.nodes.isEmergency && common.nodes.reason.empty())

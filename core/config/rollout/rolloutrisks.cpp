@@ -78,6 +78,8 @@ ApiWarnings warnOfPlan(const RolloutRecord &rollout)
         " cannot show that the program has loaded the file, and may pass without trying it. Give nesoi run a health "
         "check that fails after a rejected reload, with --check-proves-reload. Or use --on-change restart, or without "
         "a program, --restart and any health check.");
+    add("last-instances", "No other instance serves besides ", rollout.lastInstances,
+        ". If it restarts for this change, or fails with it, its service is interrupted.");
     add("untested-patches", "no instance can try the patch for ", rollout.untestedPatches,
         ", so it will be stored untested.");
     return warnings;

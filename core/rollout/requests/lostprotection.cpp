@@ -94,6 +94,7 @@ QByteArrayList listWeakerRules(const Store &store, const Policy &before, const P
     minimum(Approvals, "approvals fall", before.approvals, after.approvals, "");
     minimum(Bake, "the minimum bake time falls", double(before.minBake) / 1e6, double(after.minBake) / 1e6, " s");
     minimum(Floor, "the floor falls", before.floor, after.floor, "%");
+    limit(RestartBudget, "simultaneous restarts", before.restartBudget, after.restartBudget);
     limit(FirstStep, "the first step", before.maxFirstStep, after.maxFirstStep);
     limit(Unavailable, "unavailable instances", before.maxUnavailable, after.maxUnavailable);
     limit(Tolerate, "tolerated failures", before.maxTolerate, after.maxTolerate);
@@ -263,6 +264,7 @@ std::set<PolicyRule> findLostRules(const Policy &before, const Policy &after)
              && (after.approvers.isEmpty() || !clientsBeyond(after.approvers, before.approvers).isEmpty()));
     note(Bake, after.minBake < before.minBake);
     note(Floor, after.floor < before.floor);
+    note(RestartBudget, isWider(before.restartBudget, after.restartBudget));
     note(FirstStep, isWider(before.maxFirstStep, after.maxFirstStep));
     note(Unavailable, isWider(before.maxUnavailable, after.maxUnavailable));
     note(Tolerate, isWider(before.maxTolerate, after.maxTolerate));

@@ -19,6 +19,7 @@ enum class PolicyRule : quint8 {
     Approvers,
     Bake,
     Floor,
+    RestartBudget,
     FirstStep,
     Unavailable,
     Tolerate,

@@ -3,9 +3,11 @@
 
 #include "rollout/requests/rolloutplan.h"
 
+#include "config/rollout/rolloutrisks.h"
 #include "resource/policy.h"
 #include "resource/somenames.h"
 #include "rollout/instances/instances.h"
+#include "rollout/records/proposal.h"
 #include "rollout/requests/patchedchange.h"
 #include "rollout/requests/stepplanner.h"
 
@@ -125,6 +127,38 @@ Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &
     plan.steps = *std::move(steps);
     plan.waves = planner.waves();
     return plan;
+}
+
+std::vector<std::string> findLastInstances(const Store &store, const IsHostAlive &isAlive,
+                                           const ResourcePath &application)
+{
+    const auto serves
+        = [&](const RecordPointer &host) { return isAlive(host->path()) && !store.maintenanceOf(host->path()); };
+    std::map<ResourcePath, std::vector<RecordPointer>> services;
+    for (const RecordPointer &host : store.recordsMentioning(application, ResourceKind::Host)) {
+        if (auto &hosts = services[host->path().collection()]; hosts.size() < 2 && serves(host))
+            hosts.push_back(host);
+    }
+    std::vector<std::string> last;
+    for (const auto &[service, hosts] : services) {
+        if (hosts.size() == 1 && (store.policyOf(service) || store.policyOf(application))
+            && HostReport::parse(*hosts.front(), application)
+            && std::ranges::count_if(store.members(service, {}).records, serves) == 1)
+            last.emplace_back(asStd(hosts.front()->pathText()));
+    }
+    return last;
+}
+
+ApiWarnings warnOfLastInstances(const Store &store, const IsHostAlive &isAlive, const Record &proposal)
+{
+    const auto isThatWarning = [](const ConfigValue &warning) { return warning.at("kind").text == "last-instances"; };
+    if (proposalStateOf(proposal.body()) != ProposalState::Waiting
+        || std::ranges::any_of(entriesOf(proposal, "warnings"), isThatWarning))
+        return {};
+    RolloutRecord plan;
+    plan.maxUnavailable.emplace();
+    plan.lastInstances = findLastInstances(store, isAlive, proposal.path().subject());
+    return warnOfPlan(plan);
 }
 
 } // namespace nesoi

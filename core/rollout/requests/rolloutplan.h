@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "config/advice/apiwarning.h"
 #include "rollout/instances/hostreport.h"
 #include "rollout/records/rollout.h"
 #include "rollout/records/rolloutoptions.h"
@@ -28,5 +29,12 @@ struct RolloutPlan {
 [[nodiscard]] Result<RolloutPlan, Problem> planRollout(const Store &store, const IsHostAlive &isAlive,
                                                        const Record &base, const Document &candidate,
                                                        const RolloutOptions &options);
+
+/// Returns the hosts of an application besides which their services have no serving instance. Only those count whose
+/// service or application has a policy.
+[[nodiscard]] std::vector<std::string> findLastInstances(const Store &store, const IsHostAlive &isAlive,
+                                                         const ResourcePath &application);
+/// Returns the warning of them for a waiting proposal, unless it has had that from the start.
+[[nodiscard]] ApiWarnings warnOfLastInstances(const Store &store, const IsHostAlive &isAlive, const Record &proposal);
 
 } // namespace nesoi

@@ -5,7 +5,7 @@
 
 #include "config/formats/format.h"
 #include "config/rollout/rolloutrisks.h"
-#include "rollout/instances/refusals.h"
+#include "rollout/instances/instances.h"
 #include "rollout/instances/serviceturns.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/recordmembers.h"
@@ -19,6 +19,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <set>
 
 namespace nesoi
 {
@@ -124,6 +125,29 @@ void noteRestartBudgets(const Store &store, Rollout &rollout)
                    toByteArray(printCompact(budgets)));
 }
 
+void noteLastInstances(const Store &store, const IsHostAlive &isAlive, Rollout &rollout)
+{
+    const std::vector<std::string> all = findLastInstances(store, isAlive, rollout.candidate.path);
+    const std::set<std::string_view> last(all.begin(), all.end());
+    std::vector<QByteArray> planned;
+    for (const ResourcePath &host : rollout.steps | std::views::join) {
+        if (last.contains(asStd(host.text())))
+            planned.push_back(host.text());
+    }
+    if (!planned.empty())
+        setCompact(rollout.otherMembers, "last_instances", JsonMember::Type::Array,
+                   printCompactArray(planned, jsonString));
+}
+
+/// A version stays held back after the instances that have refused it have left.
+bool isRefusedOrHeld(const Store &store, const IsHostAlive &isAlive, const Record &application)
+{
+    return std::ranges::any_of(instancesOf(store, isAlive, application.path()), [&](const Instance &instance) {
+        return instance.runs()
+            && (instance.versions.refuses(application) || instance.versions.turnFor(application) == TurnState::Held);
+    });
+}
+
 } // namespace
 
 std::optional<Problem> checkPreviousRollout(const RecordPointer &previous, const RecordVersion &base)
@@ -167,8 +191,7 @@ Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isA
                     .isUrgent = policy && start.options.isUrgent,
                     .client = caller.client,
                     .reason = caller.reason};
-    if (rollout.isCandidate(*start.base)
-        && (!start.options.retries || RefusalTally::of(store, isAlive, *start.base).refused == 0))
+    if (rollout.isCandidate(*start.base) && (!start.options.retries || !isRefusedOrHeld(store, isAlive, *start.base)))
         return Problem{409, "no-change", application.text() + " has this content already: there is nothing to try."};
     if (auto problem
         = policy && rollout.isUrgent ? checkEmergency(store, *policy, caller.client, caller.person) : std::nullopt)
@@ -181,6 +204,7 @@ Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isA
     rollout.waves = std::move(plan->waves);
     notePinsInRollout(store, *start.base, rollout);
     noteRestartBudgets(store, rollout);
+    noteLastInstances(store, isAlive, rollout);
     rollout.skipped = std::move(plan->skipped);
     rollout.oldClients = std::move(plan->oldClients);
     rollout.unproven = std::move(plan->unproven);

@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "config/rollout/rolloutstate.h"
+#include "config/text/names.h"
 #include "resource/policy.h"
 #include "rest/handlers/handlers.h"
 #include "rest/writes/httpwrite.h"
@@ -24,10 +26,37 @@ bool coversAnything(const Store &store, const Policy &policy)
                                    : !store.members(ResourcePath::applications(), first).records.empty();
 }
 
-/// Returns the warnings for a policy that has probably a typo. It would show only when it is too late.
-ApiWarnings warnOfPolicy(const Store &store, const Policy &policy)
+/// Compat(0.4.0): Returns the live hosts that a policy covers, and whose `nesoi run` ignores a restart budget.
+std::vector<std::string> findHostsWithoutTurns(const NodeContext &node, const Policy &policy)
 {
+    const std::vector<RecordPointer> covered = policy.covers.endsWith('*')
+        ? node.store.liveRecords(ResourceKind::Host, policy.covers.chopped(1))
+        : node.store.members(*ResourcePath::parse(policy.covers), {}).records;
+    std::vector<std::string> hosts;
+    for (const RecordPointer &host : covered) {
+        if (!topLevelMember(host->body(), host_attribute::budgetSupport).isNull()
+            || topLevelMember(host->body(), "using").isNull() || !node.liveness.isAlive(host->path()))
+            continue;
+        const PolicyPointer other = node.store.policyOf(host->path().collection());
+        if (!other || other->restartBudget || other->covers.size() <= policy.covers.size())
+            hosts.emplace_back(asStd(host->pathText()));
+    }
+    return hosts;
+}
+
+/// Returns the warnings for a policy that has probably a typo. It would show only when it is too late.
+ApiWarnings warnOfPolicy(const NodeContext &node, const Policy &policy)
+{
+    const Store &store = node.store;
     ApiWarnings warnings;
+    if (auto old = policy.restartBudget ? findHostsWithoutTurns(node, policy) : std::vector<std::string>();
+        !old.empty())
+        warnings.push_back(ApiWarning::of("old-instances",
+                                          "Instances with nesoi 0.4.0 or older take direct writes and reverts at once, "
+                                          "without regard to the restart budget. Upgrade nesoi on "
+                                              + listOf(old) + '.')
+                               .with("count", jsonNumber(old.size()))
+                               .with("host", old.front()));
     if (!coversAnything(store, policy))
         warnings.push_back(warningOf("unused-policy",
                                      "The policy protects nothing yet, because no "
@@ -57,7 +86,7 @@ std::optional<Response> putPolicy(const ApiCall &call)
     auto document = parseBody(call.node, *call.resource, call.request.body, documentLimits(call.node));
     auto write = prepareWrite(call, WriteRequest::Operation::Put, std::move(document));
     if (const auto policy = write ? Policy::parse(write->request.document.text) : std::nullopt)
-        write->request.warnings = warnOfPolicy(call.node.store, *policy);
+        write->request.warnings = warnOfPolicy(call.node, *policy);
     return submitWrite(std::move(write), call.request.isAlone);
 }
 

@@ -12,9 +12,13 @@
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
 #include "rollout/requests/reviews.h"
+#include "rollout/requests/rolloutplan.h"
 #include "store/recovery.h"
 
 #include <QStringBuilder>
+
+#include <algorithm>
+#include <iterator>
 
 namespace nesoi
 {
@@ -38,6 +42,18 @@ Response getApplication(const NodeContext &node, const Read &read)
     const bool showsState = !read.isOfFile && (response.status == 200 || response.status == 404);
     if (const auto time = showsState ? recoveryTimeOf(node.store, read.path) : std::nullopt)
         response.addField("Nesoi-Recovered-At", time->toUpdatedAt());
+    return response;
+}
+
+Response getProposalWithWarnings(const NodeContext &node, const Read &read)
+{
+    Response response = getRecord(node.store, read);
+    if (const RecordPointer record = node.store.find(read.path); record && response.status == 200) {
+        const auto isAlive = [&node](const ResourcePath &host) { return node.liveness.isAlive(host); };
+        ApiWarnings warnings = warnOfAuthor(node.store, *record);
+        std::ranges::move(warnOfLastInstances(node.store, isAlive, *record), std::back_inserter(warnings));
+        response.addWarnings(warnings);
+    }
     return response;
 }
 
@@ -79,8 +95,6 @@ Response getRecord(const Store &store, const Read &read)
     } else {
         response.body = record->shownBody();
         response.entityTag = std::move(tag);
-        if (path.kind() == ResourceKind::Proposal)
-            response.addWarnings(warnOfAuthor(store, *record));
     }
     if (path.kind()
         == ResourceKind::Application) // Also on a 404, because clients may subscribe before the resource exists.
@@ -122,6 +136,8 @@ std::optional<Response> evaluateRead(const NodeContext &node, const Read &read)
         return getApplication(node, read);
     if (!read.rolloutHost.isEmpty())
         return getForRolloutHost(node, read);
+    if (read.path.kind() == ResourceKind::Proposal)
+        return getProposalWithWarnings(node, read);
     if (read.path.isOfHooks())
         return node.store.holds(read.path) ? std::nullopt : std::optional(getHooks(node.store, read, {}));
     return read.path.isRecord() ? getRecord(node.store, read)

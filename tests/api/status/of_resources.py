@@ -112,6 +112,17 @@ class Applications(ResourceTest):
         entry = self.await_status("version-outdated")["version-outdated"]
         self.assertEqual(entry["details"], {"count": 3, "instances": 4, "host": "/srv/shop/web2"})
 
+    @needs("faketime")
+    def test_instances_that_wait_for_their_turn_are_not_overdue(self):
+        version = self.change()
+        for number in 1, 2, 3:
+            self.register(self.node, f"/srv/shop/web{number}", self.base, nesoi_late={"/app/shop": "waiting"},
+                          nesoi_turn={"/app/shop": {"version": version, "state": "waiting"}})
+        self.node.kill()
+        self.node.start(environment=clock_ahead(70))
+        details = self.await_status("version-outdated")["version-outdated"]["details"]
+        self.assertEqual((details["count"], details["host"]), (1, "/srv/shop/web4"))
+
     def test_attributes_of_another_shape_or_another_token_do_not_count(self):
         for number, odd in enumerate([7, ["/app/shop"], {"/app/shop": "v2"}, {"/app/shop": {"version": []}}]):
             self.node.put(f"/srv/odd/h{number}", {"endpoints": {}, "using": odd, "refused": odd})
