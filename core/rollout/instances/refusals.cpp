@@ -14,13 +14,37 @@ namespace nesoi
 namespace
 {
 
-/// Counts +1 for each application whose stored version the host has refused, and -1 for its other ones.
-void voteOnCompanions(const Store &store, const ReportedVersions::Map &reported, std::map<ResourcePath, qint64> &votes)
+bool isInCoveredService(const Store &store, const ResourcePath &host)
 {
-    for (const auto &[path, versions] : reported) {
-        if (const RecordPointer stored = store.find(path); stored && !versions.isOnlyWaiting())
-            votes[path] += versions.refuses(*stored) ? 1 : -1;
-    }
+    return bool(store.policyOf(host.collection()));
+}
+
+bool countsForRevert(const Store &store, const RefusalRule &rule, const ResourcePath &host)
+{
+    return !rule.needsPolicy || isInCoveredService(store, host);
+}
+
+bool blamesVersion(const RefusalRule &rule, const ReportedVersions &versions, const Record &application)
+{
+    const bool needsSecondTrial = versions.turnFor(application) >= TurnState::Suspected;
+    return versions.refuses(application) && (rule.isBlamed || !needsSecondTrial);
+}
+
+RefusalRule findRefusalRule(const Store &store, const Record &application, const std::vector<Instance> &instances)
+{
+    RefusalRule rule;
+    // These need not be alive, or other services would decide whenever production restarts or is cut off.
+    rule.needsPolicy = std::ranges::any_of(instances, [&](const Instance &instance) {
+        return (instance.isTrusted || instance.tokenRefusal) && isInCoveredService(store, instance.path);
+    });
+    const auto isReported = [&](TurnState state) {
+        return std::ranges::any_of(instances, [&](const Instance &instance) {
+            return instance.runs() && instance.versions.turnFor(application) == state
+                && countsForRevert(store, rule, instance.path);
+        });
+    };
+    rule.isBlamed = isReported(TurnState::Blamed) && !isReported(TurnState::Cleared);
+    return rule;
 }
 
 } // namespace
@@ -34,38 +58,69 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
 {
     const ResourcePath path = application.path();
     RefusalTally tally{.hosts = std::ssize(store.recordsMentioning(path, ResourceKind::Host))};
-    std::map<ResourcePath, qint64> votes;
     for (const Instance &instance : instancesOf(store, isAlive, path, {.filter = mayHaveRefusals})) {
+        tally.isOpen = tally.isOpen || instance.versions.refused >= application.time.toMicroseconds();
+        if (instance.runs() && instance.versions.refuses(application))
+            ++tally.refused;
+    }
+    if (tally.refused == 0)
+        return tally;
+    const std::vector<Instance> all = instancesOf(store, isAlive, path);
+    tally.rule = findRefusalRule(store, application, all);
+    for (const Instance &instance : all) {
         const ReportedVersions &versions = instance.versions;
-        tally.isOpen = tally.isOpen || versions.refused >= application.time.toMicroseconds();
-        if (!instance.runs() || !versions.refuses(application))
+        if (!instance.isTrusted || !countsForRevert(store, tally.rule, instance.path))
             continue;
-        ++tally.refused;
+        if (instance.state == InstanceState::Restarting)
+            tally.restarts.push_back(instance.since);
+        if (!instance.runs() || versions == ReportedVersions())
+            continue;
+        ++tally.instances;
+        tally.services.insert(instance.path.collection());
+        if (!blamesVersion(tally.rule, versions, application))
+            continue;
+        ++tally.blaming;
         if (versions.used == 0 || versions.used != application.replaces.toMicroseconds())
             continue;
         if (tally.returned++ == 0)
             tally.cause = instance.use->refusal.cause;
-        voteOnCompanions(store, ReportedVersions::parse(*instance.host), votes);
-    }
-    if (tally.refused == 0)
-        return tally;
-    for (const Instance &instance : instancesOf(store, isAlive, path)) {
-        if (instance.runs() && instance.versions != ReportedVersions()) {
-            ++tally.instances;
-            tally.services.insert(instance.path.collection());
-        } else if (instance.isTrusted && instance.state == InstanceState::Restarting) {
-            tally.restarts.push_back(instance.since);
-        }
-    }
-    for (const auto &[other, vote] : votes) {
-        if (vote > 0 && other != path)
-            tally.companions.push_back(other);
+        tally.returnedHosts.push_back(instance.host);
     }
     return tally;
 }
 
+std::vector<ResourcePath> RefusalTally::findCompanions(const Store &store, const IsHostAlive &isAlive,
+                                                       const Record &application, RefusalRule::Cache &rules) const
+{
+    const auto counts = [&](const Record &host, const ReportedVersions &versions, const Record &other) {
+        const auto [entry, isNew] = rules.try_emplace(other.path());
+        if (isNew)
+            entry->second = findRefusalRule(store, other, instancesOf(store, isAlive, other.path()));
+        return countsForRevert(store, entry->second, host.path()) && blamesVersion(entry->second, versions, other);
+    };
+    std::map<ResourcePath, qint64> votes;
+    for (const RecordPointer &host : returnedHosts) {
+        for (const auto &[path, versions] : ReportedVersions::parse(*host)) {
+            const RecordPointer other = store.find(path);
+            if (other && path != application.path() && !versions.isOnlyWaiting())
+                votes[path] += versions.refuses(*other) && counts(*host, versions, *other) ? 1 : -1;
+        }
+    }
+    std::vector<ResourcePath> companions;
+    for (const auto &[other, vote] : votes) {
+        if (vote > 0)
+            companions.push_back(other);
+    }
+    return companions;
+}
+
 bool RefusalTally::awaitsRestarts(const Store &store, const Record &application, qint64 now) const
 {
+    // Compat(0.4.0): Its instances leave only a tombstone while they restart, which does not name their applications.
+    const auto isCovered = [&](const RecordPointer &deleted) { return isInCoveredService(store, deleted->path()); };
+    if (!rule.needsPolicy && now < application.time.toMicroseconds() + Rollout::defaultTimeout
+        && std::ranges::any_of(guessRestarts(store, application.time), isCovered))
+        return true;
     // After these causes, the program has had the version first, so the other instances have had their time.
     if (cause == HostCause::Exit || cause == HostCause::Check)
         return false;

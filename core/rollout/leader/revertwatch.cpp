@@ -32,12 +32,25 @@ bool isChangeUnderWay(const Record &application, const RecordPointer &rollout, c
         || (proposal && proposalStateOf(proposal->body()) == ProposalState::Waiting);
 }
 
-QByteArray reasonForRevert(const Record &refused, const RefusalTally &tally)
+QByteArray reasonForRevert(const Record &refused, const RefusalTally &tally, bool hasCompanions)
 {
-    return QByteArray::number(tally.returned) + " of " + QByteArray::number(tally.instances)
+    constexpr qsizetype maxNamedHosts = 5;
+    const QByteArray sentence = QByteArray::number(tally.returned) + " of " + QByteArray::number(tally.instances)
         + " instances have refused the version " + refused.time.toUpdatedAt() + " by " + refused.client().toByteArray()
-        + (tally.companions.empty() ? "" : ", together with a change of another application")
+        + (hasCompanions ? ", together with a change of another application" : "")
         + " (cause: " + toByteArray(tally.cause.name()) + ").";
+    QByteArray reason = sentence;
+    QByteArrayList names;
+    for (const RecordPointer &host : tally.returnedHosts) {
+        names.append(host->path().text());
+        const qint64 rest = tally.returned - names.size();
+        const QByteArray more = rest > 0 ? QByteArray(" and " + QByteArray::number(rest) + " more") : QByteArray();
+        const QByteArray longer = sentence + " Hosts: " + names.join(", ") + more + '.';
+        if (names.size() > maxNamedHosts || longer.size() > maxReasonSize)
+            break;
+        reason = longer;
+    }
+    return reason;
 }
 
 } // namespace
@@ -128,7 +141,7 @@ std::optional<RevertWatch::Finding> RevertWatch::examine(const ResourcePath &app
         finding.refused.push_back(member.stored);
         std::ranges::copy(member.revert.basis, std::back_inserter(reverts.basis));
         reverts.writes.push_back(member.revert.writes.front());
-        for (const ResourcePath &companion : member.tally.companions) {
+        for (const ResourcePath &companion : member.companions) {
             if (seen.insert(companion).second)
                 open.push_back(&caseOf(companion, pass));
         }
@@ -142,14 +155,14 @@ const RevertWatch::Case &RevertWatch::caseOf(const ResourcePath &application, Pa
     Case &found = entry->second;
     if (isNew && found.stored) {
         found.tally = RefusalTally::of(m_store, m_isAlive, *found.stored);
-        if (2 * found.tally.refused > found.tally.instances)
+        if (2 * found.tally.blaming > found.tally.instances)
             found.obstacle = prepareRevert(found, pass);
     }
     return found;
 }
 
 /// Adds the write to Case::revert, or returns what prevents it. It does neither while it has to wait.
-std::optional<RevertObstacle> RevertWatch::prepareRevert(Case &refused, const Pass &pass)
+std::optional<RevertObstacle> RevertWatch::prepareRevert(Case &refused, Pass &pass)
 {
     const Record &stored = *refused.stored;
     if (revertTimeIn(stored.fields()))
@@ -176,7 +189,9 @@ std::optional<RevertObstacle> RevertWatch::prepareRevert(Case &refused, const Pa
         return problem->is("secret-destroyed") ? RevertObstacle::Secret : RevertObstacle::Schema;
 
     document->ticks = timeOfRevert(stored).ticks;
-    const QByteArray fields = withRevertTime(fieldsWithReason(reasonForRevert(stored, refused.tally)), pass.clusterNow);
+    refused.companions = refused.tally.findCompanions(m_store, m_isAlive, stored, pass.rules);
+    const QByteArray reason = reasonForRevert(stored, refused.tally, !refused.companions.empty());
+    const QByteArray fields = withRevertTime(fieldsWithReason(reason), pass.clusterNow);
     refused.revert.writes.push_back({.document = *std::move(document),
                                      .client = "nesoi",
                                      .fields = fields + printRevertedPins(stored, **replaced)});

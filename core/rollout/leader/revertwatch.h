@@ -78,6 +78,7 @@ private:
     struct Case {
         RecordPointer stored{};
         RefusalTally tally{};
+        std::vector<ResourcePath> companions{};
         std::optional<RevertObstacle> obstacle{};
         LeaderWrites revert{}; ///< Without a write unless the revert is due and possible.
     };
@@ -85,12 +86,13 @@ private:
         qint64 now;
         qint64 clusterNow;
         std::map<ResourcePath, Case> cases{};
+        RefusalRule::Cache rules{};
     };
 
     [[nodiscard]] RecordPointer findCovered(const ResourcePath &application) const;
     [[nodiscard]] std::optional<Finding> examine(const ResourcePath &application, Pass &pass, LeaderWrites &reverts);
     [[nodiscard]] const Case &caseOf(const ResourcePath &application, Pass &pass);
-    [[nodiscard]] std::optional<RevertObstacle> prepareRevert(Case &refused, const Pass &pass);
+    [[nodiscard]] std::optional<RevertObstacle> prepareRevert(Case &refused, Pass &pass);
     [[nodiscard]] std::optional<RecordPointer> replacedBy(const RecordPointer &stored, qint64 now);
 
     const Store &m_store;
