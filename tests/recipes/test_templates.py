@@ -41,7 +41,7 @@ class Nginx(RecipeTest):
             "listen ": f"listen {LOOPBACK}:"}))
         check = self.folder / "nginx-reloaded"
         check.write_text(recipe("guides/templates.md", "Notice a rejected reload",
-                                replace={"/var/log/nginx": self.folder}))
+                                replace={"/etc/nginx": self.folder, "/run/": f"{self.folder}/"}))
         check.chmod(0o755)
         wrapper = self.folder / "nginx"  # Replaces the paths that are compiled into nginx.
         wrapper.write_text(f'#!/bin/sh\nexec {program("nginx")} -e stderr -p {self.folder} "$@"\n')
@@ -49,7 +49,7 @@ class Nginx(RecipeTest):
         self.environment = {"PATH": f"{self.folder}:{self.nesoi.parent}:{os.environ['PATH']}",
                             "NESOI_NODE": ",".join(node.url for node in self.nodes)}
         put, self.command = recipe("guides/templates.md", "Keep nginx up to date", "nesoi run", {
-            "/etc/nginx": self.folder, "/var/log/nginx": self.folder, "port: 80": f"port: {self.port}",
+            "/etc/nginx": self.folder, "port: 80": f"port: {self.port}",
             "--srv proxy": "--srv proxy/one --ttl 4"}).split("\n", 1)
         self.assertEqual(self.run_beside("sh", "-c", put, environment=self.environment).wait(LIMIT), 0)
 
