@@ -240,7 +240,8 @@ class Chat(RecipeTest):
         node.put("/srv/shop/web1",
                  {"endpoints": {}, "using": {SHOP: good}, "refused": {SHOP: {"version": bad, "cause": "check"}}})
         self.await_text("Reverted: the last change of /app/shop: pool. "
-                        f"Reason: 1 of 1 instances have refused the version {bad} by admin (cause: check).")
+                        f"Reason: 1 of 1 instances have refused the version {bad} by admin (cause: check). "
+                        "Hosts: /srv/shop/web1.")
 
     def test_an_urgent_rollout_is_told_when_it_starts(self):
         node = self.start_leader(has_key=True)

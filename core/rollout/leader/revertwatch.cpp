@@ -3,6 +3,7 @@
 
 #include "rollout/leader/revertwatch.h"
 
+#include "config/text/names.h"
 #include "resource/policy.h"
 #include "rollout/records/failedpins.h"
 #include "rollout/records/proposal.h"
@@ -34,23 +35,20 @@ bool isChangeUnderWay(const Record &application, const RecordPointer &rollout, c
 
 QByteArray reasonForRevert(const Record &refused, const RefusalTally &tally, bool hasCompanions)
 {
-    constexpr qsizetype maxNamedHosts = 5;
-    const QByteArray sentence = QByteArray::number(tally.returned) + " of " + QByteArray::number(tally.instances)
+    constexpr size_t maxNamedHosts = 5;
+    QByteArray sentence = QByteArray::number(tally.returned) + " of " + QByteArray::number(tally.instances)
         + " instances have refused the version " + refused.time.toUpdatedAt() + " by " + refused.client().toByteArray()
         + (hasCompanions ? ", together with a change of another application" : "")
         + " (cause: " + toByteArray(tally.cause.name()) + ").";
-    QByteArray reason = sentence;
-    QByteArrayList names;
-    for (const RecordPointer &host : tally.returnedHosts) {
-        names.append(host->path().text());
-        const qint64 rest = tally.returned - names.size();
-        const QByteArray more = rest > 0 ? QByteArray(" and " + QByteArray::number(rest) + " more") : QByteArray();
-        const QByteArray longer = sentence + " Hosts: " + names.join(", ") + more + '.';
-        if (names.size() > maxNamedHosts || longer.size() > maxReasonSize)
-            break;
-        reason = longer;
+    std::vector<std::string> hosts;
+    std::ranges::transform(tally.returnedHosts, std::back_inserter(hosts),
+                           [](const RecordPointer &host) { return std::string(asStd(host->pathText())); });
+    for (size_t named = maxNamedHosts; named > 0; --named) {
+        QByteArray reason = sentence + " Hosts: " + toByteArray(listOf(hosts, named)) + '.';
+        if (reason.size() <= maxReasonSize)
+            return reason;
     }
-    return reason;
+    return sentence;
 }
 
 } // namespace
