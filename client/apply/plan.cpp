@@ -315,7 +315,8 @@ private:
         for (const ConfigValue &pin : list.at("secrets").children) {
             const std::string &name = pin.at("name").text;
             const std::string &latest = pin.at("latest").text;
-            const bool hasFailedHere = flagMember(pin, "latest_failed");
+            const bool hasFailedHere
+                = flagMember(pin, "latest_failed") || (m_nodes.isEmergency && flagMember(pin, "latest_suspected"));
             if (hasFailedHere)
                 m_failedVersions[latest] = path;
             if (!referred.contains(name) || !m_failedVersions.contains(latest)

@@ -18,7 +18,7 @@ namespace
 
 using SecretRows = std::vector<std::vector<std::string>>;
 
-/// Returns "/app/shop", "/app/shop (rollout)", "/app/shop (proposal)" or "/app/shop (instances)".
+/// Returns "/app/shop", perhaps with "(rollout)", "(proposal)", "(instances)" or "(fallback)".
 std::string describeSecretUse(const ConfigValue &use)
 {
     const std::string &application = use.at("application").text;

@@ -293,6 +293,12 @@ void SecretRotation::logNextSteps(int exitCode) const
             + (isShipped ? ", go back first, and then run: " : ": ") + destroy + m_latest);
     else if (isComplete && m_hiddenUses == 0 && m_oldHosts.empty() && !m_oldVersions.empty())
         log("Once you no longer need the old value for an undo or a revert: " + destroy + old);
+    else
+        return;
+    // The hosts may not have reported their probation yet.
+    log("That is refused while instances run that version, or keep it for their time of --fallback. To check: nesoi "
+        "secret list "
+        + m_name);
 }
 
 } // namespace

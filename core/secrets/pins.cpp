@@ -39,6 +39,14 @@ Problem asConflict(Problem problem)
     return problem;
 }
 
+PinSet pinsToPassOver(const Store &store, const Record &application, bool isEmergency)
+{
+    PinSet pins = failedPinsOf(store, application);
+    if (isEmergency) // No canary would notice a wrong value.
+        pins.merge(suspectedPinsOf(store, application));
+    return pins;
+}
+
 /// Chooses the pins of one write.
 class PinChooser
 {
@@ -49,7 +57,7 @@ public:
         , m_kept(secretPinsOf(document))
         , m_keptMarks(secretMarksOf(document))
         , m_base(base ? base->body() : QByteArrayView())
-        , m_failed(base && choice.takesLatest ? failedPinsOf(store, *base) : PinSet())
+        , m_failed(base && choice.takesLatest ? pinsToPassOver(store, *base, choice.isEmergency) : PinSet())
     {
         m_kept.merge(secretPinsIn(m_base));
         m_keptMarks.merge(secretMarksIn(m_base));
@@ -265,10 +273,10 @@ Result<Document, Problem> pinSecrets(const Store &store, Document application, c
     return withPins(application, pins);
 }
 
-SecretPins failedLatestVersions(const Store &store, const Record &application)
+SecretPins failedLatestVersions(const Store &store, const Record &application, bool isEmergency)
 {
     SecretPins versions;
-    for (const std::string &pin : failedPinsOf(store, application)) {
+    for (const std::string &pin : pinsToPassOver(store, application, isEmergency)) {
         const std::string name = pin.substr(0, pin.find(':'));
         if (const std::string latest = latestSecretVersion(store, name); pin.ends_with(':' + latest))
             versions[name] = latest;

@@ -19,6 +19,7 @@ namespace nesoi
 struct PinChoice {
     SecretPins given{}; ///< Ids and marks. An empty one makes the reference ordinary text.
     bool takesLatest = false;
+    bool isEmergency = false;
     bool hasSecrets = false; ///< The node has a secrets key, or a secret.
     bool isLenient = false; ///< A new reference to a secret that does not exist is ordinary text.
     bool ignoresOldInstances = false;
@@ -37,7 +38,7 @@ struct PinChoice {
                                                    const PinChoice &choice);
 
 /// Returns the latest versions that PinChoice::takesLatest passes over, because they have failed for this application.
-[[nodiscard]] SecretPins failedLatestVersions(const Store &store, const Record &application);
+[[nodiscard]] SecretPins failedLatestVersions(const Store &store, const Record &application, bool isEmergency);
 
 /// Returns whether the configuration in the text of an application has `nesoi-secret(` in a key, or without a name.
 [[nodiscard]] bool hasMalformedReference(QByteArrayView text);
@@ -51,6 +52,7 @@ struct SecretUse {
         Stored,
         Running, ///< The pin is in an earlier configuration, which live instances still run.
         Unconfirmed, ///< They have a later file, but nothing has told their programs.
+        Fallback, ///< They return to that configuration if the present one fails its probation.
     };
 
     ResourcePath path; ///< Of the application, the rollout or the proposal.

@@ -17,27 +17,30 @@ namespace nesoi
 namespace
 {
 
-constexpr size_t maxRunningVersions = 64; ///< Of one application. Hosts can name any number of them.
+constexpr size_t maxRunningVersions = 64; ///< Of one application and kind. Hosts can name any number of them.
 
-using RunningVersions = std::set<std::pair<SecretUse::Kind, qint64>>; ///< With their times.
+using RunningVersions = std::map<std::pair<ResourcePath, SecretUse::Kind>, std::set<qint64>>;
 
-/// Returns the versions that instances run and that are not the stored ones, by their applications.
-std::map<ResourcePath, RunningVersions> findRunningVersions(const Store &store, const RunningPinsQuery &query)
+/// Returns the times of the versions that instances need besides the stored ones, by application and kind of use.
+RunningVersions findRunningVersions(const Store &store, const RunningPinsQuery &query)
 {
-    std::map<ResourcePath, RunningVersions> running;
+    RunningVersions running;
     const auto add = [&](const Instance &instance, const ResourcePath &application, SecretUse::Kind kind, qint64 time) {
         const RecordPointer stored = time == 0 ? RecordPointer() : store.findIncludingTombstone(application);
         if (stored && stored->time.toMicroseconds() != time && instance.mayRead(store, application)
-            && running[application].size() < maxRunningVersions)
-            running[application].emplace(kind, time);
+            && running[{application, kind}].size() < maxRunningVersions)
+            running[{application, kind}].insert(time);
     };
     for (const ResourcePath &subject : query.applications.value_or(std::set{ResourcePath::services()})) {
         for (const Instance &instance : instancesOf(store, query.isAlive, subject)) {
-            if (!instance.isAlive())
+            // One that is restarting or unhealthy has only a report, and is the most likely to fall back.
+            if (!instance.isAlive() && (!instance.report || hasExited(instance.state)))
                 continue;
-            for (const auto &[application, versions] : ReportedVersions::parse(*instance.host)) {
+            for (const auto &[application, versions] : ReportedVersions::parse(instance.attributes())) {
                 add(instance, application, SecretUse::Kind::Running, versions.used);
                 add(instance, application, SecretUse::Kind::Unconfirmed, versions.confirmed.value_or(0));
+                for (const qint64 fallback : versions.fallbacks)
+                    add(instance, application, SecretUse::Kind::Fallback, fallback);
             }
         }
     }
@@ -66,8 +69,9 @@ Result<std::vector<RecordPointer>, StorageError> readRunningVersion(HistoryReade
 Result<SecretUses, StorageError> findRunningPins(HistoryAccess &access, const RunningPinsQuery &query)
 {
     SecretUses uses;
-    for (const auto &[application, moments] : findRunningVersions(access.store, query)) {
-        for (const auto &[kind, moment] : moments) {
+    for (const auto &[key, moments] : findRunningVersions(access.store, query)) {
+        const auto &[application, kind] = key;
+        for (const qint64 moment : moments) {
             const auto reader = access.reader();
             const auto records = reader ? readRunningVersion(**reader, application, moment) : reader.error();
             if (!records)

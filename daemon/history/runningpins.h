@@ -21,8 +21,8 @@ struct RunningPinsQuery {
 
 class HistoryAccess;
 
-/// Returns the pins of the configurations that live instances run instead of the stored ones. A host names only the
-/// version of its configuration, so this reads the node's own history. Call it on the thread "history".
+/// Returns the pins of the configurations that instances run instead of the stored ones, or may fall back to. A host
+/// names only their versions, so this reads the node's own history. Call it on the thread "history".
 [[nodiscard]] Result<SecretUses, StorageError> findRunningPins(HistoryAccess &access, const RunningPinsQuery &query);
 
 } // namespace nesoi

@@ -230,6 +230,34 @@ class FailedPins(FolderTest):
         self.apply(0)
         self.assertEqual(self.pin(), latest)
 
+    def test_an_emergency_takes_a_pin_that_was_rolled_back_only_if_it_names_it(self):
+        latest = self.store()
+        self.write(FILE.encode() + b"a: 1\n")
+        self.fail_rollout("apply", self.files, "--rollout")
+        self.assertIn(f"--to {latest}", self.apply(0, "--strict", *EMERGENCY).stderr)
+        self.fail_rollout("set", SHOP, "a=2", "--rollout")
+        put = self.admin(0, "put", f"{SHOP}/config?pin=latest", self.files / "shop.yaml", *EMERGENCY)
+        self.assertIn(f"--to {latest}", put.stderr)
+        self.assertEqual(self.pin(), self.good)
+        self.admin(0, "secret", "rotate", "db", "--to", latest, *EMERGENCY)
+        self.assertEqual((self.pin(), self.apply(0, *EMERGENCY).stderr), (latest, ""))
+
+    def test_a_fallback_is_in_use_until_its_instance_exits(self):
+        old = self.node.get(SHOP)["updated_at"]
+        self.assertIn("--fallback", self.admin(0, "secret", "rotate", "db", *EMERGENCY, text="new").stderr)
+        using = {"using": {SHOP: self.node.get(SHOP)["updated_at"]}}
+        for number in range(64):  # Other kinds of uses have their own limits.
+            self.node.put(f"/srv/a/{number}", using | {
+                "endpoints": {}, "nesoi_unconfirmed": {SHOP: f"2020-01-01 00:00:00.{number:06}"}})
+        for state in "restarting", "unhealthy", "stopped":
+            self.node.put("/srv/shop/web9/health", using | {
+                "nesoi_state": state, "detail" if state == "unhealthy" else "reason": "So it is.",
+                "nesoi_fallback": {SHOP: [old]}, "nesoi_unconfirmed": {SHOP: old}})
+            is_used = state != "stopped"
+            self.assertEqual(f"{SHOP} (fallback)" in self.admin(0, "secret", "list", "db").stdout, is_used)
+            result = self.admin(int(is_used), "secret", "destroy", "db", self.good)
+            self.assertEqual("probation" in result.stderr, is_used)
+
     def test_a_version_is_in_use_while_an_instance_runs_it(self):
         instance = self.start_instance("web1", "true", "--verify", "grep -q good")
         self.admin(0, "secret", "rotate", "db", *EMERGENCY, text="typo")

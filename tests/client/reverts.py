@@ -196,6 +196,20 @@ class Reverts(PolicyTest):
         self.await_reverted("shop_url")
         self.assertEqual(self.node.get("/app/shop_url")["nesoi_secrets"]["db|url"], "resolved")
 
+    def test_an_emergency_does_not_pin_a_password_that_was_reverted_with_an_edit(self):
+        def rotate(number: int) -> dict:
+            document = {"name": "shop_db", "config": ["nesoi-secret(db)", number]}
+            return self.ask("admin", 200, "PUT", "/app/shop_db?pin=latest", document, EMERGENCY).json()
+
+        good = self.ask("admin", 201, "PUT", "/secrets/db", b"good").json()["version"]
+        first = self.write("shop_db", "nesoi-secret(db)")
+        self.ask("admin", 201, "PUT", "/secrets/db", b"bad")
+        self.report("db/a", shop_db=(first, rotate(1)["updated_at"]))
+        self.ask("admin", 200, "PATCH", "/srv/db/a", {"nesoi_secrets": 1})
+        self.protect(auto_revert=True)
+        self.await_reverted("shop_db")
+        self.assertEqual(rotate(2)["nesoi_secrets"], {"db": good})
+
     def test_a_gap_in_the_history_prevents_it(self):
         self.node = self.start_with_key("--history-size", 0)
         self.report("shop/web1", shop=(self.write("shop", 1), self.write("shop", 2)))

@@ -19,6 +19,7 @@ namespace
 {
 
 constexpr size_t maxFailedPins = 1024;
+constexpr const char *suspectedPinSuffix = ":suspected"; ///< In RecordTag::RevertedPins; 0.4.0 skips such entries.
 
 PinSet pinSetOf(const ConfigValue &application)
 {
@@ -26,6 +27,12 @@ PinSet pinSetOf(const ConfigValue &application)
     for (const auto &[name, id] : secretPinsOf(application))
         pins.insert((name + ':').append(id));
     return pins;
+}
+
+PinSet pinSetInText(QByteArrayView application)
+{
+    const bool hasPins = application.contains(QByteArrayView(secretPinsMember));
+    return hasPins ? pinSetOf(parseJsonOrNull(asStd(application))) : PinSet();
 }
 
 PinSet pinSetIn(const Record &rollout, QByteArrayView key)
@@ -118,14 +125,27 @@ PinSet pinsFailedInRollouts(const Store &store, const Record &application)
     return failed;
 }
 
+PinSet revertedPinsOf(const Record &application, const QByteArray &suffix)
+{
+    PinSet pins;
+    for (const QByteArray &entry :
+         recordFieldIn(application.fields(), RecordTag::RevertedPins).toByteArray().split(' ')) {
+        const QByteArray pin = entry.endsWith(suffix) ? entry.chopped(suffix.size()) : QByteArray();
+        if (const QByteArrayList parts = pin.split(':'); parts.size() == 2 && ResourcePath::isName(parts.front()))
+            pins.insert(pin.toStdString());
+    }
+    return pins;
+}
+
 } // namespace
 
 QByteArray printRevertedPins(const Record &refused, const Record &previous)
 {
     constexpr qsizetype maxSize = 1024;
     QByteArray list = recordFieldIn(refused.fields(), RecordTag::RevertedPins).toByteArray();
-    for (const std::string &pin : rotatedPinsOf(previous, refused.body()))
-        list.prepend(toByteArray(pin + ' '));
+    const char *suffix = rotatedPinsOf(previous, refused.body()).empty() ? suspectedPinSuffix : "";
+    for (const std::string &pin : withoutPins(pinSetInText(refused.body()), pinSetInText(previous.body())))
+        list.prepend(toByteArray(pin + suffix + ' '));
     list.truncate(list.left(maxSize).lastIndexOf(' ') + 1);
     return list.isEmpty() ? list : printRecordField(RecordTag::RevertedPins, list);
 }
@@ -133,12 +153,25 @@ QByteArray printRevertedPins(const Record &refused, const Record &previous)
 PinSet failedPinsOf(const Store &store, const Record &application)
 {
     PinSet failed = pinsFailedInRollouts(store, application);
-    for (const QByteArray &pin :
-         recordFieldIn(application.fields(), RecordTag::RevertedPins).toByteArray().split(' ')) {
-        if (const QByteArrayList parts = pin.split(':'); parts.size() == 2 && ResourcePath::isName(parts.front()))
-            failed.insert(pin.toStdString());
+    failed.merge(revertedPinsOf(application, {}));
+    return failed.empty() ? failed : withoutPins(failed, pinSetInText(application.body()));
+}
+
+PinSet suspectedPinsOf(const Store &store, const Record &application)
+{
+    PinSet suspected = revertedPinsOf(application, suspectedPinSuffix);
+    if (const RecordPointer rollout = store.find(application.path().part(ResourceKind::Rollout))) {
+        suspected.merge(pinSetIn(*rollout, "suspected_pins"));
+        const std::optional<RolloutState> state = rolloutStateOf(rollout->body());
+        if (state == RolloutState::TakenBack || state == RolloutState::Aborted)
+            suspected.merge(pinSetInText(nestedValueIn(rollout->body(), "application")));
     }
-    return failed.empty() ? failed : withoutPins(failed, pinSetOf(parseJsonOrNull(asStd(application.body()))));
+    const SecretPins own = suspected.empty() ? SecretPins() : secretPinsOf(parseJsonOrNull(asStd(application.body())));
+    std::erase_if(suspected, [&own](const std::string &pin) {
+        const auto kept = own.find(pin.substr(0, pin.find(':')));
+        return kept == own.end() || pin.ends_with(':' + kept->second);
+    });
+    return suspected;
 }
 
 void notePinsInRollout(const Store &store, const Record &base, Rollout &rollout)
@@ -146,6 +179,7 @@ void notePinsInRollout(const Store &store, const Record &base, Rollout &rollout)
     PinSet failed = failedPinsOf(store, base);
     failed.merge(undonePinsOf(store, base.path(), rollout.candidate.text));
     setPinList(store, rollout, "failed_pins", failed);
+    setPinList(store, rollout, "suspected_pins", withoutPins(suspectedPinsOf(store, base), failed));
     setPinList(store, rollout, "rotated_pins", rotatedPinsOf(base, rollout.candidate.text));
 }
 

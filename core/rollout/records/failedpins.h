@@ -20,11 +20,16 @@ using PinSet = std::set<std::string>; ///< Each has the form NAME:VERSION.
 /// Returns the pins that have failed for an application, and that it does not have.
 [[nodiscard]] PinSet failedPinsOf(const Store &store, const Record &application);
 
+/// Returns the pins of changes that were rolled back or reverted, perhaps for another cause, and that would replace
+/// those of the application.
+[[nodiscard]] PinSet suspectedPinsOf(const Store &store, const Record &application);
+
 /// Returns the last part of Record::fields() for a revert. If the two versions differ only in their pins, those of the
-/// refused one have failed, too. A Batch passes this field on to later versions.
+/// refused one have failed, too. Otherwise they are suspected. A Batch passes this field on to later versions.
 [[nodiscard]] QByteArray printRevertedPins(const Record &refused, const Record &previous);
 
-/// Gives a new rollout the fields `rotated_pins` and `failed_pins`. base: the application that it changes.
+/// Gives a new rollout the fields `rotated_pins`, `failed_pins` and `suspected_pins`.
+/// base: the application that it changes.
 void notePinsInRollout(const Store &store, const Record &base, Rollout &rollout);
 
 } // namespace nesoi

@@ -5,6 +5,7 @@
 
 #include "resource/application.h"
 #include "rest/access/accesscontrol.h"
+#include "rest/access/requestnote.h"
 #include "rest/handlers/applicationhandler.h"
 #include "rest/handlers/patchhandler.h"
 #include "rest/read.h"
@@ -16,6 +17,7 @@
 #include "store/batch.h"
 #include "store/entitytag.h"
 #include "store/exportdocument.h"
+#include "store/recordfields.h"
 
 #include <utility>
 
@@ -56,6 +58,8 @@ Result<Document, Problem> asWritten(const ApiCall &call, Result<Document, Proble
         return application.error();
     PendingWrite write = beginWrite(call, PendingWrite::Way::Request, application->path);
     write.request.document = *std::move(application);
+    if (claimsEmergency(call.request))
+        write.request.fields = withEmergency({});
     if (auto problem = write.check(PendingWrite::Stage::Pins))
         return *std::move(problem);
     return std::move(write.request.document);

@@ -79,13 +79,15 @@ void destroyUnlessRunning(const ApiCall &call, const std::shared_ptr<PendingWrit
         if (!uses)
             return Response::refusal(uses.error());
         for (const SecretUse &use : (*uses)[std::string(asStd(write->path().collection().name()))]) {
-            if (use.kind == SecretUse::Kind::Running && use.version == asStd(write->path().name()))
-                return Response::of(
-                    {409, "secret-in-use",
-                     "Live instances of "
-                         + (mayRead(write->access, use.path.text()) ? use.path.text() : "an application")
-                         + " still run a configuration with this version, which may be the only one that works: see "
-                           "nesoi status, or add --force (with curl, ?force=true)."});
+            if (use.kind == SecretUse::Kind::Unconfirmed || use.version != asStd(write->path().name()))
+                continue;
+            const QByteArray user = mayRead(write->access, use.path.text()) ? use.path.text() : "an application";
+            const char *why = use.kind == SecretUse::Kind::Running
+                ? " still run a configuration with this version, which may be the only one that works: see nesoi status"
+                : " fall back to this version if their new configuration fails its probation: wait until their time of "
+                  "--fallback has passed and they are healthy";
+            return Response::of({409, "secret-in-use",
+                                 "Live instances of " + user + why + ", or add --force (with curl, ?force=true)."});
         }
         return submitWrite(std::move(*write), false);
     };

@@ -50,7 +50,8 @@ std::optional<QJsonObject> describeSecret(const Store &store, const TokenPointer
     qint64 hidden = 0;
     std::map<std::string, QJsonArray, std::less<>> unconfirmed; // By the versions.
     for (const SecretUse &use : uses) {
-        const QByteArray path = use.path.text() + (use.kind == SecretUse::Kind::Running ? "/instances" : "");
+        const QByteArray path = use.path.text() + (use.kind == SecretUse::Kind::Running ? "/instances" : "")
+            + (use.kind == SecretUse::Kind::Fallback ? "/fallback" : "");
         if (!mayRead(access, use.path.text()))
             hidden += use.kind == SecretUse::Kind::Unconfirmed ? 0 : 1;
         else if (use.kind == SecretUse::Kind::Unconfirmed)
@@ -92,7 +93,8 @@ SecretUses withRunningPins(SecretUses uses, const SecretUses &running)
     for (const auto &[name, ofSecret] : running) {
         for (const SecretUse &use : ofSecret) {
             const auto isSame = [&use](const SecretUse &other) {
-                return other.version == use.version && other.path.subject() == use.path;
+                return other.version == use.version && other.path.subject() == use.path
+                    && (other.kind != SecretUse::Kind::Unconfirmed || use.kind == other.kind);
             };
             if (std::ranges::none_of(uses[name], isSame))
                 uses[name].push_back(use);
@@ -158,7 +160,8 @@ std::optional<Response> getSecretsOfApplication(const ApiCall &call)
     if (!application)
         return notFound(*call.resource);
     SecretPins pins = secretPinsIn(application->body());
-    const SecretPins failed = failedLatestVersions(store, *application);
+    const SecretPins failed = failedLatestVersions(store, *application, false);
+    const SecretPins suspected = failedLatestVersions(store, *application, true);
     QJsonArray secrets;
     for (const std::string &name : secretsReferredBy(parseJsonOrNull(asStd(application->body())))) {
         const std::string latest = latestSecretVersion(store, name);
@@ -168,6 +171,8 @@ std::optional<Response> getSecretsOfApplication(const ApiCall &call)
                         {u"state"_s, stateOfPin(store, name, pins[name], latest)}};
         if (failed.contains(name))
             pin[u"latest_failed"_s] = true;
+        else if (suspected.contains(name))
+            pin[u"latest_suspected"_s] = true;
         secrets.append(pin);
     }
     return Response{.body = toText({{u"secrets"_s, secrets}})};

@@ -124,7 +124,7 @@ ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArra
     const RecordPointer stored
         = newSchema.isEmpty() ? findReadableSchema(store, call.access, document.path) : RecordPointer();
     const QByteArrayView schema = stored ? stored->body() : newSchema;
-    ApiWarnings warnings = warnOfFailedPins(store, document, call.target.values("pin"));
+    ApiWarnings warnings = warnOfFailedPins(store, document, call.target.values("pin"), claimsEmergency(call.request));
     if (auto refusal = warnOfRefusedBase(call.node, document))
         warnings.insert(warnings.begin(), *std::move(refusal));
     if (hasMalformedReference(document.text) && hasSecrets(call.node))

@@ -94,12 +94,13 @@ Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values)
     return choice;
 }
 
-ApiWarnings warnOfFailedPins(const Store &store, const Document &application, const QByteArrayList &values)
+ApiWarnings warnOfFailedPins(const Store &store, const Document &application, const QByteArrayList &values,
+                             bool isEmergency)
 {
     const auto choice = parsePinChoice(values);
     const RecordPointer base = choice && choice->takesLatest ? store.find(application.path) : RecordPointer();
     ApiWarnings warnings;
-    for (const auto &[name, id] : base ? failedLatestVersions(store, *base) : SecretPins()) {
+    for (const auto &[name, id] : base ? failedLatestVersions(store, *base, isEmergency) : SecretPins()) {
         const QByteArray secret = toByteArray(name);
         const QByteArray warning = "The pin of the secret " + secret
             + " is kept, because the rollout of its latest version was rolled back. To try it again: nesoi secret "
@@ -137,6 +138,7 @@ std::optional<Problem> choosePins(PendingWrite &write)
     auto choice = parsePinChoice(write.pins);
     if (!choice)
         return choice.error();
+    choice->isEmergency = isEmergency(request.fields);
     choice->isLenient = write.way == PendingWrite::Way::Import;
     choice->ignoresOldInstances = ignoresOldInstances(write);
     const Document sent = request.document;

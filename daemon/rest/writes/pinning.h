@@ -22,7 +22,7 @@ namespace nesoi
 
 /// Returns a warning for each secret whose latest version ?pin=latest does not give to this application.
 [[nodiscard]] ApiWarnings warnOfFailedPins(const Store &store, const Document &application,
-                                           const QByteArrayList &values);
+                                           const QByteArrayList &values, bool isEmergency);
 
 /// Compat(0.3.0): Refuses the dry run of its `secret rotate` if each reference to the secret has an encoding. That
 /// client would see no change, and report the rotation as done. values: those of ?pin.
