@@ -275,6 +275,8 @@ private Q_SLOTS:
     }
 };
 
+QTEST_APPLESS_MAIN(TestBatchGate)
+
 } // namespace tst_batchgate
 
 #include "tst_batchgate.moc"
