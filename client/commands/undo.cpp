@@ -15,6 +15,7 @@
 #include "net/copies.h"
 #include "net/historypages.h"
 #include "net/refusal.h"
+#include "net/refusedapplications.h"
 #include "net/resourcechanges.h"
 #include "net/watchposition.h"
 #include "rollout/rolloutstart.h"
@@ -110,7 +111,7 @@ int UndoCommand::run()
         return reportMissingVersion(exists);
     if (exists && current.etag.empty())
         return logUnexpectedResponse("has no ETag");
-    if (hasEarlierText(current)) {
+    if (hasEarlierText(current) && !overridesHold(m_common.nodes, m_path)) {
         printBody(m_common.printsJson ? current.body : "Nothing differs.\n");
         return m_options.isDryRun ? Success : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
     }

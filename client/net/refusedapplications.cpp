@@ -5,6 +5,8 @@
 #include "base/document.h"
 #include "config/status/statustype.h"
 
+#include <algorithm>
+
 namespace nesoi
 {
 
@@ -20,6 +22,16 @@ Result<std::set<std::string>, HttpResponse> findRefusedApplications(Nodes &nodes
             refused.insert(entry.at("path").text);
     }
     return refused;
+}
+
+bool overridesHold(Nodes &nodes, const std::string &path)
+{
+    if (!nodes.isEmergency)
+        return false;
+    const ConfigValue status = parseResponse(sendAndWait(nodes, comparisonRequest("/status?path=" + path)).body);
+    return std::ranges::any_of(status.at("entries").children, [](const ConfigValue &entry) {
+        return flagMember(entry.at("details"), "restart_budget");
+    });
 }
 
 } // namespace nesoi

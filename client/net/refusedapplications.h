@@ -15,4 +15,7 @@ namespace nesoi
 /// failed. path: an application, or "/app".
 Result<std::set<std::string>, HttpResponse> findRefusedApplications(Nodes &nodes, const std::string &path);
 
+/// Returns whether --emergency must store an unchanged application again, because a restart budget holds it back.
+bool overridesHold(Nodes &nodes, const std::string &path);
+
 } // namespace nesoi

@@ -393,7 +393,7 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
     candidate.base = current;
     const std::string path = "/app/" + candidate.application;
     if (hasCandidate(current, candidate)) {
-        if (options.retries)
+        if (options.retries || overridesHold(nodes, path))
             return startRollout(nodes, candidate, options);
         if (const auto refused = findRefusedApplications(nodes, path); refused && !refused->empty())
             log("Instances have refused the stored version. To try it again: nesoi rollout " + path + " FILE --retry");

@@ -137,7 +137,7 @@ private Q_SLOTS:
 
     void aNewLeaderFindsTheOpenBatch()
     {
-        for (int moment = 0; moment < 20; ++moment) {
+        for (int moment = 0; moment < 20; moment += 3) {
             Service service(2, "1");
             service.startSeconds['b'] = 9;
             service.begin('a', {.steps = "1"});

@@ -65,7 +65,8 @@ class RestartBudgets(PolicyTest):
             return "Nesoi-Restart-Budget" in response.fields
 
         for line in ("undo /app/shop", f"put /app/shop/config {file}", "set /app/shop pool=30",
-                     f"rollout /app/shop {file}", f"import {export}", f"apply {self.folder}/repository"):
+                     f"rollout /app/shop {self.folder}/repository/app/shop.yaml",
+                     f"import {export}", f"apply {self.folder}/repository"):
             self.assertTrue(takes_turns(f"put /app/shop/config {file}"))
             self.assertFalse(takes_turns(f"{line} --emergency --reason outage"), line)
         self.assertNotIn("emergency", json.dumps([self.node.get("/app/shop/history"), self.node.get("/status")]))
@@ -80,20 +81,29 @@ class RestartBudgets(PolicyTest):
         self.assertEqual(self.run_line("approve /app/shop --yes", "dev").stderr.count(f"{LAST}web1"), 1)
         self.await_record(ROLLOUT, state="running", last_instances=["/srv/shop/web1"])
 
-    def test_a_hold_outlasts_its_canaries_and_the_advice_works(self):
+    def entries(self) -> list[dict]:
+        return self.node.get("/status?path=/app/shop")["entries"]
+
+    def hold_back(self) -> str:
+        """Stores a version whose canaries have left, and returns it."""
         self.run_line(BUDGET)
         version = self.ask("ci", 200, "PUT", "/app/shop/config", NEW).json()["updated_at"]
         for number in range(1, 5):
             self.register(self.node, f"/srv/shop/web{number}", self.base, nesoi_late={"/app/shop": "held-back"},
                           nesoi_turn={"/app/shop": {"version": version, "state": "held"}})
+        eventually("the status shows the hold", lambda: "held back from 4 of 4" in str(self.entries()))
+        return version
 
-        def entries() -> list[dict]:
-            return self.node.get("/status?path=/app/shop")["entries"]
+    def test_an_emergency_stores_a_version_again_that_is_held_back(self):
+        for line in f"rollout /app/shop {self.write_file()}", "undo /app/shop '{}'":
+            self.run_line(line.format(self.hold_back()) + " --emergency --reason outage")
+            eventually("the hold has ended", lambda: not self.entries())
 
-        eventually("the status shows the hold", lambda: "held back from 4 of 4" in str(entries()))
+    def test_a_hold_outlasts_its_canaries_and_the_advice_works(self):
+        self.hold_back()
         undo = f"undo /app/shop '{self.base}'"
-        self.assertIn(undo, entries()[0]["next_step"])
+        self.assertIn(undo, self.entries()[0]["next_step"])
         self.run_line(f"rollout /app/shop {self.write_file()} --retry --no-wait")
         self.await_record(ROLLOUT, state="running", restart_budgets={"/srv/shop": "25%"})
         self.run_line(undo)
-        eventually("the hold has ended", lambda: not entries())
+        eventually("the hold has ended", lambda: not self.entries())
