@@ -443,8 +443,9 @@ void Controller::judgeStop(Time now)
 {
     const RefusedVersion failure{HostCause::Check, "It was stopped while its health check was failing."};
     for (Ledger &ledger : m_ledgers) {
+        const bool isCanary = ledger.turn().reason() == TurnReason::Budget && ledger.turn().place().isUntried;
         if (isRunning() && !isHealthy())
-            ledger.blame(failure, Ledger::Kind::Candidate, now);
+            ledger.blame(failure, isCanary ? Ledger::Kind::Late : Ledger::Kind::Candidate, now);
     }
 }
 

@@ -49,6 +49,7 @@ public:
         int retries = 0; ///< Calls of retrySuspect()
         int retrials = 0; ///< How often it was Reopened
         std::optional<Duration> healthyFor{}; ///< The longest time after which the program was still healthy with it
+        Time restsUntil{}; ///< No failing check of the earlier version acquits it before this time.
     };
     struct Transition {
         VersionState from;

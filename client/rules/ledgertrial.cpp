@@ -15,6 +15,8 @@ namespace
 {
 
 constexpr std::chrono::seconds maxReloadTime{30}; ///< How long a running program may keep a candidate that was replaced
+/// A version that exits again after its acquittal is worse than one that only fails its check.
+constexpr std::chrono::minutes restAfterExit{5};
 
 bool hasFailedReload(const Ledger::Entry &entry, VersionState state)
 {
@@ -237,6 +239,8 @@ bool Ledger::blame(const RefusedVersion &failure, Kind lastKind, Time now)
         proveOriginal();
     if (entry->kind == Kind::Stored && !has(Proven))
         return false;
+    if (entry->state == Acquitted && failure.cause == HostCause::Exit)
+        positionOf(*entry)->restsUntil = now + restAfterExit;
     fail(*entry, entry->kind == Kind::Candidate && !isReload ? FailsFinally : Fails, failure);
     settle();
     return true;
@@ -269,6 +273,7 @@ bool Ledger::acquit(const RefusedVersion &failure, Time now)
             ? hasFailedReload(entry, Suspect)
             : (dependsOnEarlier(entry) && isReturning()) || isEarlyExit;
         if (!isCleared || entry.kind == Kind::Candidate || !isOfProgram(entry.failure)
+            || (failure.cause == HostCause::Check && now < entry.restsUntil)
             || stateAfter(entry.state, EarlierFails) == entry.state)
             continue;
         const bool isAvailable

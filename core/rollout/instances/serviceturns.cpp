@@ -98,7 +98,7 @@ void ServiceTurns::Change::count(const Member &member, const ReportedVersions &v
     if ((turn == Passed || turn == Cleared)
         && (isAlive || member.isChanging || instance.state == InstanceState::Stopped))
         first.hasPassed = trials.hasPassed = true;
-    if (isAlive ? isTrying : member.isChanging && (isTrying || refuses))
+    if (isAlive ? isTrying : member.isChanging && (isTrying || refuses || member.seenAt != now))
         first.isRunning = second.isRunning = true;
 
     // A refusal counts once the earlier version has worked. A version can also take its instance down with it.
