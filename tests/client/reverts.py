@@ -86,13 +86,14 @@ class Reverts(PolicyTest):
     def test_a_change_that_crashes_after_its_promotion_is_reverted_with_its_pin(self):
         self.start_fleet()
         self.nesoi_as("admin", "policy", "set", "prod", "--covers", "/app/shop", "--auto-revert")
-        self.nesoi_as("admin", "secret", "rotate", "db", "--bake", 0, "--max-unavailable", "100%", text="bad")
+        self.nesoi_as("admin", "secret", "rotate", "db", "--bake", 3, "--max-unavailable", "100%", text="bad")
         self.await_starts(HOSTS, "good", "bad")
         (self.folder / "bad").touch()
         self.await_reverted("shop")
         self.start_instance("web4")
         self.await_starts(("web4",), "good")
-        self.await_starts(HOSTS, "good", "bad", "good")
+        self.await_starts(HOSTS[:1], "good", "bad", "good", "bad", "good")
+        self.await_starts(HOSTS[1:], "good", "bad", "good")
         self.assertRegex(self.nesoi_as("dev", "history", "/app/shop"),
                          r"automatic revert.*3 of 3 instances have refused the version .* by admin \(cause: exit\)")
         self.assertIn("1 unchanged", self.nesoi_as("admin", "apply", self.git))

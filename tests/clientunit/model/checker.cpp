@@ -83,6 +83,7 @@ void Checker::checked(bool isHealthy)
     m_isFailing = !isHealthy;
     if (!isHealthy)
         return failed(HostCause::Check);
+    m_healthyTexts.insert(textOf(m_application.given));
     for (auto &[name, refusal] : m_refusals) {
         if (refusal.text != textOf(m_application.given))
             refusal = {.text = refusal.text, .hasEarlierWorked = true};
@@ -149,7 +150,11 @@ void Checker::remembered(const std::optional<RefusedVersion> &refusal)
         m_world.log("   ", m_application.name, "refuses", refusal ? name + ' ' + refusal->cause.name() : "nothing");
     m_reported = name;
     m_refusals.merge(std::exchange(m_inherited, {}));
-    std::erase_if(m_refusals, [&name](const auto &one) { return one.second.mayBeWithdrawn && one.first != name; });
+    std::erase_if(m_refusals, [&](const auto &one) {
+        const bool mayBeRetried
+            = m_world.hasFallback() && wasStored(one.first) && m_healthyTexts.contains(one.second.text);
+        return (one.second.mayBeWithdrawn || mayBeRetried) && one.first != name;
+    });
     // With other causes, the program has not had the version, and the instance keeps trying.
     if (refusal
         && (refusal->cause == HostCause::Exit || refusal->cause == HostCause::Check

@@ -69,6 +69,7 @@ private:
     std::map<std::string, Refusal> m_inherited; ///< They count when the instance has had the chance to store them.
     std::set<std::string> m_everRefused; ///< Names
     std::set<std::string> m_failedTexts;
+    std::set<std::string> m_healthyTexts; ///< A check has passed with them.
     std::string m_candidate; ///< The text of the last one that was replaced in the running program
     Time m_replacedAt;
 

@@ -24,7 +24,10 @@ Instance::Instance(World &world, std::vector<Checker> &checkers)
             application.file = std::move(application.goodFile);
             world.owesReload = true;
         }
-        Ledger &ledger = m_controller.addLedger({Ledger::Content::FileAndValues, world.verifies}, application.memory);
+        Ledger &ledger = m_controller.addLedger({.content = Ledger::Content::FileAndValues,
+                                                 .verifies = world.verifies,
+                                                 .hasPeers = world.options.ttl.has_value()},
+                                                application.memory);
         m_watches.push_back({application, checkers[m_watches.size()], ledger});
     }
 }
@@ -310,12 +313,14 @@ void Instance::poll(Watch &watch)
                                                            Offer::Source::Rollout, candidate.name, candidate.text)));
     } else if (isBehind) {
         receive(watch, application.history.back(), false);
-    } else if (!watch.ledger.awaitedVersion().empty() && m_world.mutant != Mutant::IgnoresItsTurn) {
+    } else if (m_controller.queueOf(watch.ledger) != Controller::Queue::None
+               && m_world.mutant != Mutant::IgnoresItsTurn) {
         if (candidate.name.empty() && !m_world.isHeldBack)
             m_world.log(" ", application.name, "is first in the queue");
-        watch.ledger.observePlace(
-            {watch.received.name, 20s, 5s, 0, !candidate.name.empty(), m_world.isHeldBack ? "/srv/shop/other" : ""},
-            m_controller.isHealthy(), m_world.now);
+        LatePlace place{
+            watch.received.name, 20s, 5s, 0, !candidate.name.empty(), m_world.isHeldBack ? "/srv/shop/other" : ""};
+        place.advice = m_world.advice;
+        m_controller.observePlace(watch.ledger, place, m_world.now);
     } else {
         return;
     }
@@ -343,8 +348,9 @@ void Instance::receive(Watch &watch, const Version &version, bool lacksSecret)
         offer.configuration.values = ConfigValue::string(version.name);
     // Without its secrets, a version cannot be compared with another one.
     watch.checker.received(version, lacksSecret || watch.lacksSecret ? Version() : watch.received);
+    const TurnReason withoutBudget = version.hadWaves ? TurnReason::Waves : TurnReason::None;
     watch.ledger.store(watch.checker.track(std::make_shared<const Offer>(std::move(offer))),
-                       version.hadWaves ? TurnReason::Waves : TurnReason::None,
+                       m_world.hasBudget ? TurnReason::Budget : withoutBudget,
                        version.patches != watch.received.patches);
     watch.received = version;
     watch.lacksSecret = lacksSecret;

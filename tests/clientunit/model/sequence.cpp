@@ -84,13 +84,14 @@ void Sequence::chooseOptions()
     options.fallback = m_world.oneIn(4) ? 0s : 20s;
     m_world.restartsOnChange = options.notice == Notice::Direct && m_world.oneIn(2);
     m_world.verifies = m_world.oneIn(3);
+    m_world.hasBudget = options.ttl && m_world.oneIn(3);
     m_world.splay = m_world.oneIn(4) ? 3s : 0s;
     const std::array notices{"", m_world.restartsOnChange ? "--on-change restart" : "--on-change HUP", "--reload",
                              "--restart"};
     m_world.log("nesoi run", notices.at(static_cast<std::size_t>(options.notice)), options.ttl ? "--srv --ttl 4" : "",
                 options.hasHealthCheck ? "--check" : "", m_world.hasFallback() ? "--fallback 20" : "",
                 m_world.verifies ? "--verify" : "", m_world.splay > 0s ? "--splay 3" : "",
-                options.hasChild ? "-- program" : "");
+                options.hasChild ? "-- program" : "", m_world.hasBudget ? "(under a budget)" : "");
 }
 
 /// Lets the instance handle an event, if `nesoi` is running.
@@ -181,6 +182,7 @@ void Sequence::injectFault(std::size_t application)
 {
     switch (m_world.randomBelow(12)) {
     case 0:
+        m_world.advice = static_cast<DoubtAdvice>(m_world.randomBelow(doubtAdviceNames.size()));
         return toggle(m_world.isDatabaseDown, "the outage of the database");
     case 1:
         return toggle(m_world.areNodesDown, "the outage of the nodes");
@@ -227,6 +229,7 @@ void Sequence::endFaults()
         toggleCommand();
     m_world.log("all faults and rollouts end");
     m_world.isDatabaseDown = m_world.areNodesDown = m_world.isHeldBack = false;
+    m_world.advice = DoubtAdvice::Follow;
     for (Application &application : m_world.applications) {
         application.isUnwritable = false;
         application.candidate = {};

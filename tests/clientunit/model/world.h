@@ -58,6 +58,7 @@ struct World {
     Controller::Options options{};
     bool restartsOnChange = false;
     bool verifies = false;
+    bool hasBudget = false;
     Duration splay{};
 
     std::vector<Application> applications{};
@@ -67,6 +68,7 @@ struct World {
     bool isCommandBroken = false;
     bool areNodesDown = false;
     bool isHeldBack = false; ///< Latecomers get no turn.
+    DoubtAdvice advice = DoubtAdvice::Alone;
     bool owesReload = false; ///< The marker on the disk
     std::string trace{};
 

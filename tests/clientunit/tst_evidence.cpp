@@ -1,0 +1,219 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "controllerdriver.h"
+
+#include <QTest>
+
+namespace tst_evidence
+{
+
+using namespace nesoi;
+using namespace std::chrono_literals;
+
+namespace
+{
+
+/// An instance of a service that has been healthy with v1. The text of each version is its name.
+struct Peer : ControllerDriver {
+    explicit Peer(Ledger::Memory memory = {})
+        : ControllerDriver(
+            {.notice = Controller::Notice::Direct, .hasHealthCheck = true, .ttl = 10s, .fallback = 10min},
+            {.hasPeers = true, .lot = 2}, std::move(memory))
+    {
+        deliver("v1", "v1");
+        check(true);
+    }
+
+    void live(std::chrono::seconds time, bool isHealthy)
+    {
+        for (; time > 0s; --time) {
+            check(isHealthy);
+            if (place && controller.queueOf(ledger) != Controller::Queue::None)
+                controller.observePlace(ledger, *place, now);
+            wait(1s);
+        }
+    }
+    void runSecondVersion()
+    {
+        deliver("v2", "v2");
+        live(41s, true);
+    }
+    void crashAndRestart()
+    {
+        QVERIFY(crash());
+        act();
+    }
+    void enqueue(const std::string &version = "v2")
+    {
+        ledger.store(makeOffer(Offer::Source::Application, version, "v2"), TurnReason::Budget);
+    }
+
+    std::optional<LatePlace> place = LatePlace{.version = "v2",
+                                               .timeout = 1min,
+                                               .bake = 10s,
+                                               .batchesAhead = 0,
+                                               .isUntried = true,
+                                               .advice = DoubtAdvice::Wait};
+};
+
+} // namespace
+
+class EvidenceTest : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theAdviceDecidesWhenAnInstanceFallsBack()
+    {
+        using enum DoubtAdvice;
+        const auto secondsUntilFallback = [](std::optional<DoubtAdvice> advice, bool hasNode = true) {
+            Peer peer;
+            peer.runSecondVersion();
+            peer.place->advice = advice;
+            if (!hasNode)
+                peer.place.reset();
+            int seconds = 0;
+            for (; peer.wanted() == "v2" && seconds < 200; ++seconds)
+                peer.live(1s, false);
+            return seconds;
+        };
+        QCOMPARE(secondsUntilFallback(std::nullopt), 7);
+        QCOMPARE(secondsUntilFallback(Alone), 7);
+        QCOMPARE(secondsUntilFallback(Compare), 7);
+        QCOMPARE(secondsUntilFallback(Follow), 12);
+        QCOMPARE(secondsUntilFallback(Wait), 62);
+        QCOMPARE(secondsUntilFallback(Keep, false), 62);
+        QCOMPARE(secondsUntilFallback(Keep), 200);
+    }
+
+    void aVersionThatWasNeverHealthyNeedsNoEvidence()
+    {
+        Peer peer;
+        peer.deliver("v2", "v2");
+        peer.live(1s, true); // The program may not have read it yet.
+        peer.live(8s, false);
+        peer.live(30s, true);
+        QCOMPARE(peer.refused(), "v2 check");
+        QVERIFY(!peer.ledger.turnState());
+    }
+
+    void aSecondTrialOutlastsTheFirstOne()
+    {
+        Peer peer;
+        peer.runSecondVersion();
+        peer.crashAndRestart();
+        QCOMPARE(peer.wanted(), "v1");
+        QCOMPARE(peer.ledger.turnState(), TurnState::Suspected);
+        peer.live(60s, true);
+        QCOMPARE(peer.ledger.turnState(), TurnState::Retrying);
+        peer.crashAndRestart();
+        peer.live(60s, true);
+        QCOMPARE(peer.ledger.turnState(), TurnState::Blamed);
+        QCOMPARE(peer.refused(), "v2 exit");
+    }
+
+    void aVersionIsClearedOnlyTwice()
+    {
+        Peer peer;
+        peer.runSecondVersion();
+        for (const TurnState state : {TurnState::Cleared, TurnState::Cleared, TurnState::Blamed}) {
+            peer.crashAndRestart();
+            peer.live(10s, true);
+            while (peer.ledger.turnState() == TurnState::Retrying)
+                peer.live(1s, true);
+            QCOMPARE(peer.ledger.turnState(), state);
+        }
+    }
+
+    void theNextRunKnowsThatAVersionWasHealthy()
+    {
+        Peer first;
+        first.runSecondVersion();
+        first.crashAndRestart();
+        QVERIFY(!first.crash());
+        Peer next(first.ledger.memory());
+        next.deliver("v2", "v2");
+        next.crashAndRestart();
+        QCOMPARE(next.ledger.turnState(), TurnState::Suspected);
+    }
+
+    void aSuspectComesBackIfTheEarlierVersionFails()
+    {
+        Peer peer;
+        peer.runSecondVersion();
+        peer.place->batchesAhead = 5;
+        peer.crashAndRestart();
+        peer.live(20s, true);
+        QCOMPARE(peer.wanted(), "v1");
+        peer.live(9s, false);
+        QCOMPARE(peer.wanted(), "v2");
+    }
+
+    void aVersionThatExitsIsNotTriedAgainAndAgainInAnOutage()
+    {
+        Peer peer;
+        peer.deliver("v2", "v2");
+        int starts = 0;
+        for (int seconds = 0; seconds < 240; ++seconds) {
+            if (peer.wanted() == "v2") {
+                ++starts;
+                peer.crashAndRestart();
+            }
+            peer.live(1s, false);
+        }
+        QCOMPARE(starts, 2);
+    }
+
+    void aFailingInstanceWaitsOnlyForAHeldVersion()
+    {
+        for (const bool isHeld : {false, true}) {
+            Peer peer;
+            peer.place->batchesAhead = 3;
+            peer.place->isHeld = isHeld;
+            peer.enqueue();
+            peer.live(30s, true);
+            peer.live(2s, false);
+            QCOMPARE(peer.wanted(), "v1");
+            peer.live(6s, false);
+            QCOMPARE(peer.wanted(), isHeld ? "v1" : "v2");
+        }
+    }
+
+    void withoutNodesTheWaitEnds()
+    {
+        Peer peer;
+        peer.place.reset();
+        peer.enqueue();
+        peer.live(400s, true);
+        QCOMPARE(peer.wanted(), "v1");
+        peer.live(20s, true);
+        QCOMPARE(peer.ledger.turnState(), TurnState::Passed);
+    }
+
+    void aRepeatedWriteDoesNotEndTheTrial()
+    {
+        Peer peer;
+        peer.enqueue();
+        peer.live(8s, true);
+        peer.enqueue("v3");
+        QCOMPARE(peer.wanted(), "v2");
+        QCOMPARE(peer.good(), "v1");
+    }
+
+    void aCanaryThatALivenessProbeStopsHasRefused()
+    {
+        Peer peer;
+        peer.enqueue();
+        peer.live(6s, true);
+        peer.live(3s, false);
+        peer.controller.judgeStop(peer.now);
+        QCOMPARE(peer.refused(), "v2 check");
+    }
+};
+
+QTEST_APPLESS_MAIN(EvidenceTest)
+
+} // namespace tst_evidence
+
+#include "tst_evidence.moc"

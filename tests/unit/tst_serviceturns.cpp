@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "rollout/instances/serviceturns.h"
+#include "rolloutnode.h"
+#include "store/recordfields.h"
+
+#include <QTest>
+
+namespace tst_serviceturns
+{
+
+using namespace nesoi;
+using namespace nesoi::rollout_test;
+
+namespace
+{
+
+/// The hosts a to e wait for a direct write, with a budget of two.
+struct Service : Node {
+    explicit Service(const QByteArray &fields = {})
+    {
+        put("/policies/web", "{'name': 'web', 'covers': '/srv/web', 'restart_budget': 2}");
+        write({.document = application("1")});
+        before = store.find(shop)->time.toUpdatedAt();
+        run(1);
+        write({.document = application("2"), .fields = fields});
+        stored = store.find(shop)->time.toUpdatedAt();
+        for (const char *host : {"a", "b", "c", "d", "e"})
+            heartbeat(host, before, turn("waiting"));
+    }
+
+    void put(const QByteArray &path, const QByteArray &body)
+    {
+        write({.document = *parseDocument(pathOf(path), json(body), {})});
+    }
+    [[nodiscard]] QByteArray turn(const QByteArray &state) const
+    {
+        return ", 'nesoi_turn': {'/app/shop': {'version': '" + stored + "', 'state': '" + state + "'}}";
+    }
+    void refuse(const QByteArray &host, const QByteArray &more = {})
+    {
+        heartbeat(host, before, ", 'refused': {'/app/shop': {'version': '" + stored + "'}}" + more);
+    }
+    void doubt(const QByteArray &host, const QByteArray &state)
+    {
+        run(0.1);
+        put("/srv/web/" + host + "/health",
+            "{'detail': 'x', 'using': {'/app/shop': '" + stored + "'}, 'nesoi_doubt': '" + state + "'}");
+    }
+    LatePlace place(const QByteArray &host)
+    {
+        run(1);
+        return turns.placeOf(*store.find(shop), pathOf("/srv/web/" + host), now());
+    }
+    /// Returns the names of those that may go ahead.
+    QByteArray next()
+    {
+        QByteArray names;
+        for (const char *host : {"a", "b", "c", "d", "e"})
+            names += place(host).batchesAhead == 0U ? host : "";
+        return names;
+    }
+
+    QByteArray before;
+    QByteArray stored;
+    ServiceTurns turns{store, isAlive()};
+};
+
+} // namespace
+
+class TestServiceTurns : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void theOthersFollowOnlyAReportedSuccess()
+    {
+        Service service;
+        service.heartbeat("e", service.stored); // The change does not concern it.
+        QCOMPARE(service.next(), "a");
+        QCOMPARE(toByteArray(service.place("new").startVersion), service.before);
+        service.heartbeat("a", service.stored, service.turn("passed"));
+        QCOMPARE(service.next(), "bc");
+        QCOMPARE(service.place("new").startVersion, "");
+    }
+
+    void aCanaryWhoseReportIsLostStaysTheOnlyOne()
+    {
+        Service service;
+        QCOMPARE(service.next(), "a");
+        service.remove(pathOf("/srv/web/a"));
+        QCOMPARE(service.next(), "");
+        for (int seconds = 0; seconds < 120; ++seconds)
+            service.place("b");
+        QCOMPARE(service.next(), "b");
+    }
+
+    void anInstanceThatIsDownForAnotherReasonUsesNoBudget()
+    {
+        Service service;
+        service.heartbeat("a", service.stored, service.turn("passed"));
+        QCOMPARE(service.next(), "bc");
+        service.dead.insert("b");
+        QCOMPARE(service.next(), "cd");
+    }
+
+    void aHoldOutlastsTheRefusalsButNotTheVersion()
+    {
+        Service service;
+        service.refuse("a");
+        QCOMPARE(service.next(), "b");
+        service.refuse("b");
+        QVERIFY(service.place("c").isHeld);
+        service.heartbeat("c", service.before, service.turn("held"));
+        service.remove(pathOf("/srv/web/a"));
+        service.remove(pathOf("/srv/web/b"));
+        QVERIFY(service.place("d").isHeld);
+        service.write({.document = application("3")});
+        QVERIFY(!service.place("d").isHeld);
+    }
+
+    void noRefusalStopsARevert()
+    {
+        Service service(withRevertTime({}, epoch));
+        service.refuse("a");
+        service.refuse("b");
+        QCOMPARE(service.next(), "cd");
+    }
+
+    void oneFailingInstanceComparesForAll()
+    {
+        using enum DoubtAdvice;
+        Service service;
+        service.doubt("a", "waiting-again");
+        service.doubt("b", "waiting");
+        QCOMPARE(service.place("a").advice, Wait);
+        QCOMPARE(service.place("b").advice, Compare);
+        service.doubt("b", "comparing");
+        QCOMPARE(service.place("a").advice, Wait);
+        service.doubt("b", "excused");
+        QCOMPARE(service.place("a").advice, Keep);
+        service.run(30);
+        service.doubt("c", "waiting");
+        QCOMPARE(service.place("c").advice, Compare);
+        service.refuse("c", service.turn("suspected"));
+        QCOMPARE(service.place("a").advice, Follow);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestServiceTurns)
+
+} // namespace tst_serviceturns
+
+#include "tst_serviceturns.moc"
