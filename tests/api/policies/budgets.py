@@ -56,8 +56,8 @@ class RestartBudgets(PolicyTest):
         self.run_line(f"{BUDGET} --copies 3")
         file, export = self.write_file(), self.folder / "export.json"
         export.write_text(self.run_line("export").stdout)
-        (self.folder / "repository/app").mkdir(parents=True)
-        (self.folder / "repository/app/shop.yaml").write_text("pool: 40\n")
+        (self.folder / "repository").mkdir()
+        (self.folder / "repository/shop.yaml").write_text("pool: 40\n")
 
         def takes_turns(line: str) -> bool:
             self.run_line(f"{line} --copies 3")
@@ -65,7 +65,7 @@ class RestartBudgets(PolicyTest):
             return "Nesoi-Restart-Budget" in response.fields
 
         for line in ("undo /app/shop", f"put /app/shop/config {file}", "set /app/shop pool=30",
-                     f"rollout /app/shop {self.folder}/repository/app/shop.yaml",
+                     f"rollout /app/shop {self.folder}/repository/shop.yaml",
                      f"import {export}", f"apply {self.folder}/repository"):
             self.assertTrue(takes_turns(f"put /app/shop/config {file}"))
             self.assertFalse(takes_turns(f"{line} --emergency --reason outage"), line)
