@@ -44,7 +44,7 @@ QByteArray reasonForRevert(const Record &refused, const RefusalTally &tally, boo
     std::ranges::transform(tally.returnedHosts, std::back_inserter(hosts),
                            [](const RecordPointer &host) { return std::string(asStd(host->pathText())); });
     for (size_t named = maxNamedHosts; named > 0; --named) {
-        QByteArray reason = sentence + " Hosts: " + toByteArray(listOf(hosts, named)) + '.';
+        QByteArray reason = sentence + " Hosts: " + toByteArray(nesoi::listOf(hosts, named)) + '.';
         if (reason.size() <= maxReasonSize)
             return reason;
     }
