@@ -1,12 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "base/apipath.h"
+#include "base/document.h"
+#include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "net/affectedinstances.h"
+#include "net/copies.h"
+#include "net/refusal.h"
 
 #include <cstdio>
+#include <map>
 #include <memory>
+#include <vector>
 
 namespace nesoi
 {
@@ -26,20 +33,133 @@ int deleteResource(CommonOptions &common, const std::string &path)
     return requester.exitCode();
 }
 
+/// Deletes the expired hosts of a service. It checks their states again after it has read their versions, and deletes
+/// only these versions. So a host stays if it comes back at any time.
+class ExpiredHostDeleter
+{
+public:
+    explicit ExpiredHostDeleter(CommonOptions &common)
+        : m_common(common)
+    {
+    }
+
+    int run(const std::string &service);
+
+private:
+    using Requests = std::map<std::string, JsonMembers>; ///< By their paths
+
+    std::vector<std::string> findExpired(const std::string &service);
+    std::map<std::string, ConfigValue> sendInBatches(const Requests &requests, const std::string &route);
+
+    CommonOptions &m_common;
+    EventLoop m_loop;
+    bool m_isCutShort = false; ///< The node has not listed all instances.
+    int m_exitCode = Success;
+};
+
+int ExpiredHostDeleter::run(const std::string &service)
+{
+    Requests reads;
+    for (const std::string &host : findExpired(service))
+        reads[host] = {{"method", jsonString("GET")}};
+    std::map<std::string, ConfigValue> versions = sendInBatches(reads, "/batch");
+    Requests deletions;
+    for (const std::string &host : versions.empty() ? std::vector<std::string>() : findExpired(service)) {
+        if (versions.contains(host))
+            deletions[host] = {{"method", jsonString("DELETE")}, {"if_match", versions[host].at("etag")}};
+    }
+    const std::size_t count = sendInBatches(deletions, withCopies("/batch", m_common.nodes)).size();
+    if (!m_common.printsJson && (count > 0 || m_exitCode == Success))
+        std::printf("deleted %zu expired %s of %s\n", count, count == 1 ? "host" : "hosts", service.c_str());
+    if (m_exitCode == Success && m_isCutShort)
+        return logError("The service has too many hosts for one list. Repeat the command.");
+    return m_exitCode;
+}
+
+/// Also returns the instances that have no host.
+std::vector<std::string> ExpiredHostDeleter::findExpired(const std::string &service)
+{
+    const HttpResponse response = sendAndWait(
+        m_loop, m_common.nodes, comparisonRequest("/instances?limit=100000&path=" + percentEncoded(service)));
+    if (response.status != 200)
+        m_exitCode = reportRefusal(response, m_common.printsJson);
+    const ConfigValue list = parseResponse(response.body);
+    for (const ConfigValue &gap : list.at("incomplete").children) {
+        const std::string &reason = gap.at("reason").text;
+        m_isCutShort = m_isCutShort || reason == "limit";
+        if (reason == "cut-off" || reason == "not-ready") // Such a node misses heartbeats.
+            m_exitCode = logError(gap.at("summary").text + " Use another node.");
+        else if (reason == "permissions")
+            m_exitCode = logError("--expired needs read permission on all hosts of " + service + '.');
+    }
+    std::vector<std::string> hosts;
+    for (const ConfigValue &instance : list.at("instances").children) {
+        if (const std::string &state = instance.at("state").text; state != "serving" && state != "disabled")
+            hosts.push_back(instance.at("host").text);
+    }
+    return hosts;
+}
+
+/// Returns the successful responses by their paths. It sends nothing after an error.
+std::map<std::string, ConfigValue> ExpiredHostDeleter::sendInBatches(const Requests &requests, const std::string &route)
+{
+    constexpr std::size_t batchSize = 100;
+    std::map<std::string, ConfigValue> results;
+    for (auto next = requests.begin(); next != requests.end() && m_exitCode == Success;) {
+        std::vector<std::string> paths;
+        std::string body;
+        for (; next != requests.end() && paths.size() < batchSize; ++next) {
+            JsonMembers request = next->second;
+            request["path"] = jsonString(paths.emplace_back(next->first));
+            body += (body.empty() ? "" : ",") + printCompact(jsonObject(request));
+        }
+        const HttpResponse response
+            = sendAndWait(m_loop, m_common.nodes, commandRequest("POST", route, R"({"requests":[)" + body + "]}"));
+        const std::vector<ConfigValue> responses = parseResponse(response.body).at("responses").children;
+        if (responses.size() != paths.size()) {
+            m_exitCode = logRefusal(response);
+            break;
+        }
+        for (std::size_t i = 0; i < paths.size(); ++i) {
+            const std::string &status = responses[i].at("status").text;
+            if (status.starts_with('2'))
+                results[paths[i]] = responses[i];
+            else if (status != "404" && status != "412" && m_exitCode == Success)
+                m_exitCode = logError(paths[i] + ": " + parseResponse(responses[i].at("body").text).at("detail").text);
+        }
+    }
+    return results;
+}
+
 } // namespace
 
 Command makeDeleteCommand(CommonOptions &common)
 {
     const auto path = std::make_shared<std::string>();
+    const auto onlyExpired = std::make_shared<bool>(false);
     Command command;
     command.name = "delete";
     command.synonyms = {"del", "remove", "rm"};
     command.summary = "Deletes a resource";
-    command.options = {pathArgument(*path, "Such as /app/shop", resourcePatterns()), reasonOption(common),
-                       emergencyOption(common), copiesOption(common)};
-    command.examples = {{"Delete an application", "nesoi delete /app/shop --reason \"moved to /app/store\""}};
-    command.check = [path, &common] { return checkCopies(common, *path); };
-    command.run = [path, &common] { return deleteResource(common, *path); };
+    command.options
+        = {pathArgument(*path, "Such as /app/shop", resourcePatterns()),
+           {"--expired", onlyExpired.get(), "Deletes all expired hosts of the service PATH, including held ones"},
+           reasonOption(common),
+           emergencyOption(common),
+           copiesOption(common)};
+    command.examples = {{"Delete an application", "nesoi delete /app/shop --reason \"moved to /app/store\""},
+                        {"Remove hosts that are gone for good", "nesoi delete /srv/shop --expired"}};
+    command.check = [path, onlyExpired, &common]() -> std::optional<Error> {
+        if (!*onlyExpired)
+            return checkCopies(common, *path);
+        std::optional<Error> problem = normalizeResourcePath("delete --expired", *path);
+        if (problem || matchesPath(*path, {"/srv/*"}))
+            return problem;
+        return wrongValue("--expired needs a service, such as /srv/shop", *path);
+    };
+    command.run = [path, onlyExpired, &common] {
+        return *onlyExpired ? ExpiredHostDeleter(common).run(*path) : deleteResource(common, *path);
+    };
     return command;
 }
 
