@@ -21,6 +21,15 @@ void ReportRule::enter(InstanceState state, std::string reason, Time now)
     if (isNew)
         m_phase = Report{.state = state, .since = now, .dueAt = isUsuallyBrief ? now + std::chrono::seconds(2) : now};
     m_phase->reason = std::move(reason);
+    m_phase->isUnplanned = state == InstanceState::Stopped && m_failure.has_value();
+}
+
+void ReportRule::stopUnasked(std::string reason, Time now)
+{
+    if (hasEnded())
+        return;
+    enter(InstanceState::Stopped, std::move(reason), now);
+    m_phase->isUnplanned = true;
 }
 
 void ReportRule::checkFailed(const std::string &detail, Time now)

@@ -24,6 +24,7 @@ public:
         std::string reason{};
         Time since{};
         Time dueAt{}; ///< If the state ends before this time, it is not worth a write.
+        bool isUnplanned = false; ///< It has Stopped while it was unhealthy, or without being asked to.
     };
 
     /// interval: the time between two health checks, which is a third of the host's ttl.
@@ -34,6 +35,8 @@ public:
 
     /// Crashed and Stopped are final, and only a new instance can be Waiting.
     void enter(InstanceState state, std::string reason, Time now);
+    /// The program has exited with 0, although it was not asked to.
+    void stopUnasked(std::string reason, Time now);
     /// A failure lasts until a check passes, even if the program is restarted.
     void checkFailed(const std::string &detail, Time now);
     void checkPassed(Time now);

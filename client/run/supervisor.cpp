@@ -165,8 +165,10 @@ void Supervisor::noteExit(const RefusedVersion &failure)
                     failure.detail
                         + (m_controller.isFallingBack() ? " It falls back to the last good version."
                                                         : " It is started again."));
+    else if (isUnexpected && failure.exitCode == 0 && m_registration)
+        m_registration->stopUnasked(failure.detail);
     else if (isUnexpected)
-        reportState(failure.exitCode == 0 ? InstanceState::Stopped : InstanceState::Crashed, failure.detail);
+        reportState(InstanceState::Crashed, failure.detail);
     else if (!restarts)
         reportStop();
 }

@@ -72,6 +72,11 @@ InstanceState stateOfHealthReport(QByteArrayView text)
     return parseReportedState(quoted.sliced(1).chopped(1)).value_or(InstanceState::Unhealthy);
 }
 
+bool isUnplannedStop(QByteArrayView text)
+{
+    return topLevelMember(text, host_attribute::unplanned) == QByteArrayView("true");
+}
+
 qint64 timeBefore(qint64 time, QByteArrayView text, QByteArrayView key)
 {
     return time - 1000 * std::clamp<qint64>(topLevelMember(text, key).toLongLong(), 0, time / 1000);

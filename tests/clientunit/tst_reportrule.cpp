@@ -85,6 +85,17 @@ private Q_SLOTS:
         QVERIFY(instance.reports(State::Crashed));
     }
 
+    void stopIsUnplannedWhileTheInstanceIsUnhealthy()
+    {
+        for (const std::string_view results : {"+", "-", "+--", "+--+"}) {
+            Started instance;
+            instance.check(results);
+            instance.rule.enter(State::Stopped, "", instance.now);
+            instance.rule.stopUnasked("", instance.now);
+            QCOMPARE(instance.rule.report().value().isUnplanned, results == "+--");
+        }
+    }
+
     void displacedInstanceReportsNothingElse()
     {
         Started instance;

@@ -53,6 +53,8 @@ void HealthReporter::update(JsonMembers attributes)
     if (!isFailure)
         attributes[host_attribute::state]
             = jsonString(std::string(instanceStateNames.at(static_cast<std::size_t>(report->state))));
+    if (report->isUnplanned)
+        attributes[host_attribute::unplanned] = jsonBoolean(true);
     if (haveSameValues(jsonObject(m_report), jsonObject(attributes)))
         return;
     m_report = std::move(attributes);

@@ -182,6 +182,12 @@ void Registration::enter(InstanceState state, std::string reason)
     updateReport();
 }
 
+void Registration::stopUnasked(std::string reason)
+{
+    m_state.stopUnasked(std::move(reason), Clock::now());
+    updateReport();
+}
+
 void Registration::updateReport()
 {
     JsonMembers attributes = instanceAttributes();

@@ -94,6 +94,7 @@ public:
     void setNotes(HostNotes notes);
     /// reason: a fixed sentence. See ReportRule::enter().
     void enter(InstanceState state, std::string reason);
+    void stopUnasked(std::string reason); ///< See ReportRule::stopUnasked().
 
     void setObserver(HeartbeatObserver observer) { m_observer = std::move(observer); }
     void setCheckObserver(CheckObserver observer) { m_checkObserver = std::move(observer); }

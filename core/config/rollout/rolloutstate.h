@@ -109,6 +109,7 @@ inline constexpr const char *waiting = "nesoi_waiting"; ///< A WaitCause for eac
 inline constexpr const char *unconfirmed = "nesoi_unconfirmed"; ///< The versions that the program was last told of
 inline constexpr const char *conditions = "nesoi_conditions"; ///< A sentence for each InstanceCondition
 inline constexpr const char *state = "nesoi_state"; ///< An InstanceState; only in /srv/SERVICE/HOST/health.
+inline constexpr const char *unplanned = "nesoi_unplanned"; ///< A stop that may be a failure; only in reports.
 inline constexpr const char *held = "nesoi_held"; ///< Nodes add it to an expired host that a floor keeps listed.
 inline constexpr const char *stopped = "stopped"; ///< Only in /srv/SERVICE/HOST/report.
 inline constexpr const char *fileSupport = "nesoi_files"; ///< Compat(0.1.0): Its `nesoi run` lacks this attribute.
