@@ -216,6 +216,8 @@ def floor_wakes(trial: Trial, build: Build) -> Figures:
     node, fleet = cluster.nodes[-1], Fleet(trial.sized(10_000), "shop")
     node.call("PUT", "/policies/shop", {"name": "shop", "covers": "/srv/shop", "floor": "50%"})
     paths = [fleet.path(number) for number in range(fleet.count)]
+    # The second write shows that they were alive at the same time.
+    cluster.import_resources({path: {"name": path.rpartition("/")[2], "endpoints": {}} for path in paths})
     cluster.import_resources({
         path: {"name": path.rpartition("/")[2], "endpoints": {}, "ttl": round(DYING_TTL + 3 * number / fleet.count, 4)}
         for number, path in enumerate(paths)})

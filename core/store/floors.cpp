@@ -6,7 +6,13 @@
 #include "config/rollout/rolloutstate.h"
 #include "resource/canonicaljson.h"
 #include "resource/policy.h"
+#include "resource/serviceendpoint.h"
+#include "resource/statusrecords.h"
+#include "resource/token.h"
+#include "store/absence.h"
 #include "store/keepalive.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <utility>
@@ -25,6 +31,33 @@ constexpr qint64 pausePerDeathUs = 20'000;
 constexpr qint64 maxDeathPauseUs = 5'000'000;
 /// The record outlasts a hold by this time. A new leader may still take the held hosts for alive.
 constexpr qint64 holdRecordGraceUs = 2 * maxDeathPauseUs;
+
+/// Returns "ADDRESS:PORT" for the endpoints of a host, except for those that each machine has for itself.
+QByteArrayList exclusiveAddressesOf(QByteArrayView hostText)
+{
+    static const QRegularExpression loopback(
+        QStringLiteral(R"(\A((::ffff:)?127\.[\d.]+|::1?|0\.0\.0\.0|(.+\.)?localhost\.?)\z)"));
+    QByteArrayList addresses;
+    for (const ServiceEndpoint &endpoint : endpointsOf(hostText)) {
+        if (endpoint.port != 0 && !QString::fromLatin1(endpoint.host).contains(loopback))
+            addresses.append(endpoint.hostAndPort());
+    }
+    return addresses;
+}
+
+bool reportsPlannedRestart(QByteArrayView report)
+{
+    const InstanceState state = stateOfHealthReport(report);
+    return state == InstanceState::Restarting
+        || (state == InstanceState::Starting && !topLevelMember(report, host_attribute::interrupted).isNull());
+}
+
+/// A service may well run while the `nesoi run` beside it waits or was stopped.
+bool reportsFailure(QByteArrayView report)
+{
+    const InstanceState state = stateOfHealthReport(report);
+    return state == InstanceState::Stopped ? isUnplannedStop(report) : state != InstanceState::Waiting;
+}
 
 } // namespace
 
@@ -56,11 +89,15 @@ Floors::Floors(const Store &store, ExpiryIndex &index)
 void Floors::note(const Record &changed)
 {
     const ResourceKind kind = changed.pathKind();
+    if (kind == ResourceKind::Host)
+        noteClaims(changed);
     if (kind == ResourceKind::Policy) {
         m_hasNewPolicies = true;
     } else if (kind == ResourceKind::Hold) {
         m_noted.try_emplace(*ResourcePath::services().member(changed.name()));
-    } else if (kind == ResourceKind::Host || kind == ResourceKind::Maintenance) {
+    } else if (kind == ResourceKind::Token) {
+        m_changedTokens.insert(changed.name().toByteArray());
+    } else if (kind == ResourceKind::Host || kind == ResourceKind::Maintenance || kind == ResourceKind::Health) {
         const ResourcePath host = kind == ResourceKind::Host ? changed.path() : changed.path().collection();
         const ResourcePath service = host.collection();
         if (m_services.contains(service) || floorOf(m_store, service) > 0)
@@ -73,13 +110,19 @@ std::vector<RecordPointer> Floors::settle(Now now)
     if (std::exchange(m_hasNewPolicies, false))
         readPolicies();
     if (now.steady >= m_nextReview) {
-        m_nextReview = now.steady + floorReviewUs;
+        noteChangedTokens();
         for (const auto &[service, time] : m_lastHeld)
             m_noted.try_emplace(service);
     }
     std::vector<RecordPointer> relisted;
     for (auto &[service, hosts] : std::exchange(m_noted, {}))
         settleService(service, std::move(hosts), now, relisted);
+    if (now.steady >= m_nextReview)
+        m_nextReview = now.steady + floorReviewUs;
+    if (m_lastHeld.empty()) {
+        m_claims.clear();
+        m_claimsFrom = unknown;
+    }
     return relisted;
 }
 
@@ -95,22 +138,44 @@ void Floors::readPolicies()
     }
 }
 
+void Floors::noteChangedTokens()
+{
+    if (m_changedTokens.isEmpty())
+        return;
+    for (const auto &[servicePath, service] : m_services.asKeyValueRange()) {
+        for (const auto &[path, host] : service.hosts.asKeyValueRange()) {
+            if (host.diedAt != never && m_changedTokens.contains(tokenNameOf(host.record->client()).toByteArray()))
+                m_noted[servicePath].push_back(path);
+        }
+    }
+    m_changedTokens.clear();
+}
+
 /// hosts: those that have changed.
 void Floors::settleService(const ResourcePath &path, std::vector<ResourcePath> hosts, Now now,
                            std::vector<RecordPointer> &relisted)
 {
     Service &service = m_services[path];
-    if (std::exchange(service.percent, floorOf(m_store, path)) == 0) {
+    if (service.percent == 0 && m_store.holds(path)) {
         for (const RecordPointer &host : m_store.members(path, {}).records)
             hosts.push_back(host->path());
+        for (const RecordPointer &report : m_store.liveRecords(ResourceKind::Health, path.text() + '/'))
+            hosts.push_back(report->path().collection());
     }
+    service.percent = floorOf(m_store, path);
     for (const ResourcePath &host : hosts)
-        count(service, host, now);
-    const std::optional<Hold> hold = chooseHold(path, service, now.cluster);
-    if (std::exchange(service.hold, hold) != hold)
+        service.replace(host, examine(host, now));
+    const std::optional<Hold> hold = service.chooseHold(storedHold(path), now.cluster);
+    const bool holdsFailing = hold && service.isBelow(*hold, now.cluster, 2);
+    // A review finds the addresses that other services have taken.
+    if (hold != service.hold || holdsFailing != service.holdsFailing || (hold && now.steady >= m_nextReview))
         hosts.insert(hosts.end(), service.hosts.keyBegin(), service.hosts.keyEnd());
+    service.hold = hold;
+    service.holdsFailing = holdsFailing;
+    if (hold)
+        readClaims(std::min(hold->from, service.lapses.empty() ? unknown : service.lapses.front() - recentExpiryUs));
     for (const ResourcePath &host : hosts) {
-        if (RecordPointer record = m_index.setHeld(host, hold && service.hosts.value(host, never) >= hold->from))
+        if (RecordPointer record = m_index.setHeld(host, shouldHold(service, host, now.cluster)))
             relisted.push_back(std::move(record));
     }
 
@@ -124,39 +189,71 @@ void Floors::settleService(const ResourcePath &path, std::vector<ResourcePath> h
         m_services.remove(path);
 }
 
-void Floors::count(Service &service, const ResourcePath &host, Now now) const
+/// Returns nothing if the host counts on neither side. A report counts until the leader deletes it, so nodes agree.
+std::optional<Floors::Host> Floors::examine(const ResourcePath &path, Now now) const
 {
-    std::vector<qint64> &deaths = service.deaths;
-    if (const qint64 before = service.hosts.value(host, never); before != never)
-        deaths.erase(std::ranges::lower_bound(deaths, before));
-    if (!m_store.find(host) || m_store.maintenanceOf(host)) {
-        service.hosts.remove(host);
-        return;
+    const RecordPointer record = m_store.findIncludingTombstone(path);
+    if (!record || m_store.maintenanceOf(path))
+        return std::nullopt;
+    const RecordPointer report = m_store.find(path.part(ResourceKind::Health));
+    const bool hasReport = report && isNewerThanHost(*report, record);
+    Host host{record, m_store.originOf(*record).registeredAt};
+    if (record->isTombstone()) {
+        host.presence = Presence::Restarting;
+        return hasReport && reportsPlannedRestart(report->body()) ? std::optional(host) : std::nullopt;
     }
-    const std::optional<qint64> diedAt = m_index.diedAt(host);
-    const qint64 time = diedAt ? *diedAt - now.steady + now.cluster : never;
-    service.hosts.insert(host, time);
-    if (diedAt)
-        deaths.insert(std::ranges::upper_bound(deaths, time), time);
+    if (const std::optional<qint64> diedAt = m_index.diedAt(path)) {
+        const QByteArray refusal(findTokenRefusal(m_store, *record));
+        host.presence = hasReport && reportsFailure(report->body()) ? Presence::Failing : Presence::Silent;
+        host.diedAt = *diedAt - now.steady + now.cluster;
+        host.hasLapsedToken = refusal == "expired" || refusal == "rotated";
+        host.addresses = exclusiveAddressesOf(record->body());
+    }
+    return host;
 }
 
-/// Prefers the leader's hold, so that all nodes list the same hosts. Without it, a node keeps its own.
-std::optional<Floors::Hold> Floors::chooseHold(const ResourcePath &path, const Service &service, qint64 now) const
+bool Floors::shouldHold(const Service &service, const ResourcePath &path, qint64 now) const
 {
-    const std::vector<qint64> &deaths = service.deaths;
-    if (deaths.empty())
-        return std::nullopt;
-    const qint64 live = service.hosts.size() - std::ssize(deaths);
-    const auto fresh = deaths.back() >= now - recentExpiryUs
-        ? std::optional(Hold{deaths.back(), deaths.back() - recentExpiryUs})
-        : std::nullopt;
-    for (const std::optional<Hold> &hold : {storedHold(path), service.hold, fresh}) {
-        if (hold && hold->since > now - maxHoldUs
-            && isBelowFloor(live, live + (deaths.end() - std::ranges::lower_bound(deaths, hold->from)),
-                            service.percent))
-            return hold;
+    const auto host = service.hosts.constFind(path);
+    if (!service.hold || host == service.hosts.constEnd() || !host->hasDiedIn(*service.hold, now))
+        return false;
+    const auto isTaken = [&](const QByteArray &address) {
+        const auto claim = m_claims.constFind(address);
+        return claim != m_claims.constEnd() && claim->second != path.collection().text()
+            && claim->first > endOfTtl(*host->record);
+    };
+    if (std::ranges::any_of(host->addresses, isTaken))
+        return false;
+    if (host->presence == Presence::Failing)
+        return service.holdsFailing;
+    // A crash loop must not fill the list during a hold.
+    const qint64 start = host->registeredAt.toMicroseconds();
+    return host->hasLapsedToken || start < service.hold->since || endOfTtl(*host->record) - start > recentExpiryUs;
+}
+
+void Floors::readClaims(qint64 from)
+{
+    if (from >= m_claimsFrom)
+        return;
+    m_claimsFrom = from;
+    for (const auto &records : {m_store.liveRecords(ResourceKind::Host), m_store.tombstones()}) {
+        for (const RecordPointer &record : records) {
+            if (record->pathKind() == ResourceKind::Host)
+                noteClaims(*record);
+        }
     }
-    return std::nullopt;
+}
+
+void Floors::noteClaims(const Record &host)
+{
+    if (host.changedAt.toMicroseconds() < m_claimsFrom)
+        return;
+    const HostOrigin origin = m_store.originOf(host);
+    const std::pair claim(origin.endpointsAt.toMicroseconds(), host.path().collection().text());
+    for (const QByteArray &address : exclusiveAddressesOf(origin.endpoints)) {
+        if (auto &latest = m_claims[address]; claim.first > latest.first)
+            latest = claim;
+    }
 }
 
 void Floors::pauseAfter(const std::vector<RecordPointer> &died, qint64 steady)
@@ -180,6 +277,79 @@ std::optional<qint64> Floors::heldSince(const ResourcePath &service) const
     return found != m_services.constEnd() && found->hold ? std::optional(found->hold->since) : std::nullopt;
 }
 
+// ---- Counting
+
+bool Floors::Host::hasDiedIn(const Hold &hold, qint64 now) const
+{
+    return diedAt >= (hasLapsedToken ? now - maxHoldUs : hold.from);
+}
+
+void Floors::Service::replace(const ResourcePath &path, const std::optional<Host> &host)
+{
+    const Host before = hosts.take(path);
+    if (auto &times = before.hasLapsedToken ? lapses : deaths; before.diedAt != never)
+        times.erase(std::ranges::lower_bound(times, before.diedAt));
+    restarting -= before.presence == Presence::Restarting ? 1 : 0;
+    if (!host)
+        return;
+    hosts.insert(path, *host);
+    if (auto &times = host->hasLapsedToken ? lapses : deaths; host->diedAt != never)
+        times.insert(std::ranges::upper_bound(times, host->diedAt), host->diedAt);
+    restarting += host->presence == Presence::Restarting ? 1 : 0;
+    const bool arrivesDead = !before.record && host->diedAt != never;
+    limit.size = std::max(limit.size, arrivesDead ? unknown : present());
+}
+
+/// A planned restart does not break the floor, unless it leaves no live host.
+bool Floors::Service::isBelow(const Hold &candidate, qint64 now, int divisor) const
+{
+    const qint64 dead = (deaths.end() - std::ranges::lower_bound(deaths, candidate.from))
+        + (lapses.end() - std::ranges::lower_bound(lapses, now - maxHoldUs));
+    const qint64 live = present() > restarting ? present() : 0;
+    return dead > 0 && candidate.since > now - maxHoldUs
+        && isBelowFloor(live * divisor, std::min(candidate.size, present() + dead), percent);
+}
+
+/// A life ends with its last heartbeat. By their ttl, the hosts of a crash loop would overlap.
+qint64 Floors::Service::measureSize(const Hold &candidate, qint64 now) const
+{
+    std::vector<std::pair<HybridTime, bool>> events; // With whether a life ends.
+    for (const Host &host : hosts) {
+        const bool hasDied = host.hasDiedIn(candidate, now);
+        if (hasDied || host.diedAt == never)
+            events.emplace_back(host.registeredAt, false);
+        if (hasDied)
+            events.emplace_back(host.record->updatedAt(), true);
+    }
+    std::ranges::sort(events);
+    qint64 alive = 0;
+    qint64 size = 0;
+    for (const auto &[time, isEnd] : events) {
+        alive += isEnd ? -1 : 1;
+        size = std::max(size, alive);
+    }
+    return size;
+}
+
+/// Prefers the leader's hold, so that all nodes list the same hosts. Without it, a node keeps its own.
+std::optional<Floors::Hold> Floors::Service::chooseHold(const std::optional<Hold> &stored, qint64 now)
+{
+    for (const std::optional<Hold> &known : {stored, hold}) {
+        if (known && isBelow(*known, now))
+            return known;
+    }
+    const bool hasRecentDeath = !deaths.empty() && deaths.back() >= now - recentExpiryUs;
+    const qint64 since = std::max(hasRecentDeath ? deaths.back() : never, lapses.empty() ? never : lapses.back());
+    if (since == never)
+        return std::nullopt;
+    Hold fresh{since, since - recentExpiryUs, since >= limit.since ? limit.size : unknown};
+    if (!isBelow(fresh, now))
+        return std::nullopt;
+    fresh.size = measureSize(fresh, now);
+    limit = fresh;
+    return isBelow(fresh, now) ? std::optional(fresh) : std::nullopt;
+}
+
 // ---- The record of a hold
 
 std::optional<Floors::Hold> Floors::storedHold(const ResourcePath &service) const
@@ -187,9 +357,10 @@ std::optional<Floors::Hold> Floors::storedHold(const ResourcePath &service) cons
     const RecordPointer record = m_store.find(ResourcePath::holdOf(service));
     if (!record)
         return std::nullopt;
-    const auto time
+    const auto number
         = [&](QByteArrayView key) { return std::max(topLevelMember(record->body(), key).toLongLong(), 0LL); };
-    return Hold{time("since_us"), time("from_us")};
+    // Compat(0.4.0): Its leader stores no size.
+    return Hold{number("since_us"), number("from_us"), number("size") > 0 ? number("size") : unknown};
 }
 
 /// A host dies late if the nodes were down or could not write. After a restart, only the end of its ttl is known.
@@ -197,8 +368,8 @@ Floors::Hold Floors::holdToStore(const Service &service) const
 {
     const Hold own = service.hold.value_or(Hold());
     Hold hold = own;
-    for (const auto &[path, diedAt] : service.hosts.asKeyValueRange()) {
-        const RecordPointer host = diedAt >= own.since - recentExpiryUs ? m_store.find(path) : RecordPointer();
+    for (const auto &[path, counted] : service.hosts.asKeyValueRange()) {
+        const RecordPointer host = counted.diedAt >= own.since - recentExpiryUs ? m_store.find(path) : RecordPointer();
         if (host && !isKeptAlive(*host) && endOfTtl(*host) < own.from)
             hold.from = std::min(hold.from, endOfTtl(*host) - floorReviewUs); // Clocks round.
     }
@@ -220,6 +391,7 @@ std::vector<WriteRequest> Floors::dueWrites(Now now)
             CanonicalObject object;
             object.set({"since_us", JsonMember::Type::Number, QByteArray::number(hold.since)});
             object.set({"from_us", JsonMember::Type::Number, QByteArray::number(hold.from)});
+            object.set({"size", JsonMember::Type::Number, QByteArray::number(hold.size)});
             writes.push_back({.document = printDocument(record, std::move(object)), .client = "nesoi"});
         }
     }

@@ -8,6 +8,7 @@
 #include "store/writerequest.h"
 
 #include <QHash>
+#include <QSet>
 
 #include <limits>
 #include <map>
@@ -45,7 +46,8 @@ public:
 
     Floors(const Store &store, ExpiryIndex &index);
 
-    /// Call it for each change of a host, its maintenance, a policy or a hold, and for each death and return.
+    /// Call it for each change of a host, its maintenance, its health report, a token, a policy or a hold, and for each
+    /// death and return.
     void note(const Record &changed);
     /// Applies what was noted. Returns the hosts that are held or released by this.
     [[nodiscard]] std::vector<RecordPointer> settle(Now now);
@@ -55,7 +57,7 @@ public:
     void pauseAfter(const std::vector<RecordPointer> &died, qint64 steady);
     [[nodiscard]] qint64 endOfPause(const Record &host) const;
 
-    /// Returns when the floor of a service was broken, by the cluster's clock, or nothing if it holds no hosts.
+    /// Returns when the floor of a service was broken, by the cluster's clock, or nothing if it is not broken.
     [[nodiscard]] std::optional<qint64> heldSince(const ResourcePath &service) const;
     /// Returns whether settle() and dueWrites() need a call each second.
     [[nodiscard]] bool isBusy() const { return !m_lastHeld.empty(); }
@@ -64,27 +66,55 @@ public:
 
 private:
     static constexpr qint64 never = std::numeric_limits<qint64>::min();
+    static constexpr qint64 unknown = std::numeric_limits<qint64>::max();
 
     /// By the cluster's clock.
     struct Hold {
         qint64 since = 0; ///< The expiry that has broken the floor.
-        qint64 from = 0; ///< Hosts that have expired earlier are not held.
+        qint64 from = 0; ///< Hosts that have expired earlier are not held, unless their tokens have lapsed.
+        qint64 size = unknown; ///< The largest number of these and the live hosts that were alive at the same time.
 
         bool operator==(const Hold &) const = default;
     };
+    enum class Presence : quint8 { Alive, Restarting, Silent, Failing };
+    struct Host {
+        RecordPointer record; ///< A tombstone while it is Restarting.
+        HybridTime registeredAt;
+        Presence presence = Presence::Alive;
+        qint64 diedAt = never;
+        bool hasLapsedToken = false; ///< It has died because its token has expired or was rotated.
+        QByteArrayList addresses{}; ///< Empty unless it is dead.
+
+        [[nodiscard]] bool hasDiedIn(const Hold &hold, qint64 now) const;
+    };
     struct Service {
         int percent = 0;
-        QHash<ResourcePath, qint64> hosts; ///< When each has died, or never. None is out of service.
-        std::vector<qint64> deaths; ///< The same times, sorted.
+        QHash<ResourcePath, Host> hosts; ///< None is out of service.
+        std::vector<qint64> lapses; ///< When the hosts with lapsed tokens have died, sorted.
+        std::vector<qint64> deaths; ///< The same for the other dead hosts.
+        qint64 restarting = 0;
+        /// No hold with this or a later `from` has a greater size. So a crash loop needs no look at all hosts.
+        Hold limit;
         std::optional<Hold> hold;
+        bool holdsFailing = false;
         qint64 pausedUntil = never;
+
+        void replace(const ResourcePath &path, const std::optional<Host> &host);
+        [[nodiscard]] qint64 present() const { return hosts.size() - std::ssize(deaths) - std::ssize(lapses); }
+        /// divisor: 2 compares with half the floor.
+        [[nodiscard]] bool isBelow(const Hold &candidate, qint64 now, int divisor = 1) const;
+        [[nodiscard]] qint64 measureSize(const Hold &candidate, qint64 now) const;
+        [[nodiscard]] std::optional<Hold> chooseHold(const std::optional<Hold> &stored, qint64 now);
     };
 
     void readPolicies();
+    void noteChangedTokens();
     void settleService(const ResourcePath &path, std::vector<ResourcePath> hosts, Now now,
                        std::vector<RecordPointer> &relisted);
-    void count(Service &service, const ResourcePath &host, Now now) const;
-    [[nodiscard]] std::optional<Hold> chooseHold(const ResourcePath &path, const Service &service, qint64 now) const;
+    [[nodiscard]] std::optional<Host> examine(const ResourcePath &path, Now now) const;
+    [[nodiscard]] bool shouldHold(const Service &service, const ResourcePath &path, qint64 now) const;
+    void readClaims(qint64 from);
+    void noteClaims(const Record &host);
     [[nodiscard]] std::optional<Hold> storedHold(const ResourcePath &service) const;
     [[nodiscard]] Hold holdToStore(const Service &service) const;
 
@@ -95,6 +125,10 @@ private:
     std::map<ResourcePath, std::vector<ResourcePath>> m_noted; ///< Services, and their changed hosts.
     /// The services that have a hold or its record, and when they last had a hold, by the steady clock.
     std::map<ResourcePath, qint64> m_lastHeld;
+    QSet<QByteArray> m_changedTokens; ///< Their names, since the last review.
+    /// For each address and port, the latest HostOrigin::endpointsAt and its service. It is kept only during holds.
+    QHash<QByteArray, std::pair<qint64, QByteArray>> m_claims;
+    qint64 m_claimsFrom = unknown; ///< m_claims lacks the earlier ones.
     qint64 m_nextReview = never;
     qint64 m_nextWrites = never;
 };

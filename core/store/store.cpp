@@ -137,6 +137,12 @@ RecordPointer Store::firstWithSameSecret(const ResourcePath &token) const
     return found == m_firstWithSecret.end() ? RecordPointer() : found->second;
 }
 
+HostOrigin Store::originOf(const Record &host) const
+{
+    const std::shared_lock lock(m_mutex);
+    return m_origins.of(host);
+}
+
 Members Store::members(const ResourcePath &path, const Selection &selection) const
 {
     Members members;
@@ -263,6 +269,8 @@ Change Store::apply(const RecordPointer &record)
     const RecordPointer current = live ? live : m_tombstones.find(record->pathText());
     if (record->pathKind() == Kind::Token)
         noteSecret(record, current);
+    if (record->pathKind() == Kind::Host && current && record->changedAt != current->changedAt)
+        m_origins.note(*record, *current);
     if (current && !supersedes(*record, *current))
         return {Change::Kind::Stale, current, current};
 
@@ -339,6 +347,8 @@ void Store::drop(std::span<const RecordPointer> records)
         m_size.revocations -= int(isRevocationTombstone(record));
         if (record->pathKind() == Kind::Token)
             m_firstWithSecret.erase(record->path());
+        if (record->pathKind() == Kind::Host)
+            m_origins.remove(record->path());
     }
 }
 

@@ -5,6 +5,7 @@
 
 #include "store/accounts.h"
 #include "store/entitytag.h"
+#include "store/hostorigins.h"
 #include "store/mentionindex.h"
 #include "store/partindex.h"
 #include "store/policyindex.h"
@@ -137,6 +138,8 @@ public:
     [[nodiscard]] PolicyPointer policyOf(const ResourcePath &subject) const;
     /// Returns the earliest known version of a token that has its latest secret, or null if the token is deleted.
     [[nodiscard]] RecordPointer firstWithSameSecret(const ResourcePath &token) const;
+    /// Returns when a host was first registered. host: its current record or tombstone.
+    [[nodiscard]] HostOrigin originOf(const Record &host) const;
 
     /// Returns the members of Applications, a Service, Hooks, AllHooks, AllMaintenance or Tokens.
     [[nodiscard]] Members members(const ResourcePath &path, const Selection &selection) const;
@@ -248,6 +251,7 @@ private:
     Accounts m_accounts;
     PolicyIndex m_policies;
     MentionIndex m_mentions;
+    HostOrigins m_origins;
 };
 
 } // namespace nesoi

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "discovery/serviceendpoint.h"
+#include "resource/serviceendpoint.h"
 
 #include <QByteArray>
 #include <QByteArrayList>

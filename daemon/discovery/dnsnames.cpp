@@ -4,8 +4,9 @@
 #include "discovery/dnsnames.h"
 
 #include "discovery/consulservice.h"
-#include "discovery/serviceendpoint.h"
+#include "resource/serviceendpoint.h"
 
+#include <QHostAddress>
 #include <QSet>
 #include <QtEndian>
 
@@ -49,8 +50,8 @@ bool isProtocolLabel(const QByteArray &label)
 /// Returns an A, AAAA or CNAME record, or nothing if DNS cannot name the machine.
 std::optional<DnsRecord> machineRecord(const ServiceEndpoint &endpoint)
 {
-    if (!endpoint.address.isNull())
-        return addressRecord(endpoint.address);
+    if (const QHostAddress address(endpoint.address); !address.isNull())
+        return addressRecord(address);
     const auto name = encodeDnsName(endpoint.host);
     return name ? std::optional(DnsRecord::of(Type::Cname, *name)) : std::nullopt;
 }

@@ -46,7 +46,9 @@ bool switchesHost(const Change &change)
 
 bool concernsLiveness(const Change &change)
 {
-    return concernsHost(change) || switchesHost(change) || change.after->pathKind() == ResourceKind::Policy;
+    const ResourceKind kind = change.after->pathKind();
+    return concernsHost(change) || switchesHost(change) || kind == ResourceKind::Policy || kind == ResourceKind::Health
+        || kind == ResourceKind::Token;
 }
 
 /// The Store may have another copy of the same version (Change::Kind::Completed).

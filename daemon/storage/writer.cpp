@@ -332,7 +332,16 @@ void Writer::merge(std::vector<RecordPointer> &&records, std::function<void(bool
 
 void Writer::addHistory(std::vector<RecordPointer> &&records, std::function<void(bool isOnDisk)> done)
 {
-    d->add([this, records = std::move(records)] { return d->log->addHistory(records, d->store); }, std::move(done));
+    auto add = [this, records = std::move(records)] {
+        for (const RecordPointer &record : records) {
+            const std::lock_guard lock(d->storeMutex);
+            const RecordPointer current = d->store.findIncludingTombstone(record->path());
+            if (record->pathKind() == ResourceKind::Host && current && record->version() < current->version())
+                d->store.apply(record); // This changes only Store::originOf().
+        }
+        return d->log->addHistory(records, d->store);
+    };
+    d->add(std::move(add), std::move(done));
 }
 
 void Writer::mergeHistoryBounds(const HistoryBounds &bounds, std::function<void(bool isOnDisk)> done)

@@ -58,6 +58,9 @@ class Floors(ReleaseTest):
                 await_file("a!;")
                 with instance("b"):
                     await_file("a!;b;")
+                    joined = get_json(node, "/srv/shop/b")["updated_at"]
+                    eventually("both were alive at the same time",
+                               lambda: get_json(node, "/srv/shop/a")["updated_at"] > joined)
                     master.kill()
                     await_file("a?;b!;")
                     node.delete("/policies/keep")

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "discovery/dnszone.h"
-#include "discovery/serviceendpoint.h"
+#include "resource/serviceendpoint.h"
 
 #include <QRandomGenerator>
 #include <QSet>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "discovery/dnszone.h"
-#include "discovery/serviceendpoint.h"
 #include "fuzzing.h"
+#include "resource/serviceendpoint.h"
 
 #include <algorithm>
 

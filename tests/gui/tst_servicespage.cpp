@@ -328,7 +328,7 @@ void ServicesPageTest::showsTheHostsThatAFloorHolds()
     RestClient &rest = fixture.rest();
     QCOMPARE(rest.put("/policies/floor", R"({"name": "floor", "covers": "/srv/*", "floor": "80%"})").status, 201);
     rest.put("/srv/shop/web2", body("web2", R"(, "ttl": 0.2)"));
-    for (const QByteArray name : {"web2", "web3", "web4", "web5", "web6"})
+    for (const QByteArray name : {"web3", "web4", "web5", "web6", "web7"})
         rest.put("/srv/shop/" + name + "/health", R"({"detail": "HTTP status 500"})");
     const auto states = [&] { return Fixture::column(fixture.hosts(), HostModel::Status); };
     QTRY_COMPARE(states(), (QStringList{u"alive"_s, u"held by the floor"_s}));

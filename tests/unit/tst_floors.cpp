@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "resource/canonicaljson.h"
 #include "store/batch.h"
 #include "store/floors.h"
 
@@ -39,7 +40,7 @@ public:
 
     void setFloor(const QByteArray &floor)
     {
-        write(*ResourcePath::parse("/policies/keep"), R"("covers": "/srv/s*", "floor": ")" + floor + '"');
+        write(*ResourcePath::parse("/policies/keep"), R"("covers": "/srv/s*", "floor": )" + jsonString(floor));
     }
     void revive(QByteArrayView hosts)
     {
@@ -57,6 +58,25 @@ public:
     {
         for (const char host : hosts)
             apply({.operation = WriteRequest::Operation::Delete, .document = {pathOf(host), {}}});
+    }
+    /// Writes a host of any service. more: further fields.
+    void place(const QByteArray &host, const QByteArray &endpoint, const QByteArray &more = {})
+    {
+        write(*ResourcePath::parse(host), R"("endpoints": {"a": )" + jsonString(endpoint) + '}' + more);
+    }
+    void erase(const QByteArray &path)
+    {
+        apply({.operation = WriteRequest::Operation::Delete, .document = {*ResourcePath::parse(path), {}}});
+    }
+    void report(QByteArrayView hosts, const QByteArray &members = R"("detail": "HTTP 500")")
+    {
+        for (const char host : hosts)
+            write(pathOf(host).part(ResourceKind::Health), members);
+    }
+    void setToken(const QByteArray &expires)
+    {
+        write(*ResourcePath::parse("/tokens/web"),
+              R"("name": "web", "allow": {"/": "write"}, "expires": )" + jsonString(expires));
     }
     void disable(char host) { write(pathOf(host).part(ResourceKind::Maintenance), R"("reason": "")"); }
 
@@ -95,11 +115,17 @@ public:
 private:
     void write(const ResourcePath &path, const QByteArray &members)
     {
-        apply({.document = printDocument(path, *parseCanonicalObject(QByteArray('{' + members + '}'), 4))});
+        apply({.document = printDocument(path, *parseCanonicalObject(QByteArray('{' + members + '}'), 4)),
+               .client = "web"});
     }
     void apply(WriteRequest request)
     {
-        Batch batch({.store = store, .clock = m_clock, .now = now, .author = {1}, .maxStorage = 1 << 30});
+        Batch batch({.store = store,
+                     .clock = m_clock,
+                     .now = now,
+                     .author = {1},
+                     .maxStorage = 1 << 30,
+                     .acceptsTokens = true});
         const RecordPointer record = batch.decide(request).record;
         store.apply(record);
         if (record->pathKind() == ResourceKind::Host)
@@ -201,6 +227,139 @@ private Q_SLOTS:
         QCOMPARE(node.held(), "");
         node.setFloor("100%");
         QCOMPARE(node.held(), "ab");
+    }
+
+    void failingHostsAreHeldOnlyBelowHalfTheFloor()
+    {
+        Node node("abcde");
+        node.kill("abc");
+        node.report("ab");
+        QCOMPARE(node.held(), "c");
+        node.report("c");
+        node.pass(10 * minute);
+        node.restart();
+        QCOMPARE(node.held(), "");
+        node.kill("d");
+        QCOMPARE(node.held(), "abcd");
+        node.revive("a");
+        QCOMPARE(node.held(), "d");
+        node.report("b", R"("nesoi_state": "stopped")");
+        node.report("c", R"("nesoi_state": "stopped", "nesoi_unplanned": true)");
+        QCOMPARE(node.held(), "bd");
+    }
+
+    void hostsWithExpiredTokensCountForADay()
+    {
+        Node node("abcdx");
+        node.kill("x");
+        node.pass(10 * minute);
+        node.setToken("2027-01-15 08:05:00");
+        for (const char *host : {"a", "b", "c"}) {
+            QCOMPARE(node.held(), "");
+            node.kill(host);
+            node.pass(6 * minute);
+        }
+        QCOMPARE(node.held(), "abc");
+        node.restart();
+        QCOMPARE(node.held(), "abc");
+        node.pass(24 * hour - 15 * minute);
+        QCOMPARE(node.held(), "bc");
+        node.pass(10 * minute);
+        QCOMPARE(node.held(), "");
+    }
+
+    void aHostIsReleasedIfAnotherServiceTakesItsAddress_data()
+    {
+        QTest::addColumn<QString>("endpoint");
+        QTest::addColumn<QString>("other");
+        QTest::addColumn<bool>("isReleased");
+        const auto row = [](const char *endpoint, const char *other, bool isReleased) {
+            QTest::newRow(other) << QString::fromLatin1(endpoint) << QString::fromLatin1(other) << isReleased;
+        };
+        row("http://10.0.0.1/shop", "10.0.0.1:80", true);
+        row("[fd00:0::1]:80", "[FD00::1]:80", true);
+        row("web1:80", "WEB1:80", true);
+        row("10.0.0.1:80", "10.0.0.1:81", false);
+        for (const char *own : {"127.0.0.2:80", "[::1]:80", "[::ffff:127.0.0.1]:80", "localhost:80", "10.0.0.1"})
+            row(own, own, false);
+    }
+
+    void aHostIsReleasedIfAnotherServiceTakesItsAddress()
+    {
+        QFETCH(const QString, endpoint);
+        QFETCH(const QString, other);
+        QFETCH(const bool, isReleased);
+        for (const bool isDuringHold : {false, true}) {
+            Node node("abc");
+            node.place("/srv/mail/m", "10.9.9.9:80");
+            node.place("/srv/shop/a", endpoint.toLatin1(), R"(, "ttl": 1)");
+            node.kill(isDuringHold ? "b" : "");
+            node.place("/srv/mail/m", other.toLatin1());
+            node.kill(isDuringHold ? "" : "b");
+            QCOMPARE(node.held(), isReleased ? "b" : "ab");
+            node.erase("/srv/mail/m");
+            node.restart();
+            QCOMPARE(node.held(), isReleased ? "b" : "ab");
+        }
+    }
+
+    void anAddressThatWasSharedBeforeReleasesNothing()
+    {
+        Node node("");
+        node.place("/srv/mail/m", "10.0.0.1:80");
+        node.place("/srv/shop/a", "10.0.0.1:80", R"(, "ttl": 1)");
+        node.pass(minute);
+        node.erase("/srv/mail/m");
+        node.place("/srv/mail/m", "10.0.0.1:80", R"(, "zone": 1)");
+        node.restart();
+        QCOMPARE(node.held(), "a");
+        node.erase("/srv/mail/m");
+        node.pass(hour);
+        node.place("/srv/mail/m", "10.0.0.1:80");
+        node.pass(second);
+        QCOMPARE(node.held(), "");
+    }
+
+    void aCrashLoopDoesNotBreakTheFloor()
+    {
+        Node node("abc");
+        for (int i = 0; i < 20'000; ++i) {
+            node.place("/srv/shop/pod" + QByteArray::number(i), "", R"(, "ttl": 1)");
+            node.pass(second / 100);
+        }
+        node.pass(2 * second);
+        QCOMPARE(node.held(), "");
+        node.restart();
+        QCOMPARE(node.held(), "");
+    }
+
+    void aCrashLoopAddsNothingToAHold()
+    {
+        Node node("abcdef");
+        node.kill("abcdef");
+        node.pass(second);
+        node.kill("x");
+        node.kill("y");
+        QCOMPARE(node.held(), "abcdef");
+        node.revive("uvw");
+        QCOMPARE(node.held(), "");
+    }
+
+    void aRestartBringsBackDeadHostsOnlyIfNoneIsAlive()
+    {
+        Node node("abcd");
+        node.kill("ab");
+        node.report("cd", R"("nesoi_state": "restarting")");
+        node.remove("c");
+        QCOMPARE(node.held(), "");
+        node.restart();
+        QCOMPARE(node.held(), "");
+        node.remove("d");
+        QCOMPARE(node.held(), "ab");
+        node.revive("cd");
+        node.pass(minute);
+        node.kill("c");
+        QCOMPARE(node.held(), "abc");
     }
 
     void aMassExpiryIsAFewChanges()

@@ -8,8 +8,8 @@
 #include "resource/token.h"
 #include "rollout/instances/crashloop.h"
 #include "rollout/records/recordmembers.h"
+#include "store/absence.h"
 #include "store/expiryindex.h"
-#include "store/rotation.h"
 
 #include <algorithm>
 
@@ -21,29 +21,6 @@ namespace nesoi
 namespace
 {
 
-/// Returns what is wrong with the token of an expired host, or null. What has happened after the expiry is no cause.
-const char *findTokenRefusal(const Store &store, const Record &host)
-{
-    const auto path = ResourcePath::tokens().member(tokenNameOf(host.client()));
-    const RecordPointer record = path ? store.findIncludingTombstone(*path) : RecordPointer();
-    if (!record)
-        return nullptr;
-    const qint64 expiry = endOfTtl(host);
-    const bool wasInForce = record->time.toMicroseconds() <= expiry;
-    const auto token = store.accountOf(path->name()).token;
-    if (!token)
-        return wasInForce ? "revoked" : nullptr;
-    if (token->expires <= expiry)
-        return "expired";
-    if (wasInForce && !token->rules.usesClaims() && !token->rules.allows(Right::Write, host.pathText()))
-        return "unauthorized";
-    const RecordPointer rotation = store.firstWithSameSecret(*path);
-    HybridTime endOfOldSecrets = rotation ? rotation->time : HybridTime();
-    for (const PreviousSecret &secret : previousSecretsOf(*record))
-        endOfOldSecrets = std::max(endOfOldSecrets, HybridTime::fromMicroseconds(secret.until));
-    return host.updatedAt() < endOfOldSecrets && endOfOldSecrets.toMicroseconds() <= expiry ? "rotated" : nullptr;
-}
-
 Instance::Conditions conditionsIn(const Record &record)
 {
     Instance::Conditions conditions;
@@ -52,17 +29,6 @@ Instance::Conditions conditionsIn(const Record &record)
             conditions[*condition] = shortenDetail(entry.text);
     }
     return conditions;
-}
-
-/// An instance that was killed leaves its report behind, and the next one may have served since. host: may be null or a
-/// tombstone.
-bool isNewerThanHost(const Record &report, const RecordPointer &host)
-{
-    if (!host || host->isTombstone())
-        return !host || host->replaces < report.time;
-    // A state may have crossed the first heartbeat. But a node's restart counts as a keep-alive, and ends no failure.
-    const InstanceState state = stateOfHealthReport(report.body());
-    return (state == InstanceState::Unhealthy || hasExited(state) ? host->time : host->updatedAt()) < report.time;
 }
 
 /// Returns the hosts of a subject, or their health reports. Some may only mention an application.

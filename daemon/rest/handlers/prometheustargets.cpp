@@ -4,9 +4,9 @@
 #include "rest/handlers/prometheustargets.h"
 
 #include "discovery/hosttable.h"
-#include "discovery/serviceendpoint.h"
 #include "gossip/gossipservice.h"
 #include "resource/canonicaljson.h"
+#include "resource/serviceendpoint.h"
 #include "rest/handlers/handlers.h"
 
 #include <QRegularExpression>

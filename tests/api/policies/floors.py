@@ -4,6 +4,7 @@
 """Floors of services. tst_floors has the rules that take minutes."""
 
 import contextlib
+import json
 import sqlite3
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
@@ -120,6 +121,46 @@ class Floors(PolicyTest):
             self.assertNotIn(b"/holds", self.ask("admin", 200, "GET", target).body)
         self.nesoi_ok("policy", "set", "keep", "--floor", "0%")
         eventually("the released hosts are reaped", lambda: list(self.node.get("/srv/api")) == ["d"])
+
+    def test_new_and_restarted_nodes_know_which_addresses_were_taken(self):
+        def place(host, number, **more):
+            self.node.put(f"/srv/{host}", {"endpoints": {"http": f"192.0.2.{number}:80"}} | more)
+
+        place("mail/shared", 1)
+        for number, name in enumerate("abc", 1):
+            place(f"api/{name}", number, ttl=1)
+        self.await_listed("ABCd")
+        place("mail/shared", 1, zone="eu")
+        place("mail/new", 2)
+        self.await_listed("ACd")
+        self.node.kill()
+        self.node.start()
+        self.assertEqual(self.node.alive_hosts("api"), list("acd"))
+        for node in self.grow_cluster():
+            self.await_listed("ACd", node)
+
+    def test_one_command_deletes_the_expired_hosts_but_none_that_comes_back(self):
+        names = [f"pod{number:05}" for number in range(1000)]
+        for first in range(0, len(names), 100):
+            self.ask("admin", 200, "POST", "/batch", {"requests": [
+                {"method": "PUT", "path": f"/srv/api/{name}",
+                 "body": json.dumps({"name": name, "endpoints": {}, "ttl": 1})} for name in names[first:first + 100]]})
+        for name in "a", names[0]:
+            self.nesoi_ok("disable", f"/srv/api/{name}", "--force")
+        self.await_listed("bcd")
+        self.add_token("reader", {"/srv": "read"})
+        refusal = self.nesoi_ok("delete", "/srv/api", "--expired", client="reader", exit_code=1)
+        self.assertIn("permission", refusal.stderr)
+        self.nesoi_ok("delete", "/srv/api/a", "--expired", exit_code=2)
+
+        with ThreadPoolExecutor() as pool:
+            command = pool.submit(self.nesoi_ok, "delete", "/srv/api", "--expired")
+            returned = []
+            while not command.done() and len(names) > 500:
+                returned.insert(0, names.pop())
+                self.node.put(f"/srv/api/{returned[0]}", {"endpoints": {}})
+        self.assertRegex(command.result().stdout, r"deleted \d+ expired hosts of /srv/api")
+        self.assertEqual(list(self.node.get("/srv/api")), [*"abcd", *returned])
 
     def test_a_rollout_skips_held_hosts(self):
         self.node.put("/policies/keep", {"covers": "/srv/*", "floor": "100%"})

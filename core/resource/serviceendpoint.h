@@ -5,7 +5,7 @@
 
 #include <QByteArray>
 #include <QByteArrayView>
-#include <QHostAddress>
+#include <QString>
 
 #include <vector>
 
@@ -18,7 +18,7 @@ struct ServiceEndpoint {
     QByteArray name; ///< Its key in `endpoints`.
     QByteArray scheme{}; ///< Lower case, such as "http" or "jdbc:postgresql"; empty without one.
     QByteArray host{}; ///< A name in lower case, or an address without brackets.
-    QHostAddress address{}; ///< Null if `host` is a name.
+    QString address{}; ///< Empty if `host` is a name.
     quint16 port = 0; ///< 0: unknown. Without a port, it is 80 for http and 443 for https.
     QByteArray path{}; ///< With the slash at its beginning; may be empty.
     QByteArray query{}; ///< With the question mark at its beginning; may be empty.
@@ -27,6 +27,8 @@ struct ServiceEndpoint {
     [[nodiscard]] QByteArray hostAndPort() const;
 };
 
+/// Returns the part of a host's canonical text that endpointsOf() needs; empty if there are no endpoints.
+[[nodiscard]] QByteArrayView endpointsTextOf(QByteArrayView hostText);
 /// Reads the endpoints from a host's canonical text. Leaves out those that name no machine.
 [[nodiscard]] std::vector<ServiceEndpoint> endpointsOf(QByteArrayView hostText);
 

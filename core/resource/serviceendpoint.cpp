@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "discovery/serviceendpoint.h"
+#include "resource/serviceendpoint.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -26,7 +26,7 @@ QByteArray encodeInvalidCharacters(const QString &text)
     return encoded.replace(encodedTwice, u"%"_s).toLatin1();
 }
 
-std::optional<ServiceEndpoint> parse(const QString &name, const QString &value)
+std::optional<ServiceEndpoint> parseServiceEndpoint(const QString &name, const QString &value)
 {
     // JDBC has several schemes, properties behind a semicolon, and for Oracle "@//".
     static const QRegularExpression form(u"\\A(?|(jdbc:[a-z0-9+.:-]+):@?//([^/?#;]*)[^/?#]*"
@@ -36,10 +36,11 @@ std::optional<ServiceEndpoint> parse(const QString &name, const QString &value)
     const QByteArray scheme = parts.captured(1).toLatin1().toLower();
     const QString authority = parts.captured(2);
     const QUrl uri("//"_L1 + authority, QUrl::StrictMode);
-    const QHostAddress address(uri.host());
+    static const QRegularExpression numeric(uR"(:|\A((25[0-5]|2[0-4]\d|1?\d?\d)(\.|\z)){4}(?<!\.)\z)"_s);
+    const QString address = uri.host().contains(numeric) ? uri.host() : QString();
     // QUrl takes a mere port for an IPv4 address, "unix:" in "unix:/run/shop" for a host, and "mailto:" for a user.
     const bool isOther = scheme.isEmpty()
-        && (authority.toUShort() != 0 || (authority.endsWith(u':') && address.isNull())
+        && (authority.toUShort() != 0 || (authority.endsWith(u':') && address.isEmpty())
             || uri.userName() == "mailto"_L1);
     if (!uri.isValid() || uri.host().isEmpty() || isOther)
         return std::nullopt;
@@ -60,19 +61,25 @@ QByteArray ServiceEndpoint::hostAndPort() const
     return (host.contains(':') ? '[' + host + ']' : host) + ':' + QByteArray::number(port);
 }
 
-std::vector<ServiceEndpoint> endpointsOf(QByteArrayView hostText)
+QByteArrayView endpointsTextOf(QByteArrayView hostText)
 {
     constexpr QByteArrayView key("\n  \"endpoints\": ");
     constexpr QByteArrayView end("\n  }"); // Lines of nested objects begin with more spaces.
     const qsizetype begin = hostText.indexOf(key);
     const qsizetype last = begin < 0 ? -1 : hostText.indexOf(end, begin);
-    if (last < 0)
+    if (last < 0 || !hostText.sliced(begin + key.size()).startsWith("{\n"))
         return {}; // Also if there are no endpoints: "{}".
-    const QByteArrayView object = hostText.sliced(begin, last + end.size() - begin).sliced(key.size());
+    return hostText.sliced(begin, last + end.size() - begin);
+}
+
+std::vector<ServiceEndpoint> endpointsOf(QByteArrayView hostText)
+{
+    const QByteArrayView text = endpointsTextOf(hostText);
+    const QByteArrayView object = text.sliced(text.indexOf(':') + 1);
     const QJsonObject values = QJsonDocument::fromJson(QByteArray::fromRawData(object.data(), object.size())).object();
     std::vector<ServiceEndpoint> endpoints;
     for (auto value = values.begin(); value != values.end(); ++value) {
-        if (auto endpoint = parse(value.key(), value->toString()))
+        if (auto endpoint = parseServiceEndpoint(value.key(), value->toString()))
             endpoints.push_back(*std::move(endpoint));
     }
     return endpoints;

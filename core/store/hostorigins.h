@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "store/record.h"
+
+#include <QHash>
+
+namespace nesoi
+{
+
+/// When a host was first registered, as far as its history reaches. It lasts as long as the host's tombstone.
+struct HostOrigin {
+    HybridTime registeredAt; ///< With this name.
+    HybridTime endpointsAt; ///< With its last endpoints. A restart of its instance does not change this.
+    QByteArray endpoints; ///< Their endpointsTextOf(); empty if it is too long.
+    bool hasMoved = false; ///< It is known not to have had them just before endpointsAt.
+};
+
+/// The HostOrigin of each host. Only a host with several versions needs memory. Not thread-safe.
+class HostOrigins
+{
+public:
+    /// Takes a new or outdated record of a host. current: before that record is applied.
+    void note(const Record &seen, const Record &current);
+    void remove(const ResourcePath &host) { m_origins.remove(host); }
+    [[nodiscard]] HostOrigin of(const Record &current) const;
+
+private:
+    QHash<ResourcePath, HostOrigin> m_origins;
+};
+
+} // namespace nesoi
