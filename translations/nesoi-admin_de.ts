@@ -7264,6 +7264,23 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The current version failed on the first instances, so it is held back from the others.</source>
         <translation>Die aktuelle Version ist auf den ersten Instanzen fehlgeschlagen und wird deshalb für die übrigen zurückgehalten.</translation>
     </message>
+    <message>
+        <source>Hosts are missing since the restore (returned: %1, in the backup: %2).</source>
+        <translation>Seit der Wiederherstellung fehlen Hosts (zurückgekehrt: %1, in der Sicherung: %2).</translation>
+    </message>
+    <message>
+        <source>If the tokens of the instances are newer than the backup, issue them again.</source>
+        <translation>Wenn die Tokens der Instanzen neuer als die Sicherung sind, stellen Sie sie erneut aus.</translation>
+    </message>
+    <message>
+        <source>The service has lost its master %1.</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>Der Dienst hat seinen Master %1 verloren.</translation>
+    </message>
+    <message>
+        <source>Bring that host back, or make another one the master.</source>
+        <translation>Nehmen Sie diesen Host wieder in Betrieb, oder machen Sie einen anderen zum Master.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

@@ -7264,6 +7264,23 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The current version failed on the first instances, so it is held back from the others.</source>
         <translation>The current version failed on the first instances, so it is held back from the others.</translation>
     </message>
+    <message>
+        <source>Hosts are missing since the restore (returned: %1, in the backup: %2).</source>
+        <translation>Hosts are missing since the restore (returned: %1, in the backup: %2).</translation>
+    </message>
+    <message>
+        <source>If the tokens of the instances are newer than the backup, issue them again.</source>
+        <translation>If the tokens of the instances are newer than the backup, issue them again.</translation>
+    </message>
+    <message>
+        <source>The service has lost its master %1.</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>The service has lost its master %1.</translation>
+    </message>
+    <message>
+        <source>Bring that host back, or make another one the master.</source>
+        <translation>Bring that host back, or make another one the master.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

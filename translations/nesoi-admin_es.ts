@@ -7264,6 +7264,23 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The current version failed on the first instances, so it is held back from the others.</source>
         <translation>La versión actual falló en las primeras instancias, por lo que no se entrega a las demás.</translation>
     </message>
+    <message>
+        <source>Hosts are missing since the restore (returned: %1, in the backup: %2).</source>
+        <translation>Faltan hosts desde la restauración (han vuelto: %1, en la copia de seguridad: %2).</translation>
+    </message>
+    <message>
+        <source>If the tokens of the instances are newer than the backup, issue them again.</source>
+        <translation>Si los tokens de las instancias son posteriores a la copia de seguridad, vuelva a emitirlos.</translation>
+    </message>
+    <message>
+        <source>The service has lost its master %1.</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>El servicio ha perdido su maestro %1.</translation>
+    </message>
+    <message>
+        <source>Bring that host back, or make another one the master.</source>
+        <translation>Recupere ese host o convierta otro en maestro.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

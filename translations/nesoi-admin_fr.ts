@@ -7264,6 +7264,23 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The current version failed on the first instances, so it is held back from the others.</source>
         <translation>La version actuelle a échoué sur les premières instances, donc les autres ne la reçoivent pas.</translation>
     </message>
+    <message>
+        <source>Hosts are missing since the restore (returned: %1, in the backup: %2).</source>
+        <translation>Des hôtes manquent depuis la restauration (revenus&#xa0;: %1, dans la sauvegarde&#xa0;: %2).</translation>
+    </message>
+    <message>
+        <source>If the tokens of the instances are newer than the backup, issue them again.</source>
+        <translation>Si les jetons des instances sont plus récents que la sauvegarde, émettez-les de nouveau.</translation>
+    </message>
+    <message>
+        <source>The service has lost its master %1.</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>Le service a perdu son maître %1.</translation>
+    </message>
+    <message>
+        <source>Bring that host back, or make another one the master.</source>
+        <translation>Rétablissez cet hôte, ou désignez un autre maître.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

@@ -7163,6 +7163,23 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The current version failed on the first instances, so it is held back from the others.</source>
         <translation>現在のバージョンは最初のインスタンスで失敗したため、他のインスタンスへの適用は保留されています。</translation>
     </message>
+    <message>
+        <source>Hosts are missing since the restore (returned: %1, in the backup: %2).</source>
+        <translation>復元後に戻っていないホストがあります (復帰: %1、バックアップ内: %2)。</translation>
+    </message>
+    <message>
+        <source>If the tokens of the instances are newer than the backup, issue them again.</source>
+        <translation>インスタンスのトークンがバックアップより新しい場合は、再発行してください。</translation>
+    </message>
+    <message>
+        <source>The service has lost its master %1.</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>サービスはマスター %1 を失いました。</translation>
+    </message>
+    <message>
+        <source>Bring that host back, or make another one the master.</source>
+        <translation>そのホストを復帰させるか、別のホストをマスターにしてください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

@@ -7264,6 +7264,23 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The current version failed on the first instances, so it is held back from the others.</source>
         <translation>Den aktuella versionen misslyckades på de första instanserna och hålls därför tillbaka från de övriga.</translation>
     </message>
+    <message>
+        <source>Hosts are missing since the restore (returned: %1, in the backup: %2).</source>
+        <translation>Värdar saknas sedan återställningen (tillbaka: %1, i säkerhetskopian: %2).</translation>
+    </message>
+    <message>
+        <source>If the tokens of the instances are newer than the backup, issue them again.</source>
+        <translation>Om instansernas token är nyare än säkerhetskopian, utfärda dem igen.</translation>
+    </message>
+    <message>
+        <source>The service has lost its master %1.</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>Tjänsten har förlorat sin master %1.</translation>
+    </message>
+    <message>
+        <source>Bring that host back, or make another one the master.</source>
+        <translation>Ta värden i drift igen, eller gör en annan till master.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

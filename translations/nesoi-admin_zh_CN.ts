@@ -7163,6 +7163,23 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>The current version failed on the first instances, so it is held back from the others.</source>
         <translation>当前版本在最先尝试的实例上失败，因此暂不下发给其他实例。</translation>
     </message>
+    <message>
+        <source>Hosts are missing since the restore (returned: %1, in the backup: %2).</source>
+        <translation>恢复后有主机缺失（已返回：%1，备份中：%2）。</translation>
+    </message>
+    <message>
+        <source>If the tokens of the instances are newer than the backup, issue them again.</source>
+        <translation>如果实例的令牌比备份新，请重新签发。</translation>
+    </message>
+    <message>
+        <source>The service has lost its master %1.</source>
+        <extracomment>%1: path of a host.</extracomment>
+        <translation>该服务已失去主节点 %1。</translation>
+    </message>
+    <message>
+        <source>Bring that host back, or make another one the master.</source>
+        <translation>请恢复该主机，或将另一台主机设为主节点。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

@@ -106,6 +106,14 @@ std::optional<StatusTexts::Description> StatusTexts::describeService(const Atten
                  tr("If this is not intended, see the logs of its instances and the recent changes."),
                  //: State of a service whose last host was deleted.
                  tr("gone")}};
+    if (entry.type == StatusType::HostsMissing)
+        return {{tr("Hosts are missing since the restore (returned: %1, in the backup: %2).")
+                     .arg(details.number(u"returned"), details.number(u"hosts")),
+                 tr("If the tokens of the instances are newer than the backup, issue them again.")}};
+    if (entry.type == StatusType::MasterLost)
+        //: %1: path of a host.
+        return {{tr("The service has lost its master %1.").arg(details.text(u"master")),
+                 tr("Bring that host back, or make another one the master.")}};
     if (entry.type == StatusType::HostsExpired)
         return {{tr("%1 of %Ln host(s) expired.", nullptr, details.count(u"hosts")).arg(details.number(u"expired")),
                  tr("Restart their programs, or delete the hosts that are gone for good.")}};

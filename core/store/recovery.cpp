@@ -5,6 +5,9 @@
 
 #include "resource/canonicaljson.h"
 
+#include <QJsonDocument>
+#include <QJsonObject>
+
 namespace nesoi
 {
 
@@ -29,6 +32,31 @@ RecordPointer Recovery::toRecord(NodeId author) const
     const QByteArray body = "{\n  \"ended\": " + QByteArray(hasEnded ? "true" : "false")
         + ",\n  \"restored_at\": " + QByteArray::number(restoredAt.ticks) + "\n}\n";
     return RecordPointer(Record::create(path(), time, author, Record::Kind::Value, body, {}, "nesoi"));
+}
+
+const ResourcePath &AwaitedHosts::path()
+{
+    static const ResourcePath fixed = ResourcePath::restore(ResourceKind::Unknown, "/cluster/awaited-hosts");
+    return fixed;
+}
+
+AwaitedHosts AwaitedHosts::parse(const Record &record)
+{
+    AwaitedHosts awaited;
+    const QJsonObject object = QJsonDocument::fromJson(record.body().toByteArray()).object();
+    for (auto count = object.begin(); count != object.end(); ++count) {
+        if (const auto service = ResourcePath::services().member(count.key().toLatin1()))
+            awaited.counts[*service] = count->toInt();
+    }
+    return awaited;
+}
+
+RecordPointer AwaitedHosts::toRecord(HybridTime time, NodeId author) const
+{
+    CanonicalObject object;
+    for (const auto &[service, count] : counts)
+        object.set({service.name().toByteArray(), JsonMember::Type::Number, QByteArray::number(count)});
+    return RecordPointer(Record::create(path(), time, author, Record::Kind::Value, object.print(), {}, "nesoi"));
 }
 
 bool withholdsHosts(const Store &store)

@@ -5,6 +5,7 @@
 
 #include "store/store.h"
 
+#include <map>
 #include <optional>
 
 namespace nesoi
@@ -20,6 +21,17 @@ struct Recovery {
     [[nodiscard]] static const ResourcePath &path();
     [[nodiscard]] static std::optional<Recovery> find(const Store &store);
     [[nodiscard]] RecordPointer toRecord(NodeId author) const;
+};
+
+/// The hosts with a ttl that were alive in the backup of the last Recovery. They have a record of their own, because
+/// each DNS query reads the other one.
+struct AwaitedHosts {
+    static constexpr size_t maxServices = 2000;
+    std::map<ResourcePath, qint64> counts; ///< By service.
+
+    [[nodiscard]] static const ResourcePath &path();
+    [[nodiscard]] static AwaitedHosts parse(const Record &record);
+    [[nodiscard]] RecordPointer toRecord(HybridTime time, NodeId author) const;
 };
 
 /// Returns whether nodes withhold the lists of hosts, so that proxies keep theirs while the instances register again.

@@ -52,7 +52,7 @@ void ResourceChecks::load(qint64 now)
 {
     update(m_store.liveRecords(ResourceKind::Health), now);
     for (const RecordPointer &host : m_store.liveRecords(ResourceKind::Host))
-        m_troubles.noteNewHost(*host); // Its record no longer says whether its name was new.
+        m_troubles.noteNewHost(*host);
     for (const ResourceKind kind : {ResourceKind::Rollout, ResourceKind::Proposal, ResourceKind::Application,
                                     ResourceKind::Host, ResourceKind::Token})
         update(m_store.liveRecords(kind), now);
@@ -62,7 +62,7 @@ void ResourceChecks::load(qint64 now)
 void ResourceChecks::update(std::span<const RecordPointer> changed, qint64 now)
 {
     m_now = now;
-    QSet<ResourcePath> subjects;
+    QSet<ResourcePath> subjects = m_services.noteRecovery(now);
     for (const RecordPointer &record : changed) {
         m_services.note(*record, m_instances);
         if (record->pathKind() == ResourceKind::Host && !record->isRefresh() && record->replaces == HybridTime())

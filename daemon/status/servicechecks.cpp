@@ -4,6 +4,7 @@
 #include "status/servicechecks.h"
 
 #include "resource/policy.h"
+#include "resource/statusrecords.h"
 #include "resource/token.h"
 #include "rollout/instances/oldclients.h"
 
@@ -38,9 +39,11 @@ ServiceChecks::ServiceChecks(const Store &store, const Liveness &liveness, const
 
 void ServiceChecks::note(const Record &changed, const InstanceIndex &instances)
 {
+    noteReturn(changed);
     if (changed.pathKind() == ResourceKind::Health && changed.isTombstone()) { // That dismisses a crash.
         const ResourcePath host = changed.path().collection();
-        if (m_departures.value(host.collection()).host == host && m_troubles.stateOf(host) == InstanceState::Crashed)
+        const auto state = m_troubles.stateOf(host);
+        if (m_departures.value(host.collection()).host == host && state && hasExited(*state))
             m_departures.remove(host.collection());
     }
     if (!mayBeCrash(changed))
@@ -63,7 +66,7 @@ ServiceChecks::Entries ServiceChecks::check(const ResourcePath &service, qint64 
     Entries entries;
     for (const Entries &some :
          {checkHealth(service, counts, troubles), checkDeparture(service, counts), checkHosts(service, counts),
-          checkAbsences(service, counts, troubles), checkConditions(service, counts, troubles)})
+          checkAbsences(service, counts, troubles), checkConditions(service, counts, troubles), checkReturn(service)})
         entries.insert(entries.end(), some.begin(), some.end());
     return entries;
 }
@@ -85,7 +88,9 @@ ServiceChecks::Entries ServiceChecks::checkDeparture(const ResourcePath &service
 {
     const auto [host, time, change] = m_departures.value(service);
     const auto state = host ? m_troubles.stateOf(*host) : std::nullopt;
-    if (state == InstanceState::Stopped || m_hasCome(time + goneForUs, service)) {
+    const RecordPointer report = host ? m_store.find(host->part(ResourceKind::Health)) : RecordPointer();
+    const bool isIntended = state == InstanceState::Stopped && report && !isUnplannedStop(report->body());
+    if (isIntended || m_hasCome(time + goneForUs, service)) {
         m_departures.remove(service);
         return {};
     }
@@ -135,9 +140,16 @@ ServiceChecks::Entries ServiceChecks::checkAbsences(const ResourcePath &service,
 {
     const qint64 hosts = counts.total();
     Entries entries;
-    if (const auto since = m_liveness.heldSince(service)) {
+    if (const auto since = m_liveness.heldSince(service); since && counts.held > 0) {
         const QJsonObject details{{u"alive"_s, counts.inService}, {u"held"_s, counts.held}};
         entries.push_back({StatusType::FloorHolding, service.text(), details, *since});
+    }
+    if (const RecordPointer master = m_services.masterOf(service.name(), ServiceIndex::Scope::All);
+        master && !m_services.masterOf(service.name(), ServiceIndex::Scope::InService)) {
+        const RecordPointer maintenance = m_store.maintenanceOf(master->path());
+        const QJsonObject details{{u"master"_s, QString::fromLatin1(master->pathText())}};
+        entries.push_back({StatusType::MasterLost, service.text(), details,
+                           maintenance ? maintenance->time.toMicroseconds() : endOfTtl(*master)});
     }
     std::erase_if(troubles, [](const auto *one) { return !one->instance.tokenRefusal; });
     if (!troubles.empty()) {
@@ -259,6 +271,46 @@ ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &servic
         entries.push_back({type, service.text(), details});
     }
     return entries;
+}
+
+// ---- After `nesoid --restore`
+
+QSet<ResourcePath> ServiceChecks::noteRecovery(qint64 now)
+{
+    const RecordPointer awaited = m_store.find(AwaitedHosts::path());
+    const auto recovery = awaited ? Recovery::find(m_store) : std::nullopt;
+    if (!recovery || !recovery->hasEnded || recovery->time == m_recovery.time
+        || recovery->time.toMicroseconds() + goneForUs < now)
+        return {};
+    m_recovery = *recovery;
+    for (const auto &[service, count] : AwaitedHosts::parse(*awaited).counts)
+        m_returns[service] = {count};
+    for (const auto &records : {m_store.liveRecords(ResourceKind::Host), m_store.tombstones()}) {
+        for (const RecordPointer &record : records)
+            noteReturn(*record);
+    }
+    return {m_returns.keyBegin(), m_returns.keyEnd()};
+}
+
+void ServiceChecks::noteReturn(const Record &changed)
+{
+    // The restore itself dates a tombstone one tick after its own time at the latest.
+    if (changed.pathKind() != ResourceKind::Host || changed.time.ticks <= m_recovery.restoredAt.ticks + 1)
+        return;
+    if (const auto found = m_returns.find(changed.path().collection()); found != m_returns.end())
+        found->hosts.insert(changed.path());
+}
+
+/// The service may have shrunk since the backup, so half of its hosts are enough.
+ServiceChecks::Entries ServiceChecks::checkReturn(const ResourcePath &service)
+{
+    const auto [awaited, hosts] = m_returns.value(service);
+    const qint64 since = m_recovery.time.toMicroseconds();
+    if (2 * hosts.size() >= awaited || m_hasCome(since + goneForUs, service)) {
+        m_returns.remove(service);
+        return {};
+    }
+    return {{StatusType::HostsMissing, service.text(), {{u"hosts"_s, awaited}, {u"returned"_s, hosts.size()}}, since}};
 }
 
 } // namespace nesoi

@@ -8,6 +8,7 @@
 #include "status/statusboard.h"
 #include "status/suspects.h"
 #include "status/troubleindex.h"
+#include "store/recovery.h"
 
 #include <functional>
 #include <vector>
@@ -30,6 +31,8 @@ public:
 
     /// Takes any record that has changed, before the indexes do.
     void note(const Record &changed, const InstanceIndex &instances);
+    /// Returns the services that need a check because a Recovery has ended.
+    [[nodiscard]] QSet<ResourcePath> noteRecovery(qint64 now);
     [[nodiscard]] Entries check(const ResourcePath &service, qint64 now);
 
 private:
@@ -41,6 +44,13 @@ private:
         RecordPointer change{}; ///< Of an application of the instances, just before; may be null.
     };
 
+    struct Return {
+        qint64 awaited = 0;
+        QSet<ResourcePath> hosts{}; ///< Those that have registered since the restore, even if they have left again.
+    };
+
+    void noteReturn(const Record &changed);
+    [[nodiscard]] Entries checkReturn(const ResourcePath &service);
     [[nodiscard]] Entries checkHosts(const ResourcePath &service, const ServiceIndex::Counts &counts);
     [[nodiscard]] qint64 startOfOutage(const ResourcePath &service) const;
     [[nodiscard]] Entries checkAbsences(const ResourcePath &service, const ServiceIndex::Counts &counts,
@@ -65,6 +75,8 @@ private:
 
     qint64 m_now = 0;
     QHash<ResourcePath, Departure> m_departures; ///< When the host of an instance was last deleted, by service.
+    Recovery m_recovery; ///< The last one that has ended.
+    QHash<ResourcePath, Return> m_returns; ///< Of the services that still miss hosts after it.
 };
 
 } // namespace nesoi

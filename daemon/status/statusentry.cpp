@@ -46,7 +46,11 @@ constexpr auto statusTable = [] {
         {ServiceDown, "The service has no usable host: {expired} expired, {maintenance} out of service.",
          "See nesoi instances {path}. Check that the instances run and can reach the nodes."},
         {FloorHolding, "The service is below its floor, so clients also get expired hosts: {alive} alive, {held} held.",
-         "See nesoi instances {path}. Repair the heartbeats, start new instances, or delete the hosts that are gone."},
+         "See nesoi instances {path}. Repair the heartbeats, or start new instances. If the expired hosts are gone for "
+         "good, run nesoi delete {path} --expired."},
+        {HostsMissing, "Only {returned} of {hosts} hosts have returned since the cluster was restored from a backup.",
+         "Read the logs of the instances. If their tokens were issued or rotated after the backup, an administrator "
+         "must give them new ones."},
         {NoLeader, "The nodes have not agreed on a leader, so web-hooks and rollouts wait.",
          "Check /readyz and --priority of the nodes. At least one must be able to lead."},
         {NodeDead, "The node {address} is dead, or cannot be reached.",
@@ -78,6 +82,8 @@ constexpr auto statusTable = [] {
          "See nesoi instances {path}, which names the application and the cause."},
         {ServiceGone, "The last host of the service has gone.",
          "If this is not intended, read the logs of its instances."},
+        {MasterLost, "The service has no master, because {master} has expired or is out of service.",
+         "See nesoi instances {path}. Bring that host back, or make another one the master."},
         {ApplicationDeleted, "The application was deleted, but live instances still use it: {instances}.",
          "Bring it back with nesoi undo {path}{emergency}, or stop these instances. No new one can start."},
         {PatchIgnored, "Instances with an older nesoi run without their patches: {count}, such as {host}.",

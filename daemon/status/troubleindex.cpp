@@ -97,7 +97,7 @@ void TroubleIndex::noteNewHost(const Record &host)
     const auto service = m_services.find(host.path().collection());
     if (service == m_services.end())
         return;
-    service->newHosts[host.changedAt.toMicroseconds()] = host.path().text();
+    service->newHosts[m_store.originOf(host).registeredAt.toMicroseconds()] = host.path().text();
     if (service->newHosts.size() > 2 * maxExitReports)
         service->newHosts.erase(service->newHosts.begin());
 }

@@ -202,7 +202,8 @@ HistoryBounds BackupNotes::boundsAfterLoss(HybridTime now) const
 bool isRestorable(const Record &record)
 {
     return record.pathKind() == ResourceKind::SecretVersion
-        || (record.traits().isListed && record.pathText() != Recovery::path().text());
+        || (record.traits().isListed && record.pathText() != Recovery::path().text()
+            && record.pathText() != AwaitedHosts::path().text());
 }
 
 std::optional<StorageError> checkRestoredText(const Record &record)

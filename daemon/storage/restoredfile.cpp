@@ -7,6 +7,7 @@
 #include "storage/backupfile.h"
 #include "storage/sqlitelog.h"
 #include "store/expiryindex.h"
+#include "store/keepalive.h"
 #include "store/recovery.h"
 
 #include <QFile>
@@ -54,6 +55,7 @@ private:
     RestoredFile &m_report;
     const NodeId m_author = randomNodeId();
     BackupNotes m_notes;
+    AwaitedHosts m_awaited;
     QByteArray m_lastPath;
     std::unique_ptr<SqliteLog> m_log; ///< Opened by the first flush(), when m_notes is known.
     std::vector<Record *> m_pending;
@@ -75,6 +77,7 @@ std::optional<StorageError> BackupCopier::copy(const QString &backup)
     if (m_lastPath.isEmpty())
         return StorageError{QString::fromLatin1(emptyBackupSentence)};
     m_report.reaches = m_notes.reaches;
+    add(m_awaited.toRecord(m_now, m_author)->copy());
     add(Recovery{m_now}.toRecord(m_author)->copy());
     error = flush();
     if (!error)
@@ -105,6 +108,10 @@ std::optional<StorageError> BackupCopier::addResource(const RecordPointer &recor
         ++m_report.resources;
         return std::nullopt;
     }
+    const bool wasAlive
+        = isKeptAlive(*record) || (!isMarkedExpired(*record) && endOfTtl(*record) > m_notes.reaches.toMicroseconds());
+    if (wasAlive && m_awaited.counts.size() < AwaitedHosts::maxServices)
+        ++m_awaited.counts[record->path().collection()];
     // It is not enough to let the host expire, because a floor would list it again.
     const HybridTime deletedAt{std::max(record->updatedAt(), std::min(m_notes.reaches, m_now)).ticks + 1};
     const auto kind = life.reap ? Record::Kind::ShortLivedTombstone : Record::Kind::Tombstone;

@@ -168,6 +168,14 @@ groups:
           summary: "Services below their floor in {{ $labels.job }}: {{ $value }}."
           description: Run nesoi status. Repair the heartbeats within a day, or delete the hosts that are gone.
 
+      - alert: NesoiHostsMissing
+        expr: max by (job, cluster) (nesoi_status_entries{type="hosts-missing"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Services whose hosts have not returned after a restore in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Issue the tokens again that are newer than the backup.
+
       - alert: NesoiServiceDown
         expr: max by (job, cluster) (nesoi_status_entries{type="service-down"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
         for: 1m
@@ -311,6 +319,14 @@ groups:
         annotations:
           summary: "Services that wait for an application in {{ $labels.job }}: {{ $value }}."
           description: Run nesoi status. It names the application and the cause.
+
+      - alert: NesoiMasterLost
+        expr: max by (job, cluster) (nesoi_status_entries{type="master-lost"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Services that have lost their master in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Bring the master back, or make another host the master.
 
       - alert: NesoiServiceGone
         expr: max by (job, cluster) (nesoi_status_entries{type="service-gone"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0

@@ -21,6 +21,7 @@ MINUTES = 70  # Of each series, and longer than each rule waits.
 
 STATUS_ALERTS = {
     "floor-holding": ("NesoiFloorHolding", "Services below their floor"),
+    "hosts-missing": ("NesoiHostsMissing", "Services whose hosts have not returned after a restore"),
     "service-down": ("NesoiServiceDown", "Services without a usable host"),
     "certificate-expired": ("NesoiCertificateExpired", "Expired certificates"),
     "service-unhealthy": ("NesoiServiceUnhealthy", "Services without a healthy instance"),
@@ -39,6 +40,7 @@ STATUS_ALERTS = {
     "file-edited": ("NesoiFileEdited", "Services with an edited or deleted file"),
     "health-flapping": ("NesoiHealthFlapping", "Services with flapping health checks"),
     "instances-waiting": ("NesoiInstancesWaiting", "Services that wait for an application"),
+    "master-lost": ("NesoiMasterLost", "Services that have lost their master"),
     "service-gone": ("NesoiServiceGone", "Services that have lost their last instance"),
     "patch-ignored": ("NesoiPatchIgnored", "Applications whose instances ignore a patch"),
     "version-refused": ("NesoiVersionRefused", "Applications with a refused version"),

@@ -17,7 +17,7 @@ constexpr auto typesOfOutage = [] {
     using enum StatusType;
     return std::array{SecretDestroyed, TokenRefused,   ServiceUnhealthy, InstancesUnhealthy, ApplicationDeleted,
                       RevertBlocked,   VersionRefused, InstancesWaiting, HealthFlapping,     FloorHolding,
-                      ServiceDown,     ServiceGone,    HostsExpired};
+                      HostsMissing,    ServiceDown,    ServiceGone,      MasterLost,         HostsExpired};
 }();
 
 /// Returns the position in typesOfOutage, or its size.

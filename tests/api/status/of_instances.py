@@ -5,6 +5,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
+from support.clocks import clock_ahead
 from support.needs import needs
 from support.patience import eventually
 
@@ -64,6 +65,15 @@ class States(InstanceTest):
         self.assertEqual(list(self.entries()), ["instances-unhealthy"])
         self.serve("mail/m3")
         self.assertEqual((self.entries(), self.instances("/srv/mail")["counts"]), ({}, {"crashed": 1, "serving": 2}))
+
+    @needs("faketime")
+    def test_a_changed_host_replaces_no_crash_after_a_restart(self):
+        self.serve("mail/m1")
+        self.report("mail/m2", "crashed")
+        self.serve("mail/m1", labels=["a"])
+        self.node.kill()
+        self.node.start(environment=clock_ahead(40))
+        self.assertIn("instances-unhealthy", self.entries())
 
     def test_each_new_name_replaces_one_crash_even_after_a_restart(self):
         for name, seconds_ago, uptime in ("a", 50, 20), ("b", 49, 20), ("successor", 40, 1):
