@@ -58,7 +58,9 @@ std::optional<RolloutTurns> ReturnWatch::update(const Store &store, const IsHost
     bool isBatchOpen = now < m_quietUntil || m_readHosts < m_hosts.size();
     for (size_t i = 0; i < m_readHosts; ++i) {
         Host &host = m_hosts[i];
-        if (next.isLost(host.site)) {
+        // A site also looks lost while its last live host restarts.
+        const bool isRestarting = host.isReturning && !host.record && isDown(host, now);
+        if (next.isLost(host.site) && !isRestarting) {
             host.isWaiting = false;
             host.downSince.reset();
             continue;
