@@ -17,6 +17,8 @@ namespace
 
 /// A bad version may have arrived during an outage, which has made the earlier one fail, too.
 constexpr Controller::Duration maxAcquittalTime = 5min;
+/// Such a version would outlast a short outage by minutes. So its acquittals begin with this time, and double.
+constexpr Controller::Duration minAcquittalTime = 30s;
 
 } // namespace
 
@@ -353,6 +355,8 @@ Controller::Duration Controller::checked(bool isHealthy, Time now)
     if (m_program == Program::Running && (isHealthy || !isReloading())) {
         m_lastCheck = check;
         m_hasCompared &= !isHealthy;
+        if (isHealthy)
+            m_acquittalTime = {};
         for (Ledger &ledger : m_ledgers) {
             if (isHealthy)
                 ledger.noteHealth(m_options.hasHealthCheck, now);
@@ -421,6 +425,10 @@ bool Controller::acquit(const RefusedVersion &failure, Time now)
         hasAcquitted |= ledger.acquit(failure, now);
     if (hasAcquitted && !m_acquittalsEnd)
         m_acquittalsEnd = now + maxAcquittalTime;
+    if (hasAcquitted && std::ranges::any_of(m_ledgers, &Ledger::hasWeakAcquittal)) {
+        m_acquittalTime = std::clamp(2 * m_acquittalTime, minAcquittalTime, maxAcquittalTime);
+        m_acquittalsEnd = std::min(*m_acquittalsEnd, now + m_acquittalTime);
+    }
     return hasAcquitted;
 }
 

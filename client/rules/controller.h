@@ -176,6 +176,7 @@ private:
     Check m_lastCheck = Check::None;
     std::optional<Time> m_writeAt; ///< Set while a change waits for --splay, or for another attempt
     std::optional<Time> m_acquittalsEnd;
+    Duration m_acquittalTime{}; ///< Of the last weak acquittal in this outage
 };
 
 } // namespace nesoi

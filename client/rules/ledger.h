@@ -49,6 +49,7 @@ public:
         int retries = 0; ///< Calls of retrySuspect()
         int retrials = 0; ///< How often it was Reopened
         std::optional<Duration> healthyFor{}; ///< The longest time after which the program was still healthy with it
+        bool hasLostComparison = false; ///< The earlier version has once worked after its failure.
         Time restsUntil{}; ///< No failing check of the earlier version acquits it before this time.
     };
     struct Transition {
@@ -152,6 +153,7 @@ private:
     void endAcquittals(HostCause::Kind cause);
     [[nodiscard]] bool has(VersionState state) const;
     [[nodiscard]] bool hasReturnedFromReload() const;
+    [[nodiscard]] bool hasWeakAcquittal() const;
     [[nodiscard]] std::optional<DoubtState> doubtState() const;
     [[nodiscard]] bool canStart() const;
     [[nodiscard]] SharedOffer watched() const;
@@ -164,6 +166,7 @@ private:
     void keepVerdict(const Entry &entry);
     void beginTurn();
     void settleTurn();
+    void concludeComparison(const Entry &entry);
     void accept(const Entry &entry);
     void supersede(const Entry &entry, const Entry &successor);
     void settle();

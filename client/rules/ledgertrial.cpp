@@ -132,7 +132,7 @@ void Ledger::check(bool isHealthy, Time now)
     apply(*m_loaded, isHealthy ? CheckPasses : CheckFails);
     for (const Entry &entry : m_entries) {
         if (isHealthy && awaitsCheck(entry) && isUsable(m_loaded->state))
-            apply(entry, EarlierWorks);
+            concludeComparison(entry);
     }
     if (m_turn.processCheck(m_loaded->kind == Kind::Late && m_loaded->state == Healthy, now)) {
         positionOf(*m_loaded)->kind = Kind::Stored;
@@ -141,6 +141,18 @@ void Ledger::check(bool isHealthy, Time now)
         accept(*m_loaded);
     }
     advanceTo(now);
+}
+
+/// The program is healthy with an earlier version than this one.
+void Ledger::concludeComparison(const Entry &entry)
+{
+    positionOf(entry)->hasLostComparison = true;
+    if (entry.state != Shelved || !m_options.hasPeers || m_options.probation == Duration() || &entry != storedEntry())
+        return apply(entry, EarlierWorks);
+    // The trials during the outage prove nothing. But the instance serves now, so the next one needs a turn.
+    positionOf(entry)->healthyFor = entry.healthyFor.value_or(Duration());
+    positionOf(entry)->retrials = 0;
+    apply(entry, FailsFinally);
 }
 
 /// A check has passed. isChecked: it says more than that the program is running.
@@ -302,6 +314,14 @@ void Ledger::retrySuspect()
             apply(entry, Retried);
         }
     }
+}
+
+/// Returns whether only the failure of the earlier version speaks for one that is probably bad.
+bool Ledger::hasWeakAcquittal() const
+{
+    return m_options.hasPeers && findLast([](const Entry &entry) {
+               return isAcquittedOf(entry, HostCause::Check) && (!entry.healthyFor || entry.hasLostComparison);
+           });
 }
 
 /// The common cause of these failures may have gone, so the earlier version is worth another look.

@@ -29,7 +29,7 @@ VersionState stateAfter(VersionState state, VersionEvent event)
         {EndsBake, {Healthy}, Accepted},
         {EndsProbation, {OnTrial, Healthy}, Proven},
         {Fails, {Waiting, Accepted, OnTrial, Healthy, Acquitted}, Suspect},
-        {FailsFinally, {Unverified, Accepted, OnTrial, Healthy, Acquitted}, Refused},
+        {FailsFinally, {Unverified, Accepted, OnTrial, Healthy, Acquitted, Shelved}, Refused},
         {EarlierWorks, {Suspect}, Refused},
         {EarlierWorks, {Shelved}, Accepted},
         {EarlierFails, {Suspect, Refused, Shelved}, Acquitted},

@@ -165,6 +165,27 @@ private Q_SLOTS:
         QCOMPARE(starts, 2);
     }
 
+    void aBadVersionDoesNotOutlastAnOutageForLong()
+    {
+        for (const bool wasHealthy : {false, true}) {
+            Peer peer;
+            peer.place->batchesAhead = 5;
+            peer.place->advice = DoubtAdvice::Alone;
+            peer.deliver("v2", "v2");
+            if (wasHealthy) {
+                peer.live(20s, true);
+                peer.crashAndRestart();
+                peer.live(5s, true);
+            }
+            peer.live(25s, false);
+            QCOMPARE(peer.wanted(), "v2");
+            for (int seconds = 0; seconds < 50; ++seconds)
+                peer.live(1s, peer.wanted() == "v1");
+            QCOMPARE(peer.wanted(), "v1");
+            QCOMPARE(peer.ledger.turnState(), TurnState::Suspected);
+        }
+    }
+
     void aFailingInstanceWaitsOnlyForAHeldVersion()
     {
         for (const bool isHeld : {false, true}) {
