@@ -52,11 +52,17 @@ target_include_directories(nesoi-simulation PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 # Core comes first, because the client also has a rollout/rollout.h.
 target_link_libraries(nesoi-simulation PUBLIC nesoi-core nesoi-daemon nesoi-rules)
 
+file(GLOB system_sources CONFIGURE_DEPENDS system/*.cpp)
+add_library(nesoi-system-simulation STATIC ${system_sources})
+nesoi_target(nesoi-system-simulation)
+nesoi_optimize(nesoi-system-simulation)
+target_link_libraries(nesoi-system-simulation PUBLIC nesoi-simulation)
+
 add_executable(nesoi-sim main.cpp)
 nesoi_target(nesoi-sim)
-target_link_libraries(nesoi-sim PRIVATE nesoi-simulation)
+target_link_libraries(nesoi-sim PRIVATE nesoi-system-simulation)
 
-nesoi_tests(simulation nesoi-simulation)
+nesoi_tests(simulation nesoi-system-simulation)
 set_tests_properties(tst_simulation tst_simulatedreverts PROPERTIES TIMEOUT 1800) # For sanitizers
 
 foreach(program nesoi-sim ${test_programs})

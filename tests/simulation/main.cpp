@@ -5,6 +5,7 @@
 
 #include "measurements.h"
 #include "simulation.h"
+#include "system/comparison.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
@@ -81,6 +82,54 @@ int runMany(Scenario scenario, quint64 last, qint64 realMinutes, bool keepsGoing
     }
     print((showsProgress ? "\r" : "") + summary + '\n');
     return failed == 0 ? Fine : Violated;
+}
+
+/// Returns the protections that --without names for a seed.
+std::vector<Protection> protectionsNamed(const QByteArray &name, quint64 seed)
+{
+    std::vector<Protection> named;
+    for (size_t number = 0; number < protectionNames.size(); ++number) {
+        if (name == protectionNames.at(number) || name == "each"
+            || (name == "one" && number == seed % protectionNames.size()))
+            named.push_back(Protection(number));
+    }
+    return named;
+}
+
+int compareProtections(SystemScenario scenario, quint64 last, const QByteArray &without, bool keepsGoing)
+{
+    ProtectionComparison comparison;
+    const quint64 first = scenario.seed;
+    quint64 failed = 0;
+    for (; scenario.seed <= last && (failed == 0 || keepsGoing); ++scenario.seed) {
+        if (const auto violation = comparison.add(scenario, protectionsNamed(without, scenario.seed))) {
+            print("seed " + QByteArray::number(scenario.seed) + ": " + *violation + '\n');
+            ++failed;
+        }
+    }
+    print(comparison.toMarkdown() + '\n' + QByteArray::number(scenario.seed - first) + " seeds, "
+          + (failed == 0 ? QByteArray("no violation") : QByteArray::number(failed) + " failed") + '\n');
+    return failed == 0 ? Fine : Violated;
+}
+
+int simulateSystem(const QCommandLineParser &parser, Mutant mutant)
+{
+    const QStringList range = parser.value(parser.isSet(u"seeds"_s) ? u"seeds"_s : u"seed"_s).split(u".."_s);
+    SystemScenario scenario{.seed = range.first().toULongLong(), .mutant = mutant};
+    const QByteArray without = parser.value(u"without"_s).toLatin1();
+    const std::vector<Protection> named = protectionsNamed(without, scenario.seed);
+    if (named.empty() && without != "none") {
+        print("Unknown protection. See --help.\n");
+        return BadUsage;
+    }
+    if (!parser.isSet(u"trace"_s))
+        return compareProtections(scenario, range.last().toULongLong(), without, parser.isSet(u"keep-going"_s));
+    if (parser.isSet(u"without"_s) && named.size() == 1)
+        scenario.without = named.front();
+    const SystemVerdict verdict = runSystem(scenario, [](const QByteArray &line) { print(line + '\n'); });
+    print(QByteArray::number(verdict.failedRequests) + " of " + QByteArray::number(verdict.requests)
+          + " requests have failed\n");
+    return verdict.violation ? Violated : Fine;
 }
 
 int drawCurve(const QString &sizes, quint64 seed, const QString &svgFile)
@@ -160,6 +209,10 @@ int main(int argc, char *argv[])
         {u"protected"_s, u"Like --rollouts, with a policy that asks for approvals and has a metric."_s},
         {u"sites"_s, u"Like --rollouts, in waves, with sites that are cut off and return."_s},
         {u"reverts"_s, u"Instances fall back from bad changes, and the leader reverts these."_s},
+        {u"system"_s, u"Runs a service with all protections, and counts its failed requests."_s},
+        {u"without"_s,
+         u"With --system: also runs each seed without budget, floor, fallback, evidence or reverts; or without each, one or none of them."_s,
+         u"NAME"_s, u"one"_s},
         {u"trace"_s, u"Prints what happens."_s},
         {u"curve"_s, u"Measures convergence and traffic for clusters of these sizes."_s, u"SIZES"_s},
         {u"svg"_s, u"Where to draw the curve."_s, u"FILE"_s},
@@ -180,6 +233,8 @@ int main(int argc, char *argv[])
         print("Unknown fault or mutant, or a number of nodes outside of 1 to 5000. See --help.\n");
         return BadUsage;
     }
+    if (parser.isSet(u"system"_s))
+        return simulateSystem(parser, *mutant);
     scenario.faults = *faults;
     scenario.mutant = *mutant;
     scenario.isMixed = parser.isSet(u"mixed"_s);

@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 71> mutantNames{{
+const std::array<MutantName, 75> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -80,6 +80,10 @@ const std::array<MutantName, 71> mutantNames{{
     {"late-forever", Mutant::LateForever},
     {"ignore-refusal", Mutant::IgnoreRefusal},
     {"keep-waves", Mutant::KeepWaves},
+    {"blame-at-once", Mutant::BlameAtOnce},
+    {"short-probation", Mutant::ShortProbation},
+    {"double-budget", Mutant::DoubleBudget},
+    {"empty-below-floor", Mutant::EmptyBelowFloor},
 }};
 
 std::optional<Mutant> mutantFromText(QByteArrayView text)

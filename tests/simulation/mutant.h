@@ -85,13 +85,17 @@ enum class Mutant : quint8 {
     LateForever, ///< No latecomer gets its turn.
     IgnoreRefusal, ///< Latecomers try a version that a neighbour has refused.
     KeepWaves, ///< A direct write keeps the fields of the last promotion.
+    BlameAtOnce, ///< Instances fall back and refuse a version without evidence.
+    ShortProbation, ///< A probation ends after a tenth of its time.
+    DoubleBudget, ///< The restart budget is twice as large as the operator has asked for.
+    EmptyBelowFloor, ///< Discovery lists no host of a service whose floor is broken.
 };
 
 struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 71> mutantNames;
+extern const std::array<MutantName, 75> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

@@ -1,0 +1,78 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "registry.h"
+#include "rules/reportrule.h"
+
+#include <array>
+#include <optional>
+#include <string>
+
+namespace nesoi::simulation
+{
+
+/// Writes the host of one process and its reports, as Registration, HealthReporter and RolloutReporter do.
+class SystemHost
+{
+public:
+    struct Notes {
+        struct Application {
+            std::string used{};
+            std::optional<RefusedVersion> refusal{};
+            bool refusesRollout = false;
+            std::optional<LateState> late{};
+            std::optional<TurnState> turn{};
+            std::string turnVersion{};
+
+            bool operator==(const Application &) const = default;
+        };
+        std::array<Application, Script::applications.size()> applications{};
+        std::optional<DoubtState> doubt{};
+        bool isTrial = false;
+
+        bool operator==(const Notes &) const = default;
+    };
+
+    SystemHost(const SystemWorld &world, Registry &registry, Machine &machine);
+
+    void setNotes(Notes notes);
+    void enter(InstanceState state);
+    /// Sends a heartbeat after a success.
+    void checked(bool isHealthy);
+    void remove();
+    /// Sends the reports that are due.
+    void sendReports();
+
+    [[nodiscard]] const Notes &notes() const { return m_notes; }
+    [[nodiscard]] bool mayBeRegistered() const { return m_mayBeRegistered; }
+
+private:
+    struct Health {
+        InstanceState state = InstanceState::Waiting;
+        bool isInterrupted = false;
+        Notes notes{};
+
+        bool operator==(const Health &) const = default;
+    };
+
+    [[nodiscard]] ConfigValue attributes() const;
+    [[nodiscard]] Document hostDocument() const;
+    void sendHealth(RegistryNode &node, const ReportRule::Report &report);
+    void sendRefusals(RegistryNode &node);
+
+    const SystemWorld &m_world;
+    Registry &m_registry;
+    Machine &m_machine;
+    const VirtualTime m_startedAt = m_world.now();
+    ReportRule m_rule;
+    Notes m_notes;
+    std::optional<Document> m_document; ///< Of the host, until the notes change
+    bool m_mayBeRegistered = false;
+    bool m_hasNewRefusal = false;
+    std::optional<Health> m_sent;
+    VirtualTime m_sentAt = longAgo;
+};
+
+} // namespace nesoi::simulation

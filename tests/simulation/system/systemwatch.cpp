@@ -1,0 +1,162 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "systemwatch.h"
+
+#include "config/formats/format.h"
+#include "resource/canonicaljson.h"
+#include "store/recordfields.h"
+
+#include <tuple>
+#include <utility>
+
+namespace nesoi::simulation
+{
+
+namespace
+{
+
+SharedOffer offerOf(const Record &application)
+{
+    return std::make_shared<const Offer>(Offer{{.bytes = std::to_string(SystemWorld::configIn(application.body())),
+                                                .version = application.time.toUpdatedAt().toStdString()}});
+}
+
+} // namespace
+
+SystemWatch::SystemWatch(const SystemWorld &world, Registry &registry, const Machine &machine,
+                         Script::Application application, Controller &controller, Disk &disk)
+    : m_world(world)
+    , m_registry(registry)
+    , m_machine(machine)
+    , m_path(SystemWorld::pathOf(application))
+    , m_controller(controller)
+    , m_disk(disk)
+    , m_ledger(controller.addLedger(
+          {.hasPeers = world.has(Protection::Evidence) && !world.has(Mutant::BlameAtOnce), .lot = machine.number},
+          disk.memory))
+    , m_rule(machine.host.text().toStdString(), disk.lastFailure)
+{
+}
+
+bool SystemWatch::poll(RegistryNode *node)
+{
+    const CandidateRule::Time now = m_world.steadyNow();
+    const auto isDue = [now](std::optional<CandidateRule::Time> time) { return time && now >= *time; };
+    if (m_rule.refreshTime() != m_refreshedAt && isDue(m_rule.refreshTime())) {
+        m_refreshedAt = m_rule.refreshTime();
+        m_meaning.clear();
+        m_revision = {};
+    }
+    const bool hasNews = node && (m_revision.first != node || m_revision.second != node->revision());
+    if (!hasNews && !isDue(m_rule.dueTime()) && m_world.now() < m_asksAt && m_ledger.written())
+        return false;
+    if (hasNews) {
+        m_revision = {node, node->revision()};
+        readApplication(*node);
+        readPart(node->store());
+    }
+    m_ledger.useLocalCopy(m_disk.file);
+    m_rule.advanceTo(now);
+    offerCandidate();
+    if (m_world.now() >= m_asksAt)
+        askForPlace(node);
+    return true;
+}
+
+void SystemWatch::readApplication(RegistryNode &node)
+{
+    const RecordPointer stored = node.store().find(m_path);
+    if (stored == m_application || stored->version() < m_disk.position)
+        return;
+    m_application = stored;
+    m_disk.position = stored->version();
+    const SharedOffer offer = offerOf(*stored);
+    if (!takesTurnsInService(node.store(), *stored, SystemWorld::service()))
+        return m_ledger.store(offer, hasLatecomerRules(*stored) ? TurnReason::Waves : TurnReason::None);
+    if (!m_ledger.written()) {
+        const LatePlace place = *node.latecomers().placeInService(m_path, m_machine.host, m_world.clusterNow());
+        if (const RecordPointer earlier = m_registry.findVersion(m_path, toByteArray(place.startVersion))) {
+            m_postponed = offer;
+            return m_ledger.store(offerOf(*earlier));
+        }
+    }
+    m_ledger.store(offer, TurnReason::Budget);
+}
+
+void SystemWatch::readPart(const Store &store)
+{
+    const RecordPointer rollout = store.find(m_path.part(ResourceKind::Rollout));
+    if (!rollout) {
+        m_meaning.clear();
+        return m_rule.observeAbsence(m_world.steadyNow());
+    }
+    RolloutSeats &seats = m_registry.seatsOf(rollout);
+    seats.setTurns(turnsIn(store.find(m_path.part(ResourceKind::Turns))));
+    const RolloutPart part = seats.partOf(asStd(m_machine.host.text()));
+    if (part.meaning() == m_meaning)
+        return;
+    m_meaning = part.meaning();
+
+    if (m_rule.observe(parseJsonOrNull(part.print("{}")), m_world.steadyNow()))
+        m_rollout = rollout;
+}
+
+void SystemWatch::offerCandidate()
+{
+    if (m_rule.candidate().empty()) {
+        m_candidate.reset();
+    } else if (!m_candidate || m_candidate->version() != m_rule.candidate()) {
+        const ConfigValue rollout = parseJsonOrNull(asStd(m_rollout->body()));
+        Offer offer{{.bytes = rollout.at("application").at("config").text, .version = m_rule.candidate()},
+                    Offer::Source::Rollout};
+        if (const std::optional<CandidateRule::Duration> timeout = m_rule.timeout())
+            offer.dueAt = m_world.steadyNow() + *timeout;
+        m_candidate = std::make_shared<const Offer>(std::move(offer));
+    }
+    m_ledger.setRollout(m_rule.base(), m_candidate);
+    m_disk.lastFailure = m_rule.lastFailure();
+}
+
+void SystemWatch::askForPlace(RegistryNode *node)
+{
+    std::chrono::seconds pause = m_ledger.turn().pause();
+    if (node) {
+        const auto ask
+            = m_queue.first == Controller::Queue::Service ? &Latecomers::placeInService : &Latecomers::placeOf;
+        const LatePlace place
+            = (node->latecomers().*ask)(m_path, m_machine.host, m_world.clusterNow()).value_or(LatePlace());
+        m_world.log(m_machine,
+                    [&] { return "has its place for " + m_path.text() + ": " + toByteArray(place.print()); });
+        pause = m_controller.observePlace(m_ledger, place, m_world.steadyNow());
+    }
+    m_asksAt = m_world.now() + pause.count() * second;
+}
+
+void SystemWatch::follow()
+{
+    if (m_postponed && (m_ledger.written() || (m_ledger.refusal() && !m_ledger.good())))
+        m_ledger.store(std::exchange(m_postponed, {}), TurnReason::Budget);
+    if (m_rule.isWithdrawn()
+        && (!m_controller.isHealthy() || m_ledger.wanted() != m_candidate || m_ledger.written() != m_candidate)) {
+        m_rule.skipQueue();
+        offerCandidate();
+    }
+    std::ignore = m_ledger.takeTransitions();
+    if (const std::pair queue(m_controller.queueOf(m_ledger), m_ledger.awaitedVersion()); queue != m_queue) {
+        m_queue = queue;
+        m_asksAt
+            = queue.first == Controller::Queue::None ? farAhead : m_world.now() + (queue.second.empty() ? 0 : second);
+    }
+}
+
+void SystemWatch::save() const
+{
+    m_disk.memory = m_ledger.memory();
+    if (!m_world.has(Protection::Fallback) && !m_disk.memory.refusal)
+        m_disk.memory.versions.clear();
+    if (const SharedOffer good = m_ledger.good())
+        m_disk.file = std::make_shared<const Offer>(Offer{{good->configuration.bytes}, Offer::Source::File});
+}
+
+} // namespace nesoi::simulation

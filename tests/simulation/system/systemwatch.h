@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#pragma once
+
+#include "config/rollout/candidaterule.h"
+#include "registry.h"
+#include "rules/controller.h"
+
+#include <string>
+
+namespace nesoi::simulation
+{
+
+/// Feeds the Ledger of one application from the nodes, as ApplicationWatch, CandidateWatch and TurnWatch do.
+class SystemWatch
+{
+public:
+    /// What outlasts a process.
+    struct Disk {
+        Ledger::Memory memory{};
+        SharedOffer file{};
+        std::string lastFailure{};
+        RecordVersion position{};
+    };
+
+    SystemWatch(const SystemWorld &world, Registry &registry, const Machine &machine, Script::Application application,
+                Controller &controller, Disk &disk);
+
+    /// Returns whether the Controller may have another plan. node: null if the instance reaches none.
+    [[nodiscard]] bool poll(RegistryNode *node);
+    /// Call it before each plan.
+    void follow();
+    /// Call it when the process exits.
+    void save() const;
+
+    [[nodiscard]] Ledger &ledger() const { return m_ledger; }
+    [[nodiscard]] const CandidateRule &rule() const { return m_rule; }
+
+private:
+    void readApplication(RegistryNode &node);
+    void readPart(const Store &store);
+    void offerCandidate();
+    void askForPlace(RegistryNode *node);
+
+    const SystemWorld &m_world;
+    Registry &m_registry;
+    const Machine &m_machine;
+    const ResourcePath &m_path;
+    Controller &m_controller;
+    Disk &m_disk;
+    Ledger &m_ledger;
+    std::pair<const RegistryNode *, quint64> m_revision; ///< At the last read
+
+    RecordPointer m_application;
+    SharedOffer m_postponed; ///< The stored version, until the program has the one that the others run
+
+    CandidateRule m_rule;
+    std::string m_meaning; ///< Of the last part
+    std::optional<CandidateRule::Time> m_refreshedAt;
+    RecordPointer m_rollout; ///< The last one that the rule has accepted
+    SharedOffer m_candidate;
+
+    std::pair<Controller::Queue, std::string> m_queue; ///< With the awaited version
+    VirtualTime m_asksAt = farAhead;
+};
+
+} // namespace nesoi::simulation

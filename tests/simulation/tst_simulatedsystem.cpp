@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Needs: long cores=0.5
+
+#include "system/comparison.h"
+
+#include <QTest>
+
+namespace tst_simulatedsystem
+{
+
+using namespace nesoi::simulation;
+
+class TestSimulatedSystem : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void promisesAreKeptAndRequestsAreSaved()
+    {
+        const std::vector protections{Protection::Budget, Protection::Fallback};
+        ProtectionComparison comparison;
+        for (quint64 seed = 1; seed <= 20; ++seed) {
+            const std::optional<QByteArray> violation = comparison.add({.seed = seed}, protections);
+            QVERIFY2(!violation, "seed " + QByteArray::number(seed) + ": " + violation.value_or(QByteArray()));
+        }
+        for (const Protection protection : protections)
+            QVERIFY(comparison.totalOf(protection).failedWith < comparison.totalOf(protection).failedWithout);
+    }
+
+    void rareSituationsKeepThePromises_data()
+    {
+        QTest::addColumn<int>("seed");
+        QTest::newRow("the last live host of a site is rolled back") << 158;
+        QTest::newRow("a version stalls during an outage") << 382;
+        QTest::newRow("a rollout begins while a replaced write stalls") << 548;
+        QTest::newRow("an outage acquits a version that has failed before") << 928;
+        QTest::newRow("a write is replaced while its canary returns") << 2344;
+        QTest::newRow("a revert meets instances that have missed a rollback") << 3608;
+    }
+
+    void rareSituationsKeepThePromises()
+    {
+        QFETCH(const int, seed);
+        const SystemVerdict verdict = runSystem({.seed = quint64(seed)});
+        QCOMPARE(verdict.violation.value_or(QByteArray()), QByteArray());
+        QVERIFY(verdict.failedRequests < verdict.requests / 3);
+    }
+
+    void equalScenariosGiveEqualRuns()
+    {
+        std::array<QByteArray, 2> traces;
+        for (QByteArray &trace : traces)
+            QVERIFY(runSystem({.seed = 448}, [&trace](const QByteArray &line) { trace += line; }).requests > 0);
+        QCOMPARE(traces[0], traces[1]);
+        QVERIFY(traces[0].contains("promoted") && traces[0].contains("revoke the password"));
+    }
+
+    void aBrokenRuleIsCaught_data()
+    {
+        QTest::addColumn<Mutant>("mutant");
+        QTest::addColumn<quint64>("firstSeed");
+        QTest::addColumn<QByteArray>("violation");
+        const auto add = [](Mutant mutant, const char *violation, quint64 firstSeed = 1) {
+            QTest::newRow(toText(mutant).constData()) << mutant << firstSeed << QByteArray(violation);
+        };
+        add(Mutant::BlameAtOnce, "is reverted");
+        add(Mutant::ShortProbation, "ends up with");
+        add(Mutant::DoubleBudget, "are interrupted");
+        add(Mutant::EmptyBelowFloor, "discovery is empty");
+    }
+
+    void aBrokenRuleIsCaught()
+    {
+        QFETCH(const Mutant, mutant);
+        QFETCH(const quint64, firstSeed);
+        QFETCH(const QByteArray, violation);
+        quint64 seed = firstSeed;
+        while (!runSystem({.seed = seed, .mutant = mutant}).violation.value_or(QByteArray()).contains(violation))
+            QVERIFY(++seed < firstSeed + 500);
+        QVERIFY(!runSystem({.seed = seed}).violation);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestSimulatedSystem)
+
+} // namespace tst_simulatedsystem
+
+#include "tst_simulatedsystem.moc"
