@@ -286,8 +286,10 @@ const Ledger::Entry *Ledger::wantedEntry() const
         return goodEntry();
     // The next stored version may be the promoted candidate. The good one must not come in between.
     const Entry *stored = storedEntry();
+    // A revert is older than the candidates of the version that it replaces.
+    const bool replacesBase = m_turn.reason() == TurnReason::Budget && !m_base.empty() && m_base < m_stored->version();
     const bool isPending = stored && (stored->state == Waiting || stored->state == Unverified)
-        && (stored->kind == Kind::Stored || m_writtenOffer->version() < m_stored->version());
+        && (stored->kind == Kind::Stored || replacesBase || m_writtenOffer->version() < m_stored->version());
     return isPending || m_base > m_stored->version() ? m_written : goodEntry();
 }
 
