@@ -3,6 +3,8 @@
 
 """Automatic reverts follow production, and find their passwords. See docs/reference/policies.md#automatic-reverts."""
 
+import subprocess
+
 from support.fleets import NAMES, SecureFleetTest
 from support.patience import eventually
 from support.rollouts import ROLLOUT_LIMIT
@@ -15,7 +17,7 @@ class Passwords(SecureFleetTest):
     names = NAMES[:2]
 
     def start_nodes(self):
-        self.run_nesoid("--new-secrets-key", self.folder / "secrets.key")
+        subprocess.run([self.nesoid, "--new-secrets-key", self.folder / "secrets.key"], check=True)
         super().start_nodes("--secrets-key-file", self.folder / "secrets.key")
 
     def store_shop(self):
