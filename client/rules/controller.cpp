@@ -397,16 +397,16 @@ void Controller::exited(const RefusedVersion &failure, Time now)
 /// Blames all candidates, or else all stored versions on trial. Returns false if there is none.
 bool Controller::blame(const RefusedVersion &failure, Time now)
 {
-    // A direct write in its turn must not take down a rollout with which the program was healthy until then.
-    const bool hasFreshTurn = std::ranges::any_of(m_ledgers, [&failure](const Ledger &ledger) {
+    // A version that was never healthy must not take those of other applications with it that were healthy until then.
+    const bool hasUntried = std::ranges::any_of(m_ledgers, [&failure](const Ledger &ledger) {
         const Ledger::Entry *culprit = ledger.culprit(failure.cause);
-        return culprit && culprit->kind == Ledger::Kind::Late && !culprit->healthyFor;
+        return culprit && !culprit->healthyFor;
     });
     for (const Ledger::Kind lastKind : {Ledger::Kind::Late, Ledger::Kind::Stored}) {
         bool isExplained = false;
         for (Ledger &ledger : m_ledgers) {
             const Ledger::Entry *culprit = ledger.culprit(failure.cause);
-            if (!hasFreshTurn || !culprit || !culprit->healthyFor)
+            if (!hasUntried || !culprit || !culprit->healthyFor)
                 isExplained |= ledger.blame(failure, lastKind, now);
         }
         if (isExplained) {

@@ -98,6 +98,19 @@ private Q_SLOTS:
         QVERIFY(!peer.ledger.turnState());
     }
 
+    void aVersionThatCannotStartTakesNoHealthyOneWithIt()
+    {
+        Peer peer;
+        Ledger &other = peer.addApplication({.hasPeers = true});
+        other.store(makeOffer(Offer::Source::Application, "w1", "good"));
+        peer.runSecondVersion();
+        other.store(makeOffer(Offer::Source::Application, "w2", "bad"));
+        peer.act();
+        peer.crashAndRestart();
+        QCOMPARE(Peer::textOf(other.wanted()), "good");
+        QCOMPARE(peer.wanted(), "v2");
+    }
+
     void aSecondTrialOutlastsTheFirstOne()
     {
         Peer peer;
