@@ -382,8 +382,7 @@ std::vector<SharedOffer> Ledger::fallbacks() const
 {
     std::vector<SharedOffer> versions;
     for (const Entry &entry : m_entries) {
-        const bool isCurrent = &entry == storedEntry() || entry.offer->version() == usedVersion();
-        if (entry.kind == Kind::Stored && isEstablished(entry.state) && !isCurrent)
+        if (entry.kind == Kind::Stored && isEstablished(entry.state) && entry.offer->version() != usedVersion())
             versions.push_back(entry.offer);
     }
     return versions;

@@ -111,6 +111,15 @@ private Q_SLOTS:
         QCOMPARE(peer.wanted(), "v2");
     }
 
+    void aCandidateHasTheStoredVersionAsItsFallback()
+    {
+        Peer peer;
+        QVERIFY(peer.ledger.fallbacks().empty());
+        peer.rollOut("v2", "v2");
+        peer.act();
+        QCOMPARE(peer.ledger.fallbacks(), std::vector{peer.ledger.good()});
+    }
+
     void aSecondTrialOutlastsTheFirstOne()
     {
         Peer peer;
