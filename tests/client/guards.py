@@ -128,6 +128,7 @@ class Bypasses(GuardTest):
         self.assertEqual(self.run_as("ci", 0, "put", "/app/shed/config", self.file).stderr, "")
 
     def test_an_approver_is_warned_of_risks_masks_and_a_revoked_author(self):
+        self.node.put("/srv/shop/spare", {"endpoints": {}})  # So the change does not interrupt the last instance.
         self.report("web1", nesoi_turns=1)
         self.run_as("ci", 0, "rollout", SHOP, self.file, "--no-wait")
         self.assertNotIn("Warning", self.run_as("bob", 1, "approve", SHOP).stderr)
