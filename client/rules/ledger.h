@@ -47,6 +47,7 @@ public:
         VersionState state = VersionState::Unverified;
         RefusedVersion failure{}; ///< The last one
         int retries = 0; ///< Calls of retrySuspect()
+        int exits = 0;
         int retrials = 0; ///< How often it was Reopened
         std::optional<Duration> healthyFor{}; ///< The longest time after which the program was still healthy with it
         bool hasLostComparison = false; ///< The earlier version has once worked after its failure.

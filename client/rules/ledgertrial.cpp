@@ -15,7 +15,7 @@ namespace
 {
 
 constexpr std::chrono::seconds maxReloadTime{30}; ///< How long a running program may keep a candidate that was replaced
-/// A version that exits again after its acquittal is worse than one that only fails its check.
+/// A version that was never healthy and keeps exiting is worse than one that only fails its check.
 constexpr std::chrono::minutes restAfterExit{5};
 
 bool hasFailedReload(const Ledger::Entry &entry, VersionState state)
@@ -159,7 +159,7 @@ void Ledger::concludeComparison(const Entry &entry)
 void Ledger::noteHealth(bool isChecked, Time now)
 {
     constexpr std::chrono::seconds readingTime{2}; // The program may not have read its files yet.
-    if (m_loaded && ((isChecked && m_hasStartedWithIt) || now >= m_contentSince + readingTime))
+    if (m_loadedAt && ((isChecked && m_hasStartedWithIt) || now >= m_contentSince + readingTime))
         positionOf(*m_loaded)->healthyFor = std::max(m_loaded->healthyFor, std::optional(now - m_contentSince));
 }
 
@@ -251,7 +251,8 @@ bool Ledger::blame(const RefusedVersion &failure, Kind lastKind, Time now)
         proveOriginal();
     if (entry->kind == Kind::Stored && !has(Proven))
         return false;
-    if (entry->state == Acquitted && failure.cause == HostCause::Exit)
+    positionOf(*entry)->exits += failure.cause == HostCause::Exit ? 1 : 0;
+    if (entry->exits >= 2 && !entry->healthyFor)
         positionOf(*entry)->restsUntil = now + restAfterExit;
     fail(*entry, entry->kind == Kind::Candidate && !isReload ? FailsFinally : Fails, failure);
     settle();
@@ -392,7 +393,9 @@ Ledger::Memory Ledger::memory() const
 {
     Memory memory = m_memory.value_or(Memory());
     for (const Entry &entry : m_entries) {
-        const bool isKept = isEstablished(entry.state) || (entry.state == Acquitted && &entry == m_loaded);
+        // Without a probation, the next run takes the last of these versions for proven.
+        const bool isGood = m_options.probation > Duration() ? isEstablished(entry.state) : entry.state == Proven;
+        const bool isKept = isGood || (entry.state == Acquitted && &entry == m_loaded);
         if (entry.kind == Kind::Stored && isKept && (entry.state == Proven || !entry.offer->version().empty()))
             memory.versions.push_back(entry.offer);
         if (entry.state != Proven && entry.state != Withdrawn

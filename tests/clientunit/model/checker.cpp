@@ -83,7 +83,8 @@ void Checker::checked(bool isHealthy)
     m_isFailing = !isHealthy;
     if (!isHealthy)
         return failed(HostCause::Check);
-    m_healthyTexts.insert(textOf(m_application.given));
+    m_excusableTexts.insert(textOf(m_application.given));
+    m_textsInOutage.clear();
     for (auto &[name, refusal] : m_refusals) {
         if (refusal.text != textOf(m_application.given))
             refusal = {.text = refusal.text, .hasEarlierWorked = true};
@@ -95,6 +96,12 @@ void Checker::failed(HostCause::Kind cause)
 {
     followProbation();
     m_failedTexts.insert({textOf(m_application.given), textOf(m_application.file)});
+    for (const std::string &text : m_textsInOutage) {
+        if (text != textOf(m_application.given))
+            m_excusableTexts.insert(text);
+    }
+    if (m_world.options.ttl)
+        m_textsInOutage.insert(textOf(m_application.given));
     if (cause == HostCause::Exit && m_world.now < m_replacedAt + 30s)
         m_failedTexts.insert(m_candidate);
     const Duration patience = m_world.hasFallback() ? m_world.options.fallback : 60s;
@@ -152,7 +159,7 @@ void Checker::remembered(const std::optional<RefusedVersion> &refusal)
     m_refusals.merge(std::exchange(m_inherited, {}));
     std::erase_if(m_refusals, [&](const auto &one) {
         const bool mayBeRetried
-            = m_world.hasFallback() && wasStored(one.first) && m_healthyTexts.contains(one.second.text);
+            = m_world.hasFallback() && wasStored(one.first) && m_excusableTexts.contains(one.second.text);
         return (one.second.mayBeWithdrawn || mayBeRetried) && one.first != name;
     });
     // With other causes, the program has not had the version, and the instance keeps trying.

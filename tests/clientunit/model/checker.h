@@ -69,7 +69,8 @@ private:
     std::map<std::string, Refusal> m_inherited; ///< They count when the instance has had the chance to store them.
     std::set<std::string> m_everRefused; ///< Names
     std::set<std::string> m_failedTexts;
-    std::set<std::string> m_healthyTexts; ///< A check has passed with them.
+    std::set<std::string> m_textsInOutage; ///< They have failed since the last check that has passed.
+    std::set<std::string> m_excusableTexts; ///< A check has passed with them, or the earlier version has failed, too.
     std::string m_candidate; ///< The text of the last one that was replaced in the running program
     Time m_replacedAt;
 
