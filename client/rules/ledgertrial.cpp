@@ -392,6 +392,8 @@ std::vector<SharedOffer> Ledger::fallbacks() const
 Ledger::Memory Ledger::memory() const
 {
     Memory memory = m_memory.value_or(Memory());
+    if (storedVersion() < m_healthyBefore) // No node has sent that version in this run.
+        memory.healthyVersion = m_healthyBefore;
     for (const Entry &entry : m_entries) {
         // Without a probation, the next run takes the last of these versions for proven.
         const bool isGood = m_options.probation > Duration() ? isEstablished(entry.state) : entry.state == Proven;
