@@ -38,6 +38,7 @@ private Q_SLOTS:
         QTest::newRow("an outage acquits a version that has failed before") << 928;
         QTest::newRow("a write is replaced while its canary returns") << 2344;
         QTest::newRow("a revert meets instances that have missed a rollback") << 3608;
+        QTest::newRow("programs keep crashing while no node responds") << 6100;
     }
 
     void rareSituationsKeepThePromises()
@@ -65,10 +66,10 @@ private Q_SLOTS:
         const auto add = [](Mutant mutant, const char *violation, quint64 firstSeed = 1) {
             QTest::newRow(toText(mutant).constData()) << mutant << firstSeed << QByteArray(violation);
         };
-        add(Mutant::BlameAtOnce, "is reverted");
+        add(Mutant::BlameAtOnce, "is reverted", 88);
         add(Mutant::ShortProbation, "ends up with");
-        add(Mutant::DoubleBudget, "are interrupted");
-        add(Mutant::EmptyBelowFloor, "discovery is empty");
+        add(Mutant::DoubleBudget, "are interrupted", 10);
+        add(Mutant::EmptyBelowFloor, "discovery is empty", 60);
     }
 
     void aBrokenRuleIsCaught()

@@ -125,7 +125,9 @@ const char *SystemChecker::excuseForRevert(size_t config) const
 
 bool SystemChecker::hadGoodVersion(const Machine &machine) const
 {
-    return !m_lockedOut.contains(machine.number)
+    // An instance that is locked out also advises its site not to fall back.
+    const auto isInSite = [&](size_t number) { return m_world.machines[number].site == machine.site; };
+    return std::ranges::none_of(m_lockedOut, isInSite)
         && std::ranges::all_of(Script::applications, [&](Script::Application application) {
                return std::ranges::any_of(machine.healthyConfigs, [&](size_t config) {
                    return m_world.script.configs[config].application == application && !m_world.isFlawed(config);
