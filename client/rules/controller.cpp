@@ -56,7 +56,7 @@ void Controller::advanceTo(Time now)
     followDoubt(now);
     if (!isRunning() || isReloading() || isWriteDue(now))
         return;
-    if (m_trial.isFailing(now) && !isTrying() && skipQueues())
+    if (m_trial.isFailing(now) && !isTrying() && skipQueues(false))
         return;
     if (now >= failsAt().value_or(Time::max())) {
         m_hasCompared |= m_doubt.has_value();
@@ -76,11 +76,11 @@ void Controller::advanceTo(Time now)
 }
 
 /// Returns true if a version that has waited for its turn gets it now.
-bool Controller::skipQueues()
+bool Controller::skipQueues(bool cannotStart)
 {
     bool hasSkipped = false;
     for (Ledger &ledger : m_ledgers)
-        hasSkipped |= ledger.skipQueue();
+        hasSkipped |= ledger.skipQueue(cannotStart);
     if (hasSkipped)
         hurry();
     return hasSkipped;
@@ -388,7 +388,7 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     // A reload may have killed the program, and the failure of its command may already have brought the old files back.
     const bool wasReloading = hasCommand() && !isLoaded() && m_options.fallback > Duration();
     const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
-    if (isExplained || blame(failure, now) || wasReloading || (failure.exitCode != 0 && skipQueues()))
+    if (isExplained || blame(failure, now) || wasReloading || (failure.exitCode != 0 && skipQueues(!isHealthy())))
         return restart(now);
     acquit(failure, now);
     stop(now);

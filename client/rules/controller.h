@@ -153,7 +153,7 @@ private:
     void load(Time now);
     void followTrial(Time now);
     void followDoubt(Time now);
-    bool skipQueues();
+    bool skipQueues(bool cannotStart);
     [[nodiscard]] const Ledger *doubtedLedger() const;
     [[nodiscard]] std::optional<Time> failsAt() const;
     bool blame(const RefusedVersion &failure, Time now);

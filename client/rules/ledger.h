@@ -138,7 +138,7 @@ private:
     friend class Controller; // It has the events that concern all applications of a program.
 
     void shareTurn(bool hasJustBegun);
-    bool skipQueue();
+    bool skipQueue(bool cannotStart);
     void losePatience(Time now);
     void setDisplaced(bool isDisplaced);
     void write(const SharedOffer &offer, Time now);

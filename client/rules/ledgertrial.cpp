@@ -147,9 +147,13 @@ void Ledger::check(bool isHealthy, Time now)
 void Ledger::concludeComparison(const Entry &entry)
 {
     positionOf(entry)->hasLostComparison = true;
+    // The trials of a shelved version prove nothing. But the instance serves now, so the next one needs a turn.
+    if (entry.state == Shelved && entry.kind == Kind::Late && m_turn.reason() == TurnReason::Budget) {
+        m_turn = LatecomerRule(TurnReason::Budget);
+        return apply(entry, Reopened);
+    }
     if (entry.state != Shelved || !m_options.hasPeers || m_options.probation == Duration() || &entry != storedEntry())
         return apply(entry, EarlierWorks);
-    // The trials during the outage prove nothing. But the instance serves now, so the next one needs a turn.
     positionOf(entry)->healthyFor = entry.healthyFor.value_or(Duration());
     positionOf(entry)->retrials = 0;
     apply(entry, FailsFinally);

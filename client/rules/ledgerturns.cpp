@@ -26,9 +26,9 @@ void Ledger::shareTurn(bool hasJustBegun)
 }
 
 /// The program fails. Returns true if that gives a version its turn.
-bool Ledger::skipQueue()
+bool Ledger::skipQueue(bool cannotStart)
 {
-    if (!mayBeginTurn() || !m_turn.skipQueue())
+    if (!mayBeginTurn() || !m_turn.skipQueue(cannotStart))
         return false;
     beginTurn();
     return true;
@@ -135,14 +135,15 @@ std::optional<TurnState> Ledger::turnState() const
         return stored->retrials > 0 ? std::optional(TurnState::Blamed) : std::nullopt;
     if (stored->kind == Kind::Stored)
         return m_turn.hasPassed() ? std::optional(isRetrial ? TurnState::Cleared : TurnState::Passed) : std::nullopt;
+    if (!isRetrial && m_turn.place().isHeld)
+        return TurnState::Held;
     if (stored->state != Waiting)
         return isRetrial ? TurnState::Retrying : TurnState::Trying;
     if (isRetrial)
         return TurnState::Suspected;
-    if (m_turn.state() == LateState::Waiting)
-        return TurnState::Waiting;
-    return m_turn.place().isHeld ? std::optional(TurnState::Held)
-                                 : std::nullopt; // Otherwise only its site is held back.
+    if (m_turn.state() == LateState::HeldBack) // Only in its site
+        return std::nullopt;
+    return TurnState::Waiting;
 }
 
 } // namespace nesoi

@@ -35,7 +35,7 @@ VersionState stateAfter(VersionState state, VersionEvent event)
         {EarlierFails, {Suspect, Refused, Shelved}, Acquitted},
         {KeepsFailing, {Acquitted}, Shelved},
         {Retried, {Suspect, Acquitted}, Accepted},
-        {Reopened, {Refused}, Waiting},
+        {Reopened, {Refused, Shelved}, Waiting},
         {Dismissed, {Suspect, Refused}, Barred},
     };
     for (const Row &row : rows) {

@@ -41,7 +41,7 @@ enum class VersionEvent : std::uint8_t {
     EarlierFails,
     KeepsFailing,
     Retried,
-    Reopened, ///< It gets a second trial, because it had been healthy before its failure.
+    Reopened, ///< It needs another turn, because its failure may have had another cause.
     Dismissed,
     Superseded,
 };

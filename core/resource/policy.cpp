@@ -96,13 +96,16 @@ std::optional<Problem> checkRulesFitCovers(const CanonicalObject &object, const 
 {
     if (policy.coversServices() && !object.find("floor") && !policy.restartBudget)
         return Problem{400, "bad-policy",
-                       R"(A policy for services needs a `floor`, such as "50%", or a `restart_budget`.)", "/covers"};
+                       R"(A policy for services needs a `floor`, such as "50%", or a `restart_budget`.)"
+                       " To remove its last rule, delete it.",
+                       "/covers"};
     for (const JsonMember &member : object.members) {
         const bool isForServices = member.key == "floor" || member.key == "restart_budget";
         if (member.key != "name" && member.key != "covers" && isForServices != policy.coversServices())
             return badPolicyMember(member,
                                    policy.coversServices() ? R"(in a policy for applications, such as "/app/prod-*")"
-                                                           : R"(in a policy for services, such as "/srv/prod-*")");
+                                                           : R"(in a policy for services, such as "/srv/prod-*")"
+                                                             " (the preset calls it NAME-floor)");
     }
     return std::nullopt;
 }

@@ -223,6 +223,17 @@ private Q_SLOTS:
         }
     }
 
+    void aVersionThatAnOutageHasExcusedNeedsAnotherTurn()
+    {
+        Peer peer;
+        peer.place->batchesAhead = 3;
+        peer.enqueue();
+        peer.live(55s, false);
+        QCOMPARE(peer.wanted(), "v1");
+        peer.live(10s, true);
+        QCOMPARE(peer.ledger.turnState(), TurnState::Waiting);
+    }
+
     void withoutNodesTheWaitEnds()
     {
         Peer peer;

@@ -120,6 +120,15 @@ private Q_SLOTS:
         QVERIFY(!service.place("d").isHeld);
     }
 
+    void aMissingSecretHoldsNothingBack()
+    {
+        Service service;
+        for (const char *host : {"a", "b"})
+            service.heartbeat(host, service.before,
+                              ", 'refused': {'/app/shop': {'cause': 'secret', 'version': '" + service.stored + "'}}");
+        QCOMPARE(service.next(), "c");
+    }
+
     void noRefusalStopsARevert()
     {
         Service service(withRevertTime({}, epoch));

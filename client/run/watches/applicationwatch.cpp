@@ -118,7 +118,7 @@ void ApplicationWatch::receiveStartVersion(const std::string &document)
     const std::string version = stringMember(parseResponse(document), "updated_at");
     if (configurationFor(m_options.instance, document)
         && version < stringMember(parseResponse(m_postponed->document), "updated_at")) {
-        log("The program starts with version " + version + " of " + m_path + ", which its service still runs.");
+        log("The program starts with version " + version + " of " + m_path + ", because the stored one needs a turn.");
         receiveDocument({document});
     } else {
         receiveDocument(*std::exchange(m_postponed, {}));

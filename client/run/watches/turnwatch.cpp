@@ -57,6 +57,9 @@ void TurnWatch::follow()
         return;
     if (awaited != m_awaitedVersion && !awaited.empty())
         logWait();
+    // This instance may replace the last one that knows of a hold.
+    if (m_startPlace.isHeld && m_startPlace.version == awaited)
+        m_controller.observePlace(m_ledger, std::exchange(m_startPlace, {}), Clock::now());
     m_awaitedVersion = awaited;
     m_queue = m_controller.queueOf(m_ledger);
     m_request.cancel();
@@ -105,7 +108,8 @@ void TurnWatch::readStartVersion(const std::function<void(const std::string &)> 
         target.empty() ? done({}) : m_startRequest.send(turnRequest(target), std::move(next));
     };
     get(m_target + inService, [this, get, done](const HttpResponse &place) {
-        const std::string version = placeIn(place).startVersion;
+        m_startPlace = placeIn(place);
+        const std::string version = m_startPlace.startVersion;
         get(historyTargetAt(m_application, version), [this, get, done, version](const HttpResponse &list) {
             get(versionTargetIn(list, m_application, version),
                 [done](const HttpResponse &document) { done(document.status == 200 ? document.body : std::string()); });

@@ -100,9 +100,9 @@ bool LatecomerRule::shareTurn(bool hasJustBegun)
     return shares;
 }
 
-bool LatecomerRule::skipQueue()
+bool LatecomerRule::skipQueue(bool cannotStart)
 {
-    const bool skips = m_state == LateState::Waiting && m_reason == TurnReason::Budget;
+    const bool skips = (m_state == LateState::Waiting || cannotStart) && m_reason == TurnReason::Budget;
     if (skips)
         m_state = LateState::Trying;
     return skips;

@@ -77,7 +77,8 @@ public:
     /// hasJustBegun: that turn has.
     [[nodiscard]] bool shareTurn(bool hasJustBegun);
     /// The program fails, so a restart takes nothing from the budget. Returns true if the trial begins.
-    [[nodiscard]] bool skipQueue();
+    /// cannotStart: then even a version that is held back is worth a trial.
+    [[nodiscard]] bool skipQueue(bool cannotStart = false);
     /// Returns true if the trial begins because no node has given a place for too long. lot: stands in for
     /// LatePlace::batchesAhead if that is unknown.
     [[nodiscard]] bool losePatience(std::size_t lot, Time now);

@@ -31,6 +31,26 @@ Instance::Conditions conditionsIn(const Record &record)
     return conditions;
 }
 
+/// Returns a sentence if a live host is not done with the turns of its service.
+QString explainTurn(const Record &host)
+{
+    constexpr std::array<const char *, turnStateNames.size()> sentences{
+        "It waits for its turn.",
+        "A change is held back, because two canaries have refused it.",
+        "It is trying a change.",
+        nullptr,
+        "It has fallen back from a change that had been healthy.",
+        "It is trying a change for the second time.",
+        nullptr,
+        "A change has failed its second trial."};
+    for (const ConfigValue &turn : entriesOf(host, host_attribute::turn)) {
+        const auto state = parseEnumName<TurnState>(turnStateNames, turn.at("state").text);
+        if (const char *sentence = state ? sentences.at(size_t(*state)) : nullptr)
+            return QString::fromLatin1(sentence);
+    }
+    return {};
+}
+
 /// Returns the hosts of a subject, or their health reports. Some may only mention an application.
 std::vector<RecordPointer> recordsOfInstances(const Store &store, const ResourcePath &subject, ResourceKind kind)
 {
@@ -112,7 +132,7 @@ QString Instance::reason() const
                                                       QLatin1StringView(tokenRefusal));
     if (state == InstanceState::Silent)
         return u"Its heartbeats have stopped."_s;
-    return state == InstanceState::Disabled ? u"It was taken out of service."_s : QString();
+    return state == InstanceState::Disabled ? u"It was taken out of service."_s : explainTurn(*host);
 }
 
 Instance::Conditions Instance::conditions() const

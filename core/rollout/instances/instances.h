@@ -42,7 +42,7 @@ struct Instance {
     /// Returns the record that has the latest word on its applications.
     [[nodiscard]] const Record &attributes() const;
     [[nodiscard]] bool mayRead(const Store &store, const ResourcePath &application) const;
-    [[nodiscard]] QString reason() const; ///< A sentence; empty if it serves.
+    [[nodiscard]] QString reason() const; ///< A sentence; usually empty if it serves.
     [[nodiscard]] Conditions conditions() const;
 };
 

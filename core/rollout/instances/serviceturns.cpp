@@ -89,7 +89,8 @@ void ServiceTurns::Change::count(const Member &member, const ReportedVersions &v
 
     doubts[sites.siteOf(member.labels).label].count(instance, versions, member.doubt);
     serving += isAlive ? 1 : 0;
-    if ((isAlive || turn == Held) && versions.used != 0 && versions.used < application->time.toMicroseconds())
+    // A service that was stopped before the write must not start with its old version.
+    if ((isAlive || turn || refuses) && versions.used != 0 && versions.used < application->time.toMicroseconds())
         ++earlier[versions.used];
     if (isAlive && (turn == Waiting || turn == Held || turn == Suspected))
         trials.waiters.emplace(instance.path.text(), trials.waiters.size());
@@ -105,7 +106,7 @@ void ServiceTurns::Change::count(const Member &member, const ReportedVersions &v
     const bool isLost = instance.state == InstanceState::Silent
         || (instance.state < InstanceState::Crashed && instance.state != InstanceState::Unhealthy
             && isDownTooLong(instance, now));
-    if ((refuses && member.doubt != DoubtState::Comparing) || (turn == Trying && isLost)
+    if ((refuses && !member.lacksSecret && member.doubt != DoubtState::Comparing) || (turn == Trying && isLost)
         || (turn == Passed && instance.state == InstanceState::Crashed))
         ++refusals;
 }
@@ -145,17 +146,15 @@ LatePlace ServiceTurns::placeOf(const Record &application, const ResourcePath &h
                     .timeout = std::chrono::seconds(defaultRolloutTimeout),
                     .bake = LatecomerRule::canaryBake,
                     .advice = DoubtAdvice::Unheard};
+    // A start cannot wait for the next reading. Each instance gets each version anyway, so this adds no higher cost.
+    if (Queue &known = m_queues[host.collection()]; known.changes.contains(application.path())
+        && known.changes.at(application.path()).application->version() < application.version())
+        known.readAt = std::min(known.readAt, now - serviceReadingPause);
     const Queue &queue = queueOf(host.collection(), now);
     const auto found = queue.changes.find(application.path());
-    if (found == queue.changes.end())
+    if (found == queue.changes.end() || found->second.application->version() != application.version())
         return place;
     const Change &change = found->second;
-    if (change.application->version() != application.version()) { // It was written since the last reading.
-        const qint64 earlier = change.startVersion();
-        place.startVersion
-            = momentText(earlier != 0 ? earlier : change.application->time.toMicroseconds()).toStdString();
-        return place;
-    }
     place.isPaused = bool(change.rollout);
     place.isHeld = change.first.isHeld;
     place.isServiceDown = queue.activity.size == 0;
@@ -258,6 +257,10 @@ void ServiceTurns::readAttributes(Member &member) const
         member.labels.push_back(label.text);
     member.doubt
         = parseEnumName<DoubtState>(doubtStateNames, asStd(plainStringIn(record.body(), host_attribute::doubt)));
+    member.lacksSecret
+        = std::ranges::any_of(entriesOf(record, host_attribute::refused), [](const ConfigValue &refusal) {
+              return RefusedVersion::parse(refusal).cause == HostCause::Secret;
+          });
     member.isInterrupted = !topLevelMember(record.body(), host_attribute::interrupted).isNull();
 }
 

@@ -45,6 +45,7 @@ private:
         ReportedVersions::Map versions{}; ///< Only of the applications that its token may read.
         std::vector<std::string> labels{};
         std::optional<DoubtState> doubt{};
+        bool lacksSecret = false; ///< Such a refusal comes before any trial, and can end by itself.
         bool isInterrupted = false;
 
         bool isChanging = false; ///< It uses the budget.

@@ -287,6 +287,7 @@ class OpenNode(ApiTest):
         self.send(202, "POST", f"{path}/promote")
         eventually("it is promoted", lambda: self.node.get(path)["state"] == "promoted")
         self.assertIn("Nesoi-Take-Turns", self.send(200, "GET", "/app/shop?rollout_for=/srv/shop/web1").fields)
+        self.send(200, "GET", "/app/shop/rollout/turns?for=/srv/shop/web1&in=service")
         self.assertEqual(self.send(200, "GET", f"{path}/turns?for=/srv/shop/web1").json()["batches_ahead"], 0)
 
     def test_rollouts(self) -> None:

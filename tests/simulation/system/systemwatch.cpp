@@ -78,6 +78,7 @@ void SystemWatch::readApplication(RegistryNode &node)
         const LatePlace place = *node.latecomers().placeInService(m_path, m_machine.host, m_world.clusterNow());
         if (const RecordPointer earlier = m_registry.findVersion(m_path, toByteArray(place.startVersion))) {
             m_postponed = offer;
+            m_startPlace = place;
             return m_ledger.store(offerOf(*earlier));
         }
     }
@@ -137,6 +138,8 @@ void SystemWatch::follow()
 {
     if (m_postponed && (m_ledger.written() || (m_ledger.refusal() && !m_ledger.good())))
         m_ledger.store(std::exchange(m_postponed, {}), TurnReason::Budget);
+    if (m_startPlace.isHeld && m_startPlace.version == m_ledger.awaitedVersion())
+        m_controller.observePlace(m_ledger, std::exchange(m_startPlace, {}), m_world.steadyNow());
     if (m_rule.isWithdrawn()
         && (!m_controller.isHealthy() || m_ledger.wanted() != m_candidate || m_ledger.written() != m_candidate)) {
         m_rule.skipQueue();
