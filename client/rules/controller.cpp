@@ -63,7 +63,7 @@ void Controller::advanceTo(Time now)
         m_doubt.reset();
         m_trial.setCandidate(nullptr, now);
         const RefusedVersion failure{HostCause::Check, "The health check has been failing since the change."};
-        if (m_program == Program::Running && !blame(failure, now) && isLoaded())
+        if (m_program == Program::Running && !blame(failure, now) && isLoaded() && !acquitRotations(failure, now))
             acquit(failure, now);
     }
     if (now >= m_acquittalsEnd.value_or(Time::max())) {
@@ -388,7 +388,8 @@ void Controller::exited(const RefusedVersion &failure, Time now)
     // A reload may have killed the program, and the failure of its command may already have brought the old files back.
     const bool wasReloading = hasCommand() && !isLoaded() && m_options.fallback > Duration();
     const bool isExplained = wasReloading && std::ranges::any_of(m_ledgers, &Ledger::hasReturnedFromReload);
-    if (isExplained || blame(failure, now) || wasReloading || (failure.exitCode != 0 && skipQueues(!isHealthy())))
+    if (isExplained || blame(failure, now) || wasReloading || acquitRotations(failure, now)
+        || (failure.exitCode != 0 && skipQueues(!isHealthy())))
         return restart(now);
     acquit(failure, now);
     stop(now);
@@ -415,6 +416,22 @@ bool Controller::blame(const RefusedVersion &failure, Time now)
         }
     }
     return false;
+}
+
+/// An old password may have been removed. That must not acquit the versions that have fallen back with its rotation.
+bool Controller::acquitRotations(const RefusedVersion &failure, Time now)
+{
+    const bool hasOtherSuspect = std::ranges::any_of(m_ledgers, [&failure](const Ledger &ledger) {
+        return ledger.isReturning() && !ledger.hasLeftRotation(failure.cause);
+    });
+    bool hasAcquitted = false;
+    for (Ledger &ledger : m_ledgers) {
+        if (hasOtherSuspect && ledger.hasLeftRotation(failure.cause))
+            hasAcquitted |= ledger.acquit(failure, now);
+    }
+    if (hasAcquitted)
+        hurry();
+    return hasAcquitted;
 }
 
 /// Call it only if no version is to blame, or two applications would bring each other's refused version back.

@@ -157,6 +157,7 @@ private:
     [[nodiscard]] const Ledger *doubtedLedger() const;
     [[nodiscard]] std::optional<Time> failsAt() const;
     bool blame(const RefusedVersion &failure, Time now);
+    bool acquitRotations(const RefusedVersion &failure, Time now);
     bool acquit(const RefusedVersion &failure, Time now);
     void halt(Program next, Time now);
     [[nodiscard]] Files compareFiles(Files renderings) const;

@@ -154,6 +154,7 @@ private:
     void endAcquittals(HostCause::Kind cause);
     [[nodiscard]] bool has(VersionState state) const;
     [[nodiscard]] bool hasReturnedFromReload() const;
+    [[nodiscard]] bool hasLeftRotation(const HostCause &cause) const;
     [[nodiscard]] bool hasWeakAcquittal() const;
     [[nodiscard]] std::optional<DoubtState> doubtState() const;
     [[nodiscard]] bool canStart() const;

@@ -321,6 +321,16 @@ void Ledger::retrySuspect()
     }
 }
 
+/// Returns whether the program has fallen back to other secrets than those with which it has last been healthy.
+bool Ledger::hasLeftRotation(const HostCause &cause) const
+{
+    return isReturning() && findLast([&](const Entry &entry) {
+               return awaitsCheck(entry) && entry.healthyFor
+                   && entry.offer->configuration.pins != m_loadedOffer->configuration.pins
+                   && (cause != HostCause::Exit || entry.exits <= 1);
+           });
+}
+
 /// Returns whether only the failure of the earlier version speaks for one that is probably bad.
 bool Ledger::hasWeakAcquittal() const
 {

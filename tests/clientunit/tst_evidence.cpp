@@ -120,6 +120,23 @@ private Q_SLOTS:
         QCOMPARE(peer.ledger.fallbacks(), std::vector{peer.ledger.good()});
     }
 
+    void aRemovedPasswordAcquitsOnlyItsRotation()
+    {
+        Peer peer;
+        Ledger &other = peer.addApplication({.hasPeers = true});
+        for (const char *version : {"w1", "w2"}) {
+            other.store(std::make_shared<const Offer>(
+                Offer{{.bytes = version, .version = version, .pins = {{"db", version}}}}));
+            peer.live(5s, true);
+        }
+        peer.runSecondVersion();
+        for (const char *versions : {"v1 w1", "v1 w2", "v1 w1"}) {
+            peer.crashAndRestart();
+            QCOMPARE(peer.wanted() + ' ' + Peer::textOf(other.wanted()), versions);
+        }
+        QVERIFY(!peer.crash());
+    }
+
     void aSecondTrialOutlastsTheFirstOne()
     {
         Peer peer;

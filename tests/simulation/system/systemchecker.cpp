@@ -52,9 +52,6 @@ void SystemChecker::happened(const Script::Event &event)
 void SystemChecker::started(const Machine &machine)
 {
     m_passing.erase(machine.number);
-    if (m_world.script.revokesEarly && !m_world.hasPassword(machine.configs[Script::Shop])
-        && m_lockedOut.insert(machine.number).second)
-        count("2, excused: the password of its fallback was revoked");
     const bool hasFlaw = std::ranges::any_of(machine.configs, [this](size_t one) { return m_world.isFlawed(one); });
     for (const size_t config : machine.configs) {
         Version &version = m_versions[config];
@@ -125,14 +122,12 @@ const char *SystemChecker::excuseForRevert(size_t config) const
 
 bool SystemChecker::hadGoodVersion(const Machine &machine) const
 {
-    // An instance that is locked out also advises its site not to fall back.
-    const auto isInSite = [&](size_t number) { return m_world.machines[number].site == machine.site; };
-    return std::ranges::none_of(m_lockedOut, isInSite)
-        && std::ranges::all_of(Script::applications, [&](Script::Application application) {
-               return std::ranges::any_of(machine.healthyConfigs, [&](size_t config) {
-                   return m_world.script.configs[config].application == application && !m_world.isFlawed(config);
-               });
-           });
+    return std::ranges::all_of(Script::applications, [&](Script::Application application) {
+        return std::ranges::any_of(machine.healthyConfigs, [&](size_t config) {
+            return m_world.script.configs[config].application == application && !m_world.isFlawed(config)
+                && m_world.hasPassword(config);
+        });
+    });
 }
 
 bool SystemChecker::hasSettled() const

@@ -52,7 +52,6 @@ private:
     std::vector<Version> m_versions; ///< By the numbers of the configurations
     std::set<size_t> m_interrupted; ///< The machines that use the budget
     std::set<size_t> m_passing; ///< The machines whose program has passed its last health check
-    std::set<size_t> m_lockedOut; ///< The machines that have fallen back to a password which was revoked early
     VirtualTime m_partitionEnd = longAgo;
     VirtualTime m_flawSeenAt = longAgo;
     std::pair<size_t, size_t> m_lastFlaw; ///< The machine and the configuration

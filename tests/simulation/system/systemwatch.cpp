@@ -16,10 +16,18 @@ namespace nesoi::simulation
 namespace
 {
 
-SharedOffer offerOf(const Record &application)
+Configuration configurationOf(const SystemWorld &world, size_t config, std::string version)
 {
-    return std::make_shared<const Offer>(Offer{{.bytes = std::to_string(SystemWorld::configIn(application.body())),
-                                                .version = application.time.toUpdatedAt().toStdString()}});
+    Configuration configuration{.bytes = std::to_string(config), .version = std::move(version)};
+    if (world.script.configs[config].application == Script::Shop)
+        configuration.pins["db"] = std::to_string(world.passwords[config]);
+    return configuration;
+}
+
+SharedOffer offerOf(const SystemWorld &world, const Record &application)
+{
+    return std::make_shared<const Offer>(Offer{configurationOf(world, SystemWorld::configIn(application.body()),
+                                                               application.time.toUpdatedAt().toStdString())});
 }
 
 } // namespace
@@ -71,7 +79,7 @@ void SystemWatch::readApplication(RegistryNode &node)
         return;
     m_application = stored;
     m_disk.position = stored->version();
-    const SharedOffer offer = offerOf(*stored);
+    const SharedOffer offer = offerOf(m_world, *stored);
     if (!takesTurnsInService(node.store(), *stored, SystemWorld::service()))
         return m_ledger.store(offer, hasLatecomerRules(*stored) ? TurnReason::Waves : TurnReason::None);
     if (!m_ledger.written()) {
@@ -79,7 +87,7 @@ void SystemWatch::readApplication(RegistryNode &node)
         if (const RecordPointer earlier = m_registry.findVersion(m_path, toByteArray(place.startVersion))) {
             m_postponed = offer;
             m_startPlace = place;
-            return m_ledger.store(offerOf(*earlier));
+            return m_ledger.store(offerOf(m_world, *earlier));
         }
     }
     m_ledger.store(offer, TurnReason::Budget);
@@ -109,7 +117,7 @@ void SystemWatch::offerCandidate()
         m_candidate.reset();
     } else if (!m_candidate || m_candidate->version() != m_rule.candidate()) {
         const ConfigValue rollout = parseJsonOrNull(asStd(m_rollout->body()));
-        Offer offer{{.bytes = rollout.at("application").at("config").text, .version = m_rule.candidate()},
+        Offer offer{configurationOf(m_world, countMember(rollout.at("application"), "config"), m_rule.candidate()),
                     Offer::Source::Rollout};
         if (const std::optional<CandidateRule::Duration> timeout = m_rule.timeout())
             offer.dueAt = m_world.steadyNow() + *timeout;
