@@ -315,7 +315,6 @@ void ServiceTurns::count(Queue &queue, Member &member)
     const Instance &instance = member.instance;
     const qint64 now = queue.readAt;
     bool isTrying = false;
-    bool hadTurn = false; // Perhaps for a version that has been replaced since
     bool refuses = false;
     bool isInRollout = false;
     for (const auto &[application, versions] : member.versions) {
@@ -324,10 +323,8 @@ void ServiceTurns::count(Queue &queue, Member &member)
         const bool isSettled = instance.isAlive() && versions.turnState == TurnState::Retrying
             && versions.used == versions.turnVersion && now > instance.since + TurnBudget::settleTime;
         isTrying = isTrying || (versions.lateState == LateState::Trying && !isSettled);
-        hadTurn = hadTurn || versions.lateState
-            || (versions.refused != 0 && versions.refused <= change.application->time.toMicroseconds());
         refuses = refuses || versions.refuses(*change.application);
-        isInRollout = isInRollout || change.isInRollout(member, versions);
+        isInRollout = isInRollout || (instance.isAlive() && change.isInRollout(member, versions));
     }
 
     if (instance.isAlive()) {
@@ -338,7 +335,7 @@ void ServiceTurns::count(Queue &queue, Member &member)
         member.downAt = member.isChanging ? now : 0;
     }
     queue.changing += member.isChanging ? 1 : 0;
-    queue.activity.trying += member.isChanging && (isTrying || ((hadTurn || refuses) && !isInRollout)) ? 1 : 0;
+    queue.activity.trying += member.isChanging && (isTrying || !isInRollout) ? 1 : 0;
     queue.activity.size += (member.isChanging || instance.isAlive()) && !instance.isOutOfService ? 1 : 0;
     for (const auto &[application, versions] : member.versions)
         queue.changes.at(application).count(member, versions, now);

@@ -26,7 +26,7 @@ class ServiceTurns
 public:
     struct Activity {
         size_t size = 0; ///< The instances that serve, or are interrupted for a version.
-        size_t trying = 0; ///< Those that have their turn in this queue.
+        size_t trying = 0; ///< Those that use the budget, unless a rollout is about to change them.
         size_t waiting = 0; ///< Those that wait only for the budget.
     };
 
