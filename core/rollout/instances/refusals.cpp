@@ -71,7 +71,10 @@ RefusalTally RefusalTally::of(const Store &store, const IsHostAlive &isAlive, co
         const ReportedVersions &versions = instance.versions;
         if (!instance.isTrusted || !countsForRevert(store, tally.rule, instance.path))
             continue;
-        if (instance.state == InstanceState::Restarting)
+        const bool isInterrupted
+            = instance.report && !topLevelMember(instance.report->body(), host_attribute::interrupted).isNull();
+        if ((instance.state == InstanceState::Restarting || isInterrupted)
+            && !blamesVersion(tally.rule, versions, application))
             tally.restarts.push_back(instance.since);
         if (!instance.runs() || versions == ReportedVersions())
             continue;
@@ -121,13 +124,13 @@ bool RefusalTally::awaitsRestarts(const Store &store, const Record &application,
     if (!rule.needsPolicy && now < application.time.toMicroseconds() + Rollout::defaultTimeout
         && std::ranges::any_of(guessRestarts(store, application.time), isCovered))
         return true;
-    // After these causes, the program has had the version first, so the other instances have had their time.
-    if (cause == HostCause::Exit || cause == HostCause::Check)
-        return false;
     const HybridTime since = std::max(application.time, HybridTime::fromMicroseconds(now - Rollout::defaultTimeout));
     const qint64 known = std::ranges::count_if(restarts, [&](qint64 start) {
         return start > since.toMicroseconds() && start < now + Rollout::defaultTimeout;
     });
+    // After these causes, the program has had the version first, so a deleted host has had its time.
+    if (cause == HostCause::Exit || cause == HostCause::Check)
+        return 2 * returned <= instances + known;
     const qint64 guessed = std::ranges::count_if(guessRestarts(store, since), [this](const RecordPointer &deleted) {
         return services.contains(deleted->path().collection());
     });
