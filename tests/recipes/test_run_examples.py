@@ -65,6 +65,15 @@ class NginxExample(ExampleTest):
         self.file.write_text(self.serving("second"))
         self.assertTrue(self.passes("check-command"))
 
+    def test_a_rejected_first_version_brings_the_original_file_back(self):
+        node = self.new_node()
+        node.start()
+        self.call(node, "put", "/app/web/config", "--format", "text",
+                  text=self.serving("bad", f"listen {LOOPBACK}:{self.busy};"))
+        (self.folder / "run.conf").write_text(self.settings)
+        self.start_client(node, "run", "--config", self.folder / "run.conf").await_output("is refused: The health")
+        eventually("the file is back", lambda: self.file.read_text() == self.serving("first"))
+
     def test_neither_a_verification_nor_failing_requests_mislead_the_check(self):
         node = self.new_node()
         node.start()
