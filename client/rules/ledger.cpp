@@ -50,6 +50,8 @@ void Ledger::recall()
     for (const SharedOffer &offer : versions) {
         const VersionState unproven = offer == versions.back() ? OnTrial : Healthy;
         m_loaded = &*m_entries.insert(next, {offer, Kind::Stored, offer == versions.front() ? Proven : unproven});
+        if (m_loaded->state == Healthy)
+            positionOf(*m_loaded)->healthyFor = Duration();
     }
     if (refusal)
         m_entries.insert(next, {refused ? refused : offerWithoutContent(*refusal), Kind::Stored, Refused, *refusal});

@@ -299,6 +299,11 @@ bool Ledger::acquit(const RefusedVersion &failure, Time now)
         apply(entry, isAvailable ? EarlierFails : Superseded);
         hasAcquitted = true;
     }
+    // A version in between stays a fallback. It may be the last good one whose password is valid.
+    for (const Entry *earlier : hasAcquitted &&good() ? storedBefore(*goodEntry()) : std::vector<const Entry *>()) {
+        if (earlier->state == Acquitted && earlier->healthyFor)
+            apply(*earlier, CheckPasses);
+    }
     settle();
     return hasAcquitted;
 }
@@ -411,7 +416,9 @@ Ledger::Memory Ledger::memory() const
     for (const Entry &entry : m_entries) {
         // Without a probation, the next run takes the last of these versions for proven.
         const bool isGood = m_options.probation > Duration() ? isEstablished(entry.state) : entry.state == Proven;
-        const bool isKept = isGood || (entry.state == Acquitted && &entry == m_loaded);
+        // The next run takes only those for healthy that a later one follows.
+        const bool followsHealthy = entry.failure.cause == HostCause::Exit && memory.versions.size() > 1;
+        const bool isKept = isGood || (entry.state == Acquitted && (&entry == m_loaded || followsHealthy));
         if (entry.kind == Kind::Stored && isKept && (entry.state == Proven || !entry.offer->version().empty()))
             memory.versions.push_back(entry.offer);
         if (entry.state != Proven && entry.state != Withdrawn
