@@ -39,6 +39,8 @@ private Q_SLOTS:
         QTest::newRow("a write is replaced while its canary returns") << 2344;
         QTest::newRow("a revert meets instances that have missed a rollback") << 3608;
         QTest::newRow("programs keep crashing while no node responds") << 6100;
+        QTest::newRow("an outage acquits a rotation and the bad version after it") << 99400868;
+        QTest::newRow("a rollout waits for many second trials") << 99401345;
         QTest::newRow("half refuse a version while another one restarts") << 99402556;
         QTest::newRow("a canary returns in a site that counts as lost") << 99200036;
         QTest::newRow("a version fails after the password of the other application was revoked") << 5189;

@@ -18,6 +18,8 @@ namespace
 
 constexpr qint64 gatePatience = std::chrono::microseconds(RolloutRecord::budgetPatience).count();
 constexpr qint64 gateGathering = 200'000; ///< Rollouts that become ready together all ask before one is admitted.
+/// Instances queue again for second trials. A queue that keeps returning to the same length makes no progress.
+constexpr int maxQueueRounds = 20;
 
 } // namespace
 
@@ -78,10 +80,9 @@ bool BatchGate::admit(const ResourcePath &application, const Hosts &batch, Direc
         const ServiceTurns::Activity activity = m_queues.activityOf(service, m_clusterNow);
         queued += activity.trying + (direction == Direction::Forward ? activity.waiting : 0);
     }
-    if (!ticket.queueLengths.contains(queued)) {
-        ticket.queueLengths.insert(queued);
+    if (queued != ticket.queueLength && ++ticket.queueLengths[queued] <= maxQueueRounds)
         ticket.progressAt = m_now;
-    }
+    ticket.queueLength = queued;
     if (!isNext || (queued > 0 && m_now < ticket.progressAt + gatePatience))
         return false;
     for (const ResourcePath &host : batch)

@@ -27,8 +27,9 @@ public:
     /// What the gate needs to know about the next batch of an application. Each batch gets a new one.
     struct Ticket {
         qint64 issuedAt = 0; ///< The oldest ticket goes first.
-        std::set<size_t> queueLengths{}; ///< Of the ServiceTurns that it has waited for.
-        qint64 progressAt = 0; ///< Only a new length counts, so that a flapping instance cannot hold it up forever.
+        std::optional<size_t> queueLength{};
+        std::map<size_t, int> queueLengths{}; ///< How often the queue has reached each length.
+        qint64 progressAt = 0;
     };
 
     BatchGate(const Store &store, const IsHostAlive &isAlive);
