@@ -167,13 +167,15 @@ private Q_SLOTS:
         }
     }
 
-    void aStuckBatchEndsWithItsTimeout()
+    void aStuckInstanceUsesTheBudgetForTwoMinutes()
     {
         Service service(3, "1");
         service.startSeconds['a'] = 1000;
         service.begin('a', {.timeout = "10"});
         service.begin('b');
-        service.pass(60);
+        service.pass(100);
+        QVERIFY(!service.isPromoted('b'));
+        service.pass(80);
         QVERIFY(!service.isPromoted('a') && service.isPromoted('b'));
     }
 

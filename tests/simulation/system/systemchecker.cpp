@@ -150,11 +150,14 @@ void SystemChecker::interrupts(const Machine &machine, const Machine::Configs &n
     if (const char *excuse = excuseForInterruption(machine, next))
         return count(QByteArray("3, excused: ") + excuse);
     count("3: a serving instance is interrupted");
-    m_interrupted.insert(machine.number);
+    // Nothing waits forever for a peer.
+    if (std::erase_if(m_interrupted, [this](const auto &one) { return m_world.now() >= one.second + 2 * minute; }) > 0)
+        count("3, excused: another one has been interrupted for two minutes");
+    m_interrupted.emplace(machine.number, m_world.now());
     if (m_interrupted.size() <= budget())
         return;
     QByteArray text = "the budget is " + QByteArray::number(budget()) + ", but these are interrupted:";
-    for (const size_t number : m_interrupted)
+    for (const auto &[number, since] : m_interrupted)
         text += ' ' + m_world.machines[number].host.name().toByteArray();
     violated(text);
 }

@@ -50,7 +50,7 @@ private:
     const SystemWorld &m_world;
     SystemVerdict &m_verdict;
     std::vector<Version> m_versions; ///< By the numbers of the configurations
-    std::set<size_t> m_interrupted; ///< The machines that use the budget
+    std::map<size_t, VirtualTime> m_interrupted; ///< The machines that use the budget, and since when
     std::set<size_t> m_passing; ///< The machines whose program has passed its last health check
     VirtualTime m_partitionEnd = longAgo;
     VirtualTime m_flawSeenAt = longAgo;
