@@ -308,6 +308,8 @@ private Q_SLOTS:
                    ", 'refused': {'/app/shop': {'version': '" + sites.store.find(shop)->time.toUpdatedAt() + "'}}");
         QCOMPARE(placeOf("a3").refusedBy, "/srv/web/a2");
         QCOMPARE(placeOf("b2").refusedBy, "");
+        sites.remove(pathOf("/srv/web/a2")); // It restarts.
+        QCOMPARE(placeOf("a3").refusedBy, "/srv/web/a2");
         sites.start(application("3"));
         QVERIFY(placeOf("b2").isPaused);
     }

@@ -164,11 +164,11 @@ void Latecomers::count(Queue &queue, Member &member)
     ++group.size;
     const bool hasMissedRollback
         = !member.hasRefused && !report.lateState && asStd(report.usedVersion) > queue.common.version;
+    if (member.hasRefused)
+        group.refusedBy = host.text().toStdString();
     if (isChanging || hasMissedRollback)
         ++group.changing;
-    else if (member.hasRefused)
-        group.refusedBy = host.text().toStdString();
-    else if (report.lateState)
+    else if (report.lateState && !member.hasRefused)
         member.waitersAhead = group.waiting++;
 }
 
