@@ -157,8 +157,8 @@ void Latecomers::count(Queue &queue, Member &member)
     const HostReport &report = *member.instance.use;
     Group &group = *member.group;
     const bool isDeleted = !member.instance.host || member.seenAt != queue.readAt;
-    const bool isChanging
-        = report.lateState == LateState::Trying || (isDeleted && asStd(report.usedVersion) != queue.common.version);
+    const bool isChanging = report.lateState == LateState::Trying
+        || (isDeleted && (member.hasRefused || asStd(report.usedVersion) != queue.common.version));
     if (!isChanging && (isDeleted || !member.instance.isAlive()))
         return;
     ++group.size;
