@@ -152,6 +152,8 @@ int restore(const Options &options)
         "Start this node. Then start the others without data files, and with begin-alone = never.\n"_s.arg(
             options.dataFile, QString::number(report->resources),
             QString::fromLatin1(report->reaches.toUpdatedAt()).section(u'.', 0, 0)));
+    if (report->hadVoters)
+        say(stdout, u"The list of voters was dropped. Once all nodes are ready, run nesoi voters set.\n"_s);
     return Success;
 }
 

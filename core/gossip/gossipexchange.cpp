@@ -63,6 +63,7 @@ void GossipNode::Private::process(const NetworkAddress &from, const Message &mes
     }
     if (message.range || !wasLevelKnown)
         tellOfDead(*sender, message.range.value_or(IdRange()), message.entries);
+    exchangeVoters(message, *sender);
     receiveRecords(message, *sender);
     handleComparisonStatus(message, *sender);
     if (!joining.hasData())

@@ -26,47 +26,14 @@ constexpr size_t maxConfirmingProbes = 128;
 constexpr MonotonicMs minConfirmingPause = 100;
 constexpr MonotonicMs pausePerProbe = 5;
 
-bool countsForMajority(const std::unique_ptr<KnownMember> &member)
+bool hasNotLeft(const std::unique_ptr<KnownMember> &member)
 {
     return member->state != MemberState::Left;
 }
 
-/// Returns the latest time since which enough other members for a majority have been in contact, or −1.
-MonotonicMs heardFromMajority(const Membership &members, int majority)
+bool countsFor(const VoterList &list, const std::unique_ptr<KnownMember> &member)
 {
-    std::vector<MonotonicMs> heard;
-    for (const auto &member : members.all()) {
-        if (countsForMajority(member))
-            heard.push_back(member->inContactAt);
-    }
-    const int needed = majority - 1;
-    if (needed == 0 || needed > std::ssize(heard))
-        return -1;
-    const auto last = heard.begin() + needed - 1;
-    std::ranges::nth_element(heard, last, std::greater());
-    return *last;
-}
-
-/// Returns until when this node has all hosts of a majority that has been live since a time, or nothing. Members that
-/// were live before the majority was complete may have been cut off with this node, so their data does not count.
-std::optional<MonotonicMs> fetchedFromMajority(const Membership &members, int majority, MonotonicMs liveSince)
-{
-    std::vector<const KnownMember *> live;
-    for (const auto &member : members.all()) {
-        if (member->isLive())
-            live.push_back(member.get());
-    }
-    if (std::ssize(live) + 1 < majority)
-        return std::nullopt;
-    const auto last = live.begin() + majority - 2;
-    std::ranges::nth_element(live, last, {}, &KnownMember::liveSince);
-    const MonotonicMs completeSince = (*last)->liveSince;
-    MonotonicMs fetched = -1;
-    for (const KnownMember *member : live) {
-        if (member->liveSince >= completeSince)
-            fetched = std::max(fetched, member->fetchedUntil);
-    }
-    return completeSince <= std::min(liveSince, fetched) ? std::optional(fetched) : std::nullopt;
+    return list.ids.empty() ? hasNotLeft(member) : list.contains(member->id);
 }
 
 /// Returns the members at whose address a node with a new data file has been heard since their last sign of life. That
@@ -102,7 +69,7 @@ RosterEntry rosterEntryOf(const KnownMember &member, MonotonicMs now)
             .address = member.address,
             .version = VersionAndLevel{VersionAndLevel::parse(member.details.version).version, member.level}.toText(),
             .hasLeft = member.state == MemberState::Left,
-            .downMs = member.isLive() ? 0 : std::max<MonotonicMs>(now - member.since, 0)};
+            .downMs = member.downMs(now)};
 }
 
 } // namespace
@@ -111,7 +78,10 @@ RosterEntry rosterEntryOf(const KnownMember &member, MonotonicMs now)
 
 int GossipNode::majority() const
 {
-    return d->majority();
+    int largest = 1;
+    for (const VoterList &list : d->voters.lists())
+        largest = std::max(largest, d->majority(list));
+    return largest;
 }
 
 bool GossipNode::isCutOff() const
@@ -119,16 +89,97 @@ bool GossipNode::isCutOff() const
     return d->isCutOff();
 }
 
-int GossipNode::Private::majority() const
+int GossipNode::Private::majority(const VoterList &list) const
 {
-    const auto others = static_cast<int>(std::ranges::count_if(members.all(), countsForMajority));
+    if (!list.ids.empty())
+        return static_cast<int>(list.ids.size()) / 2 + 1;
+    const auto others = static_cast<int>(std::ranges::count_if(members.all(), hasNotLeft));
     const bool missesSeeds = past != Roster::Past::Named && !areSeedsKnown();
     return (std::max(others, missesSeeds ? 1 : 0) + 1) / 2 + 1;
 }
 
+int GossipNode::Private::othersNeeded(const VoterList &list) const
+{
+    return majority(list) - (list.ids.empty() || list.contains(self.id) ? 1 : 0);
+}
+
+/// Returns whether this node and some members are more than half of each list.
+bool GossipNode::Private::isMajority(const Voters &of, const std::function<bool(const KnownMember &)> &belongs) const
+{
+    return std::ranges::all_of(of.lists(), [&](const VoterList &list) {
+        const auto counts = [&](const auto &member) { return countsFor(list, member) && belongs(*member); };
+        return std::ranges::count_if(members.all(), counts) >= othersNeeded(list);
+    });
+}
+
+bool GossipNode::Private::isMajorityAlone() const
+{
+    return std::ranges::all_of(voters.lists(), [this](const VoterList &list) { return othersNeeded(list) == 0; });
+}
+
 bool GossipNode::Private::isCutOff() const
 {
-    return std::ranges::count_if(members.all(), &KnownMember::isLive) + 1 < majority();
+    return !isMajority(voters, &KnownMember::isLive);
+}
+
+/// Returns the highest value that enough members for a majority reach. Returns nothing if too few have a value, or if
+/// none are needed.
+std::optional<MonotonicMs>
+GossipNode::Private::reachedByMajority(std::optional<MonotonicMs> (*timeOf)(const KnownMember &)) const
+{
+    std::optional<MonotonicMs> reached;
+    for (const VoterList &list : voters.lists()) {
+        const int needed = othersNeeded(list);
+        if (needed == 0)
+            continue;
+        std::vector<MonotonicMs> times;
+        for (const auto &member : members.all()) {
+            if (const auto time = timeOf(*member); time && countsFor(list, member))
+                times.push_back(*time);
+        }
+        if (needed > std::ssize(times))
+            return std::nullopt;
+        const auto last = times.begin() + needed - 1;
+        std::ranges::nth_element(times, last, std::greater());
+        reached = std::min(reached.value_or(*last), *last);
+    }
+    return reached;
+}
+
+/// Returns the latest time since which enough other members for a majority have been in contact, or −1.
+MonotonicMs GossipNode::Private::heardFromMajority() const
+{
+    return reachedByMajority([](const KnownMember &member) { return std::optional(member.inContactAt); }).value_or(-1);
+}
+
+/// Returns until when this node has all hosts of a majority that has been live since a time, or nothing. Members that
+/// were live before the majority was complete may have been cut off with this node, so their data does not count.
+std::optional<MonotonicMs> GossipNode::Private::fetchedFromMajority(MonotonicMs liveSince) const
+{
+    const auto seniority = reachedByMajority(
+        [](const KnownMember &member) { return member.isLive() ? std::optional(-member.liveSince) : std::nullopt; });
+    if (!seniority)
+        return std::nullopt;
+    const MonotonicMs completeSince = -*seniority;
+    MonotonicMs fetched = -1;
+    for (const auto &member : members.all()) {
+        if (member->isLive() && member->liveSince >= completeSince)
+            fetched = std::max(fetched, member->fetchedUntil);
+    }
+    return completeSince <= std::min(liveSince, fetched) ? std::optional(fetched) : std::nullopt;
+}
+
+/// Time alone makes no majority: a node that is cut off does not come closer to forgetting the dead. No node forgets a
+/// declared voter.
+void GossipNode::Private::keepAbsentMembers()
+{
+    if (!firstTick || members.peers().size() == members.all().size())
+        return;
+    const bool keepsDead = isCutOff();
+    for (const auto &member : members.all()) {
+        if ((keepsDead && hasNotLeft(member)) || voters.contains(member->id))
+            member->keptMs += std::min(now - lastTick, member->downMs(now));
+    }
 }
 
 /// Returns the majority that the sender of a whole digest needs. The digest does not say which members have left.
@@ -142,7 +193,7 @@ int GossipNode::Private::majorityOf(std::span<const DigestEntry> digest) const
 }
 
 /// Returns whether this node is cut off, while a live member that can lead is not. This happens if the data file lists
-/// dead members that the others have forgotten.
+/// dead members that the others have forgotten. Declared voters are the same on all nodes.
 bool GossipNode::Private::yieldsLead() const
 {
     const auto live = std::ssize(members.peers()) + 1;
@@ -150,7 +201,8 @@ bool GossipNode::Private::yieldsLead() const
         return member->isLive() && member->details.priority > minPriority && member->majority > 0
             && member->majority <= live;
     };
-    return !members.lost().empty() && isCutOff() && std::ranges::any_of(members.all(), hasMajority);
+    return !voters.isDeclared() && !members.lost().empty() && isCutOff()
+        && std::ranges::any_of(members.all(), hasMajority);
 }
 
 // ---- The roster
@@ -160,6 +212,8 @@ void GossipNode::restore(const Roster &roster, qint64 notedTime, MonotonicMs now
     d->setTime(now, wallMicroseconds);
     d->restoreTime(roster.time);
     d->past = roster.past;
+    d->voters = roster.voters;
+    d->savedVoters = roster.voters;
     if (roster.past != Roster::Past::Alone)
         d->firstAddress = roster.firstAddress;
     d->hold.restore(roster.expiredUntil(notedTime), now);
@@ -182,12 +236,13 @@ Roster GossipNode::roster() const
     Roster roster{.past = d->past,
                   .hasLoneWrites = hasLoneWrites() && (!hasPeers() || d->hasLeft),
                   .heldSince = d->hold.heldSince(d->now),
-                  .firstAddress = d->past == Roster::Past::Alone ? NetworkAddress() : d->firstAddress};
+                  .firstAddress = d->past == Roster::Past::Alone ? NetworkAddress() : d->firstAddress,
+                  .voters = d->voters};
     const std::set<NodeId> replaced = replacedByOthers(d->members);
     const qint64 step = std::max<qint64>(d->settings.forgetAfterMs / downTimeSteps, 1);
     roster.time = d->timeToSave(step);
     for (const auto &member : d->members.all()) {
-        if (!member->canBeReached() || (countsForMajority(member) && d->isPredecessor(*member)))
+        if (!member->canBeReached() || (hasNotLeft(member) && d->isPredecessor(*member)))
             continue;
         RosterEntry &entry = roster.members.emplace_back(rosterEntryOf(*member, d->now));
         entry.hasLeft = entry.hasLeft || replaced.contains(member->id);
@@ -208,12 +263,14 @@ void GossipNode::Private::tellOfDead(const KnownMember &to, const IdRange &range
     for (const NodeId id : members.lost()) {
         const KnownMember &dead = *members.find(id);
         // Nodes do not forget at the same moment.
-        const bool isSoonForgotten = now - dead.since > settings.forgetAfterMs - settings.forgetAfterMs / 24;
+        const MonotonicMs nearlyForgotten = settings.forgetAfterMs - settings.forgetAfterMs / 24;
+        const bool isSoonForgotten = dead.downMs(now) > nearlyForgotten;
+        const bool hasDiedLately = dead.wasSeenDying && now - dead.since <= nearlyForgotten;
         const auto theirs = std::ranges::lower_bound(known, id, {}, &DigestEntry::id);
         const bool isKnown = theirs != known.end() && theirs->id == id;
         // A removed member stays in lost(). The receiver would count it for the majority.
         const bool isNews
-            = !isKnown && dead.state == MemberState::Dead && (dead.wasSeenDying || to.heartbeat < newcomerHeartbeats);
+            = !isKnown && dead.state == MemberState::Dead && (hasDiedLately || to.heartbeat < newcomerHeartbeats);
         const bool mayBeSuccessor = to.address == dead.address && (!isKnown || theirs->revision == 0);
         if (range.contains(id) && !isSoonForgotten && (isNews || mayBeSuccessor))
             unknown.push_back(id);
@@ -237,6 +294,8 @@ GossipNode::Removal GossipNode::remove(NodeId id, MonotonicMs now)
     KnownMember *member = d->members.find(id);
     if (id == d->self.id || (member && member->isLive()))
         return Removal::IsLive;
+    if (d->voters.contains(id))
+        return Removal::IsVoter;
     if (!member)
         return Removal::IsUnknown;
     if (member->state == MemberState::Dead) {
@@ -289,13 +348,13 @@ void GossipNode::Private::removeReplaced()
 
 ExpiryHorizon GossipNode::expiryHorizon() const
 {
-    const int needed = majority();
-    const MonotonicMs heardAt = heardFromMajority(d->members, needed);
-    ExpiryHorizon horizon = d->hold.horizon(heardAt, needed == 1, d->now);
-    if (needed > 1) {
+    const bool isAlone = d->isMajorityAlone();
+    const MonotonicMs heardAt = d->heardFromMajority();
+    ExpiryHorizon horizon = d->hold.horizon(heardAt, isAlone, d->now);
+    if (!isAlone) {
         // A cut before this time has been detected. This does not rely on the hold, which can be turned off.
         const MonotonicMs before = d->now - CutOffHold::detectionIntervals * d->settings.intervalMs;
-        const std::optional<MonotonicMs> fetched = fetchedFromMajority(d->members, needed, before);
+        const std::optional<MonotonicMs> fetched = d->fetchedFromMajority(before);
         horizon.reapUntilUs = fetched ? std::min(*fetched, std::max(heardAt, before)) * 1000 : ExpiryHorizon::never;
     }
     return horizon;
@@ -306,7 +365,9 @@ void GossipNode::advanceHorizon(MonotonicMs now)
     if (d->hasLeft || now < d->nextConfirming)
         return;
     d->setTime(now);
-    const std::vector<NodeId> peers = d->randomPeers(maxConfirmingProbes);
+    std::vector<NodeId> peers = d->randomPeers(d->members.peers().size());
+    std::ranges::stable_partition(peers, [this](NodeId peer) { return d->voters.contains(peer); });
+    peers.resize(std::min(peers.size(), maxConfirmingProbes));
     for (const NodeId peer : peers)
         d->sendProbe(d->members.find(peer)->address);
     d->nextConfirming = now + std::max<MonotonicMs>(minConfirmingPause, std::ssize(peers) * pausePerProbe);
@@ -318,13 +379,13 @@ void GossipNode::Private::updateHold()
     if (past == Roster::Past::Unnamed && runningMs() >= settings.forgetAfterMs)
         past = Roster::Past::Named;
     if (isCutOff()) {
-        hold.noteCutOff({.heardAt = heardFromMajority(members, majority()),
+        hold.noteCutOff({.heardAt = heardFromMajority(),
                          .clusterTimeUs = wallUs + clusterOffsetUs(),
                          .heartbeat = heartbeat,
                          .isReady = isReady},
                         now);
     } else {
-        hold.noteMajority(members, majority() == 1, now);
+        hold.noteMajority(members, isMajorityAlone(), now);
     }
 }
 

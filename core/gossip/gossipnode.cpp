@@ -26,6 +26,8 @@ constexpr size_t maxDetailsDatagrams = 16; // Per tick and peer.
 constexpr size_t urgentFanout = 8; // Deaths and own details: few and small.
 constexpr int patienceIntervals = 10; // A new node looks for a leader for this time before it votes for itself.
 constexpr MonotonicMs recentLifetime = 5000;
+// After this time, a member could bring back what was deleted meanwhile.
+constexpr MonotonicMs triesLostMembersFor = MonotonicMs(30) * 24 * 3600 * 1000;
 
 Membership::Settings membershipSettings(const GossipSettings &settings)
 {
@@ -90,6 +92,7 @@ void GossipNode::tick(MonotonicMs now, qint64 wallMicroseconds)
         return;
     d->setTime(now, wallMicroseconds);
     d->period = d->store.grace().periodOf(std::max<qint64>(d->wallUs + clusterOffsetUs(), 0));
+    d->keepAbsentMembers();
     d->discountPause();
     d->members.advance(now);
     d->sendProbes();
@@ -298,8 +301,10 @@ void GossipNode::Private::beginRound()
         nextPeers.pop_back();
     }
     const std::vector<NodeId> &lost = members.lost();
-    if (!lost.empty() && randomBelow(peers.size() + 1) < lost.size())
-        sendSynTo(lost[randomBelow(lost.size())]);
+    if (!lost.empty() && randomBelow(peers.size() + 1) < lost.size()) {
+        if (const NodeId id = lost[randomBelow(lost.size())]; now - members.find(id)->since < triesLostMembersFor)
+            sendSynTo(id);
+    }
     if (!joining.hasData() || randomBelow(peers.size() + 1) == 0)
         sendSynsToSeeds();
     if (now < probesDuplicateUntil) // It may have a new id by now, and would take a probe as a sign of being heard.

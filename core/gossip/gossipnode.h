@@ -37,7 +37,7 @@ struct GossipSettings {
     int intervalMs = 500; ///< Between two rounds.
     qsizetype mtu = 1400; ///< Maximum size of a datagram, in bytes of payload. 450…65,000.
     double phiThreshold = 8; ///< 8: a mistake "once in a hundred million" (Hayashibara et al., 2004).
-    qint64 forgetAfterMs = 24 * 3600 * 1000; ///< Dead and departed members are forgotten after this time.
+    qint64 forgetAfterMs = 24 * 3600 * 1000; ///< For dead and departed members. A cut does not count for the dead.
     int priority = 0; ///< Priority of this node in the election; the highest wins. −1000…1000.
     qint64 holdMs = 600'000; ///< A node that is cut off expires no host for this time; 0: it ignores cuts.
     BeginAlone beginAlone = BeginAlone::IfEmpty;
@@ -107,12 +107,23 @@ public:
     /// Records when a write of a client became part of the Store.
     void noteWrite(MonotonicMs at);
 
-    enum class Removal : quint8 { Done, IsLive, IsUnknown };
+    enum class Removal : quint8 { Done, IsLive, IsUnknown, IsVoter };
     /// Makes a dead member count as one that has left, on all nodes. It counts again if it returns.
     [[nodiscard]] Removal remove(NodeId id, MonotonicMs now);
 
     /// Probes members, so that expiryHorizon() soon reaches the present. Repeat it as long as a host waits for that.
     void advanceHorizon(MonotonicMs now);
+
+    // ---- Declared voters
+
+    /// Begins a change of the voters, or returns why not. Without ids, all members count again.
+    [[nodiscard]] std::optional<Problem> declareVoters(std::vector<NodeId> ids, VoterChange change, MonotonicMs now);
+    [[nodiscard]] const Voters &voters() const;
+    /// Returns whether former voters are still needed: a majority does not have the latest list alone on disk yet.
+    [[nodiscard]] bool areVotersChanging() const;
+    /// Returns whether roster() must be saved now, before the mark of takeDataToMark().
+    [[nodiscard]] bool takeVotersToSave();
+    void votersSaved(const Voters &voters); ///< Call it whenever a roster is on disk.
 
     // ---- Comparisons. At most one is in progress.
 
@@ -166,10 +177,10 @@ public:
     [[nodiscard]] std::vector<NetworkAddress> addressesToKeep() const;
     /// Returns the seeds at which no live member is known.
     [[nodiscard]] std::vector<NetworkAddress> silentSeeds() const;
-    /// Returns the smallest number that is more than half of the members that have not left. Dead members and this
-    /// node are included. At least 2 if this node has seeds and has never met a member.
+    /// Returns the smallest number that is more than half of the voters. If none are declared, these are the members
+    /// that have not left, with dead ones and this node; then it is at least 2 for a node that has only silent seeds.
     [[nodiscard]] int majority() const;
-    /// Returns whether fewer members than majority() are live. A member that does not hear this node is not live.
+    /// Returns whether the live members are no majority. A member that does not hear this node is not live.
     [[nodiscard]] bool isCutOff() const;
     [[nodiscard]] ExpiryHorizon expiryHorizon() const;
     [[nodiscard]] Roster roster() const; ///< To be saved when it changes, which is seldom.

@@ -22,8 +22,8 @@ namespace nesoi
 
 /// The implementation of GossipNode. gossipnode.cpp contains what happens at certain times (rounds, probes, votes),
 /// gossipexchange.cpp what happens when a datagram arrives, gossiprecords.cpp how records spread and reach a new node,
-/// gossipmajority.cpp what depends on the majority, and gossiptime.cpp the cluster's time. It carries out what Joining
-/// and CutOffHold decide.
+/// gossipmajority.cpp what depends on the majority, gossipvoters.cpp how the voters change, and gossiptime.cpp the
+/// cluster's time. It carries out what Joining and CutOffHold decide.
 struct GossipNode::Private {
     Private(GossipIdentity identity, GossipSettings nodeSettings, const Store &nodeStore, Random randomNumbers);
 
@@ -96,7 +96,15 @@ struct GossipNode::Private {
     void publishDataState();
 
     // ---- The majority
-    [[nodiscard]] int majority() const;
+    [[nodiscard]] int majority(const VoterList &list) const;
+    [[nodiscard]] int othersNeeded(const VoterList &list) const;
+    [[nodiscard]] bool isMajority(const Voters &of, const std::function<bool(const KnownMember &)> &belongs) const;
+    [[nodiscard]] bool isMajorityAlone() const;
+    [[nodiscard]] std::optional<MonotonicMs>
+        reachedByMajority(std::optional<MonotonicMs> (*timeOf)(const KnownMember &)) const;
+    [[nodiscard]] MonotonicMs heardFromMajority() const;
+    [[nodiscard]] std::optional<MonotonicMs> fetchedFromMajority(MonotonicMs liveSince) const;
+    void keepAbsentMembers();
     [[nodiscard]] bool isCutOff() const;
     [[nodiscard]] int majorityOf(std::span<const DigestEntry> digest) const;
     [[nodiscard]] bool yieldsLead() const;
@@ -106,6 +114,15 @@ struct GossipNode::Private {
     void removeReplaced();
     void updateHold();
     void noteShared(MonotonicMs until, WireFormat format);
+
+    // ---- Declared voters
+    [[nodiscard]] std::optional<Problem> checkNewVoters(const std::vector<NodeId> &ids, VoterChange change) const;
+    void setVoters(Voters next);
+    [[nodiscard]] bool areVotersConfirmed() const;
+    void completeVoterChange();
+    void exchangeVoters(const Message &message, KnownMember &sender);
+    [[nodiscard]] bool awaitsVotersOf(const KnownMember &member) const;
+    void sendVoters(KnownMember &to, bool wantsReply);
 
     // ---- Formats
     [[nodiscard]] WireFormat formatFor(NodeId member) const;
@@ -149,6 +166,9 @@ struct GossipNode::Private {
     quint64 heartbeat = 0;
     bool hasLeft = false;
     Membership members;
+    Voters voters;
+    Voters savedVoters; ///< Those in the data file.
+    bool hasVotersToSave = false;
     Roster::Past past = Roster::Past::Alone;
     NetworkAddress firstAddress = self.address; ///< Roster::firstAddress.
     quint64 replacedRevision = 0; ///< Membership::revision() at the last removeReplaced() of this round.

@@ -293,7 +293,7 @@ void GossipNode::Private::begin(NodeId peer, const std::set<quint16> &parts)
 {
     const KnownMember *member = members.find(peer);
     if (!member || !member->isLive() || !member->canBeReached()
-        || !joining.mayCompareWith(*member, members, runningMs()))
+        || !joining.mayCompareWith(*member, members, runningMs()) || awaitsVotersOf(*member))
         return;
     // Its level arrives within a round trip. Format 2 would bring records without the fields that clients act on.
     if (self.level > 0 && joining.hasData() && member->details.revision == 0)

@@ -8,33 +8,86 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <span>
+#include <utility>
 
 namespace nesoi
 {
+
+namespace
+{
+
+struct ClockVote {
+    NetworkAddress address;
+    MonotonicMs silentMs = 0;
+    qint64 aheadUs = 0; ///< Of the steady clock of this node.
+    bool isOfVoter = false;
+
+    auto operator<=>(const ClockVote &) const = default;
+};
+
+/// Of two values in the middle, returns the one that is nearer to `expected`, or else the higher one.
+qint64 medianOf(std::span<qint64> values, std::optional<qint64> expected)
+{
+    const auto middle = values.begin() + std::ssize(values) / 2;
+    std::ranges::nth_element(values, middle);
+    if (values.size() % 2 == 1 || !expected)
+        return *middle;
+    const qint64 lower = *std::max_element(values.begin(), middle);
+    return *expected < lower / 2 + *middle / 2 ? lower : *middle;
+}
+
+/// Returns the median of all IP addresses, each of which stands for the median of its nodes. votes: ascending.
+qint64 medianOfMachines(const std::vector<ClockVote> &votes, std::optional<qint64> expected)
+{
+    std::vector<qint64> machines;
+    std::vector<qint64> nodes;
+    machines.reserve(votes.size());
+    for (auto vote = votes.begin(); vote != votes.end(); ++vote) {
+        nodes.push_back(vote->aheadUs);
+        if (const auto next = vote + 1; next == votes.end() || next->address.ip != vote->address.ip) {
+            machines.push_back(medianOf(nodes, expected));
+            nodes.clear();
+        }
+    }
+    return medianOf(machines, expected);
+}
+
+} // namespace
 
 qint64 GossipNode::clusterOffsetUs() const
 {
     return d->clusterOffsetUs();
 }
 
-/// Dead members count, too, until they are forgotten: if most nodes stop, a wrong clock must not win.
+/// Dead members count, too, until they are forgotten: if most nodes stop, a wrong clock must not win. But each
+/// address has only the clock that was heard there last, and three declared voters need no other clocks.
 ///
 /// Of two clocks in the middle, all nodes take the later one. But if this node lacks a clock, as that of a dead member
 /// after a restart, the others may see no tie. Then it takes the one that is nearer to the time that it expects.
 qint64 GossipNode::Private::clusterOffsetUs() const
 {
     const qint64 ownAhead = wallUs - now * 1000;
-    std::vector<qint64> ahead{ownAhead};
+    std::vector<ClockVote> votes;
+    votes.reserve(members.all().size() + 1);
+    votes.push_back({self.address, -1, ownAhead, voters.contains(self.id)});
     for (const auto &member : members.all()) {
         if (const auto offset = member->clock.offsetUs())
-            ahead.push_back(*offset);
+            votes.push_back({member->address, now - member->heardAt, *offset, voters.contains(member->id)});
     }
-    const auto middle = ahead.begin() + static_cast<ptrdiff_t>(ahead.size() / 2);
-    std::ranges::nth_element(ahead, middle);
-    if (ahead.size() % 2 == 1 || ahead.size() > members.all().size())
-        return *middle - ownAhead;
-    const qint64 earlier = *std::max_element(ahead.begin(), middle);
-    return (expectedAheadUs.value_or(ownAhead) < earlier / 2 + *middle / 2 ? earlier : *middle) - ownAhead;
+    const bool onlyVoters
+        = std::cmp_greater_equal(std::ranges::count_if(votes, &ClockVote::isOfVoter), VoterList::minSize);
+    if (onlyVoters)
+        std::erase_if(votes, [](const ClockVote &vote) { return !vote.isOfVoter; });
+    std::ranges::sort(votes);
+    votes.erase(std::ranges::unique(votes, {}, &ClockVote::address).begin(), votes.end());
+
+    const bool lacksClock = std::ranges::any_of(members.all(), [&](const auto &member) {
+        return (!onlyVoters || voters.contains(member->id))
+            && !std::ranges::binary_search(votes, member->address, {}, &ClockVote::address);
+    });
+    const auto expected = lacksClock ? std::optional(expectedAheadUs.value_or(ownAhead)) : std::nullopt;
+    return medianOfMachines(votes, expected) - ownAhead;
 }
 
 /// A machine may lose its time when it is switched off, but the cluster's time does not go back.

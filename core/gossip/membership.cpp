@@ -168,7 +168,7 @@ void Membership::advance(MonotonicMs now)
 {
     while (!m_due.empty() && m_due.begin()->first <= now) {
         KnownMember &member = *find(m_due.begin()->second);
-        if (!member.isLive() && now - member.since >= m_settings.forgetAfterMs)
+        if (!member.isLive() && member.downMs(now) >= m_settings.forgetAfterMs)
             forget(member);
         else
             updateState(member, now);
@@ -190,7 +190,7 @@ void Membership::updateState(KnownMember &member, MonotonicMs now)
     else if (member.state == MemberState::Suspect)
         schedule(member, now + 1);
     else
-        schedule(member, std::max(member.since + m_settings.forgetAfterMs, now + 1));
+        schedule(member, std::max(member.since + member.keptMs + m_settings.forgetAfterMs, now + 1));
 }
 
 /// Returns whether a suspect is dead.
@@ -284,6 +284,7 @@ void Membership::setState(KnownMember &member, MemberState state, MonotonicMs no
     const bool wasLive = member.isLive();
     member.state = state;
     member.since = now;
+    member.keptMs = 0;
     if (!wasLive)
         member.liveSince = now;
     member.probes = 0;

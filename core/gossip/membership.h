@@ -30,6 +30,7 @@ struct KnownMember {
     int probes = 0; ///< Unanswered probes since it became suspect.
     MonotonicMs lastProbe = 0;
     MonotonicMs since = 0; ///< When it entered this state.
+    MonotonicMs keptMs = 0; ///< How much of the time since then does not count towards forgetting it.
     MonotonicMs nextCheck = 0; ///< advance() skips it until this time.
     MemberDetails details{}; ///< Revision 0: none known of this generation.
     NetworkAddress address{}; ///< Port 0: unknown.
@@ -62,9 +63,17 @@ struct KnownMember {
         MonotonicMs heardAt = -1;
         quint64 startedAtMs = 0;
     } firstRun{};
+    enum class VotersState : quint8 {
+        Unknown, ///< It has sent no VotersNote.
+        Unconfirmed,
+        Confirmed, ///< It has had the lists of this node on disk.
+    } voters = VotersState::Unknown;
+    MonotonicMs nextVotersNote = 0; ///< It is not asked for a note earlier.
 
     [[nodiscard]] bool isLive() const { return state == MemberState::Alive || state == MemberState::Suspect; }
     [[nodiscard]] bool canBeReached() const { return address.port != 0; }
+    /// Returns for how long it has been on its way to being forgotten.
+    [[nodiscard]] MonotonicMs downMs(MonotonicMs now) const { return isLive() ? 0 : qMax(now - since - keptMs, 0); }
 };
 
 /// The other members and their states.

@@ -23,6 +23,7 @@ enum class MessageKind : quint8 {
     Ack = 2, ///< Contains what the sender of the Syn lacks, and names what the sender of the Ack lacks.
     Ack2 = 3, ///< Contains what the sender of the Ack lacks.
     Push = 4, ///< Contains changes, without a request.
+    Voters = 16, ///< A Push of format 3 with a VotersNote.
 };
 
 /// The beginning of every datagram.
@@ -93,6 +94,7 @@ struct Message {
     std::vector<RosterEntry> dead{}; ///< In a Push of format 3: dead members that the receiver does not know.
     std::vector<KeepAlive> keepAlives{}; ///< In a Push of format 3.
     bool isSentToAll = false; ///< With keepAlives: the receiver need not pass them on.
+    std::optional<VotersNote> voters{}; ///< If and only if the kind is Voters.
     size_t skippedRecords = 0; ///< Records of a received datagram that this version cannot store.
 };
 

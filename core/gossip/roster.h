@@ -4,6 +4,7 @@
 #pragma once
 
 #include "gossip/networkaddress.h"
+#include "gossip/voters.h"
 #include "store/record.h"
 
 #include <QByteArray>
@@ -21,7 +22,7 @@ struct RosterEntry {
     NetworkAddress address{};
     QByteArray version{}; ///< MemberDetails::version.
     bool hasLeft = false;
-    qint64 downMs = 0; ///< For how long it has been dead, or ago it has left. Time without a running node is left out.
+    qint64 downMs = 0; ///< KnownMember::downMs(). Time without a running node is left out.
 
     bool operator==(const RosterEntry &) const = default;
 };
@@ -53,6 +54,7 @@ struct Roster {
     qint64 heldSince = 0;
     NetworkAddress firstAddress{}; ///< Where the node ran when it first met a member. Port 0: not known.
     Time time{};
+    Voters voters{};
 
     /// Returns the time until which the node had expired hosts. notedTime: the latest time in the data file.
     [[nodiscard]] qint64 expiredUntil(qint64 notedTime) const

@@ -45,6 +45,10 @@ constexpr quint8 clientBit = 8;
 constexpr quint8 replacesBit = 16;
 constexpr quint8 fieldsBit = 32; // Only in format 3.
 
+// Bits of the flags of a note on the voters.
+constexpr quint8 votersSavedBit = 1;
+constexpr quint8 wantsReplyBit = 2;
+
 // Bits of the flags of details.
 constexpr quint8 leftBit = 1;
 constexpr quint8 ipv6Bit = 2;
@@ -193,6 +197,11 @@ void put(Encoder &out, quint16 part)
     out.fixed16(part);
 }
 
+void put(Encoder &out, NodeId id)
+{
+    out.fixed64(id.value);
+}
+
 template <typename Item, typename... Format>
 void putAll(Encoder &out, const std::vector<Item> &items, Format... format)
 {
@@ -218,7 +227,8 @@ MessageHeader getHeader(Decoder &in, quint8 kind, WireFormat format)
         in.fail();
     MessageHeader header;
     header.format = format;
-    header.kind = isKnown ? static_cast<MessageKind>(kind) : MessageKind::Push;
+    header.kind = isKnown || kind == static_cast<quint8>(MessageKind::Voters) ? static_cast<MessageKind>(kind)
+                                                                              : MessageKind::Push;
     header.sender = getId(in);
     header.generation = in.number();
     header.heartbeat = in.number();
@@ -384,6 +394,23 @@ RecordPointer getRecordContent(Decoder &in, qsizetype maxBody, WireFormat format
     if (in.failed())
         return {};
     return RecordPointer(Record::create(path, time, author, kind, body, changedAt, client, replaces, fields));
+}
+
+VoterList getVoterList(Decoder &in)
+{
+    VoterList list{.edition = in.number(), .ids = in.list(sizeof(quint64), getId)};
+    if (list.ids.size() > (list.edition == 0 ? 0 : VoterList::maxSize)
+        || std::ranges::adjacent_find(list.ids, std::greater_equal()) != list.ids.end())
+        in.fail();
+    return list;
+}
+
+VotersNote getVotersNote(Decoder &in)
+{
+    const quint8 flags = in.byte();
+    return {.voters = decodeVoters(in),
+            .isSaved = (flags & votersSavedBit) != 0,
+            .wantsReply = (flags & wantsReplyBit) != 0};
 }
 
 bool isRisingWithin(const std::vector<DigestEntry> &entries, const std::optional<IdRange> &range)
@@ -608,6 +635,23 @@ quint16 decodePartNumber(Decoder &in)
     return part % PartIndex::partCount;
 }
 
+void encode(Encoder &out, const Voters &voters)
+{
+    out.varint(voters.lists().size());
+    for (const VoterList &list : voters.lists()) {
+        out.varint(list.edition);
+        putAll(out, list.ids);
+    }
+}
+
+Voters decodeVoters(Decoder &in)
+{
+    std::vector<VoterList> lists = in.list(2, getVoterList);
+    if (lists.empty() || lists.size() > Voters::maxLists)
+        in.fail();
+    return in.failed() ? Voters() : Voters(std::move(lists));
+}
+
 QByteArray encode(const Message &message, quint64 cluster)
 {
     Encoder out;
@@ -622,6 +666,10 @@ QByteArray encode(const Message &message, quint64 cluster)
         putAll(out, message.dead);
     if (!message.keepAlives.empty())
         putAll(out, message.keepAlives);
+    if (const auto &note = message.voters) {
+        out.byte(static_cast<quint8>((note->isSaved ? votersSavedBit : 0) | (note->wantsReply ? wantsReplyBit : 0)));
+        encode(out, note->voters);
+    }
     return out.take();
 }
 
@@ -649,6 +697,8 @@ Result<Message, WireError> decode(QByteArrayView datagram, quint64 cluster)
         message.dead = in.list(minDeadMemberSize, getDeadMember);
     if ((extras & keepAlivesBit) != 0)
         message.keepAlives = in.list(minKeepAliveSize, getKeepAlive);
+    if (message.header.kind == MessageKind::Voters)
+        message.voters = getVotersNote(in);
     // Compat(0.1.0): In format 2, nothing may follow.
     if (in.failed() || (*format == WireFormat::V2 && !in.atEnd()) || !isRisingWithin(message.entries, message.range))
         return WireError::Malformed;

@@ -110,6 +110,9 @@ struct RecordList {
 /// Reads the number of a part of the PartIndex. Fails if there is no such part.
 [[nodiscard]] quint16 decodePartNumber(Decoder &in);
 
+void encode(Encoder &out, const Voters &voters);
+[[nodiscard]] Voters decodeVoters(Decoder &in);
+
 [[nodiscard]] QByteArray encode(const Message &message, quint64 cluster);
 
 enum class WireError : quint8 { Malformed, UnknownVersion, OtherCluster };

@@ -74,6 +74,7 @@ struct WriteRequest {
     /// many microseconds.
     std::optional<qint64> overlap{};
     int copies = 0; ///< How many disks must have it before the response; 0: the client has not asked.
+    bool needsVoters = false; ///< These disks must include a majority of the declared voters.
     bool isHeartbeat = false;
     bool isExemptFromLimits = false; ///< It finishes what has begun, so a full storage or quota must not refuse it.
     bool asksForKeepAlives = false; ///< If the write is a refresh, its record accepts them (store/keepalive.h).

@@ -37,6 +37,7 @@ void WriteCoordinator::write(WriteRequest &&request, Finished finished)
                      Write{.finished = std::move(finished),
                            .token = request.token,
                            .required = request.copies,
+                           .needsVoters = request.needsVoters,
                            .bytes = bytes,
                            .begun = m_environment.now()});
     if (!request.isConditional())
@@ -87,7 +88,9 @@ void WriteCoordinator::beginCopies(quint64 id, std::vector<RecordPointer> record
 
 void WriteCoordinator::finishIfCopied(quint64 id)
 {
-    if (const Write &write = m_writes.at(id); write.outcome && write.copies() >= write.required)
+    const Write &write = m_writes.at(id);
+    if (write.outcome && write.copies() >= write.required
+        && (!write.needsVoters || m_environment.roster().hasVotersWith(write.holders)))
         finish(id, *write.outcome);
 }
 
@@ -96,10 +99,11 @@ void WriteCoordinator::askForCopies(quint64 id, Write &write)
 {
     const WriteRoster &roster = m_environment.roster();
     const size_t alive = roster.peers.size() - roster.suspects;
+    const bool asksOnlyVoters = write.needsVoters && !roster.hasVotersWith(write.holders);
     const size_t wanted = std::max(static_cast<size_t>(write.required), 2 * write.calls.size());
     for (size_t i = 0; i < roster.peers.size() && write.calls.size() < wanted; ++i) {
         const WritePeer &peer = roster.peers[i < alive ? (id + i) % alive : i];
-        if (write.calls.contains(peer))
+        if (write.calls.contains(peer) || (asksOnlyVoters && !roster.voters.contains(peer.id)))
             continue;
         write.calls[peer]
             = m_caller.call(peer, {.records = write.records}, [this, id, peer](const RecordPointer &later) {
@@ -146,8 +150,8 @@ void WriteCoordinator::tick()
         const Write &write = m_writes.at(id);
         Problem problem = tooFewCopies(write.copies(), write.required);
         if (write.outcome && !write.outcome->newSecret.isEmpty()) // A repeated write would not show the secret.
-            problem.detail = "Only " + QByteArray::number(write.copies()) + " of " + QByteArray::number(write.required)
-                + " disks have confirmed the new token. It exists, but its secret cannot be shown: see /cluster, "
+            problem.detail = describeTooFewDisks(write.copies(), write.required)
+                + " have confirmed the new token. It exists, but its secret cannot be shown: see /cluster, "
                 + (write.outcome->created ? "then delete the token and create it again." : "then rotate the token.");
         finish(
             id,

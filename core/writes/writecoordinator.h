@@ -59,6 +59,7 @@ private:
         Finished finished;
         quint64 token = 0;
         int required = 0; ///< WriteRequest::copies.
+        bool needsVoters = false;
         qint64 bytes = 0;
         MonotonicMs begun = 0;
         std::vector<RecordPointer> records{}; ///< From the moment at which other members are asked for copies.

@@ -19,9 +19,15 @@ std::optional<Copies> Copies::parse(QByteArrayView text)
     return count >= 1 && count <= max ? std::optional(Copies{count}) : std::nullopt;
 }
 
+void RequiredCopies::addTo(WriteRequest &request) const
+{
+    request.copies = disks;
+    request.needsVoters = needsVoters;
+}
+
 WriteRoster WriteRoster::of(const Cluster &cluster)
 {
-    WriteRoster roster{.majority = cluster.majority};
+    WriteRoster roster{.majority = cluster.majority, .voters = cluster.voters};
     std::vector<WritePeer> suspects;
     bool hasCandidate = false;
     for (const Member &member : cluster.members) {
@@ -49,12 +55,25 @@ WriteRoster WriteRoster::of(const Cluster &cluster)
     return roster;
 }
 
-Result<int, Problem> WriteRoster::require(Copies copies) const
+bool WriteRoster::hasVotersWith(std::span<const WritePeer> others) const
 {
-    const int required = copies.count > 0 ? copies.count : majority;
+    std::vector<NodeId> ids{self.id};
+    for (const WritePeer &other : others)
+        ids.push_back(other.id);
+    return voters.haveMajorityIn(ids);
+}
+
+Result<RequiredCopies, Problem> WriteRoster::require(Copies copies) const
+{
+    const bool needsVoters = copies.count == 0 && !hasVotersWith({});
+    if (needsVoters && !hasVotersWith(peers))
+        return Problem{503, "too-few-members",
+                       "Nothing was stored. The write needs copies on a majority of the voters, but this node does not "
+                       "see one: see /cluster, ask another node, or ask for a number of copies."};
+    const int required = copies.count > 0 ? copies.count : std::max(majority, needsVoters ? 2 : 1);
     const int available = static_cast<int>(peers.size()) + 1;
     if (required <= available)
-        return required;
+        return RequiredCopies{required, needsVoters};
     // Compat(0.1.0): Names the members that cannot count.
     const QByteArray old = oldMembers > 0 ? " Nodes of release 0.1.0 do not confirm copies: upgrade them." : "";
     return Problem{503, "too-few-members",
@@ -63,11 +82,18 @@ Result<int, Problem> WriteRoster::require(Copies copies) const
                        + ", its own included: see /cluster, ask another node, or ask for fewer copies." + old};
 }
 
+QByteArray describeTooFewDisks(int confirmed, int required)
+{
+    if (confirmed >= required)
+        return "Too few voters";
+    return "Only " + QByteArray::number(confirmed) + " of " + QByteArray::number(required) + " disks";
+}
+
 Problem tooFewCopies(int confirmed, int required)
 {
     return {500, "too-few-copies",
-            "Only " + QByteArray::number(confirmed) + " of " + QByteArray::number(required)
-                + " disks have confirmed the write. It is not undone, and may still reach all nodes: see /cluster, "
+            describeTooFewDisks(confirmed, required)
+                + " have confirmed the write. It is not undone, and may still reach all nodes: see /cluster, "
                   "then read the resource or repeat the write."};
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "gossip/member.h"
+#include "gossip/voters.h"
 #include "resource/problem.h"
 #include "result.h"
 #include "store/writerequest.h"
@@ -28,6 +29,14 @@ struct Copies {
     bool operator==(const Copies &) const = default;
 };
 
+/// What Copies means in the present cluster.
+struct RequiredCopies {
+    int disks = 0; ///< WriteRequest::copies.
+    bool needsVoters = false; ///< WriteRequest::needsVoters.
+
+    void addTo(WriteRequest &request) const;
+};
+
 /// One process of a member. After a restart it is another one, which remembers nothing that is not on its disk.
 struct WritePeer {
     NodeId id;
@@ -44,6 +53,7 @@ struct WriteRoster {
     size_t suspects = 0;
     int oldMembers = 0; ///< Compat(0.1.0): Live members that do not understand calls.
     int majority = 1;
+    Voters voters{};
     /// Set if this node checks conditions without asking: it leads, or there will be no leader that it can ask.
     std::optional<DecidedBy> decidesHere{};
     std::optional<WritePeer> leader{}; ///< One of the peers.
@@ -56,13 +66,18 @@ struct WriteRoster {
         int majority = 1;
         bool isCutOff = false;
         bool isReady = false;
+        Voters voters{};
     };
     [[nodiscard]] static WriteRoster of(const Cluster &cluster);
 
     /// Returns the number of disks, or a 503 Problem if too few members are there to confirm it.
-    [[nodiscard]] Result<int, Problem> require(Copies copies) const;
+    [[nodiscard]] Result<RequiredCopies, Problem> require(Copies copies) const;
+    /// Returns whether this node and some others include a majority of the declared voters, if there are any.
+    [[nodiscard]] bool hasVotersWith(std::span<const WritePeer> others) const;
 };
 
+/// Returns a subject such as "Only 1 of 2 disks". If their number suffices, they were not those of the voters.
+[[nodiscard]] QByteArray describeTooFewDisks(int confirmed, int required);
 /// Returns the 500 Problem of a write that may be stored, but not on enough disks.
 [[nodiscard]] Problem tooFewCopies(int confirmed, int required);
 /// Returns the 500 Problem of a write that other members may have, although the disk of this node has refused it.

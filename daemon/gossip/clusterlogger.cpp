@@ -59,6 +59,15 @@ const char *reasonOf(EnvelopeError error)
     Q_UNREACHABLE();
 }
 
+QByteArray adviceOnCut(const ClusterView &view, const GossipNode &gossip)
+{
+    if (view.voters.isDeclared())
+        return "Check the network and the voters. If most voters are lost for good, run nesoi voters set --force.";
+    if (std::ranges::count(view.members, MemberState::Dead, &Member::state) == 0)
+        return adviceOnSeeds(gossip);
+    return "Check the network and the other nodes. Remove nodes that will not return with nesoi members --remove ID.";
+}
+
 } // namespace
 
 void ClusterLogger::note(const ClusterView &view, const GossipNode &gossip, MonotonicMs now)
@@ -191,11 +200,10 @@ void ClusterLogger::noteMajority(const ClusterView &view, const GossipNode &goss
 {
     const bool isCutOff = view.isCutOff && (view.isReady || m_isCutOff); // Each node is cut off when it starts.
     if (isCutOff && !m_isCutOff) {
-        const auto live = std::ranges::count_if(view.members, &Member::isLive);
-        const bool knowsDead = std::ranges::count(view.members, MemberState::Dead, &Member::state) > 0;
-        const QByteArray advice = knowsDead ? QByteArray("Check the network and the other nodes. Remove nodes that "
-                                                         "will not return with nesoi members --remove ID.")
-                                            : adviceOnSeeds(gossip);
+        const auto live = std::ranges::count_if(view.members, [&view](const Member &member) {
+            return member.isLive() && (!view.voters.isDeclared() || view.voters.contains(member.id));
+        });
+        const QByteArray advice = adviceOnCut(view, gossip);
         qCWarning(lcGossip, "This node is cut off: it sees %d of the %d nodes that make a majority.%s %s", int(live),
                   view.majority,
                   view.horizon.isHeld ? " No host expires on this node until --cut-off-hold has passed." : "",

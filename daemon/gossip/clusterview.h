@@ -29,6 +29,8 @@ struct ClusterView {
     MonotonicMs upSince = 0; ///< GossipNode::upSince().
     int majority = 1; ///< GossipNode::majority().
     bool isCutOff = false; ///< GossipNode::isCutOff().
+    Voters voters{};
+    bool areVotersChanging = false; ///< GossipNode::areVotersChanging().
     ExpiryHorizon horizon{};
     /// Set while this node is stale, which means that it may lack changes of other nodes. It is stale from a fault of
     /// its disk, or from meeting a ready node after its start, until it is ready.

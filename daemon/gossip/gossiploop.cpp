@@ -180,6 +180,13 @@ GossipNode::Removal GossipLoop::remove(NodeId member)
     return removal;
 }
 
+std::optional<Problem> GossipLoop::declareVoters(std::vector<NodeId> ids, VoterChange change)
+{
+    std::optional<Problem> problem = m_gossip->declareVoters(std::move(ids), change, monotonicMilliseconds());
+    flush();
+    return problem;
+}
+
 /// Called on the thread that writes. All commits until this thread runs are pushed together.
 void GossipLoop::committed(const Commit &commit)
 {
@@ -330,6 +337,10 @@ void GossipLoop::flush()
         m_writer.merge(std::move(records));
     for (const OutgoingComparison &comparison : m_gossip->takeComparisons())
         compare(comparison);
+    if (m_gossip->takeVotersToSave()) {
+        saveRoster();
+        publish();
+    }
     if (m_gossip->takeDataToMark())
         markData();
     m_wantsCommits.store(m_gossip->hasPeers(), std::memory_order_relaxed);
@@ -399,6 +410,8 @@ void GossipLoop::publish()
     view->upSince = std::min(m_startedAt, m_gossip->upSince());
     view->majority = m_gossip->majority();
     view->isCutOff = m_gossip->isCutOff();
+    view->voters = m_gossip->voters();
+    view->areVotersChanging = m_gossip->areVotersChanging();
     view->horizon = m_gossip->expiryHorizon();
     if (m_setup.isCutOff)
         m_setup.isCutOff->store(view->isCutOff, std::memory_order_relaxed);
@@ -411,7 +424,8 @@ void GossipLoop::publish()
                                          .leader = view->leader,
                                          .majority = view->majority,
                                          .isCutOff = view->isCutOff,
-                                         .isReady = view->isReady}));
+                                         .isReady = view->isReady,
+                                         .voters = view->voters}));
     m_published = now;
     m_logger.note(*view, *m_gossip, now);
     const bool isReady = view->isReady;
@@ -468,7 +482,15 @@ void GossipLoop::saveRoster()
     if (m_hadStorageError || (roster == m_roster && !mayBeLost))
         return;
     m_roster = std::move(roster);
-    m_writer.saveRoster(m_roster);
+    const auto saved = [this, voters = m_roster.voters] {
+        m_gossip->votersSaved(voters);
+        flush();
+    };
+    const auto written = [this, saved](bool isOnDisk) {
+        if (isOnDisk)
+            QMetaObject::invokeMethod(this, saved, Qt::QueuedConnection);
+    };
+    m_writer.saveRoster(m_roster, written);
 }
 
 void GossipLoop::rememberMembers()

@@ -46,6 +46,7 @@ public:
     void advanceHorizon();
     void afterReading(std::function<void()> done);
     [[nodiscard]] GossipNode::Removal remove(NodeId member);
+    [[nodiscard]] std::optional<Problem> declareVoters(std::vector<NodeId> ids, VoterChange change);
 
     /// Sends the records that this node's clients wrote to other members.
     void committed(const Commit &commit);

@@ -72,6 +72,15 @@ void GossipService::remove(NodeId member, std::function<void(GossipNode::Removal
     QMetaObject::invokeMethod(m_loop.get(), remove, Qt::QueuedConnection);
 }
 
+void GossipService::declareVoters(std::vector<NodeId> ids, VoterChange change,
+                                  std::function<void(std::optional<Problem>)> done)
+{
+    const auto declare = [loop = m_loop.get(), ids = std::move(ids), change, done = std::move(done)] {
+        done(loop->declareVoters(ids, change));
+    };
+    QMetaObject::invokeMethod(m_loop.get(), declare, Qt::QueuedConnection);
+}
+
 std::shared_ptr<const ClusterView> GossipService::view() const
 {
     return m_loop->view();

@@ -65,6 +65,8 @@ public:
     void afterReading(std::function<void()> done);
     /// GossipNode::remove(). done: called on the thread of the gossip, when view() shows the result.
     void remove(NodeId member, std::function<void(GossipNode::Removal)> done);
+    /// The same for GossipNode::declareVoters().
+    void declareVoters(std::vector<NodeId> ids, VoterChange change, std::function<void(std::optional<Problem>)> done);
 
     [[nodiscard]] std::shared_ptr<const ClusterView> view() const; ///< Never null.
     [[nodiscard]] WriteService &writes() const;

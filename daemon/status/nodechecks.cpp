@@ -45,6 +45,19 @@ bool areBackupsLate(const BackupService::Status &backups, qint64 uptimeMs)
         || backups.ageSeconds.value_or(double(uptimeMs) / 1000) > 2 * double(backups.intervalSeconds);
 }
 
+std::vector<StatusEntry> checkVoters(const ClusterView &view)
+{
+    const auto spare = std::ranges::find_if(
+        view.members, [&view](const Member &member) { return member.isLive() && !view.voters.contains(member.id); });
+    std::vector<StatusEntry> entries;
+    for (const NodeId id : view.voters.latest()) {
+        const auto voter = std::ranges::find(view.members, id, &Member::id);
+        if (spare != view.members.end() && (voter == view.members.end() || !voter->isLive()))
+            entries.emplace_back(entryAbout(*spare, StatusType::VoterAbsent)).path = pathOfMember(id);
+    }
+    return entries;
+}
+
 } // namespace
 
 QByteArray pathOfMember(NodeId id)
@@ -54,7 +67,7 @@ QByteArray pathOfMember(NodeId id)
 
 std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now)
 {
-    std::vector<StatusEntry> entries;
+    std::vector<StatusEntry> entries = checkVoters(view);
     std::set<QByteArray> releases;
     const bool canCompare = std::ranges::count(view.members, MemberState::Alive, &Member::state) > 1;
     for (const Member &member : view.members) {
@@ -92,6 +105,8 @@ std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &
     };
     const Writer &writer = parts.writer;
     addIf(view.isCutOff, StatusType::NodeCutOff);
+    if (const qint64 voters = std::ssize(view.voters.lists().front().ids); view.isCutOff && voters > 0)
+        entries.back().details[u"voters"] = voters;
     addIf(std::abs(view.clockOffsetMs) > maxClockErrorMs, StatusType::NodeClockWrong);
     addIf(writer.storageError().has_value(), StatusType::NodeDiskFailing);
     addIf(writer.diskFreeBytes() < writer.statistics().fileBytes + minSpareDiskBytes, StatusType::NodeDiskLow);

@@ -57,7 +57,8 @@ constexpr auto statusTable = [] {
          "Start it, or check the network. If it will not return, an administrator must run nesoi members --remove "
          "{name}."},
         {NodeCutOff, "The node {address} sees no majority, and may serve stale data.",
-         "Check the other nodes, the network, the seeds and the cluster key."},
+         "Check the other nodes, the network, the seeds and the cluster key. If most nodes are lost for good, an "
+         "administrator must remove them on this node with nesoi members --remove ID."},
         {NodeDiskFailing, "The node {address} cannot write to its data file.",
          "Its /readyz and its log say what to do."},
         {CertificateExpired, "The certificate of the node {address} expired at {expires} UTC.",
@@ -118,6 +119,8 @@ constexpr auto statusTable = [] {
          "node."},
         {IssuerKeysMissing, "The node {address} has no keys of a trusted issuer, so sign-ins with its JWTs fail.",
          "Its log names the issuer and the cause. Check the issuer, and the `trust` of its tokens."},
+        {VoterAbsent, "The voter {name} is absent, while the node {address} runs without a vote.",
+         "Start the voter. If it will not return, an administrator must hand its vote over with nesoi voters set."},
         {MixedReleases, "The nodes run different releases: {releases}.",
          "Find the older nodes with nesoi members, and finish the upgrade."},
         {CertificateExpiring, "The certificate of the node {address} expires at {expires} UTC.",
@@ -210,6 +213,9 @@ StatusWording wordingOf(const StatusEntry &entry)
     const auto count = [&](QStringView key) { return entry.details[key].toInteger(); };
     if (entry.type == StatusType::ServiceDown && count(u"maintenance") > 0)
         traits.nextStep = "See nesoi instances {path}. Put its hosts back into service with nesoi enable {path}.";
+    if (entry.type == StatusType::NodeCutOff && count(u"voters") > 0)
+        traits.nextStep = "Check the voters, the network and the cluster key. If most voters are lost for good, an "
+                          "administrator must make sure that they stay off, and run nesoi voters set --force.";
     if (entry.type == StatusType::RolloutWaiting && count(u"approved") >= count(u"approvals"))
         traits.nextStep = "It waits for its metric, its instances or a rollback. Follow it with nesoi rollout {path}.";
     if (entry.type == StatusType::VersionRefused && count(u"held_back") > 0)

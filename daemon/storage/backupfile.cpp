@@ -242,7 +242,8 @@ std::optional<StorageError> readBackup(const QString &file, const std::function<
         const HybridTime newest{quint64(database->integer("SELECT coalesce(max(time), 0) FROM log").value_or(0))};
         const qint64 noted = std::clamp<qint64>(meta.notedTime, 0, HybridTime::max.toMicroseconds());
         *notes = {std::min(std::max(newest, HybridTime::fromMicroseconds(noted)), HybridTime::max), meta.bounds,
-                  meta.hasClusterKey};
+                  meta.hasClusterKey,
+                  *version == schema::currentVersion && schema::readRoster(*database).voters.isDeclared()};
     }
     if (!visit)
         return std::nullopt;

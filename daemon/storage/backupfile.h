@@ -20,6 +20,7 @@ struct BackupNotes {
     HybridTime reaches; ///< It has the changes up to this time: when it was made, or else that of its newest record.
     HistoryBounds bounds{};
     bool hasClusterKey = false; ///< Its node had one.
+    bool hasVoters = false; ///< Its cluster had declared some.
 
     /// Returns the bounds for a cluster that has lost its data, and gets the whole backup now.
     [[nodiscard]] HistoryBounds boundsAfterLoss(HybridTime now) const;

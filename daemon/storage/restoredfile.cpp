@@ -77,6 +77,7 @@ std::optional<StorageError> BackupCopier::copy(const QString &backup)
     if (m_lastPath.isEmpty())
         return StorageError{QString::fromLatin1(emptyBackupSentence)};
     m_report.reaches = m_notes.reaches;
+    m_report.hadVoters = m_notes.hasVoters;
     add(m_awaited.toRecord(m_now, m_author)->copy());
     add(Recovery{m_now}.toRecord(m_author)->copy());
     error = flush();

@@ -19,6 +19,7 @@ namespace nesoi
 struct RestoredFile {
     HybridTime reaches; ///< BackupNotes::reaches.
     qint64 resources = 0;
+    bool hadVoters = false; ///< The new file has none, because all nodes get new ids.
     std::set<QString> missingKeys{}; ///< The ids of the keys of secrets that cannot be decrypted.
 };
 

@@ -5,6 +5,7 @@
 
 #include "gossip/digest.h"
 #include "gossip/message.h"
+#include "gossip/wirecodec.h"
 
 #include <QtEndian>
 
@@ -194,6 +195,23 @@ bool isValidEntry(const RosterEntry &entry)
         && std::ranges::all_of(entry.version, [](char c) { return c >= ' ' && c <= '~'; });
 }
 
+/// Gossip would spread damaged voters instead of correcting them, so they have a checksum.
+QByteArray toCheckedText(const Voters &voters)
+{
+    Encoder out;
+    encode(out, voters);
+    const QByteArray bytes = out.take();
+    return bytes.toHex() + ' ' + QByteArray::number(quint64(crc(0, bytes)), 16);
+}
+
+Voters votersFromCheckedText(const QByteArray &text)
+{
+    const QByteArray bytes = QByteArray::fromHex(text.left(text.indexOf(' ')));
+    Decoder in(bytes);
+    const Voters voters = decodeVoters(in);
+    return toCheckedText(voters) == text ? voters : Voters();
+}
+
 /// The columns of the table checkpoint between hook and others.
 using CheckpointNumbers = std::array<qint64, 8>;
 
@@ -334,6 +352,7 @@ Roster readRoster(Database &database)
                           .downMs = row.integer(5)};
         if (entry.id == NodeId()) {
             roster.firstAddress = entry.address;
+            roster.voters = votersFromCheckedText(entry.version);
             roster.time = {.offset = std::clamp(entry.downMs, -Roster::Time::max, Roster::Time::max),
                            .reached = std::clamp<qint64>(qint64(entry.generation), 0, Roster::Time::max)};
         } else if (isValidEntry(entry)) {
@@ -348,10 +367,11 @@ bool writeRoster(Database &database, const Roster &roster)
     Statement standing(database.handle(), "INSERT INTO standing VALUES(?1, ?2, ?3)");
     std::vector<RosterEntry> rows = roster.members;
     // Compat(0.2.0): It refuses backups with another table or column, and ignores a row with the id 0.
-    if (roster.firstAddress.port != 0 || roster.time != Roster::Time())
+    if (roster.firstAddress.port != 0 || roster.time != Roster::Time() || roster.voters.wasEverDeclared())
         rows.push_back({.id = NodeId(),
                         .generation = quint64(roster.time.reached),
                         .address = roster.firstAddress,
+                        .version = roster.voters.wasEverDeclared() ? toCheckedText(roster.voters) : QByteArray(),
                         .downMs = roster.time.offset});
     Statement insert(database.handle(), "INSERT INTO roster VALUES(?1, ?2, ?3, ?4, ?5, ?6)");
     const auto write = [&insert](const RosterEntry &entry) {

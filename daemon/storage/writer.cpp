@@ -376,9 +376,9 @@ void Writer::saveMemberAddresses(std::vector<NetworkAddress> members)
     d->add([this, members = std::move(members)] { return d->log->saveMemberAddresses(members); });
 }
 
-void Writer::saveRoster(Roster roster)
+void Writer::saveRoster(Roster roster, std::function<void(bool isOnDisk)> done)
 {
-    d->add([this, roster = std::move(roster)] { return d->log->saveRoster(roster); });
+    d->add([this, roster = std::move(roster)] { return d->log->saveRoster(roster); }, std::move(done));
 }
 
 void Writer::keepCheckpoints(std::vector<Checkpoint> &&checkpoints, std::function<void(bool isOnDisk)> done)

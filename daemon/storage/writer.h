@@ -120,7 +120,7 @@ public:
     /// Saves the addresses of other members as additional seeds for the next start. Replaces the previous ones.
     void saveMemberAddresses(std::vector<NetworkAddress> members);
     [[nodiscard]] std::vector<NetworkAddress> savedMemberAddresses() const { return m_members; } ///< As at the start.
-    void saveRoster(Roster roster);
+    void saveRoster(Roster roster, std::function<void(bool isOnDisk)> done = {});
     [[nodiscard]] const Roster &savedRoster() const { return m_roster; } ///< As it was at the start.
     /// Saves these checkpoints of web-hooks; others stay. The next start removes those of web-hooks that have neither a
     /// record nor a tombstone. done: called once, like that of merge().

@@ -152,7 +152,7 @@ void RacingClients::write(const ResourcePath &path, const Precondition &conditio
         const auto required = node->writes().roster().require({m_random.chance(0.5) ? 2 : 0});
         if (!required)
             return;
-        request.copies = *required;
+        required->addTo(request);
     }
     submit(*node, std::move(request));
 }

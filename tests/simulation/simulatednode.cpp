@@ -577,12 +577,15 @@ void SimulatedNode::push(const RecordPointer &record)
 
 void SimulatedNode::flush()
 {
+    m_gossip->votersSaved(m_roster.voters);
     for (const OutgoingDatagram &datagram : m_gossip->takeDatagrams())
         send(datagram);
     if (std::vector<RecordPointer> records = m_gossip->takeRecords(); !records.empty())
         merge(std::move(records));
     for (const OutgoingComparison &comparison : m_gossip->takeComparisons())
         compare(comparison);
+    if (m_gossip->takeVotersToSave())
+        submit([this](Batch &) { saveRoster(); }, [this](bool) { flush(); });
     if (m_gossip->takeDataToMark())
         markData();
 }

@@ -62,7 +62,8 @@ const WriteRoster &SimulatedWrites::roster()
                                     .leader = gossip.leader(),
                                     .majority = gossip.majority(),
                                     .isCutOff = gossip.isCutOff(),
-                                    .isReady = gossip.isReady()});
+                                    .isReady = gossip.isReady(),
+                                    .voters = gossip.voters()});
     }
     return *m_roster;
 }

@@ -52,6 +52,7 @@ constexpr auto statusTypes = [] {
         {"node-storage-full", Warning},
         {"secrets-key-missing", Warning},
         {"issuer-keys-missing", Warning},
+        {"voter-absent", Warning},
         {"mixed-releases", Warning},
         {"certificate-expiring", Warning},
         {"backup-old", Warning},

@@ -53,6 +53,7 @@ enum class StatusType : std::uint8_t {
     NodeStorageFull,
     SecretsKeyMissing,
     IssuerKeysMissing,
+    VoterAbsent,
     MixedReleases,
     CertificateExpiring,
     BackupOld,

@@ -12,6 +12,7 @@
 
 #include <QHostAddress>
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
 
 #include <algorithm>
@@ -47,7 +48,7 @@ QJsonObject identityOf(const Member &member)
             {u"version"_s, QString::fromUtf8(member.version)}};
 }
 
-QJsonObject toJson(const Member &member, qint64 behind)
+QJsonObject toJson(const Member &member, qint64 behind, bool isVoter)
 {
     constexpr double maxMs = 1e12;
     QJsonObject object = identityOf(member);
@@ -63,6 +64,7 @@ QJsonObject toJson(const Member &member, qint64 behind)
     object[u"phi"_s] = inThousandths(finite(member.phi, maxPhi));
     object[u"priority"_s] = member.priority;
     object[u"state"_s] = QString::fromLatin1(toText(member.state));
+    object[u"voter"_s] = isVoter;
     return object;
 }
 
@@ -81,6 +83,38 @@ bool mayAskToLeave(const QHostAddress &client, const QList<Network> &leaveFrom)
     const QList<Network> loopback{{QHostAddress(u"127.0.0.0"_s), 8}, {QHostAddress(u"::1"_s), 128}};
     return std::ranges::any_of(loopback + leaveFrom,
                                [&client](const Network &network) { return network.contains(client); });
+}
+
+std::optional<NodeId> parseMemberId(const QByteArray &text)
+{
+    const NodeId id{text.toULongLong(nullptr, 16)};
+    return id.toHex() == text ? std::optional(id) : std::nullopt;
+}
+
+QStringList toHexTexts(const std::vector<NodeId> &ids)
+{
+    QStringList texts;
+    for (const NodeId id : ids)
+        texts.append(QString::fromLatin1(id.toHex()));
+    return texts;
+}
+
+std::optional<Response> changeVoters(const ApiCall &call, const std::vector<NodeId> &ids)
+{
+    const auto isForced = call.target.flag("force");
+    if (!isForced)
+        return Response::of(isForced.error());
+    const auto respond = [ids, isForced = *isForced, client = call.client()](const std::optional<Problem> &problem) {
+        if (problem)
+            return Response::refusal(*problem);
+        const QStringList texts = toHexTexts(ids);
+        qCInfo(lcGossip, "%s has set the voters%s: %ls.", client.constData(), isForced ? " by force" : "",
+               qUtf16Printable(texts.isEmpty() ? u"none"_s : texts.join(u", ")));
+        return Response{.status = 202, .body = toText(QJsonObject{{u"voters"_s, QJsonArray::fromStringList(texts)}})};
+    };
+    call.node.gossip.declareVoters(ids, *isForced ? VoterChange::Forced : VoterChange::Agreed,
+                                   call.request.reply().then(respond));
+    return std::nullopt;
 }
 
 } // namespace
@@ -107,10 +141,10 @@ std::optional<Response> postLeave(const ApiCall &call)
 std::optional<Response> deleteMember(const ApiCall &call)
 {
     const QByteArray text = call.target.path.split('/').at(3);
-    const NodeId id{text.toULongLong(nullptr, 16)};
+    const std::optional<NodeId> id = parseMemberId(text);
     const Problem unknown{404, "not-found",
                           "There is no node with this id: nesoi members --ids and GET /cluster list the known nodes."};
-    if (id.toHex() != text)
+    if (!id)
         return Response::of(unknown);
     const auto respond = [text, unknown, client = call.client()](GossipNode::Removal removal) {
         if (removal == GossipNode::Removal::IsUnknown)
@@ -120,11 +154,35 @@ std::optional<Response> deleteMember(const ApiCall &call)
                                  "Node " + text
                                      + " is alive, and only dead nodes can be removed: stop it, and it leaves the "
                                        "cluster by itself. If it has just failed, repeat this in a few seconds."});
+        if (removal == GossipNode::Removal::IsVoter)
+            return Response::of({409, "member-votes",
+                                 "Node " + text
+                                     + " is a voter, and counts until its vote is handed over: start a node in its "
+                                       "place, run nesoi voters set, and then remove it."});
         qCInfo(lcGossip, "%s has removed node %s.", client.constData(), text.constData());
         return Response{.status = 204};
     };
-    call.node.gossip.remove(id, call.request.reply().then(respond));
+    call.node.gossip.remove(*id, call.request.reply().then(respond));
     return std::nullopt;
+}
+
+std::optional<Response> putVoters(const ApiCall &call)
+{
+    const QJsonObject object = QJsonDocument::fromJson(call.request.body.toByteArray()).object();
+    const QJsonArray texts = object[u"voters"].toArray();
+    std::vector<NodeId> ids;
+    for (const QJsonValue text : texts) {
+        if (const auto id = parseMemberId(text.toString().toUtf8()))
+            ids.push_back(*id);
+    }
+    if (object.size() != 1 || ids.empty() || std::ssize(ids) != texts.size())
+        return Response::of({400, "bad-voters", R"(Send {"voters": [ID, ...]}, with ids that GET /cluster lists.)"});
+    return changeVoters(call, ids);
+}
+
+std::optional<Response> deleteVoters(const ApiCall &call)
+{
+    return changeVoters(call, {});
 }
 
 std::optional<Response> postCatchUp(const ApiCall &call)
@@ -148,7 +206,7 @@ QByteArray toText(const ClusterView &view, const ChangeCounter &changes,
     QJsonArray members;
     QJsonObject self;
     for (const Member &member : view.members) {
-        members.append(toJson(member, changes.behind(view, member)));
+        members.append(toJson(member, changes.behind(view, member), view.voters.lists().back().contains(member.id)));
         if (member.id == view.self)
             self = identityOf(member);
     }
@@ -163,7 +221,9 @@ QByteArray toText(const ClusterView &view, const ChangeCounter &changes,
         {u"members"_s, members},
         {u"open"_s, view.isOpen},
         {u"self"_s, self},
-        {u"stale"_s, view.isStale()}});
+        {u"stale"_s, view.isStale()},
+        {u"voters"_s, QJsonArray::fromStringList(toHexTexts(view.voters.latest()))},
+        {u"voters_changing"_s, view.areVotersChanging}});
 }
 
 } // namespace nesoi

@@ -20,6 +20,8 @@ struct ApiCall;
 /// POST /cluster/leave: stops the node as SIGTERM does.
 std::optional<Response> postLeave(const ApiCall &call);
 std::optional<Response> deleteMember(const ApiCall &call);
+std::optional<Response> putVoters(const ApiCall &call);
+std::optional<Response> deleteVoters(const ApiCall &call);
 /// Compat(preview): POST /cluster/catch-up, which only nodes of wire format 1 send: refuses it, and logs that such a
 /// node exists.
 std::optional<Response> postCatchUp(const ApiCall &call);

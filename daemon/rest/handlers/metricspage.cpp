@@ -384,7 +384,8 @@ void addStates(std::span<const Member> members, MetricsText &text)
 void addMajority(const ClusterView &view, MetricsText &text)
 {
     text.single("nesoi_cluster_majority", "gauge",
-                "Size of a majority: more than half of the nodes that have not left.", view.majority);
+                "Size of a majority: more than half of the voters, or else of the nodes that have not left.",
+                view.majority);
     text.single("nesoi_cluster_cut_off", "gauge", "1 if this node sees no majority.", view.isCutOff ? 1 : 0);
     text.single("nesoi_cluster_expiry_held", "gauge", "1 while no host expires, because this node is or was cut off.",
                 view.horizon.isHeld ? 1 : 0);

@@ -115,7 +115,7 @@ std::optional<Response> submitRollout(const ApiCall &call, PendingWrite &&write,
     };
     auto listener = std::make_unique<SingleWriteListener>(call.request.reply().then(respond));
     write.request.listener = listener.get();
-    write.request.copies = *copies;
+    copies->addTo(write.request);
     auto refusal = submitWrite(std::move(write), false);
     if (!refusal)
         std::ignore = listener.release();

@@ -14,33 +14,39 @@
 namespace nesoi
 {
 
-Result<int, Problem> requiredCopies(const NodeContext &node, const Target &target, bool isHeartbeat, bool isEmergency)
+Result<RequiredCopies, Problem> requiredCopies(const NodeContext &node, const Target &target, bool isHeartbeat,
+                                               bool isEmergency)
 {
     const std::optional<QByteArray> text = target.value("copies");
     if (!text && (isHeartbeat || node.copies == Copies()))
-        return 0;
+        return RequiredCopies();
     const std::optional<Copies> copies = text ? Copies::parse(*text) : node.copies;
     if (!copies)
         return badParameter("copies", "majority, or a number from 1 to " + std::to_string(Copies::max));
     auto required = node.gossip.writes().roster()->require(*copies);
     if (!required && !text && isEmergency)
-        return 0;
+        return RequiredCopies();
     return required;
 }
 
-Result<int, Problem> awaitCopiesOfAll(const NodeContext &node, int required, qint64 bytes,
+Result<int, Problem> awaitCopiesOfAll(const NodeContext &node, RequiredCopies required, qint64 bytes,
                                       const std::function<bool()> &goOn)
 {
     constexpr qint64 bytesPerMs = 1000;
     const MonotonicMs begun = monotonicMilliseconds();
     const MonotonicMs end = begun + WriteCoordinator::copiesPatience + bytes / bytesPerMs;
-    const auto holdsAll = [begun](const Member &member) { return member.holdsUntil > begun; };
     for (;;) {
-        const int copies = 1 + static_cast<int>(std::ranges::count_if(node.gossip.view()->members, holdsAll));
-        if (copies >= required)
+        const auto view = node.gossip.view();
+        std::vector<NodeId> holders{view->self};
+        for (const Member &member : view->members) {
+            if (member.holdsUntil > begun)
+                holders.push_back(member.id);
+        }
+        const int copies = static_cast<int>(holders.size());
+        if (copies >= required.disks && (!required.needsVoters || view->voters.haveMajorityIn(holders)))
             return copies;
         if (monotonicMilliseconds() >= end || !goOn())
-            return tooFewCopies(copies, required);
+            return tooFewCopies(copies, required.disks);
         node.gossip.askToCompare();
         std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }

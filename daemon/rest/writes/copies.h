@@ -5,6 +5,7 @@
 
 #include "http/target.h"
 #include "rest/nodecontext.h"
+#include "writes/writeroster.h"
 
 #include <functional>
 
@@ -13,12 +14,12 @@ namespace nesoi
 
 /// Returns WriteRequest::copies for a request: from ?copies, or else from --copies. That setting does not apply to a
 /// heartbeat, nor to an emergency while too few nodes are alive.
-[[nodiscard]] Result<int, Problem> requiredCopies(const NodeContext &node, const Target &target, bool isHeartbeat,
-                                                  bool isEmergency = false);
+[[nodiscard]] Result<RequiredCopies, Problem> requiredCopies(const NodeContext &node, const Target &target,
+                                                             bool isHeartbeat, bool isEmergency = false);
 
 /// Blocks until enough members have all that this node has now, and returns their number, this node included. That also
 /// covers what an import has found unchanged. bytes: about how much they may lack. goOn: asked often.
-[[nodiscard]] Result<int, Problem> awaitCopiesOfAll(const NodeContext &node, int required, qint64 bytes,
+[[nodiscard]] Result<int, Problem> awaitCopiesOfAll(const NodeContext &node, RequiredCopies required, qint64 bytes,
                                                     const std::function<bool()> &goOn);
 
 } // namespace nesoi

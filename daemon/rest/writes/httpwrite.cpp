@@ -185,7 +185,7 @@ std::optional<Problem> completeWrite(const ApiCall &call, PendingWrite &write, R
     const auto copies = requiredCopies(call.node, call.target, request.isHeartbeat, isEmergency(request.fields));
     if (!copies)
         return copies.error();
-    request.copies = *copies;
+    copies->addTo(request);
     return std::nullopt;
 }
 
