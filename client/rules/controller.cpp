@@ -467,6 +467,9 @@ void Controller::askedToExit()
 void Controller::judgeStop(Time now)
 {
     const RefusedVersion failure{HostCause::Check, "It was stopped while its health check was failing."};
+    // The next process would wait for a comparison again, and might be stopped as early.
+    if (m_doubt && advice() != DoubtAdvice::Keep && now >= m_trial.failsAt().value_or(Time::max()))
+        blame(failure, now);
     for (Ledger &ledger : m_ledgers) {
         const bool isCanary = ledger.turn().reason() == TurnReason::Budget && ledger.turn().place().isUntried;
         if (isRunning() && !isHealthy())

@@ -87,6 +87,21 @@ private Q_SLOTS:
         QCOMPARE(secondsUntilFallback(Keep), 200);
     }
 
+    void aLivenessProbeEndsTheWaitForAComparison()
+    {
+        const auto wantedAfterStop = [](DoubtAdvice advice, std::chrono::seconds failing) {
+            Peer peer;
+            peer.runSecondVersion();
+            peer.place->advice = advice;
+            peer.live(failing, false);
+            peer.controller.judgeStop(peer.now);
+            return peer.wanted();
+        };
+        QCOMPARE(wantedAfterStop(DoubtAdvice::Wait, 20s), "v1");
+        QCOMPARE(wantedAfterStop(DoubtAdvice::Wait, 3s), "v2");
+        QCOMPARE(wantedAfterStop(DoubtAdvice::Keep, 20s), "v2");
+    }
+
     void aVersionThatWasNeverHealthyNeedsNoEvidence()
     {
         Peer peer;
