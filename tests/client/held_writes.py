@@ -33,11 +33,14 @@ class HeldWrites(RolloutTest):
     def replace_instances(self):
         """The new ones have empty disks."""
         self.stop_instances()
-        self.instances = [self.start_client(
+        self.instances = [self.start_instance_on(host) for host in HOSTS]
+
+    def start_instance_on(self, host):
+        return self.start_client(
             self.node, "run", "--app", "shop", "--env", "SHOP_", "--srv", f"shop/{host}", "--drain", 0,
             "--check-command", f"sh -c 'test -e {self.folder}/$SHOP_PASSWORD'", "--on-change", "restart",
             "--", "sh", "-c", PROGRAM, self.folder,
-            environment={"XDG_CACHE_HOME": tempfile.mkdtemp(dir=self.folder)}) for host in HOSTS]
+            environment={"XDG_CACHE_HOME": tempfile.mkdtemp(dir=self.folder)})
 
     def stop_instances(self):
         for instance in self.instances:
@@ -78,6 +81,17 @@ class HeldWrites(RolloutTest):
         (self.folder / "new").touch()
         self.replace_instances()
         self.await_hosts(new)
+
+    def test_a_hold_outlasts_its_budget(self):
+        self.write("new")
+        self.await_hosts(self.old, status="refused")
+        eventually("the hold", lambda: self.node.get("/app/shop/rollout/turns?for=/srv/shop/web1&in=service")["held"])
+        self.replace_instances()
+        self.await_hosts(self.old, "held back")
+        self.node.delete("/policies/shop")
+        self.instances[0].stop()
+        self.instances[0] = self.start_instance_on(HOSTS[0])
+        self.await_hosts(self.old, "held back")
 
     def test_a_service_that_was_stopped_starts_with_the_stored_version(self):
         self.stop_instances()

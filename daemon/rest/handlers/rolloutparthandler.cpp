@@ -6,6 +6,7 @@
 #include "rest/handlers/readhandler.h"
 #include "rest/nodecontext.h"
 #include "rollout/rolloutservice.h"
+#include "status/statusservice.h"
 #include "store/hash128.h"
 #include "store/recordfields.h"
 
@@ -55,6 +56,17 @@ Response getLatePlace(const RolloutService &rollouts, const Read &read)
     return response;
 }
 
+/// A hold outlasts its budget. The status is asked first, because the queue reads the whole service.
+bool isStillHeld(const NodeContext &node, const ResourcePath &application, const ResourcePath &host)
+{
+    const auto showsHold = [&application](const StatusBoard::State &state) {
+        const auto row = state.rows.find({StatusType::VersionRefused, application.text()});
+        return row != state.rows.end() && row->second.entry.details.contains(u"restart_budget");
+    };
+    return node.status && node.status->board().read(showsHold)
+        && node.rollouts.latePlaceOf(application, host, true).value_or(LatePlace()).isHeld;
+}
+
 } // namespace
 
 std::optional<Problem> parseRolloutQuery(const Target &target, Read &read)
@@ -90,8 +102,8 @@ Response getForRolloutHost(const NodeContext &node, const Read &read)
             return response;
         if (hasLatecomerRules(*record))
             response.addField("Nesoi-Take-Turns", "true");
-        if (takesTurnsInService(node.store, *record,
-                                ResourcePath::restore(ResourceKind::Host, read.rolloutHost).collection()))
+        const auto host = ResourcePath::restore(ResourceKind::Host, read.rolloutHost);
+        if (takesTurnsInService(node.store, *record, host.collection()) || isStillHeld(node, read.path, host))
             response.addField("Nesoi-Restart-Budget", "true");
     }
     return response;
