@@ -5,9 +5,9 @@
 #include "commands/common/command.h"
 #include "commands/common/requester.h"
 
-#include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <map>
 #include <memory>
 #include <set>
 #include <thread>
@@ -21,6 +21,7 @@ namespace
 using VoterIds = std::set<std::string>;
 
 constexpr auto voterChangePatience = std::chrono::seconds(20);
+constexpr auto clusterPollPause = std::chrono::milliseconds(100);
 
 struct VotersOptions {
     std::vector<std::string> nodes;
@@ -78,6 +79,27 @@ void printVoters(const CommonOptions &common, const std::string &text, const Vot
         log("The last change is not complete: keep the former voters running.");
     if (voters.size() < 3)
         log("The majority needs every voter now. Add nodes, and run nesoi voters set again.");
+}
+
+/// A node that has just failed still seems alive. So this reads /cluster until all live nodes have given signs of life.
+std::optional<std::string> readConfirmedCluster(Requester &requester)
+{
+    constexpr std::size_t wantedHeartbeats = 3; // The last one of a failed node may arrive late.
+    const Clock::time_point end = Clock::now() + voterChangePatience / 2;
+    std::map<std::string, std::set<std::string>> heartbeats;
+    while (std::optional<std::string> text = requester.read("/cluster")) {
+        const ConfigValue cluster = parseResponse(*text);
+        bool isConfirmed = true;
+        for (const ConfigValue &member : cluster.at("members").children) {
+            std::set<std::string> &seen = heartbeats[member.at("id").text];
+            seen.insert(member.at("heartbeat").text);
+            isConfirmed = isConfirmed && (!isLiveMember(member) || seen.size() >= wantedHeartbeats);
+        }
+        if (isConfirmed || Clock::now() >= end)
+            return text;
+        std::this_thread::sleep_for(clusterPollPause);
+    }
+    return std::nullopt;
 }
 
 /// Returns the nodes that have this id, address or IP address. A live node hides its predecessors.
@@ -147,7 +169,7 @@ int awaitVoters(CommonOptions &common, Requester &requester, const VoterIds &ids
                                          : "Another change of the voters has won. See nesoi voters list.");
             return Failure;
         }
-        std::this_thread::sleep_for(std::chrono::milliseconds(50));
+        std::this_thread::sleep_for(clusterPollPause);
     }
     return requester.exitCode();
 }
@@ -157,7 +179,8 @@ enum class VotersAction : std::uint8_t { List, Set, Unset };
 int runVoters(CommonOptions &common, VotersAction action, const VotersOptions &options)
 {
     Requester requester(common);
-    const std::optional<std::string> text = requester.read("/cluster");
+    const std::optional<std::string> text
+        = action == VotersAction::Set ? readConfirmedCluster(requester) : requester.read("/cluster");
     if (!text)
         return requester.exitCode();
     const ConfigValue cluster = parseResponse(*text);
