@@ -6996,6 +6996,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Schließen Sie das Upgrade ab.</translation>
     </message>
     <message>
+        <source>This voter is absent, while another node runs without a vote.</source>
+        <translation>Dieser stimmberechtigte Knoten fehlt, während ein anderer ohne Stimme läuft.</translation>
+    </message>
+    <message>
+        <source>Start it, or hand its vote over with nesoi voters set.</source>
+        <translation>Starten Sie ihn, oder übergeben Sie seine Stimme mit nesoi voters set.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>Der Cluster ist offen: Wer einen Knoten erreicht, darf alles lesen und ändern.</translation>
     </message>

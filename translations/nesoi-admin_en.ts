@@ -6996,6 +6996,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Finish the upgrade.</translation>
     </message>
     <message>
+        <source>This voter is absent, while another node runs without a vote.</source>
+        <translation>This voter is absent, while another node runs without a vote.</translation>
+    </message>
+    <message>
+        <source>Start it, or hand its vote over with nesoi voters set.</source>
+        <translation>Start it, or hand its vote over with nesoi voters set.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>The cluster is open: anyone who can reach a node can read and change everything.</translation>
     </message>

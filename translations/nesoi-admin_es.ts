@@ -6996,6 +6996,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Termine la actualización.</translation>
     </message>
     <message>
+        <source>This voter is absent, while another node runs without a vote.</source>
+        <translation>Este nodo votante está ausente, mientras otro funciona sin voto.</translation>
+    </message>
+    <message>
+        <source>Start it, or hand its vote over with nesoi voters set.</source>
+        <translation>Inícielo o transfiera su voto con nesoi voters set.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>El clúster está abierto: quien llegue a un nodo puede leerlo y modificarlo todo.</translation>
     </message>

@@ -6996,6 +6996,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Terminez la mise à niveau.</translation>
     </message>
     <message>
+        <source>This voter is absent, while another node runs without a vote.</source>
+        <translation>Ce nœud votant est absent, alors qu’un autre fonctionne sans voix.</translation>
+    </message>
+    <message>
+        <source>Start it, or hand its vote over with nesoi voters set.</source>
+        <translation>Démarrez-le, ou transférez sa voix avec nesoi voters set.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>Le cluster est ouvert&#xa0;: quiconque atteint un nœud peut tout lire et tout modifier.</translation>
     </message>

@@ -6900,6 +6900,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>アップグレードを完了してください。</translation>
     </message>
     <message>
+        <source>This voter is absent, while another node runs without a vote.</source>
+        <translation>この投票ノードは不在で、別のノードが投票権なしで稼働しています。</translation>
+    </message>
+    <message>
+        <source>Start it, or hand its vote over with nesoi voters set.</source>
+        <translation>起動するか、nesoi voters set で投票権を引き継いでください。</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>このクラスターは公開されています。ノードに接続できる人は誰でも、すべてを読み取り変更できます。</translation>
     </message>

@@ -6996,6 +6996,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Slutför uppgraderingen.</translation>
     </message>
     <message>
+        <source>This voter is absent, while another node runs without a vote.</source>
+        <translation>Den här röstande noden saknas, medan en annan nod körs utan röst.</translation>
+    </message>
+    <message>
+        <source>Start it, or hand its vote over with nesoi voters set.</source>
+        <translation>Starta den eller lämna över dess röst med nesoi voters set.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>Klustret är öppet: alla som når en nod får läsa och ändra allt.</translation>
     </message>

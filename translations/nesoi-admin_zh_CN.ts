@@ -6900,6 +6900,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>请完成升级。</translation>
     </message>
     <message>
+        <source>This voter is absent, while another node runs without a vote.</source>
+        <translation>此投票节点缺席，而另一个节点正在运行但没有投票权。</translation>
+    </message>
+    <message>
+        <source>Start it, or hand its vote over with nesoi voters set.</source>
+        <translation>请启动它，或使用 nesoi voters set 移交其投票权。</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>集群是开放的：任何能连接到节点的人都可以读取和修改全部内容。</translation>
     </message>

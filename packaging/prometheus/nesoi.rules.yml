@@ -408,6 +408,14 @@ groups:
           summary: "Certificates that expire soon in {{ $labels.job }}: {{ $value }}."
           description: Run nesoi status. Replace the files of --tls-cert and --tls-key.
 
+      - alert: NesoiVoterAbsent
+        expr: max by (job, cluster) (nesoi_status_entries{type="voter-absent"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Absent voters in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Start the voters, or hand their votes over with nesoi voters set.
+
       - alert: NesoiMixedReleases
         expr: max by (job, cluster) (nesoi_status_entries{type="mixed-releases"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
         for: 1h

@@ -193,6 +193,9 @@ std::map<QByteArray, Expectation> expectations()
     const Expectation leave = fixed("/cluster/leave", administrators(405), administrators(405), administrators(0));
     Expectation member = fixed("/cluster/members/x", administrators(405), administrators(405), administrators(405));
     member.methods["DELETE"] = administrators(404);
+    Expectation voters = fixed("/cluster/voters", administrators(405), administrators(405), administrators(405));
+    voters.methods["PUT"] = administrators(400);
+    voters.methods["DELETE"] = administrators(202);
     Expectation consul = fixed("/v1/health/service/there", readers(200), anyToken(400), anyToken(400));
     consul.methods["PATCH"] = writers(405);
     Expectation nothing = fixed("/nothing", anyToken(404), anyToken(404), anyToken(404));
@@ -253,6 +256,7 @@ std::map<QByteArray, Expectation> expectations()
         {"/restore", fixed("/restore", administrators(405), administrators(405), administrators(400))},
         {"/cluster/leave", leave},
         {"/cluster/members/{id}", member},
+        {"/cluster/voters", voters},
         {"/cluster/catch-up", fixed("/cluster/catch-up", all(405), all(405), all(400))},
         {"/search", fixed("/search", readers(400), readers(405), readers(405))},
         {"/cluster", fixed("/cluster", anyToken(200), anyToken(405), anyToken(405))},

@@ -131,7 +131,8 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
       "phi": 0,
       "priority": 7,
       "state": "alive",
-      "version": "0.1.0"
+      "version": "0.1.0",
+      "voter": false
     },
     {
       "address": "[fd00::2]:6554",
@@ -146,7 +147,8 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
       "phi": 2,
       "priority": -5,
       "state": "suspect",
-      "version": "0.1.1"
+      "version": "0.1.1",
+      "voter": false
     }
   ],
   "open": false,
@@ -156,7 +158,9 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
     "id": "0000000000000001",
     "version": "0.1.0"
   },
-  "stale": false
+  "stale": false,
+  "voters": [],
+  "voters_changing": false
 }
 )"));
 }

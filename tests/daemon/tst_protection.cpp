@@ -119,6 +119,8 @@ const QByteArrayList harmlessRows{
     "DELETE /v1/{path}",
     "POST /cluster/leave",
     "DELETE /cluster/members/{id}",
+    "PUT /cluster/voters",
+    "DELETE /cluster/voters",
     "POST /cluster/catch-up",
     "POST /cluster/compare",
     "POST /cluster/hooks",

@@ -51,6 +51,7 @@ STATUS_ALERTS = {
     "stored-untested": ("NesoiStoredUntested", "Changes that were stored untested"),
     "token-expiring": ("NesoiTokenExpiring", "Tokens that expire soon"),
     "certificate-expiring": ("NesoiCertificateExpiring", "Certificates that expire soon"),
+    "voter-absent": ("NesoiVoterAbsent", "Absent voters"),
     "mixed-releases": ("NesoiMixedReleases", "Unfinished upgrades"),
 }
 

@@ -176,7 +176,7 @@ std::optional<Response> putVoters(const ApiCall &call)
             ids.push_back(*id);
     }
     if (object.size() != 1 || ids.empty() || std::ssize(ids) != texts.size())
-        return Response::of({400, "bad-voters", R"(Send {"voters": [ID, ...]}, with ids that GET /cluster lists.)"});
+        return Response::of({400, "wrong-type", R"(Send {"voters": [ID, ...]}, with ids that GET /cluster lists.)"});
     return changeVoters(call, ids);
 }
 

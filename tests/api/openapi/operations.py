@@ -485,6 +485,20 @@ class OpenNode(ApiTest):
         self.assertEqual(self.send(404, "DELETE", "/cluster/members/x").fields["Nesoi-Cut-Off"], "true")
         self.assertNotIn("Nesoi-Cut-Off", self.send(204, "DELETE", path).fields)
 
+    def test_voters(self) -> None:
+        others = [self.start_node("--seed", f"127.0.0.1:{self.node.port}") for _ in range(2)]
+        ids = [node.get("/cluster")["self"]["id"] for node in (self.node, *others)]
+        eventually("readiness", lambda: [one["priority"] for one in self.node.get("/cluster")["members"]] == [0] * 3)
+        self.send(400, "PUT", "/cluster/voters", {"voters": []})
+        self.send(409, "PUT", "/cluster/voters?force=true", {"voters": ids[:2]})
+        self.send(202, "PUT", "/cluster/voters", {"voters": ids})
+        eventually("the change is complete", lambda: not self.send(200, "GET", "/cluster").json()["voters_changing"])
+        for other in others:
+            other.kill()
+        eventually("the node is cut off", lambda: self.node.get("/cluster")["cut_off"])
+        self.send(409, "DELETE", "/cluster/voters")
+        self.send(202, "DELETE", "/cluster/voters?force=true")
+
     def test_status(self) -> None:
         self.send(201, "PUT", "/app/shop", APPLICATION)
         self.send(201, "PUT", "/srv/shop/web1", HOST)

@@ -148,6 +148,7 @@ class Marker(SecretsTest):
                 ("history", "/app", "--diff", "--show-secrets"), ("render", "template"), ("members",), ("whoami",),
                 ("secret list",), ("secret list", "db"), ("secret list", SHOP), ("secret keys",), ("secret reencrypt",),
                 ("policy list",), ("policy show", "prod"), ("token list",), ("rollouts",),
+                ("voters list",), ("voters unset",),
                 ("history", "/app", "--key", "url")):
             self.command(name, *arguments)
             self.command(name, *arguments, "--json")
@@ -165,6 +166,7 @@ class Marker(SecretsTest):
                                "--as-context")
         self.command("context import", "web", "-", text=printed[printed.index("{"):])
         self.command("token set", "web", "--remove", "/secrets/db")
+        self.command("voters set", "unknown", codes=(1,))
         self.command("login", codes=(2,))  # There is no provider.
 
     def write_resources(self) -> None:
