@@ -7289,6 +7289,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Bring that host back, or make another one the master.</source>
         <translation>Nehmen Sie diesen Host wieder in Betrieb, oder machen Sie einen anderen zum Master.</translation>
     </message>
+    <message>
+        <source>The node&apos;s disk is slow.</source>
+        <translation>Der Datenträger des Knotens ist langsam.</translation>
+    </message>
+    <message>
+        <source>Check the disk and what else uses it.</source>
+        <translation>Prüfen Sie den Datenträger und was ihn sonst noch nutzt.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

@@ -7289,6 +7289,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Bring that host back, or make another one the master.</source>
         <translation>Bring that host back, or make another one the master.</translation>
     </message>
+    <message>
+        <source>The node&apos;s disk is slow.</source>
+        <translation>The node&apos;s disk is slow.</translation>
+    </message>
+    <message>
+        <source>Check the disk and what else uses it.</source>
+        <translation>Check the disk and what else uses it.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

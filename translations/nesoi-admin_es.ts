@@ -7289,6 +7289,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Bring that host back, or make another one the master.</source>
         <translation>Recupere ese host o convierta otro en maestro.</translation>
     </message>
+    <message>
+        <source>The node&apos;s disk is slow.</source>
+        <translation>El disco del nodo es lento.</translation>
+    </message>
+    <message>
+        <source>Check the disk and what else uses it.</source>
+        <translation>Compruebe el disco y qué más lo utiliza.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

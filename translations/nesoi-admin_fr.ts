@@ -7289,6 +7289,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Bring that host back, or make another one the master.</source>
         <translation>Rétablissez cet hôte, ou désignez un autre maître.</translation>
     </message>
+    <message>
+        <source>The node&apos;s disk is slow.</source>
+        <translation>Le disque du nœud est lent.</translation>
+    </message>
+    <message>
+        <source>Check the disk and what else uses it.</source>
+        <translation>Vérifiez le disque et les autres programmes qui l’utilisent.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

@@ -7188,6 +7188,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Bring that host back, or make another one the master.</source>
         <translation>そのホストを復帰させるか、別のホストをマスターにしてください。</translation>
     </message>
+    <message>
+        <source>The node&apos;s disk is slow.</source>
+        <translation>ノードのディスクが低速です。</translation>
+    </message>
+    <message>
+        <source>Check the disk and what else uses it.</source>
+        <translation>ディスクと、それを使用している他のプログラムを確認してください。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

@@ -7289,6 +7289,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Bring that host back, or make another one the master.</source>
         <translation>Ta värden i drift igen, eller gör en annan till master.</translation>
     </message>
+    <message>
+        <source>The node&apos;s disk is slow.</source>
+        <translation>Nodens disk är långsam.</translation>
+    </message>
+    <message>
+        <source>Check the disk and what else uses it.</source>
+        <translation>Kontrollera disken och vad mer som använder den.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

@@ -7188,6 +7188,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>Bring that host back, or make another one the master.</source>
         <translation>请恢复该主机，或将另一台主机设为主节点。</translation>
     </message>
+    <message>
+        <source>The node&apos;s disk is slow.</source>
+        <translation>节点的磁盘速度很慢。</translation>
+    </message>
+    <message>
+        <source>Check the disk and what else uses it.</source>
+        <translation>请检查磁盘以及使用它的其他程序。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::StatusView</name>

@@ -278,6 +278,8 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
         return {{tr("The node cannot write to its disk."), checkDisk}};
     if (entry.type == StatusType::NodeDiskLow)
         return {{tr("The node's disk is nearly full."), checkDisk}};
+    if (entry.type == StatusType::NodeDiskSlow)
+        return {{tr("The node's disk is slow."), tr("Check the disk and what else uses it.")}};
     if (entry.type == StatusType::BackupOld)
         return {{tr("The last backup has failed or is too old."), checkDisk}};
     if (entry.type == StatusType::NodeStorageFull)

@@ -213,8 +213,8 @@ std::vector<Member> GossipNode::members(MonotonicMs now) const
                                        .startedAtMs = member->details.startedAtMs,
                                        .isLevelKnown = member->isLevelKnown,
                                        .isDeaf = member->isDeaf});
-        if (d->comparison && d->comparison->peer == member->id)
-            known.partsToCompare = std::max<qsizetype>(1, d->comparison->comparison.partsLeft());
+        if (const auto running = d->inProgress.find(member->id); running != d->inProgress.end())
+            known.partsToCompare = std::max<qsizetype>(1, running->second.comparison.partsLeft());
         if (const auto offset = member->clock.offsetUs())
             known.clockOffsetMs = static_cast<double>(*offset - ownAhead) / 1000;
         if (member->comparedAt)

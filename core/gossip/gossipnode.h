@@ -90,6 +90,8 @@ public:
     /// Sets whether the disk accepts writes and the process is running normally. If not, this node does not lead and
     /// does not compare.
     void setHealthy(bool isHealthy);
+    /// Sets DiskSpeed::isSlow(). A node with a slow disk leads only if no faster one can.
+    void setDiskSlow(bool isSlow);
 
     /// Continues with the roster() of the last run. Its members are dead until they are heard of. Call it before
     /// tick(). notedTime: the latest time in the data file, in microseconds since 1970.
@@ -125,13 +127,13 @@ public:
     [[nodiscard]] bool takeVotersToSave();
     void votersSaved(const Voters &voters); ///< Call it whenever a roster is on disk.
 
-    // ---- Comparisons. At most one is in progress.
+    // ---- Comparisons. At most one with each member is in progress.
 
     /// Processes the response to a request of takeComparisons(); nothing means that no response arrived in time.
     /// Returns the records to write. Call written() afterwards, even if there are none.
-    [[nodiscard]] std::vector<RecordPointer> receiveComparison(std::optional<CompareResponse> &&response,
+    [[nodiscard]] std::vector<RecordPointer> receiveComparison(NodeId peer, std::optional<CompareResponse> &&response,
                                                                MonotonicMs now);
-    void written(bool isOnDisk, MonotonicMs now);
+    void written(NodeId peer, bool isOnDisk, MonotonicMs now);
 
     /// Asks some members to compare at once. Member::holdsUntil shows when they have done it.
     void askToCompare(MonotonicMs now);
@@ -168,6 +170,8 @@ public:
     /// Returns whether this node has compared with a live member since its start, or found none in time. A member
     /// of level 0 counts only if no newer one is alive.
     [[nodiscard]] bool isReady() const;
+    /// Returns whether this node is not ready because it cannot fetch from other members (FetchHealth).
+    [[nodiscard]] bool isBehind() const;
     /// Returns whether this node has done what it can to get the changes that it has missed before its start. Readiness
     /// is not enough: it may come from a member that has just started, too. It never becomes false again.
     [[nodiscard]] bool hasCaughtUp() const;

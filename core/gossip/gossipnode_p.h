@@ -6,6 +6,7 @@
 #include "gossip/cutoffhold.h"
 #include "gossip/datagrampacker.h"
 #include "gossip/election.h"
+#include "gossip/fetchhealth.h"
 #include "gossip/gossipnode.h"
 #include "gossip/joining.h"
 #include "gossip/membership.h"
@@ -44,6 +45,7 @@ struct GossipNode::Private {
     [[nodiscard]] bool mayVote(const std::vector<Candidate> &candidates) const;
     void changeDetails();
     void updateReadiness();
+    [[nodiscard]] int priorityToPublish() const;
     void adoptGenerationAbove(quint64 generation);
     void pushDetails();
     void pushDeaths();
@@ -87,8 +89,9 @@ struct GossipNode::Private {
     void turnToFormat3(NodeId peer);
     void compareWith(NodeId peer, bool isUrgent);
     void compareAnnounced();
+    [[nodiscard]] bool hasRoomToCompare(NodeId peer) const;
     void begin(NodeId peer, const std::set<quint16> &parts);
-    void endComparison(bool isFinished);
+    void endComparison(NodeId peer, bool isFinished);
 
     // ---- Joining
     void seekData(const Message &message, KnownMember &sender);
@@ -148,10 +151,10 @@ struct GossipNode::Private {
         int signs = 1;
     };
     struct InProgress {
-        NodeId peer;
         Comparison comparison;
         quint64 heartbeat; ///< Own heartbeat at its beginning.
         MonotonicMs begunAt;
+        bool hasResponse = false;
         bool isBeingWritten = false; ///< The Writer has not finished the records of the last response.
     };
 
@@ -196,13 +199,15 @@ struct GossipNode::Private {
     std::map<NodeId, NodeId> detailsToPush;
 
     bool isHealthy = true;
+    std::optional<MonotonicMs> diskSlowSince;
     /// Since when the node has been waiting for a comparison with a live member: since its start or its last
     /// storage error.
     std::optional<MonotonicMs> waitsSince;
     bool isReady = false;
     bool hasCaughtUp = !self.hasData; ///< A node without data has missed nothing when it has copied all of it.
     int failedComparisons = 0; ///< In a row, including those in format 2 that did not count.
-    std::optional<InProgress> comparison;
+    std::map<NodeId, InProgress> inProgress; ///< The comparisons, by member.
+    FetchHealth fetches{settings.intervalMs};
     MonotonicMs nextComparison = 0; ///< The next regular comparison does not begin earlier.
     std::optional<quint64> comparedHeartbeat; ///< Own heartbeat at the beginning of the last finished comparison.
     NodeId urgentPeer; ///< A member that is about to stop and has asked for a comparison; 0: none.

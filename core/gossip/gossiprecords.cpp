@@ -32,6 +32,10 @@ constexpr quint64 newHeartbeats = betweenComparisons + 2; // Until then, a membe
 constexpr int recentResponse = 3; // Intervals.
 constexpr int longTtl = 4 * betweenComparisons; // Intervals.
 constexpr int maxFailures = 5; // The node is also ready after this many failed comparisons.
+constexpr size_t maxComparisons = 3; // In progress. The last place is kept for members that have not failed.
+constexpr MonotonicMs overdueResponseMs = 2000;
+constexpr int slowDiskPriority = minPriority + 1;
+constexpr MonotonicMs slowLeaderGraceMs = 5000;
 
 RecordPointer withoutFields(const Record &record)
 {
@@ -240,6 +244,10 @@ void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format,
     KnownMember *member = members.find(peer);
     if (member)
         hold.noteCompared(*member, heartbeatThen);
+    // Equal fingerprints do not show that the node can fetch again. It would fall behind with the next large record.
+    if (fetches.isBehind())
+        return compareWith(peer, false);
+    fetches.noteProgress();
     // Compat(0.1.0): A comparison in format 2 does not count if another member may have more than it covers.
     if (format == WireFormat::V2 && mayHaveFormat3Peer())
         return turnToFormat3(peer);
@@ -257,7 +265,7 @@ void GossipNode::Private::noteCompared(quint64 heartbeatThen, WireFormat format,
 /// old ones.
 void GossipNode::Private::turnToFormat3(NodeId peer)
 {
-    if (comparison)
+    if (!inProgress.empty())
         return;
     // If the newer members cannot be reached, the node must become ready all the same.
     failedComparisons = std::min(failedComparisons + 1, maxFailures);
@@ -275,18 +283,33 @@ void GossipNode::Private::compareWith(NodeId peer, bool isUrgent)
 {
     if (isUrgent)
         urgentPeer = peer;
-    if (comparison || !isHealthy || (now < nextComparison && !isUrgent))
-        return;
-    begin(peer, {});
+    const bool isDue = now >= nextComparison && fetches.failedAt(peer) <= now - settings.intervalMs;
+    if (isHealthy && (isDue || isUrgent) && hasRoomToCompare(peer))
+        begin(peer, {});
 }
 
 /// Fetches large records as soon as they are announced.
 void GossipNode::Private::compareAnnounced()
 {
-    if (comparison || !isHealthy || !joining.hasData() || announced.empty())
+    if (!isHealthy || !joining.hasData())
         return;
-    auto next = announced.extract(announced.begin());
+    const auto found = std::ranges::find_if(announced, [this](const auto &one) { return hasRoomToCompare(one.first); });
+    if (found == announced.end())
+        return;
+    const auto next = announced.extract(found);
     begin(next.key(), next.mapped());
+}
+
+/// Comparisons run one after the other, so that records are fetched only once. But none waits for a member that may be
+/// blocked: one whose last comparison has failed, or whose first response is overdue.
+bool GossipNode::Private::hasRoomToCompare(NodeId peer) const
+{
+    const auto mayBeBlocked = [this](const auto &entry) {
+        const auto &[member, running] = entry;
+        return fetches.failedAt(member) || (!running.hasResponse && now - running.begunAt >= overdueResponseMs);
+    };
+    const size_t limit = fetches.failedAt(peer) ? maxComparisons - 1 : maxComparisons;
+    return !inProgress.contains(peer) && inProgress.size() < limit && std::ranges::all_of(inProgress, mayBeBlocked);
 }
 
 void GossipNode::Private::begin(NodeId peer, const std::set<quint16> &parts)
@@ -299,62 +322,70 @@ void GossipNode::Private::begin(NodeId peer, const std::set<quint16> &parts)
     if (self.level > 0 && joining.hasData() && member->details.revision == 0)
         return;
     if (parts.empty()) {
-        nextComparison = now + betweenComparisons * settings.intervalMs;
+        if (!fetches.failedAt(peer))
+            nextComparison = now + betweenComparisons * settings.intervalMs;
         if (peer == urgentPeer)
             urgentPeer = {};
     }
-    comparison.emplace(InProgress{.peer = peer,
-                                  .comparison = Comparison(store, period, parts, formatFor(peer)),
-                                  .heartbeat = heartbeat,
-                                  .begunAt = now});
-    comparisons.push_back({.to = peer, .address = member->address, .request = *comparison->comparison.next()});
+    InProgress begun{
+        .comparison = Comparison(store, period, parts, formatFor(peer)), .heartbeat = heartbeat, .begunAt = now};
+    comparisons.push_back({.to = peer, .address = member->address, .request = *begun.comparison.next()});
+    inProgress.emplace(peer, std::move(begun));
 }
 
-std::vector<RecordPointer> GossipNode::receiveComparison(std::optional<CompareResponse> &&response, MonotonicMs now)
+std::vector<RecordPointer> GossipNode::receiveComparison(NodeId peer, std::optional<CompareResponse> &&response,
+                                                         MonotonicMs now)
 {
     d->setTime(now);
-    if (!d->comparison)
+    if (!d->inProgress.contains(peer))
         return {};
-    if (!response || response->format != d->comparison->comparison.format()) {
-        d->endComparison(false);
+    Private::InProgress &running = d->inProgress.at(peer);
+    if (!response || response->format != running.comparison.format()) {
+        d->fetches.noteFailure(peer, now);
+        d->endComparison(peer, false);
         return {};
     }
-    d->comparison->isBeingWritten = true;
+    if (!response->records.empty())
+        d->fetches.noteProgress();
+    running.hasResponse = true;
+    running.isBeingWritten = true;
     d->statistics.skippedRecords += response->skippedRecords;
     std::vector<RecordPointer> fresh;
     std::vector<RecordPointer> replies;
-    for (const RecordPointer &record : d->comparison->comparison.take(*std::move(response))) {
+    for (const RecordPointer &record : running.comparison.take(*std::move(response))) {
         ++d->statistics.recordsFetched;
         for (const quint64 hash = fingerprintOf(*record, WireFormat::V3).low; auto &known : d->recent)
             known.erase(hash); // The Writer may have refused it before.
         if (d->isNew(record, replies))
             fresh.push_back(record);
     }
-    d->pushTo({d->comparison->peer}, replies);
+    d->pushTo({peer}, replies);
     if (fresh.size() <= maxRelayed)
-        d->spread(fresh, d->comparison->peer);
+        d->spread(fresh, peer);
     return fresh;
 }
 
-void GossipNode::written(bool isOnDisk, MonotonicMs now)
+void GossipNode::written(NodeId peer, bool isOnDisk, MonotonicMs now)
 {
     d->setTime(now);
-    if (!d->comparison || !std::exchange(d->comparison->isBeingWritten, false))
+    if (!d->inProgress.contains(peer) || !d->inProgress.at(peer).isBeingWritten)
         return;
-    const KnownMember *member = d->members.find(d->comparison->peer);
-    if (!isOnDisk || !member || d->comparison->comparison.hasFailed()) {
-        d->endComparison(false);
+    Private::InProgress &running = d->inProgress.at(peer);
+    running.isBeingWritten = false;
+    const KnownMember *member = d->members.find(peer);
+    if (!isOnDisk || !member || running.comparison.hasFailed()) {
+        d->endComparison(peer, false);
         return;
     }
-    if (auto request = d->comparison->comparison.next())
+    if (auto request = running.comparison.next())
         d->comparisons.push_back({.to = member->id, .address = member->address, .request = *std::move(request)});
     else
-        d->endComparison(!d->comparison->comparison.hasSkipped());
+        d->endComparison(peer, !running.comparison.hasSkipped());
 }
 
-void GossipNode::Private::endComparison(bool isFinished)
+void GossipNode::Private::endComparison(NodeId peer, bool isFinished)
 {
-    const InProgress ended = *std::exchange(comparison, std::nullopt);
+    const InProgress ended = std::move(inProgress.extract(peer).mapped());
     if (!isFinished) {
         ++statistics.comparisonsFailed;
         nextComparison = std::min(nextComparison, now + settings.intervalMs);
@@ -362,11 +393,12 @@ void GossipNode::Private::endComparison(bool isFinished)
         updateReadiness();
     } else {
         ++statistics.comparisons;
+        fetches.noteFinished(peer, ended.comparison.isComplete());
         if (ended.comparison.isComplete()) {
             const WireFormat format = ended.comparison.format();
             joining.noteCopied();
-            noteCompared(ended.heartbeat, format, ended.peer);
-            if (KnownMember *member = members.find(ended.peer); member && !hasLeft) {
+            noteCompared(ended.heartbeat, format, peer);
+            if (KnownMember *member = members.find(peer); member && !hasLeft) {
                 member->fetchedUntil = std::max(member->fetchedUntil, ended.begunAt);
                 send(member->address,
                      encode({.header = header(MessageKind::Push, format), .holdsUntil = ended.comparison.respondedAt()},
@@ -386,16 +418,39 @@ void GossipNode::Private::updateReadiness()
     const bool isAlone = waitsSince && members.all().empty() && areSeedsKnown();
     if (joining.hasData() && (hasWaited || isAlone))
         waitsSince.reset();
-    isReady = joining.hasData() && isHealthy && firstTick && !waitsSince;
+    if (joining.hasData())
+        fetches.update(members, {.leader = leader, .isCutOff = isCutOff(), .hasWaited = hasWaited}, now);
+    isReady = joining.hasData() && isHealthy && firstTick && !waitsSince && !fetches.isBehind();
     const auto isDone
         = [](const auto &member) { return member->hasBeenCompared || member->state == MemberState::Left; };
     hasCaughtUp = hasCaughtUp || hasWaited || (isReady && std::ranges::all_of(members.all(), isDone));
-    const int priority = isReady && !yieldsLead() ? settings.priority : minPriority;
+    const int priority = priorityToPublish();
     if (own.priority == priority)
         return;
     own.priority = priority;
     votedRevision.reset();
     changeDetails();
+}
+
+int GossipNode::Private::priorityToPublish() const
+{
+    if (!isReady || yieldsLead())
+        return minPriority;
+    if (!diskSlowSince)
+        return settings.priority;
+    // The leader lowers its priority last, so that it keeps its role if all disks are slow.
+    const bool waits = leader == self.id && now - *diskSlowSince < slowLeaderGraceMs;
+    return waits ? own.priority : std::min(settings.priority, slowDiskPriority);
+}
+
+void GossipNode::setDiskSlow(bool isSlow)
+{
+    d->diskSlowSince = isSlow ? std::optional(d->diskSlowSince.value_or(d->now)) : std::nullopt;
+}
+
+bool GossipNode::isBehind() const
+{
+    return d->fetches.isBehind();
 }
 
 // ---- Joining

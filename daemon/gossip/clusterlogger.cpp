@@ -83,6 +83,7 @@ void ClusterLogger::note(const ClusterView &view, const GossipNode &gossip, Mono
     std::erase_if(m_states, [&isGone](const auto &known) { return isGone(known.first); });
     std::erase_if(m_wrongClocks, isGone);
     noteData(view, gossip, now);
+    noteBehind(view);
     noteLeader(view);
     noteMajority(view, gossip);
     noteRefused(view.gossip, now);
@@ -183,6 +184,17 @@ void ClusterLogger::noteRefused(const GossipNode::Statistics &gossip, MonotonicM
         return;
     m_refused = gossip;
     m_logsRefusedAt = now + refusedPause;
+}
+
+void ClusterLogger::noteBehind(const ClusterView &view)
+{
+    if (view.isBehind && !m_isBehind)
+        qCWarning(lcGossip,
+                  "This node cannot fetch changes from the other nodes, so it is stale and does not lead. "
+                  "Check that the network carries TCP and large packets between the nodes.");
+    else if (!view.isBehind && m_isBehind)
+        qCInfo(lcGossip, "This node no longer counts as behind the other nodes.");
+    m_isBehind = view.isBehind;
 }
 
 void ClusterLogger::noteLeader(const ClusterView &view)

@@ -29,6 +29,7 @@ private:
     void noteState(const Member &member);
     void noteClock(const Member &member);
     void noteData(const ClusterView &view, const GossipNode &gossip, MonotonicMs now);
+    void noteBehind(const ClusterView &view);
     void noteLeader(const ClusterView &view);
     void noteMajority(const ClusterView &view, const GossipNode &gossip);
     void noteRefused(const GossipNode::Statistics &gossip, MonotonicMs now);
@@ -39,6 +40,7 @@ private:
     MonotonicMs m_logsRefusedAt = 0;
     NodeId m_leader;
     bool m_isCutOff = false;
+    bool m_isBehind = false;
     bool m_isHeld = false;
     std::optional<MonotonicMs> m_warnsOfDataAt; ///< Set while the node lacks the cluster's data.
 };

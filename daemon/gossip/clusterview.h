@@ -21,6 +21,7 @@ struct ClusterView {
     NodeId leader; ///< 0 while the members do not agree.
     bool hasData = true; ///< GossipNode::hasData().
     bool isReady = false; ///< GossipNode::isReady().
+    bool isBehind = false; ///< GossipNode::isBehind().
     bool hasCaughtUp = false; ///< GossipNode::hasCaughtUp().
     std::vector<Member> members; ///< By id, this node included.
     bool isOpen = true; ///< This node has no cluster key.
@@ -33,7 +34,7 @@ struct ClusterView {
     bool areVotersChanging = false; ///< GossipNode::areVotersChanging().
     ExpiryHorizon horizon{};
     /// Set while this node is stale, which means that it may lack changes of other nodes. It is stale from a fault of
-    /// its disk, or from meeting a ready node after its start, until it is ready.
+    /// its disk, from falling behind, or from meeting a ready node after its start, until it is ready.
     std::optional<MonotonicMs> staleSince{};
     /// Another node is alive and ready. One that has minPriority by its own setting does not count.
     bool hasReadyPeer = false;

@@ -310,6 +310,7 @@ void GossipLoop::watchDisk()
 {
     const bool isHealthy = m_writer.watchDisk();
     m_gossip->setHealthy(isHealthy);
+    m_gossip->setDiskSlow(m_writer.isDiskSlow());
     if (std::exchange(m_isDiskHealthy, isHealthy) != isHealthy)
         publish();
 }
@@ -355,14 +356,16 @@ void GossipLoop::compare(const OutgoingComparison &comparison)
                                       .content = encode(comparison.request, cluster),
                                       .timeoutMs = comparisonTimeoutMs,
                                       .silenceTimeoutMs = comparisonSilenceMs};
-    m_client->stop();
-    m_client->send(request, [this, cluster, member = comparison.address](const Result<QByteArray, QString> &bytes) {
+    const NodeId peer = comparison.to;
+    const NetworkAddress member = comparison.address;
+    m_client->send(request, [this, cluster, peer, member](const Result<QByteArray, QString> &bytes) {
         std::optional<CompareResponse> response = decodeOrLog(bytes, member, cluster);
-        std::vector<RecordPointer> records = m_gossip->receiveComparison(std::move(response), monotonicMilliseconds());
-        const auto written = [this, id = m_id](bool isOnDisk) {
-            const auto goOn = [this, id, isOnDisk] {
+        std::vector<RecordPointer> records
+            = m_gossip->receiveComparison(peer, std::move(response), monotonicMilliseconds());
+        const auto written = [this, peer, id = m_id](bool isOnDisk) {
+            const auto goOn = [this, peer, id, isOnDisk] {
                 if (id == m_id)
-                    m_gossip->written(isOnDisk, monotonicMilliseconds());
+                    m_gossip->written(peer, isOnDisk, monotonicMilliseconds());
                 flush();
             };
             QMetaObject::invokeMethod(this, goOn, Qt::QueuedConnection);
@@ -400,6 +403,7 @@ void GossipLoop::publish()
     view->leader = m_gossip->leader();
     view->hasData = m_gossip->hasData();
     view->isReady = m_gossip->isReady();
+    view->isBehind = m_gossip->isBehind();
     view->hasCaughtUp = m_gossip->hasCaughtUp();
     view->members = m_gossip->members(now);
     m_setup.security.noteOldKeys(view->members, m_id, now);

@@ -79,7 +79,8 @@ std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now)
             continue;
         if (member.state == MemberState::Suspect)
             entries.push_back(entryAbout(member, StatusType::NodeSuspect));
-        else if (canCompare && member.comparedAgoMs.value_or(uptimeMsOf(member, now)) > maxUncomparedMs)
+        else if ((member.id == view.self && view.isBehind)
+                 || (canCompare && member.comparedAgoMs.value_or(uptimeMsOf(member, now)) > maxUncomparedMs))
             entries.push_back(entryAbout(member, StatusType::NodeBehind));
         if (!member.version.isEmpty())
             releases.insert(member.version);
@@ -109,6 +110,7 @@ std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &
         entries.back().details[u"voters"] = voters;
     addIf(std::abs(view.clockOffsetMs) > maxClockErrorMs, StatusType::NodeClockWrong);
     addIf(writer.storageError().has_value(), StatusType::NodeDiskFailing);
+    addIf(writer.isDiskSlow(), StatusType::NodeDiskSlow);
     addIf(writer.diskFreeBytes() < writer.statistics().fileBytes + minSpareDiskBytes, StatusType::NodeDiskLow);
     addIf(double(parts.store.size().stored) > maxStorageRatio * double(writer.maxStorage()),
           StatusType::NodeStorageFull);

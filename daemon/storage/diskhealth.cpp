@@ -3,6 +3,7 @@
 
 #include "storage/diskhealth.h"
 
+#include "clocks.h"
 #include "logging.h"
 
 #include <algorithm>
@@ -33,7 +34,10 @@ DiskHealth::DiskHealth(SqliteLog &log)
 std::optional<StorageError> DiskHealth::run(const Operation &operation)
 {
     m_operationBegan = SteadyClock::now().time_since_epoch();
+    const MonotonicMs began = monotonicMilliseconds();
     std::optional<StorageError> error = operation();
+    const MonotonicMs ended = monotonicMilliseconds();
+    m_speed.noteCommit(ended - began, ended);
     if (m_operationBegan.exchange({}) == m_hangingOperation.load())
         qCWarning(lcStorage, "The disk has finished the write.");
     record(error);
@@ -68,6 +72,27 @@ void DiskHealth::probeWhenDue()
         return;
     m_nextProbe = SteadyClock::now() + probeInterval;
     run([this] { return m_log.probe(); });
+}
+
+void DiskHealth::probeSpeed(const Operation &commit)
+{
+    const MonotonicMs began = monotonicMilliseconds();
+    if (run(commit))
+        return;
+    const MonotonicMs ended = monotonicMilliseconds();
+    m_speed.noteProbe(ended - began, ended);
+    if (m_speed.isSlow() && !m_isSlow)
+        qCWarning(lcStorage, "The disk is slow: a small write took %lld ms. This node leads only if no faster one can.",
+                  qlonglong(ended - began));
+    else if (!m_speed.isSlow() && m_isSlow)
+        qCInfo(lcStorage, "The disk is fast again.");
+    m_isSlow = m_speed.isSlow();
+}
+
+DiskHealth::Time DiskHealth::nextSpeedProbe() const
+{
+    const std::optional<MonotonicMs> due = m_speed.nextProbe();
+    return due ? Time(std::chrono::milliseconds(*due)) : Time::max();
 }
 
 std::optional<StorageError> DiskHealth::errorIfHanging() const

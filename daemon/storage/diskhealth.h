@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "gossip/diskspeed.h"
 #include "storage/sqlitelog.h"
 
 #include <atomic>
@@ -14,10 +15,10 @@
 namespace nesoi
 {
 
-/// Performs disk operations, and knows whether the disk hangs or refuses writes. Logs when this begins and ends.
+/// Performs disk operations, and knows whether the disk hangs, is slow or refuses writes. Logs each change.
 ///
-/// Threads: run() and probeWhenDue() one at a time; isFailing() and nextProbe() only in between. watch() on one other
-/// thread. Any thread may call the other functions, also while an operation runs.
+/// Threads: run(), probeWhenDue() and probeSpeed() one at a time; isFailing(), nextProbe() and nextSpeedProbe() only in
+/// between. watch() on one other thread. Any thread may call the other functions, also while an operation runs.
 class DiskHealth
 {
 public:
@@ -37,6 +38,11 @@ public:
     [[nodiscard]] bool isFailing() const { return m_failingSince.has_value(); }
     [[nodiscard]] Time nextProbe() const { return m_nextProbe; }
 
+    /// Measures a commit of the smallest size (DiskSpeed). Call it at nextSpeedProbe().
+    void probeSpeed(const Operation &commit);
+    [[nodiscard]] Time nextSpeedProbe() const;
+    [[nodiscard]] bool isSlow() const { return m_isSlow; }
+
     /// Returns an error if watch() has found that the current operation hangs.
     [[nodiscard]] std::optional<StorageError> errorIfHanging() const;
     /// Returns why the disk does not accept writes, or nothing if it does.
@@ -51,6 +57,7 @@ private:
     SqliteLog &m_log;
     std::optional<Time> m_failingSince;
     Time m_nextProbe;
+    DiskSpeed m_speed;
 
     // Only for watch():
     Time m_watchedAt;
@@ -60,6 +67,7 @@ private:
 
     std::atomic<Time::duration> m_operationBegan{}; ///< 0: none is in progress.
     std::atomic<Time::duration> m_hangingOperation{}; ///< m_operationBegan of the last one that has hung.
+    std::atomic<bool> m_isSlow = false; ///< The verdict of m_speed, for other threads.
     std::atomic<bool> m_hasFailed = false; ///< Since the last watch().
     mutable std::mutex m_mutex; ///< Guards m_error.
     std::optional<StorageError> m_error; ///< Of the last failed operation, while isFailing().

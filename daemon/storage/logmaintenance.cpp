@@ -42,7 +42,7 @@ LogMaintenance::Time LogMaintenance::due() const
 {
     if (m_disk.isFailing())
         return std::min(m_disk.nextProbe(), eraseAt());
-    return m_mayHaveOldTombstones ? Time() : std::min({eraseAt(), pruneAt(), m_periodEnd});
+    return m_mayHaveOldTombstones ? Time() : std::min({eraseAt(), pruneAt(), m_periodEnd, m_disk.nextSpeedProbe()});
 }
 
 void LogMaintenance::run()
@@ -52,6 +52,8 @@ void LogMaintenance::run()
         eraseSecrets();
     if (m_disk.isFailing())
         return;
+    if (SteadyClock::now() >= m_disk.nextSpeedProbe())
+        m_disk.probeSpeed([this] { return m_log.noteTime(m_clock.now()); });
     if (SteadyClock::now() >= pruneAt())
         prune();
     if (SteadyClock::now() >= m_periodEnd)

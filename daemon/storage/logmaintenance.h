@@ -24,7 +24,7 @@ public:
 
     /// Returns when run() will have something to do if no batch is written before.
     [[nodiscard]] Time due() const;
-    /// Performs what is due. Also probes a failing disk.
+    /// Performs what is due. Also probes a failing or slow disk.
     void run();
 
     /// Returns whether the next batch should also delete the outdated rows.

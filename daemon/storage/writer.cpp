@@ -431,6 +431,11 @@ bool Writer::watchDisk()
     return d->disk.watch();
 }
 
+bool Writer::isDiskSlow() const
+{
+    return d->disk.isSlow();
+}
+
 Writer::Statistics Writer::statistics() const
 {
     const std::lock_guard lock(d->mutex);

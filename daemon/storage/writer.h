@@ -149,6 +149,7 @@ public:
     /// Returns whether the disk is healthy (DiskHealth::watch()). Call it at least once a second, and always on the
     /// same thread. The Writer's own thread cannot notice that the disk hangs, because it waits for the disk.
     [[nodiscard]] bool watchDisk();
+    [[nodiscard]] bool isDiskSlow() const; ///< DiskSpeed::isSlow().
 
     /// Upper bounds of the batch size histogram's buckets.
     static constexpr int batchBounds[] = {1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1024};

@@ -272,6 +272,14 @@ groups:
           summary: "Nodes without the keys of an issuer in {{ $labels.job }}: {{ $value }}."
           description: Run nesoi status. Read the logs of these nodes.
 
+      - alert: NesoiDiskSlow
+        expr: max by (job, cluster) (nesoi_status_entries{type="node-disk-slow"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Nodes with a slow disk in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Check these disks and what else uses them.
+
       - alert: NesoiNameShared
         expr: max by (job, cluster) (nesoi_status_entries{type="name-shared"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
         for: 5m

@@ -60,8 +60,8 @@ void compare(GossipNode &node, Store &store, MonotonicMs now)
         std::optional<CompareResponse> response;
         if (now % 2 == 0)
             response = respondToComparison(comparison.request, other, mtu, now);
-        write(store, node.receiveComparison(std::move(response), now));
-        node.written(true, now);
+        write(store, node.receiveComparison(comparison.to, std::move(response), now));
+        node.written(comparison.to, true, now);
     }
 }
 

@@ -34,6 +34,7 @@ STATUS_ALERTS = {
     "proposal-failed": ("NesoiProposalFailed", "Proposals that could not start"),
     "policy-deleted": ("NesoiPolicyDeleted", "Recently deleted policies"),
     "issuer-keys-missing": ("NesoiIssuerKeysMissing", "Nodes without the keys of an issuer"),
+    "node-disk-slow": ("NesoiDiskSlow", "Nodes with a slow disk"),
     "name-shared": ("NesoiNameShared", "Services whose instances share a name"),
     "reload-failing": ("NesoiReloadFailing", "Services whose reloads keep failing"),
     "template-failing": ("NesoiTemplateFailing", "Services that cannot render a template"),

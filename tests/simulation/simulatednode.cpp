@@ -599,9 +599,9 @@ void SimulatedNode::compare(const OutgoingComparison &comparison)
         *response = world.nodeAt(peer)->respond(request);
         return request.size() + response->size();
     };
-    const auto ended = [this, response, id = m_id](bool hasSucceeded) {
+    const auto ended = [this, response, member = comparison.to, id = m_id](bool hasSucceeded) {
         if (id == m_id)
-            takeResponse(hasSucceeded ? *response : QByteArray());
+            takeResponse(member, hasSucceeded ? *response : QByteArray());
     };
     m_world.network.request(m_number, peer, respond, whileAlive(ended));
 }
@@ -620,17 +620,17 @@ QByteArray SimulatedNode::respond(const QByteArray &request) const
 }
 
 /// response: empty if there was none in time.
-void SimulatedNode::takeResponse(const QByteArray &response)
+void SimulatedNode::takeResponse(NodeId member, const QByteArray &response)
 {
     std::vector<RecordPointer> records = m_gossip->receiveComparison(
-        decodeCompareResponse(response, clusterHash(m_world.gossip.cluster)), monotonicNow());
+        member, decodeCompareResponse(response, clusterHash(m_world.gossip.cluster)), monotonicNow());
     trace([&] {
         return response.isEmpty() ? QByteArray("gets no response to a comparison")
                                   : "gets " + QByteArray::number(records.size()) + " records by a comparison";
     });
-    const auto written = [this, id = m_id](bool isOnDisk) {
+    const auto written = [this, member, id = m_id](bool isOnDisk) {
         if (id == m_id)
-            m_gossip->written(isOnDisk, monotonicNow());
+            m_gossip->written(member, isOnDisk, monotonicNow());
     };
     if (records.empty())
         written(true);

@@ -210,7 +210,7 @@ private:
     void flush();
     void compare(const OutgoingComparison &comparison);
     [[nodiscard]] QByteArray respond(const QByteArray &request) const;
-    void takeResponse(const QByteArray &response);
+    void takeResponse(NodeId member, const QByteArray &response);
     void markData();
     void changeId();
     void rememberMembers();

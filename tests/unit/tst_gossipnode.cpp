@@ -45,6 +45,7 @@ struct TestNode {
     bool hasFullDisk = false;
     quint64 comparisons = 0; ///< Requests.
     bool hasIdConflict = false;
+    std::multimap<MonotonicMs, NodeId> timeouts; ///< Of requests that are blocked.
 };
 
 /// Nodes with a virtual clock and an in-memory network, which delivers at the next tick.
@@ -54,6 +55,8 @@ public:
     GossipSettings settings;
     double loss = 0;
     std::function<bool(size_t from, size_t to)> isCut = [](size_t, size_t) { return false; };
+    std::function<bool(size_t from, size_t to)> isTcpBlocked;
+    MonotonicMs tcpTimeoutMs = 10'000;
     MonotonicMs now = 1000;
     qsizetype largestDatagram = 0;
     qint64 maxResponseBytes = 100'000;
@@ -88,6 +91,21 @@ public:
         for (size_t i = 0; i < m_nodes.size(); ++i)
             start(i);
     }
+
+    /// Returns the index of the leader.
+    size_t startAndElect()
+    {
+        startAll();
+        run(10'000);
+        return leader().value - 1;
+    }
+
+    void blockTcpOf(size_t index)
+    {
+        isTcpBlocked = [index](size_t from, size_t to) { return from == index || to == index; };
+    }
+
+    void writeLarge(size_t index, QByteArrayView path) { write(index, path, '"' + QByteArray(3000, 'x') + '"'); }
 
     void kill(size_t index) { m_nodes[index].isRunning = false; }
 
@@ -199,6 +217,26 @@ public:
         return common.value_or(NodeId());
     }
 
+    [[nodiscard]] std::vector<size_t> notReady()
+    {
+        std::vector<size_t> indexes;
+        for (size_t i = 0; i < m_nodes.size(); ++i) {
+            if (m_nodes[i].isRunning && !gossip(i).isReady())
+                indexes.push_back(i);
+        }
+        return indexes;
+    }
+
+    /// Returns whether exactly these nodes stay not ready, while a ready node is elected and keeps the lead.
+    [[nodiscard]] bool staysAt(const std::vector<size_t> &indexes)
+    {
+        if (runUntil(6000, [&] { return notReady() != indexes; }))
+            return false;
+        const NodeId elected = leader();
+        return elected != NodeId() && gossip(elected.value - 1).isReady()
+            && !runUntil(60'000, [&] { return notReady() != indexes || leader() != elected; });
+    }
+
     [[nodiscard]] bool allHave(QByteArrayView path)
     {
         return std::ranges::all_of(m_nodes, [&](const TestNode &node) {
@@ -227,6 +265,10 @@ private:
         TestNode &node = m_nodes[index];
         if (!node.gossip)
             return;
+        while (!node.timeouts.empty() && node.timeouts.begin()->first <= now) {
+            const NodeId peer = node.timeouts.extract(node.timeouts.begin()).mapped();
+            write(node, node.gossip->receiveComparison(peer, std::nullopt, now));
+        }
         write(node, node.gossip->takeRecords());
         for (OutgoingDatagram &datagram : node.gossip->takeDatagrams()) {
             largestDatagram = std::max(largestDatagram, datagram.bytes.size());
@@ -247,18 +289,22 @@ private:
         }
     }
 
-    /// The response comes immediately.
+    /// The response comes immediately, unless TCP is blocked.
     void compare(size_t index, const OutgoingComparison &comparison)
     {
         TestNode &node = m_nodes[index];
         ++node.comparisons;
         const auto to = std::ranges::find_if(
             m_nodes, [&](const TestNode &other) { return addressOf(indexOf(other)) == comparison.address; });
+        if (isTcpBlocked && isTcpBlocked(index, indexOf(*to))) {
+            node.timeouts.emplace(now + tcpTimeoutMs, comparison.to);
+            return;
+        }
         std::optional<CompareResponse> response;
         if (to->isRunning && !isCut(index, indexOf(*to)))
             response = respondToComparison(comparison.request, *to->store, maxResponseBytes, now);
-        write(node, node.gossip->receiveComparison(std::move(response), now));
-        node.gossip->written(!node.hasFullDisk, now);
+        write(node, node.gossip->receiveComparison(comparison.to, std::move(response), now));
+        node.gossip->written(comparison.to, !node.hasFullDisk, now);
         collect(index);
     }
 
@@ -321,6 +367,13 @@ private Q_SLOTS:
     void aLeaderThatIsNotHealthyIsReplaced();
     void aNodeThatStopsKnowsWhenAnotherHasItsWrites();
     void aNodeIsReadyWhenItHasComparedOrFoundNoMember();
+    void onlyABlockedNodeFallsBehind_data();
+    void onlyABlockedNodeFallsBehind();
+    void theLeaderStaysReadyIfAllAreBlocked();
+    void ofTwoNodesTheOneThatCannotFetchFallsBehind();
+    void aNodeStaysBehindUntilItCanFetch();
+    void aNodeThatIsCutOffIsNotBehind();
+    void aSlowLeaderYieldsOnlyToAFasterNode();
     void aKilledLeaderIsReplacedWithinFiveSeconds();
     void bothSidesOfAPartitionHaveALeader();
     void clockOffsetsAreMeasured();
@@ -743,6 +796,119 @@ void TestGossipNode::aNodeIsReadyWhenItHasComparedOrFoundNoMember()
     QVERIFY(!cluster.gossip(2).isReady());
     cluster.run(2000);
     QVERIFY(cluster.gossip(2).isReady());
+}
+
+void TestGossipNode::onlyABlockedNodeFallsBehind_data()
+{
+    QTest::addColumn<int>("size");
+    QTest::addColumn<bool>("leads");
+    QTest::addColumn<int>("timeoutMs");
+    for (const int size : {3, 12}) {
+        for (const int timeoutMs : {0, 10'000}) {
+            QTest::addRow("follower of %d, %d ms", size, timeoutMs) << size << false << timeoutMs;
+            QTest::addRow("leader of %d, %d ms", size, timeoutMs) << size << true << timeoutMs;
+        }
+    }
+}
+
+void TestGossipNode::onlyABlockedNodeFallsBehind()
+{
+    QFETCH(int, size);
+    QFETCH(bool, leads);
+    QFETCH(int, timeoutMs);
+    Cluster cluster(static_cast<size_t>(size));
+    const size_t blocked = (cluster.startAndElect() + (leads ? 0 : 1)) % cluster.size();
+    const size_t writer = (blocked + 1) % cluster.size();
+    const size_t reader = (blocked + 2) % cluster.size();
+    cluster.tcpTimeoutMs = timeoutMs;
+    cluster.blockTcpOf(blocked);
+    cluster.writeLarge(writer, "/app/shop");
+    QVERIFY(!cluster.runUntil(7000, [&] { return !cluster.notReady().empty(); }));
+    QVERIFY(cluster.runUntil(40'000, [&] { return cluster.gossip(blocked).isBehind(); }));
+    QVERIFY(cluster.staysAt({blocked}));
+    for (int i = 0; i < 20; ++i) {
+        const QByteArray path = "/app/a" + QByteArray::number(i);
+        cluster.writeLarge(writer, path);
+        cluster.run(300);
+        QVERIFY(cluster[reader].store->find(*ResourcePath::parse(path)));
+    }
+    cluster.isTcpBlocked = {};
+    QVERIFY(cluster.runUntil(15'000, [&] { return cluster.notReady().empty() && cluster.isConverged(); }));
+}
+
+void TestGossipNode::theLeaderStaysReadyIfAllAreBlocked()
+{
+    for (const size_t size : {2U, 3U, 5U}) {
+        Cluster cluster(size);
+        const size_t leader = cluster.startAndElect();
+        cluster.isTcpBlocked = [](size_t, size_t) { return true; };
+        for (size_t i = 0; i < size; ++i)
+            cluster.writeLarge(i, "/app/a" + QByteArray::number(i));
+        QVERIFY(cluster.runUntil(60'000, [&] { return cluster.notReady().size() == size - 1; }));
+        QVERIFY(cluster.staysAt(cluster.notReady()));
+        QCOMPARE(cluster.leader(), idOf(leader));
+        cluster.kill(leader);
+        cluster.run(90'000);
+        QVERIFY(cluster.staysAt(cluster.notReady()));
+    }
+}
+
+void TestGossipNode::ofTwoNodesTheOneThatCannotFetchFallsBehind()
+{
+    Cluster cluster(2);
+    const size_t leader = cluster.startAndElect();
+    cluster.isTcpBlocked = [leader](size_t from, size_t) { return from == leader; };
+    cluster.writeLarge(1 - leader, "/app/shop");
+    cluster.run(25'000);
+    QVERIFY(cluster.staysAt({leader}));
+}
+
+void TestGossipNode::aNodeStaysBehindUntilItCanFetch()
+{
+    Cluster cluster(3);
+    cluster.startAndElect();
+    cluster.blockTcpOf(2);
+    cluster.writeLarge(0, "/app/shop");
+    cluster.run(25'000);
+    cluster.tcpTimeoutMs = 0;
+    cluster.run(10'000);
+    cluster.start(2);
+    QVERIFY(cluster.staysAt({2}));
+    cluster.write(1, "/app/shop");
+    QVERIFY(cluster.staysAt({2}));
+    QVERIFY(cluster.isConverged());
+    cluster.kill(0);
+    QVERIFY(cluster.staysAt({2}));
+    cluster.isTcpBlocked = {};
+    QVERIFY(cluster.runUntil(3000, [&] { return cluster.notReady().empty(); }));
+}
+
+void TestGossipNode::aNodeThatIsCutOffIsNotBehind()
+{
+    Cluster cluster(5);
+    cluster.startAndElect();
+    cluster.blockTcpOf(4);
+    cluster.writeLarge(0, "/app/shop");
+    QVERIFY(cluster.runUntil(40'000, [&] { return cluster.gossip(4).isBehind(); }));
+    for (size_t i = 0; i < 3; ++i)
+        cluster.kill(i);
+    cluster.run(10'000);
+    QVERIFY(cluster.staysAt({}));
+}
+
+void TestGossipNode::aSlowLeaderYieldsOnlyToAFasterNode()
+{
+    Cluster cluster(3);
+    const size_t leader = cluster.startAndElect();
+    for (size_t i = 0; i < 3; ++i) {
+        cluster.gossip((leader + i) % 3).setDiskSlow(true);
+        QVERIFY(!cluster.runUntil(2000, [&] { return cluster.leader() != idOf(leader); }));
+    }
+    QVERIFY(cluster.staysAt({}));
+    QCOMPARE(cluster.leader(), idOf(leader));
+    const size_t faster = (leader + 1) % 3;
+    cluster.gossip(faster).setDiskSlow(false);
+    QVERIFY(cluster.runUntil(1000, [&] { return cluster.leader() == idOf(faster); }));
 }
 
 void TestGossipNode::aKilledLeaderIsReplacedWithinFiveSeconds()

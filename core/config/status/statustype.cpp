@@ -49,6 +49,7 @@ constexpr auto statusTypes = [] {
         {"node-behind", Warning},
         {"node-clock-wrong", Warning},
         {"node-disk-low", Warning},
+        {"node-disk-slow", Warning},
         {"node-storage-full", Warning},
         {"secrets-key-missing", Warning},
         {"issuer-keys-missing", Warning},

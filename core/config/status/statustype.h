@@ -50,6 +50,7 @@ enum class StatusType : std::uint8_t {
     NodeBehind,
     NodeClockWrong,
     NodeDiskLow,
+    NodeDiskSlow,
     NodeStorageFull,
     SecretsKeyMissing,
     IssuerKeysMissing,

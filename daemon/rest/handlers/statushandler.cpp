@@ -68,6 +68,10 @@ std::optional<Response> getReadiness(const ApiCall &call)
             {503, "starting",
              "This node has not compared its data with another node yet: ask another one. If this lasts, check its "
              "seeds (--seed), and that the firewall allows UDP and TCP between the nodes."});
+    if (view->isBehind)
+        return Response::of({503, "stale",
+                             "This node cannot fetch changes from the other nodes: ask another one. Check that the "
+                             "network carries TCP and large packets between the nodes."});
     if (!view->isReady)
         return Response::of(
             {503, "starting",
