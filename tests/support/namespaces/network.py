@@ -86,6 +86,10 @@ class Host:
         """Drops all packets from and to this port, also within the host."""
         self._set_rules([f"meta l4proto {{ tcp, udp }} th {end} {port} counter drop" for end in ("sport", "dport")])
 
+    def drop_matching(self, senders: Iterable["Host"], match: str) -> None:
+        """Drops the packets from these hosts that match an expression of nftables."""
+        self._set_rules([f"ip saddr {sender.address} {match} counter drop" for sender in senders])
+
     def _set_rules(self, rules: list[str]) -> None:
         chain = "\n".join(["type filter hook input priority 0;", *rules])
         # One transaction, so that the rules are never missing.
