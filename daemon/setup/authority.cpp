@@ -6,7 +6,9 @@
 #include "endpoint.h"
 #include "http/tlsserver.h"
 
+#include <QHostAddress>
 #include <QRandomGenerator>
+#include <QtEndian>
 
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
@@ -165,6 +167,32 @@ bool isCertificateFromSetup(const QByteArray &certificate)
 {
     const OwnedCertificate parsed = readPemCertificate(certificate);
     return parsed && TlsServer::isFromSetup(parsed.get());
+}
+
+QStringList hostsOfCertificate(const QByteArray &certificate)
+{
+    const OwnedCertificate parsed = readPemCertificate(certificate);
+    if (!parsed)
+        return {};
+    const std::unique_ptr<GENERAL_NAMES, decltype(&GENERAL_NAMES_free)> names(
+        static_cast<GENERAL_NAMES *>(X509_get_ext_d2i(parsed.get(), NID_subject_alt_name, nullptr, nullptr)),
+        GENERAL_NAMES_free);
+    QStringList hosts;
+    for (int i = 0; i < sk_GENERAL_NAME_num(names.get()); ++i) {
+        int type = 0;
+        const void *value = GENERAL_NAME_get0_value(sk_GENERAL_NAME_value(names.get(), i), &type);
+        if (type != GEN_DNS && type != GEN_IPADD)
+            continue;
+        const unsigned char *bytes = ASN1_STRING_get0_data(static_cast<const ASN1_STRING *>(value));
+        const int size = ASN1_STRING_length(static_cast<const ASN1_STRING *>(value));
+        if (type == GEN_DNS)
+            hosts << QString::fromLatin1(QByteArrayView(bytes, size));
+        else if (size == 4)
+            hosts << QHostAddress(qFromBigEndian<quint32>(bytes)).toString();
+        else if (size == 16)
+            hosts << QHostAddress(bytes).toString();
+    }
+    return hosts;
 }
 
 } // namespace nesoi

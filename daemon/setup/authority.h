@@ -34,5 +34,7 @@ struct Authority {
 [[nodiscard]] QByteArray newPrivateKey();
 /// Returns whether any Authority has issued it.
 [[nodiscard]] bool isCertificateFromSetup(const QByteArray &certificate);
+/// Returns the names and addresses for which a certificate is valid. The names are not checked.
+[[nodiscard]] QStringList hostsOfCertificate(const QByteArray &certificate);
 
 } // namespace nesoi

@@ -7,6 +7,7 @@
 #include "gossip/hostaddress.h"
 #include "http/textfile.h"
 #include "keyfile.h"
+#include "settingsfile.h"
 #include "setup/filechanges.h"
 #include "setup/installation.h"
 #include "setup/joinfile.h"
@@ -70,6 +71,32 @@ bool hasPackagedSettings(const QByteArray &text)
     return withoutComments(text) == withoutComments(contentOrEmpty(u":/nesoid.conf"_s));
 }
 
+/// Returns the values of `address` and `advertise` in a settings file.
+QStringList addressesInSettings(const QByteArray &text)
+{
+    const auto entries = parseSettingsFile(QString::fromUtf8(text).replace("\r\n"_L1, "\n"_L1));
+    QStringList addresses;
+    for (const SettingsEntry &entry : entries ? *entries : QList<SettingsEntry>()) {
+        if (const QString key = entry.key.section(u'/', -1); key == "address"_L1 || key == "advertise"_L1)
+            addresses << entry.values;
+    }
+    return addresses;
+}
+
+/// Returns the hosts in these texts that a certificate can name, without their ports.
+QStringList parseCertifiableHosts(const QStringList &texts)
+{
+    QStringList hosts;
+    for (const QString &text : texts) {
+        for (const ListedNode &node : parseNodeList(text).value_or(NodeList())) {
+            if (const QHostAddress address = parseAddress(node.host);
+                address.isNull() || (!isWildcard(address) && address.scopeId().isEmpty()))
+                hosts << node.host;
+        }
+    }
+    return hosts;
+}
+
 /// Returns a path for a command that the user runs in this folder.
 QString pathForShell(const QString &path)
 {
@@ -114,6 +141,7 @@ private:
 
     bool m_isMember = false; ///< The node already has the keys of this cluster.
     QStringList m_hosts = hostsOfThisMachine(); ///< Those of the certificate after prepareCertificate()
+    QStringList m_keptHosts; ///< Those among them that come only from the previous certificate
     QByteArray m_settings; ///< Empty: the file stays.
     QByteArray m_nodeKey;
     QByteArray m_certificate;
@@ -150,6 +178,9 @@ std::optional<QString> NodeSetup::run()
             .arg(m_place.settingsFolder));
     tellUser(u"The new certificate is valid until %1, for %2."_s.arg(
         m_cluster.authority.expires.date().toString(Qt::ISODate), m_hosts.join(", "_L1)));
+    if (!m_keptHosts.isEmpty())
+        tellUser(u"It keeps %1 from the previous one. If no client needs that, delete %2 and repeat the command."_s.arg(
+            m_keptHosts.join(", "_L1), m_place.file(u"cert.pem")));
     error = startNode();
     tellNextSteps();
     return error;
@@ -171,7 +202,8 @@ std::optional<QString> NodeSetup::refuseSecondInit() const
 std::optional<QString> NodeSetup::compareKeys()
 {
     m_isMember = isPathTaken(m_place.file(u"cluster.key"))
-        && isCertificateFromSetup(contentOrEmpty(m_place.file(u"cert.pem")))
+        && (!isPathTaken(m_place.file(u"cert.pem"))
+            || isCertificateFromSetup(contentOrEmpty(m_place.file(u"cert.pem"))))
         && contentOrEmpty(m_place.file(u"ca.pem")) == m_cluster.authority.certificate;
     for (const KeyFile::Kind kind : {KeyFile::Kind::Cluster, KeyFile::Kind::Secrets}) {
         const bool isClusterKey = kind == KeyFile::Kind::Cluster;
@@ -240,6 +272,11 @@ std::optional<QString> NodeSetup::prepareCertificate()
     // Behind NAT or an alias, a node cannot tell which of them it is.
     for (const ListedNode &node : m_cluster.nodes)
         m_hosts << node.host;
+    if (m_settings.isEmpty())
+        m_hosts << parseCertifiableHosts(addressesInSettings(contentOrEmpty(m_settingsFile)));
+    m_keptHosts = parseCertifiableHosts(hostsOfCertificate(contentOrEmpty(certificateFile)));
+    m_keptHosts.removeIf([this](const QString &host) { return m_hosts.contains(host); });
+    m_hosts << m_keptHosts;
     m_hosts.removeDuplicates();
 
     m_nodeKey = isPathTaken(keyFile) ? contentOrEmpty(keyFile) : newPrivateKey();

@@ -157,6 +157,25 @@ class SettingUp(SetupTest):
         self.shell("openssl verify -CAfile first/ca.pem -verify_hostname alias.example first/cert.pem")
 
     @needs("openssl")
+    def test_a_repeated_join_drops_hosts_only_on_request(self):
+        def join() -> set[str]:
+            self.join(self.first)
+            self.shell("openssl x509 -noout -ext subjectAltName -in first/cert.pem >hosts")
+            return set(re.findall(r"(?:DNS|Address):([^,\s]+)", (self.folder / "hosts").read_text()))
+
+        self.daemon(0, "--init", self.first.address, "--advertise", "127.0.0.77:7000", "--dir", "first")
+        usual = join()
+        self.assertIn("127.0.0.77", usual)
+        self.shell("sed 's/^nodes.*/&, alias.example, 127.0.0.78/' first/nesoi.join >copy.join;"
+                   "nesoid --join copy.join --advertise fd00::9 --dir first;"
+                   "sed -i 's/^address.*/address = 127.0.0.79/' first/nesoid.conf")
+        self.assertEqual(join(), usual | {"alias.example", "127.0.0.78", "127.0.0.79", "FD00:0:0:0:0:0:0:9"})
+        self.assertRegex(self.join(self.first), "It keeps .*alias.example.* delete .*cert.pem")
+        self.shell("rm first/{cert.pem,cluster.key}; nesoid --new-cluster-key first/cluster.key;"
+                   "sed -i 's/^address.*/address = 0.0.0.0/' first/nesoid.conf")
+        self.assertEqual(join(), usual)
+
+    @needs("openssl")
     def test_nothing_of_another_node_is_overwritten(self):
         self.init()
         used = self.start_node()
