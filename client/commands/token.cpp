@@ -3,6 +3,7 @@
 
 #include "base/apipath.h"
 #include "base/output.h"
+#include "base/proxy.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "commands/tokendocument.h"
@@ -16,9 +17,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <list>
 #include <memory>
+#include <set>
 #include <utility>
 
 namespace nesoi
@@ -73,8 +77,45 @@ void printContextFile(const Nodes &nodes, const ConfigValue &token)
     printBody(file.print());
 }
 
+/// Logs the URLs that may be those of removed nodes. The cluster forgets such nodes, and does not know their names or
+/// load balancers. So a URL is suspect if the cluster does not list it and it accepts no connection.
+void noteRemovedNodes(Nodes &nodes)
+{
+    if (nodes.urls.size() == 1) // It has just responded.
+        return;
+    EventLoop loop;
+    const ConfigValue cluster = parseResponse(sendAndWait(loop, nodes, commandRequest("GET", "/cluster")).body);
+    std::set<std::string> addresses;
+    std::string list;
+    for (const ConfigValue &node : cluster.at("members").children) {
+        if (const std::string &address = node.at("address").text;
+            node.at("state").text != "left" && addresses.insert(address).second)
+            list += (list.empty() ? "" : ", ") + address;
+    }
+    std::list<HttpTransfer> probes;
+    for (const std::string &url : nodes.urls) {
+        const std::string shown = withoutPassword(url);
+        const auto isAt
+            = [&shown](const std::string &address) { return shown.substr(shown.find_last_of("/@") + 1) == address; };
+        if (addresses.empty() || std::ranges::any_of(addresses, isAt) || !describeProxy(url).empty())
+            continue;
+        HttpRequest request;
+        request.url = shown;
+        request.purpose = HttpRequest::Purpose::Connect;
+        request.timeout = std::chrono::seconds(2);
+        probes.emplace_back(loop).send(std::move(request), [shown, &list](const HttpResponse &response) {
+            if (!response.error.empty())
+                log("Note: the context includes " + shown
+                    + ", which seems to be a removed or stopped node. The cluster has " + list
+                    + ". If that node is gone for good, correct `nodes` in this context and in your own.");
+        });
+    }
+    while (std::ranges::any_of(probes, &HttpTransfer::isInFlight))
+        loop.processEvents();
+}
+
 /// Prints nothing but the secret or its context file on the standard output, and returns the exit code.
-int printSecret(const CommonOptions &common, const HttpResponse &response)
+int printSecret(CommonOptions &common, const HttpResponse &response)
 {
     if (common.printsContext)
         printContextFile(common.nodes, parseResponse(response.body));
@@ -82,7 +123,10 @@ int printSecret(const CommonOptions &common, const HttpResponse &response)
         printBody(response.body);
     else if (const std::string secret = stringMember(parseResponse(response.body), "token"); !secret.empty())
         printLines({secret});
-    return confirmCopies(response, common.nodes) ? Success : Failure;
+    const bool isConfirmed = confirmCopies(response, common.nodes);
+    if (common.printsContext)
+        noteRemovedNodes(common.nodes);
+    return isConfirmed ? Success : Failure;
 }
 
 int reportTokenRefusal(const CommonOptions &common, const HttpResponse &response, const std::string &advice)

@@ -40,6 +40,28 @@ class ContextFiles(SetupTest):
                                    "ca": self.first.certificate.read_text()})
         self.assertEqual(self.caller("--context-file", "-", text=json.dumps(printed)), "web")
 
+    def test_a_removed_node_is_noted(self):
+        def rotate(url: str) -> str:
+            self.replace(nodes=[self.first.url, url], token=self.first.token)
+            result = self.client(0, "token", "rotate", "web", "--as-context", "--context-file", self.file,
+                                 "--copies", 1)
+            self.assertCountEqual(json.loads(result.stdout)["nodes"], [self.first.url, url])
+            return result.stderr
+
+        self.assertIn(f"includes {self.second.url},", rotate(self.second.url))  # Like one that is forgotten
+        self.join(self.second)
+        self.second.start()
+        by_name = f"https://localhost:{self.second.port}"
+        self.assertNotIn("Note", rotate(by_name))
+        member = "/cluster/members/" + self.second.get("/cluster")["self"]["id"]
+        eventually("both are members", lambda: self.second.address in self.client(0, "members").stdout)
+        self.second.kill()
+        self.assertNotIn("Note", rotate(self.second.url))
+        eventually("the node is removed", lambda: self.first.request("DELETE", member)[0] == 204)
+        eventually("it has left", lambda: "left" in self.client(0, "members").stdout)
+        for url in (self.second.url, by_name):
+            self.assertRegex(rotate(url), f"includes {url}, .* removed .* has {self.first.address}\\. ")
+
     def test_a_token_without_a_secret_is_named(self):
         printed = json.loads(self.client(0, "token", "create", "people", "--preset", "reader", "--as-context",
                                          "--issuer", "https://127.0.0.1:9", "--claim", "groups=ops").stdout)
