@@ -16,7 +16,7 @@ target_link_libraries(nesoi-daemon
 
 add_executable(nesoid main.cpp)
 nesoi_target(nesoid)
-target_link_libraries(nesoid PRIVATE nesoi-daemon)
+target_link_libraries(nesoid PRIVATE nesoi-daemon ${CMAKE_DL_LIBS})
 if(NESOI_MIMALLOC AND NOT NESOI_SANITIZE)
     target_link_libraries(nesoid PRIVATE mimalloc)
 endif()

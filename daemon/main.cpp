@@ -21,16 +21,19 @@
 #include <QThread>
 #include <QTimer>
 
+#include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
 #include <new>
 #include <optional>
+#include <thread>
 
 #ifdef NESOI_SYSTEMD
 #include <systemd/sd-daemon.h>
 #endif
+#include <dlfcn.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -275,6 +278,26 @@ struct NodeApplication : QCoreApplication {
 };
 
 } // namespace
+
+/// Replaces the function of the C library, so that a new thread waits for a free descriptor.
+///
+/// Qt needs one for each of its threads, and aborts the process if it gets none. It starts threads at any time, for
+/// HTTP clients, name look-ups and pools, and has no hook for most of them. Qt calls this on the new thread, so only
+/// the work of that thread waits or times out.
+extern "C" Q_DECL_EXPORT int eventfd(unsigned int count, int flags) noexcept
+{
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): dlsym() knows no types.
+    static const auto create = reinterpret_cast<int (*)(unsigned int, int)>(dlsym(RTLD_NEXT, "eventfd"));
+    const bool isMainThread = gettid() == getpid(); // It needs descriptors of this kind only to start the node.
+    for (int attempt = 0;; ++attempt) {
+        const int descriptor = create(count, flags);
+        if (descriptor >= 0 || isMainThread || (errno != EMFILE && errno != ENFILE))
+            return descriptor;
+        if (attempt == 0)
+            qCWarning(lcNode, "Some requests wait, because too many files are open. Raise the limit on open files.");
+        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    }
+}
 
 int main(int argc, char *argv[])
 {

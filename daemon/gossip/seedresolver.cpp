@@ -13,6 +13,7 @@
 #include <sys/socket.h>
 
 #include <algorithm>
+#include <system_error>
 #include <thread>
 
 namespace nesoi
@@ -94,7 +95,11 @@ void SeedResolver::lookUp()
                     resolver, [resolver, name, result = std::move(result)] { resolver->found(name, result); },
                     Qt::QueuedConnection);
         };
-        std::thread(look).detach();
+        try {
+            std::thread(look).detach();
+        } catch (const std::system_error &error) { // The system has refused another thread.
+            found(name, {.error = QString::fromLocal8Bit(error.what())});
+        }
     }
 }
 

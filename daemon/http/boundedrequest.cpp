@@ -8,10 +8,13 @@
 #include "logging.h"
 
 #include <QDir>
+#include <QFile>
 #include <QNetworkReply>
 #include <QSet>
 #include <QSslConfiguration>
 #include <QTimer>
+
+#include <cerrno>
 
 namespace nesoi
 {
@@ -51,6 +54,9 @@ QList<QSslCertificate> authoritiesOfEnvironment()
 
 void addAuthoritiesOfEnvironment(QSslConfiguration &configuration)
 {
+    // Without a free descriptor, this request fails anyway. The list must not stay empty for the later ones.
+    if (QFile probe(QStringLiteral("/dev/null")); !probe.open(QFile::ReadOnly) && (errno == EMFILE || errno == ENFILE))
+        return;
     static const QList<QSslCertificate> authorities = authoritiesOfEnvironment();
     if (!authorities.isEmpty())
         configuration.addCaCertificates(authorities);

@@ -15,8 +15,8 @@ COMPILED_IN = {"CLI": "University of Cincinnati", "dtl": "Tatsuhiko Kubo", "kain
 # Their own packages have their notices. If the client uses one, scripts/release must add it to the static archive.
 SHARED = {"Qsci", "QtNetwork", "curl", "jansson", "jose", "openssl", "pcre2", "qt6keychain", "sodium", "sqlite3",
           "systemd", "yaml", "zlib"}
-SYSTEM = {"arpa", "dirent", "fcntl", "fnmatch", "grp", "ifaddrs", "linux", "malloc", "net", "netdb", "netinet", "poll",
-          "pthread", "pwd", "spawn", "strings", "sys", "termios", "unistd"}
+SYSTEM = {"arpa", "dirent", "dlfcn", "fcntl", "fnmatch", "grp", "ifaddrs", "linux", "malloc", "net", "netdb", "netinet",
+          "poll", "pthread", "pwd", "spawn", "strings", "sys", "termios", "unistd"}
 
 
 def find_all(pattern: str, *folders: Path) -> set[str]:
