@@ -390,7 +390,7 @@ struct BackgroundParts {
         , rollouts(data.store, *data.writer, cluster.gossip, cluster.history, hosts.liveness, options.prometheus, check)
         , recovery(data.store, *data.writer, data.clock, [&cluster] { return cluster.gossip.view()->hasData; })
         , backups(makeBackupService(options, *data.writer))
-        , status({.own = {data.store, *data.writer, port.budget.tls, cluster.secretKeys, backups.get(),
+        , status({.own = {data.store, *data.writer, cluster.history, port.budget.tls, cluster.secretKeys, backups.get(),
                           [&data] { return data.tokens->snapshot()->issuers->findTokenWithoutKeys(); }},
                   .liveness = hosts.liveness,
                   .services = hosts.services,

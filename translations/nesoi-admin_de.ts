@@ -6943,6 +6943,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Der Knoten kann nicht auf seinen Datenträger schreiben.</translation>
     </message>
     <message>
+        <source>The node&apos;s data file is damaged.</source>
+        <translation>Die Datendatei des Knotens ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>Read the node&apos;s log before you stop it.</source>
+        <translation>Lesen Sie das Log des Knotens, bevor Sie ihn stoppen.</translation>
+    </message>
+    <message>
         <source>The node&apos;s disk is nearly full.</source>
         <translation>Der Datenträger des Knotens ist fast voll.</translation>
     </message>

@@ -6943,6 +6943,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>The node cannot write to its disk.</translation>
     </message>
     <message>
+        <source>The node&apos;s data file is damaged.</source>
+        <translation>The node&apos;s data file is damaged.</translation>
+    </message>
+    <message>
+        <source>Read the node&apos;s log before you stop it.</source>
+        <translation>Read the node&apos;s log before you stop it.</translation>
+    </message>
+    <message>
         <source>The node&apos;s disk is nearly full.</source>
         <translation>The node&apos;s disk is nearly full.</translation>
     </message>

@@ -6943,6 +6943,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>El nodo no puede escribir en su disco.</translation>
     </message>
     <message>
+        <source>The node&apos;s data file is damaged.</source>
+        <translation>El archivo de datos del nodo está dañado.</translation>
+    </message>
+    <message>
+        <source>Read the node&apos;s log before you stop it.</source>
+        <translation>Lea el registro del nodo antes de detenerlo.</translation>
+    </message>
+    <message>
         <source>The node&apos;s disk is nearly full.</source>
         <translation>El disco del nodo está casi lleno.</translation>
     </message>

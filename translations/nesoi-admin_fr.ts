@@ -6943,6 +6943,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Le nœud ne peut pas écrire sur son disque.</translation>
     </message>
     <message>
+        <source>The node&apos;s data file is damaged.</source>
+        <translation>Le fichier de données du nœud est endommagé.</translation>
+    </message>
+    <message>
+        <source>Read the node&apos;s log before you stop it.</source>
+        <translation>Lisez le journal du nœud avant de l’arrêter.</translation>
+    </message>
+    <message>
         <source>The node&apos;s disk is nearly full.</source>
         <translation>Le disque du nœud est presque plein.</translation>
     </message>

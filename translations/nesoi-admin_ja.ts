@@ -6847,6 +6847,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>ノードはディスクに書き込めません。</translation>
     </message>
     <message>
+        <source>The node&apos;s data file is damaged.</source>
+        <translation>ノードのデータファイルが破損しています。</translation>
+    </message>
+    <message>
+        <source>Read the node&apos;s log before you stop it.</source>
+        <translation>ノードを停止する前にログを確認してください。</translation>
+    </message>
+    <message>
         <source>The node&apos;s disk is nearly full.</source>
         <translation>ノードのディスクがほぼ満杯です。</translation>
     </message>

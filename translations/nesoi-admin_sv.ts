@@ -6943,6 +6943,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Noden kan inte skriva till sin disk.</translation>
     </message>
     <message>
+        <source>The node&apos;s data file is damaged.</source>
+        <translation>Nodens datafil är skadad.</translation>
+    </message>
+    <message>
+        <source>Read the node&apos;s log before you stop it.</source>
+        <translation>Läs nodens logg innan du stoppar den.</translation>
+    </message>
+    <message>
         <source>The node&apos;s disk is nearly full.</source>
         <translation>Nodens disk är nästan full.</translation>
     </message>

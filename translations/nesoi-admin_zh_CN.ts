@@ -6847,6 +6847,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>节点无法写入磁盘。</translation>
     </message>
     <message>
+        <source>The node&apos;s data file is damaged.</source>
+        <translation>节点的数据文件已损坏。</translation>
+    </message>
+    <message>
+        <source>Read the node&apos;s log before you stop it.</source>
+        <translation>停止节点前，请先查看其日志。</translation>
+    </message>
+    <message>
         <source>The node&apos;s disk is nearly full.</source>
         <translation>节点的磁盘快满了。</translation>
     </message>

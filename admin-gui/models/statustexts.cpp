@@ -276,6 +276,8 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
         return {{tr("There is no leader, so web-hooks and rollouts are paused."), checkNetwork}};
     if (entry.type == StatusType::NodeDiskFailing)
         return {{tr("The node cannot write to its disk."), checkDisk}};
+    if (entry.type == StatusType::NodeFileDamaged)
+        return {{tr("The node's data file is damaged."), tr("Read the node's log before you stop it.")}};
     if (entry.type == StatusType::NodeDiskLow)
         return {{tr("The node's disk is nearly full."), checkDisk}};
     if (entry.type == StatusType::NodeDiskSlow)

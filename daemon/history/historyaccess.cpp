@@ -5,6 +5,7 @@
 
 #include "gossip/gossipservice.h"
 #include "gossip/wirecodec.h"
+#include "logging.h"
 
 #include <QMetaObject>
 
@@ -24,12 +25,13 @@ constexpr int historyIdleMs = 60'000;
 } // namespace
 
 HistoryAccess::HistoryAccess(QString dataFile, const Store &nodeStore, const GossipService &nodeGossip,
-                             PeerSecurity &security, Writer &nodeWriter)
+                             PeerSecurity &security, Writer &nodeWriter, std::atomic<bool> &isDamaged)
     : store(nodeStore)
     , gossip(nodeGossip)
     , writer(nodeWriter)
     , cluster(clusterHash(nodeGossip.view()->cluster))
     , m_dataFile(std::move(dataFile))
+    , m_isDamaged(isDamaged)
     , m_client(security, this)
     , m_idle(this)
 {
@@ -47,12 +49,22 @@ Result<HistoryReader *, StorageError> HistoryAccess::reader()
 {
     m_idle.start();
     if (!m_reader) {
-        auto opened = HistoryReader::open(m_dataFile);
+        auto opened = HistoryReader::open(m_dataFile, [this](const QString &what) { reportDamage(what); });
         if (!opened)
             return opened.error();
         m_reader = *std::move(opened);
     }
     return &*m_reader;
+}
+
+void HistoryAccess::reportDamage(const QString &what)
+{
+    if (!m_isDamaged)
+        qCCritical(lcStorage,
+                   "%ls is damaged (%ls), so this node may not start again. Check its disk, and replace the file: see "
+                   "Damage while a node runs in docs/reference/data-file.md.",
+                   qUtf16Printable(m_dataFile), qUtf16Printable(what));
+    m_isDamaged = true;
 }
 
 HistoryMembers HistoryAccess::members() const

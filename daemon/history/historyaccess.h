@@ -14,6 +14,7 @@
 #include <QString>
 #include <QTimer>
 
+#include <atomic>
 #include <functional>
 #include <optional>
 #include <vector>
@@ -43,11 +44,13 @@ public:
     static constexpr size_t maxAskedMembers = 8; ///< At once.
 
     HistoryAccess(QString dataFile, const Store &nodeStore, const GossipService &nodeGossip, PeerSecurity &security,
-                  Writer &nodeWriter);
+                  Writer &nodeWriter, std::atomic<bool> &isDamaged);
     ~HistoryAccess() override;
 
     /// Returns the reader of the data file. It is valid until control returns to the event loop.
     [[nodiscard]] Result<HistoryReader *, StorageError> reader();
+    /// Returns whether a reader has met damage since the start.
+    [[nodiscard]] bool isDamaged() const { return m_isDamaged; }
     [[nodiscard]] HistoryMembers members() const;
     /// Returns whether this node is ready, and has received the current records of a member since its start.
     [[nodiscard]] bool hasCompared() const;
@@ -63,7 +66,10 @@ public:
     const quint64 cluster; ///< clusterHash().
 
 private:
+    void reportDamage(const QString &what);
+
     const QString m_dataFile;
+    std::atomic<bool> &m_isDamaged;
     PeerClient m_client;
     std::optional<HistoryReader> m_reader; ///< Opened when it is needed.
     QTimer m_idle; ///< Ends when the history has not been read for some time.

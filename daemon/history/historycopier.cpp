@@ -172,10 +172,15 @@ void HistoryCopier::copyWanted()
         if (records.empty())
             return retryLater();
         const auto read = std::ssize(records);
+        std::vector<quint64> received; // Another member may have what this one has lost since the scan.
+        for (size_t i = 0; i < records.size(); ++i) {
+            if (records[i])
+                received.push_back(hashOfVersion(m_wanted[i]));
+        }
         std::erase(records, RecordPointer());
-        const auto stored = [this, read, count = std::ssize(records)] {
-            m_copied += count;
-            std::transform(m_wanted.begin(), m_wanted.begin() + read, std::back_inserter(m_known), hashOfVersion);
+        const auto stored = [this, read, received] {
+            m_copied += std::ssize(received);
+            std::ranges::copy(received, std::back_inserter(m_known));
             m_wanted.erase(m_wanted.begin(), m_wanted.begin() + read);
             copyWanted();
         };

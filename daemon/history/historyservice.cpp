@@ -147,18 +147,18 @@ void findPage(HistoryAccess &access, const HistoryQuery &query,
     ++wider.limit; // To find out whether there are more.
     const auto reader = access.reader();
     auto found = reader ? (*reader)->find(wider) : reader.error();
-    if (!found)
-        return answer(storageProblem(found.error()));
-    askMembers(access, wider,
-               [&access, query, answer, versions = *std::move(found)](MemberResponses &&responses) mutable {
-                   for (const auto &[response, format] : responses.contents) {
-                       if (auto others = decodeVersions(response, format))
-                           std::ranges::move(*others, std::back_inserter(versions));
-                   }
-                   HistoryPage page = mergeVersions(access, query, std::move(versions));
-                   page.hasSilentMembers = responses.hasSilentMembers;
-                   answer(std::move(page));
-               });
+    askMembers(access, wider, [&access, query, answer, own = std::move(found)](MemberResponses &&responses) mutable {
+        if (!own && responses.contents.empty())
+            return answer(storageProblem(own.error()));
+        std::vector<Version> versions = own ? std::move(*own) : std::vector<Version>();
+        for (const auto &[response, format] : responses.contents) {
+            if (auto others = decodeVersions(response, format))
+                std::ranges::move(*others, std::back_inserter(versions));
+        }
+        HistoryPage page = mergeVersions(access, query, std::move(versions));
+        page.hasSilentMembers = responses.hasSilentMembers || !own;
+        answer(std::move(page));
+    });
 }
 
 void describePage(HistoryAccess &access, const HistoryQuery &query, bool findsKeys,
@@ -197,11 +197,9 @@ void readVersionText(HistoryAccess &access, const VersionName &version,
 {
     const auto reader = access.reader();
     const auto found = reader ? (*reader)->read({&version, 1}) : reader.error();
-    if (!found)
-        return answer(storageProblem(found.error()));
-    if (!found->empty())
+    if (found && !found->empty())
         return answer(HistoryText{.record = found->front()});
-    askMembers(access, std::vector{version}, [answer, version](MemberResponses &&responses) {
+    askMembers(access, std::vector{version}, [answer, version, found](MemberResponses &&responses) {
         HistoryText text{.hasSilentMembers = responses.hasSilentMembers};
         for (const auto &[response, format] : responses.contents) {
             for (const RecordPointer &record : decodeRecords(response, format).value_or(std::vector<RecordPointer>())) {
@@ -209,6 +207,8 @@ void readVersionText(HistoryAccess &access, const VersionName &version,
                     text.record = record;
             }
         }
+        if (!found && !text.record)
+            return answer(storageProblem(found.error()));
         answer(std::move(text));
     });
 }
@@ -259,7 +259,7 @@ std::optional<QByteArray> respondFromFile(HistoryAccess &access, const QByteArra
 
 HistoryService::HistoryService(const QString &dataFile, const Store &store, const GossipService &gossip,
                                PeerSecurity &security, Writer &writer)
-    : m_access(std::make_unique<HistoryAccess>(dataFile, store, gossip, security, writer))
+    : m_access(std::make_unique<HistoryAccess>(dataFile, store, gossip, security, writer, m_isDamaged))
 {
     auto *copier = new HistoryCopier(*m_access, m_isCopied);
     m_thread.setObjectName(u"history"_s); // Becomes the thread's name.

@@ -68,6 +68,8 @@ public:
     void start();
     /// Returns whether this node has copied the history of the other members.
     [[nodiscard]] bool isCopied() const { return m_isCopied; }
+    /// Returns whether a read has met damage in the data file since the start.
+    [[nodiscard]] bool isDamaged() const { return m_isDamaged; }
 
     using Found = Result<HistoryPage, Problem>;
     /// query: without `at`.
@@ -96,6 +98,7 @@ private:
              const Work &work);
 
     std::atomic<bool> m_isCopied{false};
+    std::atomic<bool> m_isDamaged{false};
     /// The memory that the states in flight may need. It is shared, because a response may keep its state for longer.
     const std::shared_ptr<std::atomic<qint64>> m_reservedBytes = std::make_shared<std::atomic<qint64>>(0);
     QThread m_thread;

@@ -76,6 +76,8 @@ Result<SecretUses, StorageError> findRunningPins(HistoryAccess &access, const Ru
             const auto records = reader ? readRunningVersion(**reader, application, moment) : reader.error();
             if (!records)
                 return records.error();
+            if (records->empty() && access.isDamaged()) // Otherwise a secret that is in use could be destroyed.
+                return StorageError{QStringLiteral("The data file of this node is damaged: ask another node.")};
             for (const RecordPointer &record : *records) {
                 const auto rollout = record->path() == application ? std::nullopt : Rollout::parse(*record);
                 for (const auto &[name, id] :

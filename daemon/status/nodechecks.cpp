@@ -5,6 +5,7 @@
 
 #include "backup/backupservice.h"
 #include "gossip/secretkeyservice.h"
+#include "history/historyservice.h"
 #include "http/tlsserver.h"
 #include "resource/token.h"
 #include "storage/writer.h"
@@ -114,6 +115,7 @@ std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &
     addIf(writer.diskFreeBytes() < writer.statistics().fileBytes + minSpareDiskBytes, StatusType::NodeDiskLow);
     addIf(double(parts.store.size().stored) > maxStorageRatio * double(writer.maxStorage()),
           StatusType::NodeStorageFull);
+    addIf(parts.history.isDamaged(), StatusType::NodeFileDamaged);
     addIf(parts.secretKeys.lacksKeys(), StatusType::SecretsKeyMissing);
     addIf(parts.backups != nullptr && areBackupsLate(parts.backups->status(), uptimeMsOf(*self, now)),
           StatusType::BackupOld);

@@ -14,6 +14,7 @@ namespace nesoi
 {
 
 class BackupService;
+class HistoryService;
 class SecretKeyService; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class Store;
 class TlsServer;
@@ -24,6 +25,7 @@ class Writer;
 struct OwnParts {
     const Store &store;
     const Writer &writer;
+    const HistoryService &history;
     const TlsServer &tls;
     SecretKeyService &secretKeys;
     const BackupService *backups; ///< Null without --backup-dir.

@@ -61,6 +61,8 @@ constexpr auto statusTable = [] {
          "administrator must remove them on this node with nesoi members --remove ID."},
         {NodeDiskFailing, "The node {address} cannot write to its data file.",
          "Its /readyz and its log say what to do."},
+        {NodeFileDamaged, "The data file of the node {address} is damaged, so the node may not start again.",
+         "Read its log before you stop it."},
         {CertificateExpired, "The certificate of the node {address} expired at {expires} UTC.",
          "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA."},
         {SecretDestroyed, "Its version of the secret {secret} was destroyed, so no new instance can start.",

@@ -25,6 +25,7 @@ namespace
 /// many more entries.
 constexpr size_t minGrowth = 10'000;
 constexpr int maxScannedRows = 32'768; ///< At once: takes some milliseconds.
+constexpr qsizetype maxScannedBytes = qsizetype(8) * 1024 * 1024; ///< The same for the texts that a scan checks.
 
 /// Returns the byte and the mask of a path in RowFilter::bits.
 std::pair<qsizetype, char> bitOfPath(QByteArrayView path, qsizetype bytes)
@@ -92,18 +93,23 @@ bool RowFilter::selects(QByteArrayView path) const
     return (bits.at(byte) & mask) != 0;
 }
 
-HistoryReader::HistoryReader(Database &&database)
+HistoryReader::HistoryReader(Database &&database, DamageListener foundDamage)
     : m_database(std::move(database))
     , m_selectRow(m_database.handle(), (schema::selectRows + QByteArray("WHERE seq = ?1")).constData())
+    , m_foundDamage(std::move(foundDamage))
 {
 }
 
-Result<HistoryReader, StorageError> HistoryReader::open(const QString &file)
+Result<HistoryReader, StorageError> HistoryReader::open(const QString &file, DamageListener foundDamage)
 {
     auto database = Database::open(resolvedFileName(file), SQLITE_OPEN_READONLY, {});
     if (!database)
         return database.error();
-    return HistoryReader(*std::move(database));
+    HistoryReader reader(*std::move(database), std::move(foundDamage));
+    // Preparing the statement opens the write-ahead log. If that has failed, the statement would never work.
+    if (sqlite3_errcode(reader.m_database.handle()) != SQLITE_OK)
+        return reader.reportReadError();
+    return reader;
 }
 
 Result<std::vector<Version>, StorageError> HistoryReader::find(const HistoryQuery &query)
@@ -229,32 +235,36 @@ Result<RowPage, StorageError> HistoryReader::scan(const RowFilter &filter, quint
 {
     const std::optional<qint64> last = m_database.integer("SELECT max(seq) FROM log");
     if (!last)
-        return m_database.readError();
+        return reportReadError();
     RowPage page{.reached = quint64(*last), .last = quint64(*last)};
     if (filter.firstPath > filter.lastPath)
         return page;
-    Statement row(m_database.handle(),
-                  "SELECT seq, path, time, changed_at, author, replaces, kind FROM log WHERE seq > ?1 AND seq <= ?2");
+    Statement row(m_database.handle(), "SELECT seq, path, time, changed_at FROM log WHERE seq > ?1 AND seq <= ?2");
     row.bind(1, qint64(after));
     row.bind(2, *last);
+    qsizetype bytes = 0;
+    const auto add = [&](const schema::Row &whole) {
+        bytes += whole.body.size();
+        page.rows.push_back({.path = whole.path.toByteArray(),
+                             .version = {whole.time, whole.author},
+                             .replaces = whole.replaces,
+                             .isTombstone = whole.kind != qint64(Record::Kind::Value),
+                             .sequence = quint64(whole.sequence)});
+    };
     int result = row.step();
     for (int scanned = 1; result == SQLITE_ROW; result = row.step(), ++scanned) {
-        const QByteArrayView path = row.bytes(1);
-        const HybridTime time{filter.selects(path) && !isOfSecrets(path) ? quint64(row.integer(2)) : 0};
+        const HybridTime time{filter.selects(row.bytes(1)) ? quint64(row.integer(2)) : 0};
         // Refreshes of hosts are no versions.
-        if (time > filter.after && time.ticks == quint64(row.integer(3)))
-            page.rows.push_back({.path = path.toByteArray(),
-                                 .version = {time, {quint64(row.integer(4))}},
-                                 .replaces = {quint64(row.integer(5))},
-                                 .isTombstone = row.integer(6) != qint64(Record::Kind::Value),
-                                 .sequence = quint64(row.integer(0))});
-        if (scanned == maxScannedRows || page.rows.size() == maxRows) {
+        const bool isSelected = time > filter.after && time.ticks == quint64(row.integer(3));
+        if (auto error = isSelected ? visitRow(row.integer(0), add) : std::nullopt)
+            return *std::move(error);
+        if (scanned == maxScannedRows || bytes >= maxScannedBytes || page.rows.size() == maxRows) {
             page.reached = quint64(row.integer(0));
             return page;
         }
     }
     if (result != SQLITE_DONE)
-        return m_database.readError();
+        return reportReadError();
     return page;
 }
 
@@ -264,7 +274,7 @@ Result<std::vector<RecordPointer>, StorageError> HistoryReader::readRows(std::sp
     quint64 bytes = 0;
     // Otherwise SQLite would lock the file for each row.
     if (!m_database.run("BEGIN"))
-        return m_database.readError();
+        return reportReadError();
     const auto endTransaction = qScopeGuard([this] { m_database.rollBack(); });
     for (const quint64 sequence : sequences) {
         const auto record = readRecord(qint64(sequence));
@@ -278,15 +288,38 @@ Result<std::vector<RecordPointer>, StorageError> HistoryReader::readRows(std::sp
     return records;
 }
 
-/// Returns null if the row was deleted, or is that of a secret.
-Result<RecordPointer, StorageError> HistoryReader::readRecord(qint64 sequence)
+/// Calls visit unless the row was deleted, is damaged, or is that of a secret.
+std::optional<StorageError> HistoryReader::visitRow(qint64 sequence,
+                                                    const std::function<void(const schema::Row &)> &visit)
 {
     m_selectRow.bind(1, sequence);
-    const int result = m_selectRow.step();
-    const RecordPointer record(result == SQLITE_ROW ? schema::toRecord(schema::readRow(m_selectRow)) : nullptr);
-    m_selectRow.reset();
-    if (result == SQLITE_ROW || result == SQLITE_DONE)
-        return record && isOfSecrets(record->pathText()) ? RecordPointer() : record;
+    const auto reset = qScopeGuard([this] { m_selectRow.reset(); });
+    if (const int result = m_selectRow.step(); result != SQLITE_ROW)
+        return result == SQLITE_DONE ? std::nullopt : std::optional(reportReadError());
+    const schema::Row row = schema::readRow(m_selectRow);
+    const bool isIntact = schema::checksumOf(row) == row.checksum;
+    if (isIntact && !isOfSecrets(row.path))
+        visit(row);
+    if (!isIntact && m_foundDamage)
+        m_foundDamage(QStringLiteral("row %1 is corrupt").arg(sequence));
+    return std::nullopt;
+}
+
+/// Returns null for a row that visitRow() skips.
+Result<RecordPointer, StorageError> HistoryReader::readRecord(qint64 sequence)
+{
+    RecordPointer record;
+    if (auto error = visitRow(sequence, [&](const schema::Row &row) { record = RecordPointer(schema::toRecord(row)); }))
+        return *std::move(error);
+    return record;
+}
+
+/// Returns the last error of SQLite, and tells the listener if its cause is damage.
+StorageError HistoryReader::reportReadError() const
+{
+    const int code = sqlite3_errcode(m_database.handle()) & 0xff;
+    if (m_foundDamage && (code == SQLITE_CORRUPT || code == SQLITE_NOTADB))
+        m_foundDamage(QString::fromUtf8(sqlite3_errstr(code)));
     return m_database.readError();
 }
 
@@ -304,7 +337,7 @@ std::optional<StorageError> HistoryReader::updateIndex()
         dropIndex();
     const std::optional<qint64> last = m_database.integer("SELECT max(seq) FROM log");
     if (!last)
-        return m_database.readError();
+        return reportReadError();
     if (*last == m_lastSequence)
         return std::nullopt;
     const auto added = std::ssize(m_entries);
@@ -317,7 +350,7 @@ std::optional<StorageError> HistoryReader::updateIndex()
     for (; result == SQLITE_ROW; result = row.step())
         addEntry(row);
     if (result != SQLITE_DONE)
-        return m_database.readError();
+        return reportReadError();
     std::ranges::sort(m_entries.begin() + added, m_entries.end(), {}, &Entry::version);
     std::ranges::inplace_merge(m_entries, m_entries.begin() + added, {}, &Entry::version);
     if (m_lastSequence == 0)

@@ -12,12 +12,18 @@
 #include <QHash>
 #include <QString>
 
+#include <functional>
 #include <optional>
 #include <span>
 #include <vector>
 
 namespace nesoi
 {
+
+namespace schema
+{
+struct Row;
+}
 
 /// Changes which kinds of versions the paths of a HistoryQuery select.
 struct HistoryKinds {
@@ -95,6 +101,8 @@ struct RowPage {
 /// made when find() or read() needs it, and continued at later calls. dropIndex() frees its memory. scan() and
 /// readRows() need no index, and do a bounded amount of work.
 ///
+/// It returns nothing from a row whose checksum is wrong. Such a row counts as deleted, so callers ask other members.
+///
 /// Threads: one at a time.
 class HistoryReader
 {
@@ -102,8 +110,11 @@ public:
     static constexpr size_t maxRows = 4096; ///< That scan() and readRows() return.
     static constexpr quint64 maxTextBytes = 1024 * 1024; ///< readRows() stops when it has this many.
 
+    /// Called whenever a read meets damage, with a phrase that says where.
+    using DamageListener = std::function<void(const QString &what)>;
+
     /// The file must be open in this process: SqliteLog checks it.
-    [[nodiscard]] static Result<HistoryReader, StorageError> open(const QString &file);
+    [[nodiscard]] static Result<HistoryReader, StorageError> open(const QString &file, DamageListener foundDamage = {});
 
     /// Returns the selected versions without their texts, in any order. Further versions of the same resources are
     /// among them if relateVersions() needs them.
@@ -127,16 +138,20 @@ private:
         bool isMadeByHost; ///< It changes a host, and has no reason.
     };
 
-    explicit HistoryReader(Database &&database);
+    HistoryReader(Database &&database, DamageListener foundDamage);
+    [[nodiscard]] StorageError reportReadError() const;
     [[nodiscard]] std::optional<StorageError> updateIndex();
     void addEntry(const Statement &row);
     [[nodiscard]] std::vector<size_t> choosePage(const HistoryQuery &query, size_t &end) const;
     [[nodiscard]] std::optional<size_t> replacedBy(const Entry &entry, HybridTime replaces) const;
     [[nodiscard]] std::vector<size_t> chooseAt(const HistoryQuery &query) const;
+    [[nodiscard]] std::optional<StorageError> visitRow(qint64 sequence,
+                                                       const std::function<void(const schema::Row &)> &visit);
     [[nodiscard]] Result<RecordPointer, StorageError> readRecord(qint64 sequence);
 
     Database m_database;
     Statement m_selectRow;
+    DamageListener m_foundDamage;
     std::vector<Entry> m_entries; ///< All versions in the file, the oldest first.
     std::vector<ResourcePath> m_paths;
     QHash<ResourcePath, quint32> m_pathIndexes;

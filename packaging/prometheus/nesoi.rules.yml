@@ -81,6 +81,14 @@ groups:
           summary: "{{ $labels.instance }} cannot write to its data file, and serves stale data."
           description: Its /readyz and its log say what to do.
 
+      - alert: NesoiDataFileDamaged
+        expr: max by (job, cluster) (nesoi_status_entries{type="node-file-damaged"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Nodes with a damaged data file in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Read the logs of these nodes before you stop them.
+
       # An upgrade needs room for a copy of the data file.
       - alert: NesoiDiskAlmostFull
         expr: nesoi_disk_free_bytes < nesoi_log_file_bytes + 256 * 1024 * 1024

@@ -23,6 +23,7 @@ STATUS_ALERTS = {
     "floor-holding": ("NesoiFloorHolding", "Services below their floor"),
     "hosts-missing": ("NesoiHostsMissing", "Services whose hosts have not returned after a restore"),
     "service-down": ("NesoiServiceDown", "Services without a usable host"),
+    "node-file-damaged": ("NesoiDataFileDamaged", "Nodes with a damaged data file"),
     "certificate-expired": ("NesoiCertificateExpired", "Expired certificates"),
     "service-unhealthy": ("NesoiServiceUnhealthy", "Services without a healthy instance"),
     "secret-destroyed": ("NesoiSecretDestroyed", "Applications with a destroyed secret"),

@@ -24,6 +24,7 @@ enum class StatusType : std::uint8_t {
     NodeDead,
     NodeCutOff,
     NodeDiskFailing,
+    NodeFileDamaged,
     CertificateExpired,
     SecretDestroyed,
     TokenRefused,
