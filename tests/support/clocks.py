@@ -5,6 +5,7 @@
 
 import atexit
 import functools
+import mmap
 import os
 import subprocess
 from pathlib import Path
@@ -32,3 +33,18 @@ def clock_ahead(seconds: int) -> dict[str, str]:
 def fast_clock(factor: int) -> dict[str, str]:
     """The environment of a process whose clocks and timers all run faster."""
     return clock_ahead(0) | {"FAKETIME": f"+0 x{factor}", "FAKETIME_DONT_FAKE_MONOTONIC": "0"}
+
+
+class JumpingClock:
+    """Lets time pass at once for the processes that have `environment`, also on their monotonic clocks. Needs gcc."""
+
+    def __init__(self, folder: Path):
+        source, library = Path(__file__).parent / "programs/jumpingclock.c", folder / "jumpingclock.so"
+        subprocess.run(["gcc", "-shared", "-fPIC", "-o", library, source], check=True)
+        self._file = folder / "jumpingclock"
+        self._file.write_bytes(bytes(8))
+        self.environment = {"LD_PRELOAD": str(library), "JUMPING_CLOCK": str(self._file)}
+
+    def advance(self, seconds: int) -> None:
+        with self._file.open("r+b") as file, mmap.mmap(file.fileno(), 0) as memory:
+            memoryview(memory).cast("q")[0] += seconds

@@ -98,6 +98,7 @@ NEEDS = PLAIN_NEEDS | {
     "eventsource": _file("node-eventsource", "share/nodejs/eventsource"),
     "faketime": _commands("faketime", "faketime"),
     "fish": _commands("fish", "fish"),
+    "gcc": _file("gcc", "bin/gcc"),
     "haproxy": _commands("haproxy", "haproxy"),
     "ip": _commands("iproute2", "ip"),
     "java": _commands("default-jdk-headless", "java", "javac"),
