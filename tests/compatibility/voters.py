@@ -1,0 +1,87 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Declared voters beside a release that does not know them."""
+
+from support.namespaces.cluster import Cluster
+from support.namespaces.node import Node
+from support.patience import eventually
+
+from .contents import Contents
+from .data_files import go_back
+from .releases import Build, ReleaseTest, for_each_release, run
+
+
+class Voters(ReleaseTest):
+    @for_each_release(lambda release: release.can_join_present_nodes and release.level <= 3)
+    def test_they_need_new_nodes(self, release: Build):
+        with self.cluster(release, 4, has_key=True) as cluster:
+            *new, old = cluster.nodes
+            for node in new:
+                self.restart(self.present, node)
+            cluster.await_meeting()
+            for query in "", "?force=true":
+                answer = new[0].ask("PUT", f"/cluster/voters{query}", {"voters": [node.id for node in new]})
+                self.assertIn(b"problem:old-member", answer.body)
+            for node in new[0], old:
+                result = run(*self.client_command(self.present, node, "voters", "set"))
+                self.assertEqual(result.returncode, 1)
+                self.assertRegex(result.stderr, "(?i)upgrade")
+            self._await_voters(new, [])
+
+            self.restart(self.present, old)
+            self._declare(cluster)
+            if release.has_client:
+                self.assertEqual(self.nesoi(release, old, "members").count("alive"), 4)
+
+    @for_each_release(lambda release: release.level == 3)
+    def test_nodes_go_back_after_unset_and_return(self, release: Build):
+        with self.cluster(release, 3, has_key=True) as cluster:
+            contents = Contents(self, cluster).fill()
+            self._roll(self.present, cluster, contents)
+            self._declare(cluster)
+            self.nesoi(self.present, cluster.nodes[0], "voters", "unset")
+            self._roll(release, cluster, contents)
+            self._roll(self.present, cluster, contents)
+            self._await_voters(cluster.nodes, [])
+            self._declare(cluster)
+
+    @for_each_release(lambda release: release.level == 3)
+    def test_without_unset_the_list_lasts_until_all_nodes_have_gone_back(self, release: Build):
+        with self.cluster(release, 3, has_key=True) as cluster:
+            contents = Contents(self, cluster).fill()
+            self._roll(self.present, cluster, contents)
+            self._declare(cluster)
+            for node in cluster.nodes[1:]:
+                go_back(self, release, node)
+            self._roll(self.present, cluster, contents)
+            self._await_voters(cluster.nodes, [node.id for node in cluster.nodes])
+
+            self._roll(release, cluster, contents)
+            self._roll(self.present, cluster, contents)
+            self._await_voters(cluster.nodes, [])
+            self._declare(cluster)
+
+    def _roll(self, build: Build, cluster: Cluster, contents: Contents) -> None:
+        """Gives one node after the other this build. After each step, all nodes have a majority."""
+        for node in cluster.nodes:
+            if build is self.present:
+                self.restart(build, node)
+            else:
+                go_back(self, build, node)
+            cluster.await_meeting()
+            contents.check(node)
+            for other in cluster.nodes:
+                eventually(f"{other} has a majority", lambda: not other.view()["cut_off"])
+                other.put("/app/probe/config?copies=majority", str(other.rounds()).encode())
+                self.assertEqual(other.metric('nesoi_gossip_refused_total{reason="malformed"}'), 0)
+
+    def _declare(self, cluster: Cluster) -> None:
+        cluster.await_meeting()
+        self.nesoi(self.present, cluster.nodes[0], "voters", "set")
+        self._await_voters(cluster.nodes, [node.id for node in cluster.nodes])
+
+    def _await_voters(self, nodes: list[Node], ids: list[str]) -> None:
+        for node in nodes:
+            self.await_equal(f"the voters of {node}", lambda: sorted(node.view()["voters"]), sorted(ids))
+            eventually("the change is complete", lambda: not node.view()["voters_changing"])
