@@ -7,6 +7,7 @@ The last bold text before a block says where it runs. A console block is run, an
 block is written to the file that the text before it names last: appended after "add this to", otherwise as the whole
 file."""
 
+import json
 import re
 import unittest
 from contextlib import suppress
@@ -64,10 +65,10 @@ def parse_steps() -> list[Step]:
 
 
 class Checklist(unittest.TestCase):
-    def test_it_takes_eleven_commands_as_the_page_says(self):
+    def test_it_takes_twelve_commands_as_the_page_says(self):
         counted = [step.command for step in parse_steps()
                    if step.section not in OTHER_SECTIONS and not re.match(UNCOUNTED, step.command)]
-        self.assertEqual(len(counted), 11, counted)
+        self.assertEqual(len(counted), 12, counted)
         self.assertNotRegex("\n".join(counted), ";|&&")
         self.assertNotIn("openssl", PAGE.read_text("utf-8"))
 
@@ -85,6 +86,7 @@ class Checklist(unittest.TestCase):
             self.check_discovery(first, prometheus)
             self.check_repetition(first)
             self.check_new_node(fourth, nodes)
+            self.check_voters(first, nodes)
             last.follow(first)
             self.assertEqual(first.run("grep -rl 'PRIVATE KEY' --exclude-dir=.ssh --exclude='*.deb' . || true"), "")
             self.check_manual(first)
@@ -154,6 +156,11 @@ class Checklist(unittest.TestCase):
         new.run("sudo systemctl start nesoid")
         self.assertIn('"name": "oncall"', nodes[0].run(curl))
         self.assertIn("The keys in /etc/nesoi stay", new.run("sudo dpkg --purge nesoid"))
+
+    def check_voters(self, first: Machine, nodes: list[Machine]):
+        members = json.loads(first.run("nesoi members --json"))["members"]
+        self.assertCountEqual([member["address"] for member in members if member["voter"]],
+                              [f"{node.address}:6553" for node in nodes])
 
     def check_manual(self, machine: Machine):
         """Each package has the manual with all that it links to, and the pages at their paths in release 0.2.0."""

@@ -26,7 +26,7 @@ from support.namespaces import network
 from support.needs import needs
 from support.patience import PATIENCE, eventually
 from support.processes import clean_environment
-from support.recipes import ROOT, RecipeTest, program
+from support.recipes import ROOT, RecipeTest, program, recipe
 
 Objects = Mapping[tuple[str, str], dict]  # Objects of Kubernetes, by kind and name
 
@@ -216,7 +216,8 @@ class PodTest(RecipeTest):
     def make_certificate(self) -> str:
         """Writes cert.pem and key.pem. Returns the certificate."""
         subprocess.run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=nesoi "
-                       "-keyout key.pem -out cert.pem".split(), cwd=self.folder, check=True, capture_output=True)
+                       "-addext subjectAltName=DNS:nesoi,DNS:localhost -keyout key.pem -out cert.pem".split(),
+                       cwd=self.folder, check=True, capture_output=True)
         return (self.folder / "cert.pem").read_text()
 
     def await_cluster(self, pods: Iterable[Pod]) -> set[str]:
@@ -233,6 +234,17 @@ class PodTest(RecipeTest):
             return live == [wanted] * len(pods) and {view["leader"] for view in views} in [{id} for id in wanted]
         eventually("the pods are one cluster", agree)
         return set(wanted)
+
+    def declare_voters(self, pods: Iterable[Pod], options: str = "") -> None:
+        """Follows the manual in the network of a pod, which is where `kubectl port-forward` leads."""
+        pods = list(pods)
+        ids = self.await_cluster(pods)
+        commands = recipe("operating/kubernetes.md", "Declare the voters", "nesoi voters", {" set": f" set {options}"})
+        path = f"{self.nesoid.parent}:{self.nesoi.parent}:{os.environ['PATH']}"
+        subprocess.run(pods[0].host.command("sh", "-ec", commands), cwd=self.folder, check=True, timeout=PATIENCE,
+                       env=clean_environment({"PATH": path}))
+        for pod in pods:
+            eventually(f"{pod.name} has the voters", lambda: set(pod.get("/cluster")["voters"]) == ids)
 
     def add_hosts(self, pod: Pod, count: int) -> dict:
         """Gives the service shop this number of hosts. Returns them."""

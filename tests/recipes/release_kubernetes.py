@@ -20,6 +20,7 @@ from .kubelet import Pod, PodTest, by_kind_and_name
 
 UPGRADE = recipe("operating/kubernetes.md", "Upgrade", "kubectl")
 SET_CERTIFICATE = recipe("operating/kubernetes.md", "HTTPS", "kubectl")
+HTTPS_OPTIONS = "--node https://localhost:6553 --ca cert.pem"
 CONTROLLERS = "statefulset,disruption,endpoint,serviceaccount,pvc-protection"
 
 
@@ -156,6 +157,7 @@ class Manual(PodTest):
         self.customize(recipe("operating/kubernetes.md", "Install", "images", {"REGISTRY": "registry.example"}))
         self.follow(recipe("operating/kubernetes.md", "Install", "kubectl"))
         ids = self.await_service(3)
+        self.declare_voters(self.pods.values())
         self.kubectl("apply", "-k", "packaging/kubernetes", "--dry-run=server", "--validate=strict",
                      "--warnings-as-errors")
         self.assertIn("violates PodSecurity", self.try_kubectl("run", "unrestricted", "--image=none").stderr)
@@ -176,6 +178,7 @@ class Manual(PodTest):
         # With the evicted node, two are down.
         self.follow(recipe("operating/kubernetes.md", "Replace a volume", "kubectl"))
         self.assertEqual(len(self.await_service(3) & ids), 2)
+        self.declare_voters(self.pods.values())
         self.await_hosts(self.pods.values(), hosts)
 
         certificate = self.make_certificate()
@@ -184,6 +187,7 @@ class Manual(PodTest):
         self.customize(recipe("operating/kubernetes.md", "Change the number of nodes", "replicas"))
         self.follow(UPGRADE)
         self.await_service(4)
+        self.declare_voters(self.pods.values(), HTTPS_OPTIONS)
         self.await_hosts(self.pods.values(), hosts)
         self.assertEqual({pod.certificate() for pod in self.pods.values()}, {certificate})
         certificate = self.make_certificate()
@@ -194,5 +198,6 @@ class Manual(PodTest):
         self.kustomization.write_text(self.kustomization.read_text().replace("count: 4", "count: 3"))
         self.follow(UPGRADE)
         self.await_service(3)
+        self.declare_voters(self.pods.values(), HTTPS_OPTIONS)
         for pod in self.pods.values():
             eventually("the pod has left", lambda: pod.get("/cluster")["majority"] == 2)

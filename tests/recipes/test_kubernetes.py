@@ -7,6 +7,7 @@
 import base64
 import contextlib
 import os
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -90,6 +91,25 @@ class Pods(PodTest):
         self.assertLess(self.await_cluster(pods), ids)
         self.assertFalse(pods[0].get("/cluster")["cut_off"])
         self.await_hosts(pods, self.add_hosts(pods[1], len(hosts) + 1))
+
+    def test_votes_stay_with_the_volumes_until_they_are_handed_over(self):
+        pods = self.start(10, 11, 12)
+        self.publish(pods)
+        self.declare_voters(pods)
+        ids = self.await_cluster(pods)
+        del self.objects["ConfigMap", "nesoi-begin"]
+        for pod in pods:
+            pod.delete()
+        shutil.rmtree(self.folder / "data-0")
+        pods = self.start(11, 20, 10)
+        self.publish(pods)
+        self.await_cluster(pods)
+        self.assertEqual(set(pods[0].get("/cluster")["voters"]), ids)
+
+        self.declare_voters(pods)
+        pods.pop().delete(is_crash=True)
+        self.await_cluster(pods)
+        self.assertEqual(pods[0].request("PUT", "/app/shop/config?copies=majority", {"pool": 1})[0], 201)
 
     def test_only_the_first_pod_begins_a_cluster_and_only_once(self):
         pods = self.start(10, 11, 12)
