@@ -76,6 +76,8 @@ std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now)
             entries.push_back(entryAbout(member, StatusType::NodeDead));
         if (member.state == MemberState::Left)
             entries.push_back(entryAbout(member, StatusType::NodeLeft));
+        if (!member.isLive() && view.voters.contains(member.id))
+            entries.back().details[u"voter"] = true;
         if (!member.isLive())
             continue;
         if (member.state == MemberState::Suspect)

@@ -220,6 +220,9 @@ StatusWording wordingOf(const StatusEntry &entry)
     if (entry.type == StatusType::NodeCutOff && count(u"voters") > 0)
         traits.nextStep = "Check the voters, the network and the cluster key. If most voters are lost for good, an "
                           "administrator must make sure that they stay off, and run nesoi voters set --force.";
+    if (entry.details.contains(u"voter"))
+        traits.nextStep = "Start it, or check the network: it counts for the majority. If it will not return, an "
+                          "administrator must run nesoi voters set while at least three nodes are ready.";
     if (entry.type == StatusType::RolloutWaiting && count(u"approved") >= count(u"approvals"))
         traits.nextStep = "It waits for its metric, its instances or a rollback. Follow it with nesoi rollout {path}.";
     if (entry.type == StatusType::VersionRefused && count(u"held_back") > 0)

@@ -204,12 +204,15 @@ QByteArray toCheckedText(const Voters &voters)
     return bytes.toHex() + ' ' + QByteArray::number(quint64(crc(0, bytes)), 16);
 }
 
+/// A damaged text gives a voter that does not exist. So the node is cut off until it gets a real list, which is later.
 Voters votersFromCheckedText(const QByteArray &text)
 {
+    if (text.isEmpty())
+        return {};
     const QByteArray bytes = QByteArray::fromHex(text.left(text.indexOf(' ')));
     Decoder in(bytes);
     const Voters voters = decodeVoters(in);
-    return toCheckedText(voters) == text ? voters : Voters();
+    return toCheckedText(voters) == text ? voters : Voters({{.edition = 1, .ids = {NodeId{1}}}});
 }
 
 /// The columns of the table checkpoint between hook and others.

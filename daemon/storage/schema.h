@@ -53,7 +53,7 @@ struct Meta {
 [[nodiscard]] std::vector<NetworkAddress> readMembers(Database &database);
 [[nodiscard]] bool writeMembers(Database &database, const std::vector<NetworkAddress> &members);
 
-/// Reads the tables roster and standing. Invalid rows and damaged voters are ignored, and gossip corrects the rest.
+/// Reads the tables roster and standing. Invalid rows are ignored, and gossip corrects the rest.
 [[nodiscard]] Roster readRoster(Database &database);
 /// Replaces their content, in the open transaction.
 [[nodiscard]] bool writeRoster(Database &database, const Roster &roster);

@@ -4,9 +4,10 @@
 """Clusters with declared voters."""
 
 import json
+import sqlite3
 import subprocess
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 
 from support.clocks import JumpingClock
 from support.namespaces.cluster import Cluster
@@ -120,6 +121,22 @@ class OneMajority(VoterScenario):
             self.assertEqual(first.state_of(lost_id), "dead")
             self.assertEqual(second.stop(), 0)
             self.await_minority(first)
+
+    def test_a_damaged_list_makes_no_majority_and_does_not_spread(self):
+        with self.three_voters() as cluster:
+            *others, damaged = cluster.nodes
+            ids = ids_of(cluster.nodes)
+            for node in others:
+                self.assertEqual(node.stop(), 0)
+            eventually("the advice for a stopped voter", lambda: "it counts for the majority" in self.status(damaged))
+            self.assertEqual(damaged.stop(), 0)
+            with closing(sqlite3.connect(damaged.data_file)) as file, file:
+                file.execute("UPDATE roster SET version = replace(version, ?, ?)", (ids[0], "0" * 15 + "7"))
+            damaged.start(FAST_GOSSIP)
+            self.await_minority(damaged)
+            for node in others:
+                node.start(FAST_GOSSIP)
+            await_voters(cluster.nodes, ids)
 
     def test_a_copied_data_file_has_no_second_vote(self):
         with self.three_voters() as cluster:
