@@ -92,6 +92,10 @@ void noteRemovedNodes(Nodes &nodes)
             node.at("state").text != "left" && addresses.insert(address).second)
             list += (list.empty() ? "" : ", ") + address;
     }
+    const auto note = [&list](const std::string &url) {
+        log("Note: the context includes " + url + ", which seems to be a removed or stopped node. The cluster has "
+            + list + ". If that node is gone for good, correct `nodes` in this context and in your own.");
+    };
     std::list<HttpTransfer> probes;
     for (const std::string &url : nodes.urls) {
         const std::string shown = withoutPassword(url);
@@ -103,11 +107,9 @@ void noteRemovedNodes(Nodes &nodes)
         request.url = shown;
         request.purpose = HttpRequest::Purpose::Connect;
         request.timeout = std::chrono::seconds(2);
-        probes.emplace_back(loop).send(std::move(request), [shown, &list](const HttpResponse &response) {
+        probes.emplace_back(loop).send(std::move(request), [shown, &note](const HttpResponse &response) {
             if (!response.error.empty())
-                log("Note: the context includes " + shown
-                    + ", which seems to be a removed or stopped node. The cluster has " + list
-                    + ". If that node is gone for good, correct `nodes` in this context and in your own.");
+                note(shown);
         });
     }
     while (std::ranges::any_of(probes, &HttpTransfer::isInFlight))
