@@ -3,9 +3,11 @@
 
 add_library(nesoi-simulation STATIC
     approvalchecker.cpp
+    clockchecker.cpp
     cluster.cpp
     curveplot.cpp
     cutoffchecker.cpp
+    electorate.cpp
     eventstreamclient.cpp
     expirychecker.cpp
     faultinjector.cpp
@@ -16,6 +18,7 @@ add_library(nesoi-simulation STATIC
     keepalivechecker.cpp
     leaderwork.cpp
     linkchecker.cpp
+    links.cpp
     liveclients.cpp
     longpollclient.cpp
     majoritychecker.cpp
@@ -26,6 +29,7 @@ add_library(nesoi-simulation STATIC
     receivers.cpp
     revertchecker.cpp
     rolloutchecker.cpp
+    schedulefile.cpp
     simulatedhooks.cpp
     simulatedinstance.cpp
     simulatedlive.cpp
@@ -39,10 +43,12 @@ add_library(nesoi-simulation STATIC
     simulatedwrites.cpp
     simulation.cpp
     sitechecker.cpp
+    splitbrainchecker.cpp
     statereporter.cpp
     timeline.cpp
     tokenclients.cpp
     tracelog.cpp
+    voteroperator.cpp
     workload.cpp
     writechecker.cpp
 )
@@ -66,6 +72,7 @@ nesoi_tests(simulation nesoi-system-simulation)
 set_tests_properties(tst_simulation tst_simulatedreverts PROPERTIES TIMEOUT 1800) # For sanitizers
 
 foreach(program nesoi-sim ${test_programs})
+    target_compile_definitions(${program} PRIVATE SCHEDULES_DIR="${CMAKE_CURRENT_SOURCE_DIR}/schedules")
     nesoi_optimize(${program}) # The linker prefers the program's copies of inline functions.
     if(NESOI_MIMALLOC AND NOT NESOI_SANITIZE)
         target_link_libraries(${program} PRIVATE mimalloc)

@@ -76,6 +76,7 @@ Cluster::Cluster(ClusterSettings settings)
     m_world.bufferedEvents = settings.bufferedEvents;
     m_world.mutant = settings.mutant;
     m_world.upgradeChance = settings.upgradeChance;
+    m_world.beginAlone = settings.beginAlone;
     m_world.nodeAt = [this](int number) { return number < size() && node(number).isUp() ? &node(number) : nullptr; };
     m_world.dropped = [](const SimulatedNode &, const RecordPointer &) {};
     for (int i = 0; i < std::min(settings.nodes, seedNodes); ++i)
@@ -108,6 +109,16 @@ std::vector<SimulatedNode *> Cluster::live() const
             live.push_back(node.get());
     }
     return live;
+}
+
+std::vector<SimulatedNode *> Cluster::remaining() const
+{
+    std::vector<SimulatedNode *> remaining;
+    for (const auto &node : m_nodes) {
+        if (!isRetired(node->number()))
+            remaining.push_back(node.get());
+    }
+    return remaining;
 }
 
 SimulatedNode *Cluster::anyLive()

@@ -6,6 +6,7 @@
 #include "simulatednode.h"
 
 #include <memory>
+#include <set>
 #include <vector>
 
 namespace nesoi::simulation
@@ -22,6 +23,7 @@ struct ClusterSettings {
     TraceLog::Listener trace{};
     std::vector<int> levels{currentLevel}; ///< Of the nodes by their number. The list repeats.
     double upgradeChance = 0; ///< World::upgradeChance.
+    BeginAlone beginAlone = BeginAlone::IfEmpty;
 };
 
 /// Nodes on a virtual network, all of them started. The first ones have established, empty data files.
@@ -41,6 +43,10 @@ public:
     [[nodiscard]] SimulatedNode &node(int number) { return *m_nodes[static_cast<size_t>(number)]; }
     [[nodiscard]] int size() const { return static_cast<int>(m_nodes.size()); }
     [[nodiscard]] std::vector<SimulatedNode *> live() const;
+    /// Returns the nodes that are up or will come back.
+    [[nodiscard]] std::vector<SimulatedNode *> remaining() const;
+    void retire(int number) { m_retired.insert(number); } ///< The node has left for good.
+    [[nodiscard]] bool isRetired(int number) const { return m_retired.contains(number); }
     [[nodiscard]] SimulatedNode *anyLive(); ///< Returns a random node that serves clients, or null if there is none.
     [[nodiscard]] SimulatedNode *leader() const; ///< One of them if there are several; null if there is none.
 
@@ -77,6 +83,7 @@ private:
     ExpiryChecker m_deaths;
     World m_world;
     std::vector<std::unique_ptr<SimulatedNode>> m_nodes;
+    std::set<int> m_retired;
 };
 
 } // namespace nesoi::simulation

@@ -49,6 +49,16 @@ std::map<QByteArray, RecordVersion> hostsOfAllOthers(const SimulatedNode &node, 
     return hosts;
 }
 
+NodeIds liveMembersOf(const SimulatedNode &node)
+{
+    NodeIds live;
+    for (const Member &member : node.gossip().members(node.monotonicNow())) {
+        if (member.isLive())
+            live.insert(member.id);
+    }
+    return live;
+}
+
 } // namespace
 
 CutOffChecker::CutOffChecker(const Timeline &timeline, WriteChecker &writeChecker)
@@ -72,7 +82,7 @@ void CutOffChecker::received(const SimulatedNode &node, const QByteArray &datagr
         return;
     State &state = stateOf(node);
     // A node starts cut off, and this datagram may end that before its first tick.
-    if (!state.hasTicked && node.level() != oldLevel && node.gossip().isCutOff())
+    if (!state.hasTicked && node.level() != oldLevel && !node.claimsMajority())
         state.cutAt = state.cutAt.value_or(m_timeline.now());
     state.heardAt[qFromBigEndian<quint64>(datagram.constData() + senderOffset)] = m_timeline.now();
 }
@@ -83,35 +93,35 @@ void CutOffChecker::ticked(const SimulatedNode &node)
         return;
     const VirtualTime now = m_timeline.now();
     State &state = stateOf(node);
-    const int majority = node.gossip().majority();
     const ExpiryHorizon horizon = node.gossip().expiryHorizon();
-    state.isCutOff = node.gossip().isCutOff();
+    const bool claimsMajority = node.claimsMajority();
     state.hasTicked = true;
-    if (majority == 1)
+    if (node.mayBeMajority({node.id()}))
         state.aloneAt = now;
     if (horizon.isHeld)
         state.heldAt = now;
-    if (state.isCutOff) {
+    if (!claimsMajority) {
         state.cutAt = state.cutAt.value_or(now);
         state.lastCutOff = now;
-        state.majority = majority;
+        state.minority = liveMembersOf(node);
         if (now >= state.latest.at + second)
             state.missed
                 = std::exchange(state.latest, {now, hostsOfAllOthers(node, m_running()), livesOf(m_running())});
     }
-    state.needsOthers = state.isCutOff || (state.needsOthers && majority >= state.majority);
+    if (claimsMajority && !state.minority.empty() && node.mayBeMajority(state.minority))
+        state.minority.clear();
     if (horizon.isHeld && now - state.cutAt.value_or(0) > node.world().gossip.holdMs * millisecond + cutOffTolerance)
         m_writeChecker.violated(node.name() + " holds back expiries for too long");
     if (!horizon.isHeld && horizon.untilUs < node.toSteady(now - cutDetectionTime - cutOffTolerance))
         m_writeChecker.violated(node.name() + " is not cut off, and waits for a majority for too long");
-    if (majority < state.majority || (state.cutAt && !mustHold(node, state)))
+    if (state.minority.empty() || (state.cutAt && !mustHold(node, state)))
         state.missed = state.latest = {}; // Perhaps no member has come back, or the time is over.
     // A node that comes and goes again may be the one with which this node has a majority and compares.
     for (State::Others *others : {&state.latest, &state.missed}) {
         if (!others->hosts.empty() && others->lives != livesOf(m_running()))
             others->hosts.clear();
     }
-    if (!state.isCutOff && !horizon.isHeld)
+    if (claimsMajority && !horizon.isHeld)
         state.cutAt.reset();
 }
 
@@ -132,7 +142,7 @@ void CutOffChecker::died(const SimulatedNode &node, const Record &host, std::opt
         checkConfirmed(node, host, *due);
     if (state.cutAt && now - *state.cutAt < cutOffTolerance)
         return;
-    if (node.gossip().isCutOff() && mustHold(node, state))
+    if (!node.claimsMajority() && mustHold(node, state))
         violated(node, host, "while it is cut off");
     const auto missed = state.missed.hosts.find(host.path().text());
     if (missed != state.missed.hosts.end() && missed->second > host.version()
@@ -147,8 +157,12 @@ void CutOffChecker::checkConfirmed(const SimulatedNode &node, const Record &host
     const VirtualTime since = due - cutOffTolerance;
     if (since < std::max({state.aloneAt, state.heldAt, m_timeline.now() - cutDetectionTime}))
         return;
-    const auto heard = std::ranges::count_if(state.heardAt, [since](const auto &one) { return one.second >= since; });
-    if (heard + 1 < node.gossip().majority())
+    NodeIds heard{node.id()};
+    for (const auto &[sender, at] : state.heardAt) {
+        if (at >= since)
+            heard.insert({sender});
+    }
+    if (!node.mayBeMajority(heard))
         violated(node, host, "without having heard from a majority");
 }
 
@@ -156,9 +170,9 @@ void CutOffChecker::reaped(const SimulatedNode &node, const Record &host)
 {
     const State &state = stateOf(node);
     const QByteArray what = node.name() + " deletes " + WriteChecker::toText(host);
-    if (node.gossip().isCutOff())
+    if (!node.claimsMajority())
         m_writeChecker.violated(what + " while it is cut off");
-    else if (state.needsOthers && node.gossip().majority() >= state.majority
+    else if (!state.minority.empty() && !node.mayBeMajority(state.minority)
              && m_timeline.now() - state.lastCutOff < timeBeforeReaping)
         m_writeChecker.violated(what + " right after a cut");
 }

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "electorate.h"
 #include "store/record.h"
 #include "timeline.h"
 #include "writechecker.h"
@@ -46,14 +47,12 @@ private:
         quint64 life = 0;
         NodeId id{};
         std::map<quint64, VirtualTime> heardAt{}; ///< By the id of the sender.
-        VirtualTime aloneAt = 0; ///< When it was last a majority of one.
+        VirtualTime aloneAt = 0; ///< When it may last have been a majority of one.
         VirtualTime heldAt = 0;
         std::optional<VirtualTime> cutAt{}; ///< Until it has caught up.
         bool hasTicked = false;
-        bool isCutOff = false;
         VirtualTime lastCutOff = 0;
-        int majority = 0; ///< When it was last cut off.
-        bool needsOthers = false; ///< The majority has not become smaller since then.
+        NodeIds minority{}; ///< The members with which it was last cut off. Empty once they may be a majority.
         struct Others {
             VirtualTime at = 0;
             std::map<QByteArray, RecordVersion> hosts{}; ///< The versions that all other nodes had at least.

@@ -4,6 +4,7 @@
 #include "faultinjector.h"
 
 #include <algorithm>
+#include <set>
 
 namespace nesoi::simulation
 {
@@ -21,6 +22,7 @@ constexpr VirtualTime year = 365 * 24 * 60 * minute;
 FaultInjector::FaultInjector(Cluster &cluster, Faults faults)
     : m_cluster(cluster)
     , m_random(cluster.random().split())
+    , m_healingRandom(m_random.split())
     , m_faults(faults)
 {
     for (const FaultName &each : faultNames) {
@@ -31,22 +33,30 @@ FaultInjector::FaultInjector(Cluster &cluster, Faults faults)
         = [this](const SimulatedNode &node, const RecordPointer &tombstone) { dropped(node, tombstone); };
 }
 
-void FaultInjector::start()
+void FaultInjector::start(const std::optional<Schedule> &schedule)
 {
     watchContacts();
     watchForTotalLoss(0);
     if (m_faults.testFlag(Fault::WrongClock))
         breakClock();
-    if (m_kinds.empty())
-        return;
     if (m_faults.testFlag(Fault::Backup))
         takeBackups();
-    later(5 * second, [this] { injectOne(); });
+    if (schedule) {
+        for (const ScheduledFault &step : *schedule)
+            later(step.at - m_cluster.timeline().now(), [this, step] { inject(step); });
+        return;
+    }
+    // The odd times keep these apart from periodic events, so that a replay has the same order.
+    if (!m_kinds.empty())
+        later(5 * second + 1, [this] { injectOne(); });
+    if (m_operator)
+        later(m_random.between(5 * second, 20 * second), [this] { changeVoters(); });
 }
 
 void FaultInjector::later(VirtualTime delay, std::function<void()> event)
 {
-    m_cluster.timeline().after(delay, [this, event = std::move(event)] {
+    m_cluster.timeline().after(delay, [this, random = m_random.split(), event = std::move(event)] {
+        m_random = random;
         if (!m_healed)
             event();
     });
@@ -54,11 +64,18 @@ void FaultInjector::later(VirtualTime delay, std::function<void()> event)
 
 void FaultInjector::injectOne()
 {
-    inject(m_kinds[m_random.below(m_kinds.size())]);
     later(m_random.between(500 * millisecond, 6 * second), [this] { injectOne(); });
+    chooseNodeFor(m_kinds[m_random.below(m_kinds.size())]);
 }
 
-void FaultInjector::inject(Fault fault)
+/// Some changes follow each other faster than a datagram travels.
+void FaultInjector::changeVoters()
+{
+    later(m_random.between(1, m_random.chance(0.3) ? 100 : 15 * second), [this] { changeVoters(); });
+    chooseNodeFor(std::nullopt);
+}
+
+void FaultInjector::chooseNodeFor(std::optional<Fault> fault)
 {
     const auto nodes = m_cluster.live();
     const bool fewLeft = nodes.size() * 2 <= static_cast<size_t>(m_cluster.size());
@@ -66,7 +83,20 @@ void FaultInjector::inject(Fault fault)
         return;
     SimulatedNode *leader = m_cluster.leader();
     SimulatedNode &node = leader && m_random.chance(0.3) ? *leader : *nodes[m_random.below(nodes.size())];
-    switch (fault) {
+    inject(
+        {.at = m_cluster.timeline().now(), .fault = fault, .node = node.number(), .seed = m_random.below(1'000'000)});
+}
+
+void FaultInjector::inject(const ScheduledFault &step)
+{
+    if (!m_cluster.world().nodeAt(step.node) || (!step.fault && !m_operator))
+        return;
+    m_injected.push_back(step);
+    m_random = Random(step.seed);
+    SimulatedNode &node = m_cluster.node(step.node);
+    if (!step.fault)
+        return m_operator->change(node, m_random);
+    switch (*step.fault) {
     case Fault::Loss:
         return worsen(&NetworkConditions::loss, 0.01, m_faults == Fault::Loss ? 0.05 : 0.3);
     case Fault::Duplicate:
@@ -97,6 +127,12 @@ void FaultInjector::inject(Fault fault)
         return leave(node);
     case Fault::Disk:
         return breakDisk(node);
+    case Fault::SlowDisk: {
+        const VirtualTime syncTime = m_random.between(200 * millisecond, 3 * second);
+        return node.slowDownDisk(syncTime, m_random.between(5 * second, 30 * second));
+    }
+    case Fault::BlockedTcp:
+        return blockTcp(node);
     case Fault::Replace:
         return replace(node, 5 * second);
     case Fault::Turnover:
@@ -197,7 +233,7 @@ void FaultInjector::crash(SimulatedNode &node, VirtualTime least, VirtualTime mo
 
 void FaultInjector::comeBack(int number)
 {
-    if (!m_cluster.node(number).isUp() && !m_gone.contains(number) && number != m_absent)
+    if (!m_cluster.node(number).isUp() && !m_cluster.isRetired(number) && number != m_absent)
         m_cluster.node(number).start();
 }
 
@@ -296,11 +332,7 @@ bool FaultInjector::isHeld(const Record &record)
 
 bool FaultInjector::anyNode(const std::function<bool(const SimulatedNode &)> &condition)
 {
-    for (int number = 0; number < m_cluster.size(); ++number) {
-        if (!m_gone.contains(number) && condition(m_cluster.node(number)))
-            return true;
-    }
-    return false;
+    return std::ranges::any_of(m_cluster.remaining(), [&](const SimulatedNode *node) { return condition(*node); });
 }
 
 void FaultInjector::removeForLong(SimulatedNode &node)
@@ -356,6 +388,17 @@ void FaultInjector::breakDisk(SimulatedNode &node)
           [this, number = node.number()] { m_cluster.node(number).setDisk(true); });
 }
 
+void FaultInjector::blockTcp(const SimulatedNode &node)
+{
+    const int number = node.number();
+    m_cluster.network().blockTcp(number);
+    m_cluster.trace().add(number, [] { return QByteArray("its TCP is blocked"); });
+    later(m_random.between(5 * second, 40 * second), [this, number] {
+        m_cluster.network().unblockTcp(number);
+        m_cluster.trace().add(number, [] { return QByteArray("its TCP works again"); });
+    });
+}
+
 void FaultInjector::removeMember(SimulatedNode &node)
 {
     std::vector<Member> dead = node.gossip().members(node.monotonicNow());
@@ -379,11 +422,13 @@ void FaultInjector::join(SimulatedNode::DataFile file)
 
 void FaultInjector::leave(SimulatedNode &node)
 {
-    node.leave([this, &node] {
+    node.leave([this, &node, random = m_random.split()] {
+        m_random = random;
         const int number = node.number();
-        if (m_gone.empty() && m_cluster.world().seeds.size() > 2 && m_random.chance(0.3)) {
+        if (std::ssize(m_cluster.remaining()) == m_cluster.size() && m_cluster.world().seeds.size() > 2
+            && m_random.chance(0.3)) {
             m_cluster.trace().add(number, [] { return QByteArray("has left for good"); });
-            m_gone.insert(number);
+            m_cluster.retire(number);
             accountForLoss(node.dataFile());
             return;
         }
@@ -396,8 +441,10 @@ void FaultInjector::watchContacts()
 {
     const VirtualTime now = m_cluster.timeline().now();
     // Nodes that lack the cluster's data do not copy from each other.
-    const auto compares
-        = [this](int node) { return m_cluster.node(node).isServing() && m_cluster.node(node).isHealthy(); };
+    const auto compares = [this, now](int node) {
+        return m_cluster.node(node).isServing() && m_cluster.node(node).fastSince() <= now
+            && m_cluster.network().hasTcp(node);
+    };
     for (int left = 0; left < m_cluster.size(); ++left) {
         for (int right = 0; right < left; ++right) {
             const auto &network = m_cluster.network();
@@ -469,7 +516,10 @@ void FaultInjector::heal()
     for (int number = 0; number < m_cluster.size(); ++number) {
         SimulatedNode &node = m_cluster.node(number);
         m_cluster.network().rejoin(number);
-        node.setClockOffset(m_random.between(-50 * millisecond, 50 * millisecond));
+        node.setClockOffset(m_healingRandom.between(-50 * millisecond, 50 * millisecond));
+        m_cluster.network().unblockTcp(number);
+        if (node.slowUntil() > m_cluster.timeline().now())
+            node.slowDownDisk(0, 0);
         if (!node.isHealthy())
             node.setDisk(true);
         comeBack(number);

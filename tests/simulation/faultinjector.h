@@ -5,9 +5,10 @@
 
 #include "cluster.h"
 #include "faults.h"
+#include "voteroperator.h"
 
 #include <map>
-#include <set>
+#include <optional>
 #include <vector>
 
 namespace nesoi::simulation
@@ -19,13 +20,19 @@ class FaultInjector
 public:
     FaultInjector(Cluster &cluster, Faults faults);
 
-    void start();
+    /// Lets the schedule also have changes of the voters. Call it before start().
+    void setOperator(VoterOperator &voters) { m_operator = &voters; }
+    /// schedule: the faults to inject instead of random ones.
+    void start(const std::optional<Schedule> &schedule = {});
+    [[nodiscard]] const Schedule &injected() const { return m_injected; }
     /// Ends all faults. Nodes that are down come back, except those that left permanently. All clocks are corrected.
     void heal();
 
 private:
     void injectOne();
-    void inject(Fault fault);
+    void changeVoters();
+    void chooseNodeFor(std::optional<Fault> fault);
+    void inject(const ScheduledFault &step);
     void watchContacts();
     void watchForTotalLoss(VirtualTime since);
     /// Returns whether two nodes were out of contact for longer than the grace of a tombstone: one may have dropped it
@@ -33,7 +40,7 @@ private:
     [[nodiscard]] bool areStrangers(int left, int right, const Record &tombstone) const;
     void dropped(const SimulatedNode &node, const RecordPointer &tombstone);
     void takeBackups();
-    /// Runs an event later, unless heal() was called before.
+    /// Runs an event later, unless heal() was called before. It gets random numbers of its own.
     void later(VirtualTime delay, std::function<void()> event);
 
     void worsen(double NetworkConditions::*part, double least, double most);
@@ -47,6 +54,7 @@ private:
     void setClock(SimulatedNode &node);
     void breakClock();
     void breakDisk(SimulatedNode &node);
+    void blockTcp(const SimulatedNode &node);
     void replace(SimulatedNode &node, VirtualTime maxDownTime);
     void turnOver(SimulatedNode &node);
     void removeMember(SimulatedNode &node);
@@ -61,7 +69,10 @@ private:
     [[nodiscard]] bool anyNode(const std::function<bool(const SimulatedNode &)> &condition);
 
     Cluster &m_cluster;
-    Random m_random;
+    Random m_random; ///< Of the event that is running.
+    Random m_healingRandom;
+    VoterOperator *m_operator = nullptr;
+    Schedule m_injected;
     Faults m_faults;
     std::vector<Fault> m_kinds;
     bool m_healed = false;
@@ -71,7 +82,6 @@ private:
     };
     std::map<int, std::vector<Backup>> m_backups;
     int m_absent = -1; ///< The node that is down or isolated for a long time; −1: none.
-    std::set<int> m_gone; ///< Nodes that have left permanently.
     struct Contact {
         VirtualTime since = -1; ///< −1: not in touch.
         VirtualTime last = 0; ///< When they were last in contact for long enough to notice each other.

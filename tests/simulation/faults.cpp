@@ -3,14 +3,17 @@
 
 #include "faults.h"
 
+#include "random.h"
+
 #include <QByteArrayList>
 
 #include <algorithm>
+#include <bit>
 
 namespace nesoi::simulation
 {
 
-const std::array<FaultName, 21> faultNames{{
+const std::array<FaultName, 23> faultNames{{
     {"loss", Fault::Loss},       {"duplicate", Fault::Duplicate}, {"reorder", Fault::Reorder},
     {"delay", Fault::Delay},     {"partition", Fault::Partition}, {"oneway", Fault::OneWay},
     {"crash", Fault::Crash},     {"restart", Fault::Restart},     {"backup", Fault::Backup},
@@ -18,6 +21,7 @@ const std::array<FaultName, 21> faultNames{{
     {"join", Fault::Join},       {"leave", Fault::Leave},         {"wrongclock", Fault::WrongClock},
     {"disk", Fault::Disk},       {"replace", Fault::Replace},     {"blackout", Fault::Blackout},
     {"copy", Fault::Copy},       {"remove", Fault::Remove},       {"turnover", Fault::Turnover},
+    {"tcp", Fault::BlockedTcp},  {"slowdisk", Fault::SlowDisk},
 }};
 
 std::optional<Faults> faultsFromText(QByteArrayView text)
@@ -47,6 +51,15 @@ QByteArray toText(Faults faults)
     if (names.isEmpty())
         return "none";
     return names.size() == qsizetype(faultNames.size()) ? QByteArray("all") : names.join(',');
+}
+
+Faults chooseSwarm(quint64 seed)
+{
+    Random random(seed ^ 0x737761726d);
+    Faults faults;
+    for (const qint64 count = random.between(2, 4); std::popcount(faults.toInt()) < count;)
+        faults |= faultNames.at(random.below(faultNames.size())).fault;
+    return faults;
 }
 
 } // namespace nesoi::simulation

@@ -3,12 +3,15 @@
 
 #pragma once
 
+#include "timeline.h"
+
 #include <QByteArrayView>
 #include <QFlags>
 
 #include <array>
 #include <optional>
 #include <utility>
+#include <vector>
 
 namespace nesoi::simulation
 {
@@ -36,6 +39,8 @@ enum class Fault : quint32 {
     Copy = 1 << 18, ///< A new node starts with a copy of another one's data file.
     Remove = 1 << 19, ///< An administrator removes a member that a node considers dead. It may still run.
     Turnover = 1 << 20, ///< As Replace, and within seconds the new node or all nodes go down, or it is replaced again.
+    BlockedTcp = 1 << 21, ///< The connections of a node time out for a while, but its datagrams pass.
+    SlowDisk = 1 << 22, ///< Each sync of a node takes up to 3 s, for a while.
 };
 Q_DECLARE_FLAGS(Faults, Fault)
 Q_DECLARE_OPERATORS_FOR_FLAGS(Faults)
@@ -44,10 +49,22 @@ struct FaultName {
     QByteArrayView name;
     Fault fault;
 };
-extern const std::array<FaultName, 21> faultNames;
+extern const std::array<FaultName, 23> faultNames;
 
 /// Parses "loss,crash", "all" or "none". Returns nothing if a name is unknown.
 [[nodiscard]] std::optional<Faults> faultsFromText(QByteArrayView text);
 [[nodiscard]] QByteArray toText(Faults faults);
+/// Returns two to four kinds. A run with few kinds has many faults of each, and so reaches states that a run with all
+/// kinds seldom does (Groce et al., "Swarm Testing", 2012).
+[[nodiscard]] Faults chooseSwarm(quint64 seed);
+
+/// One step of a schedule. Its effect does not depend on the random numbers that the rest of the run has used.
+struct ScheduledFault {
+    VirtualTime at = 0;
+    std::optional<Fault> fault{}; ///< Nothing: the operator changes the voters.
+    int node = 0; ///< The step is skipped if this node is down.
+    quint64 seed = 0; ///< Chooses the details, such as the duration.
+};
+using Schedule = std::vector<ScheduledFault>;
 
 } // namespace nesoi::simulation

@@ -89,7 +89,7 @@ void KeepAliveChecker::check(const SimulatedNode &node)
     }
     for (auto &[path, death] : m_deaths[node.number()]) {
         if (death.life == node.life()) {
-            death.isStored |= node.healthySince() <= death.at && m_timeline.now() > death.at + timeToStore;
+            death.isStored |= node.fastSince() <= death.at && m_timeline.now() > death.at + timeToStore;
             continue;
         }
         const RecordPointer host = node.store().find(path);

@@ -53,10 +53,12 @@ NetworkReach::NetworkReach(Cluster &cluster)
 
 bool NetworkReach::mayHaveHeardMajority(const SimulatedNode &node, VirtualTime since) const
 {
-    const auto others = std::ranges::count_if(m_reachedAt, [&](const auto &reached) {
-        return std::get<2>(reached.first) == node.number() && reached.second >= since;
-    });
-    return others + 1 >= node.gossip().majority();
+    NodeIds heard{node.id()};
+    for (const auto &[link, at] : m_reachedAt) {
+        if (std::get<2>(link) == node.number() && at >= since)
+            heard.insert(std::get<1>(link));
+    }
+    return node.mayBeMajority(heard);
 }
 
 void NetworkReach::watchNetwork()

@@ -14,25 +14,24 @@ namespace
 
 constexpr VirtualTime timeToFindOut = 10 * second; // 20 intervals.
 
-/// Adds a link for each way through other nodes (Warshall's algorithm).
-std::vector<std::vector<bool>> withDetours(std::vector<std::vector<bool>> links)
+/// Returns whether a node must take its partners for a majority. Without voters, this goes by the members that it
+/// lists, which MajorityChecker compares with the world.
+bool mustBeMajority(const SimulatedNode &node, const NodeIds &partners)
 {
-    for (size_t via = 0; via < links.size(); ++via) {
-        for (std::vector<bool> &from : links) {
-            for (size_t to = 0; to < links.size(); ++to)
-                from[to] = from[to] || (from[via] && links[via][to]);
-        }
+    std::vector<NodeId> listed;
+    NodeIds usable; // A node cannot use its link to one whose address it has never received.
+    for (const Member &member : node.gossip().members(node.monotonicNow())) {
+        if (member.state == MemberState::Left)
+            continue;
+        listed.push_back(member.id);
+        const int number = SimulatedNetwork::nodeAt(member.address);
+        const SimulatedNode *there = number < 0 ? nullptr : node.world().nodeAt(number);
+        if (there && there->id() == member.id && partners.contains(member.id))
+            usable.insert(member.id);
     }
-    return links;
-}
-
-/// Returns with how many nodes a node has links in both directions, itself included.
-int countPartners(const std::vector<std::vector<bool>> &links, size_t node)
-{
-    int count = 0;
-    for (size_t other = 0; other < links.size(); ++other)
-        count += other == node || (links[node][other] && links[other][node]) ? 1 : 0;
-    return count;
+    VoterLists lists = node.hasVoters() ? node.voterLists() : VoterLists(1);
+    std::ranges::replace(lists, std::vector<NodeId>(), listed);
+    return listed.size() > 1 && hasMostOfEach(lists, usable); // A node that has met none waits for its seeds.
 }
 
 } // namespace
@@ -46,16 +45,15 @@ void LinkChecker::check()
 {
     const VirtualTime now = m_cluster.timeline().now();
     const Nodes nodes = m_cluster.live();
-    const Links links = linksOf(nodes);
-    std::map<NodeId, quint64> lives;
-    for (const SimulatedNode *node : nodes)
-        lives[node->id()] = node->life();
-    const bool hasChanged = links != m_links || lives != m_lives;
+    const Links links(m_cluster);
+    const bool hasChanged = links != m_links;
     m_links = links;
-    m_lives = lives;
+    NodeIds ids;
+    for (const SimulatedNode *node : nodes)
+        ids.insert(node->id());
 
     const auto before = std::exchange(m_errorsSince, {});
-    const bool hasSharedId = lives.size() < nodes.size();
+    const bool hasSharedId = ids.size() < nodes.size();
     if (hasChanged || hasSharedId || m_cluster.network().conditions().extraDelay > 0)
         return;
     for (const QByteArray &error : findErrors(nodes)) {
@@ -66,41 +64,26 @@ void LinkChecker::check()
     }
 }
 
-LinkChecker::Links LinkChecker::linksOf(const Nodes &nodes) const
-{
-    Links links;
-    for (const SimulatedNode *from : nodes) {
-        std::vector<bool> &row = links.emplace_back();
-        for (const SimulatedNode *to : nodes)
-            row.push_back(m_cluster.network().reaches(from->number(), to->number()));
-    }
-    return links;
-}
-
 std::vector<QByteArray> LinkChecker::findErrors(const Nodes &nodes) const
 {
     const bool hasOldNode = std::ranges::count(nodes, oldLevel, &SimulatedNode::level) > 0;
-    const Links ways = withDetours(m_links);
+    const Links ways = m_links.withDetours();
+    const bool isAnyCutOff = !std::ranges::all_of(nodes, &SimulatedNode::claimsMajority);
     std::vector<QByteArray> errors;
-    for (size_t i = 0; i < nodes.size(); ++i) {
-        const GossipNode &gossip = nodes[i]->gossip();
-        const std::vector<Member> members = gossip.members(nodes[i]->monotonicNow());
-        if (gossip.isCutOff()) {
-            // A node cannot use its link to one of which it has never heard.
-            const auto unknown = std::ranges::count_if(nodes, [&members](const SimulatedNode *other) {
-                const auto member = std::ranges::find(members, other->id(), &Member::id);
-                return member == members.end() || member->state == MemberState::Left
-                    || member->address != SimulatedNetwork::addressOf(other->number());
-            });
-            if (countPartners(m_links, i) - unknown >= gossip.majority())
-                errors.push_back(nodes[i]->name() + " is cut off, although it reaches a majority");
+    for (const SimulatedNode *node : nodes) {
+        if (!node->claimsMajority()) {
+            if (mustBeMajority(*node, m_links.partnersOf(*node)))
+                errors.push_back(node->name() + " is cut off, although it reaches a majority");
         } else if (!hasOldNode) {
-            if (countPartners(ways, i) < gossip.majority())
-                errors.push_back(nodes[i]->name() + " is not cut off, although no majority hears it");
-            const NodeId vote = std::ranges::find(members, nodes[i]->id(), &Member::id)->vote;
+            if (!node->mayBeMajority(ways.partnersOf(*node)))
+                errors.push_back(node->name() + " is not cut off, although no majority hears it");
+            if (!isAnyCutOff)
+                continue;
+            const std::vector<Member> members = node->gossip().members(node->monotonicNow());
+            const NodeId vote = std::ranges::find(members, node->id(), &Member::id)->vote;
             const auto chosen = std::ranges::find(nodes, vote, &SimulatedNode::id);
-            if (chosen != nodes.end() && (*chosen)->gossip().isCutOff())
-                errors.push_back(nodes[i]->name() + " votes for " + (*chosen)->name() + ", which is cut off");
+            if (chosen != nodes.end() && !(*chosen)->claimsMajority())
+                errors.push_back(node->name() + " votes for " + (*chosen)->name() + ", which is cut off");
         }
     }
     return errors;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "cluster.h"
+#include "links.h"
 
 #include <QByteArray>
 
@@ -14,7 +15,8 @@ namespace nesoi::simulation
 {
 
 /// Compares what the nodes believe with the links that really work. After the time that a node needs to find out:
-///  1. It is cut off unless it hears a majority that also hears it, directly or through other nodes.
+///  1. It is cut off unless it hears a majority that also hears it, directly or through other nodes. Electorate says
+///     which groups may be one, so time alone makes no majority.
 ///  2. It is not cut off if its links to a majority work in both directions.
 ///  3. If it is not cut off, it does not vote for a node that is.
 ///
@@ -28,14 +30,11 @@ public:
 
 private:
     using Nodes = std::vector<SimulatedNode *>;
-    using Links = std::vector<std::vector<bool>>; ///< By the places of the sender and the receiver in Nodes.
 
-    [[nodiscard]] Links linksOf(const Nodes &nodes) const;
     [[nodiscard]] std::vector<QByteArray> findErrors(const Nodes &nodes) const;
 
     Cluster &m_cluster;
     Links m_links; ///< At the last check.
-    std::map<NodeId, quint64> m_lives; ///< Of the running nodes at the last check.
     std::map<QByteArray, VirtualTime> m_errorsSince;
 };
 

@@ -4,6 +4,7 @@
 // nesoi-sim: simulates a cluster in virtual time, from a seed.
 
 #include "measurements.h"
+#include "schedulefile.h"
 #include "simulation.h"
 #include "system/comparison.h"
 
@@ -40,7 +41,7 @@ int report(const Scenario &scenario, const Verdict &verdict)
 {
     if (verdict.violation) {
         print("\nseed " + QByteArray::number(scenario.seed) + ": " + *verdict.violation
-              + "\nreplay: " + replayCommand(scenario) + '\n');
+              + (scenario.schedule ? QByteArray() : "\nreplay: " + replayCommand(scenario)) + '\n');
         return Violated;
     }
     const QByteArray work = scenario.hasRollouts ? QByteArray::number(verdict.promoted) + " rollouts promoted, "
@@ -57,9 +58,33 @@ int runOne(const Scenario &scenario, bool trace)
                   run(scenario, trace ? [](const QByteArray &line) { print(line + '\n'); } : TraceLog::Listener()));
 }
 
+int writeFile(const QString &name, const QByteArray &content)
+{
+    QFile file(name);
+    if (file.open(QIODevice::WriteOnly) && file.write(content) >= 0 && file.flush())
+        return Fine;
+    print("Cannot write " + name.toLocal8Bit() + ": " + file.errorString().toLocal8Bit() + '\n');
+    return BadUsage;
+}
+
+int saveSchedule(const Scenario &scenario, const QString &name)
+{
+    const Scenario shrunk = shrink(scenario);
+    return writeFile(name, toScheduleFile(shrunk)) == Fine ? runOne(shrunk, false) : BadUsage;
+}
+
+int replaySchedule(const QString &name, bool trace)
+{
+    QFile file(name);
+    if (const auto scenario = file.open(QIODevice::ReadOnly) ? parseScheduleFile(file.readAll()) : std::nullopt)
+        return runOne(*scenario, trace);
+    print("Cannot read a schedule from " + name.toLocal8Bit() + ".\n");
+    return BadUsage;
+}
+
 /// Runs one seed after another, up to the last one or until the (real) time is over. Stops at the first violation,
 /// unless keepsGoing is set.
-int runMany(Scenario scenario, quint64 last, qint64 realMinutes, bool keepsGoing)
+int runMany(Scenario scenario, quint64 last, qint64 realMinutes, bool keepsGoing, bool isSwarm)
 {
     QElapsedTimer timer;
     timer.start();
@@ -68,6 +93,8 @@ int runMany(Scenario scenario, quint64 last, qint64 realMinutes, bool keepsGoing
     quint64 failed = 0;
     QByteArray summary = "0 runs";
     for (; scenario.seed <= last && (realMinutes == 0 || timer.elapsed() < realMinutes * 60'000); ++scenario.seed) {
+        if (isSwarm)
+            scenario.faults = chooseSwarm(scenario.seed);
         if (const Verdict verdict = run(scenario); verdict.violation) {
             report(scenario, verdict);
             if (!keepsGoing)
@@ -139,14 +166,7 @@ int drawCurve(const QString &sizes, quint64 seed, const QString &svgFile)
         nodes.push_back(size.toInt());
     const auto curve = measureCurve(nodes, seed, 20);
     print(toMarkdown(curve));
-    if (svgFile.isEmpty())
-        return Fine;
-    QFile file(svgFile);
-    if (!file.open(QIODevice::WriteOnly) || file.write(toSvg(curve)) < 0) {
-        print("Cannot write " + svgFile.toLocal8Bit() + ": " + file.errorString().toLocal8Bit() + '\n');
-        return BadUsage;
-    }
-    return Fine;
+    return svgFile.isEmpty() ? Fine : writeFile(svgFile, toSvg(curve));
 }
 
 QByteArray distribution(VirtualTime p50, VirtualTime p99, VirtualTime max)
@@ -200,8 +220,9 @@ int main(int argc, char *argv[])
         {u"nodes"_s, u"How many nodes."_s, u"N"_s, u"5"_s},
         {u"minutes"_s, u"How long faults happen, in virtual time."_s, u"N"_s, u"3"_s},
         {u"faults"_s,
-         u"Which: all, none, or of loss,duplicate,reorder,delay,partition,oneway,crash,restart,backup,absence,skew,"
-         "jump,join,leave,wrongclock,disk,replace,blackout,copy,remove,turnover."_s,
+         u"Which: all, none, swarm (two to four kinds for each seed), or of loss,duplicate,reorder,delay,partition,"
+         "oneway,crash,restart,backup,absence,skew,jump,join,leave,wrongclock,disk,replace,blackout,copy,remove,"
+         "turnover,tcp,slowdisk."_s,
          u"LIST"_s, u"all"_s},
         {u"mutant"_s, u"Breaks the algorithm on purpose."_s, u"NAME"_s, u"none"_s},
         {u"mixed"_s, u"Mixes old, current and future versions."_s},
@@ -209,6 +230,11 @@ int main(int argc, char *argv[])
         {u"protected"_s, u"Like --rollouts, with a policy that asks for approvals and has a metric."_s},
         {u"sites"_s, u"Like --rollouts, in waves, with sites that are cut off and return."_s},
         {u"reverts"_s, u"Instances fall back from bad changes, and the leader reverts these."_s},
+        {u"quick"_s, u"Checks only membership and convergence, without clients."_s},
+        {u"voters"_s, u"Declares voters, and changes them during the faults."_s},
+        {u"save"_s, u"Saves the faults of --seed. If it fails, leaves out those that the failure does not need."_s,
+         u"FILE"_s},
+        {u"replay"_s, u"Runs a saved schedule of faults."_s, u"FILE"_s},
         {u"system"_s, u"Runs a service with all protections, and counts its failed requests."_s},
         {u"without"_s,
          u"With --system: also runs each seed without budget, floor, fallback, evidence or reverts; or without each, one or none of them."_s,
@@ -223,13 +249,16 @@ int main(int argc, char *argv[])
         {u"loss"_s, u"Of datagrams, in a soak."_s, u"PART"_s, u"0.05"_s},
     });
     parser.process(application);
+    if (parser.isSet(u"replay"_s))
+        return replaySchedule(parser.value(u"replay"_s), parser.isSet(u"trace"_s));
 
     Scenario scenario{.seed = parser.value(u"seed"_s).toULongLong(),
                       .nodes = parser.value(u"nodes"_s).toInt(),
                       .minutes = parser.value(u"minutes"_s).toInt()};
-    const auto faults = faultsFromText(parser.value(u"faults"_s).toLatin1());
+    const bool isSwarm = parser.value(u"faults"_s) == u"swarm";
+    const auto faults = isSwarm ? chooseSwarm(scenario.seed) : faultsFromText(parser.value(u"faults"_s).toLatin1());
     const auto mutant = mutantFromText(parser.value(u"mutant"_s).toLatin1());
-    if (!faults || !mutant || scenario.nodes < 1 || scenario.nodes > 5000) {
+    if (!faults || !mutant || scenario.nodes < 1 || scenario.nodes > Scenario::maxNodes) {
         print("Unknown fault or mutant, or a number of nodes outside of 1 to 5000. See --help.\n");
         return BadUsage;
     }
@@ -237,13 +266,11 @@ int main(int argc, char *argv[])
         return simulateSystem(parser, *mutant);
     scenario.faults = *faults;
     scenario.mutant = *mutant;
-    scenario.isMixed = parser.isSet(u"mixed"_s);
-    scenario.isProtected = parser.isSet(u"protected"_s);
-    scenario.hasSites = parser.isSet(u"sites"_s);
-    scenario.hasRollouts = parser.isSet(u"rollouts"_s) || scenario.hasSites || scenario.isProtected;
-    scenario.hasReverts = parser.isSet(u"reverts"_s);
-    if (scenario.isMixed && (scenario.hasRollouts || scenario.hasReverts)) {
-        print("Leave out --mixed: a cluster with old members starts no rollout.\n");
+    for (const ScenarioSwitch &each : scenarioSwitches)
+        scenario.*each.isOn = parser.isSet(QString::fromLatin1(each.name));
+    scenario.hasRollouts = scenario.hasRollouts || scenario.hasSites || scenario.isProtected;
+    if (scenario.isMixed && (scenario.hasRollouts || scenario.hasReverts || scenario.hasVoters)) {
+        print("Leave out --mixed: a cluster with old members starts no rollout and declares no voters.\n");
         return BadUsage;
     }
     if (scenario.hasSites && scenario.isProtected) {
@@ -259,13 +286,16 @@ int main(int argc, char *argv[])
     if (parser.isSet(u"soak"_s))
         return soakFor(scenario.nodes, parser.value(u"soak"_s).toInt(), parser.value(u"loss"_s).toDouble(),
                        scenario.seed);
+    if (parser.isSet(u"save"_s))
+        return saveSchedule(scenario, parser.value(u"save"_s));
     const bool keepsGoing = parser.isSet(u"keep-going"_s);
     if (parser.isSet(u"hunt"_s))
-        return runMany(scenario, ~quint64(0), std::max<qint64>(parser.value(u"hunt"_s).toLongLong(), 1), keepsGoing);
+        return runMany(scenario, ~quint64(0), std::max<qint64>(parser.value(u"hunt"_s).toLongLong(), 1), keepsGoing,
+                       isSwarm);
     if (parser.isSet(u"seeds"_s)) {
         const QStringList range = parser.value(u"seeds"_s).split(u".."_s);
         scenario.seed = range.first().toULongLong();
-        return runMany(scenario, range.last().toULongLong(), 0, keepsGoing);
+        return runMany(scenario, range.last().toULongLong(), 0, keepsGoing, isSwarm);
     }
     return runOne(scenario, parser.isSet(u"trace"_s));
 }

@@ -33,7 +33,8 @@ void MajorityChecker::check()
             if (member.state == MemberState::Left) {
                 if (node->id() == member.id && !m_cluster.world().departed.contains(member.id))
                     m_cluster.writeChecker().violated(observer->name() + " does not count" + name);
-            } else if (node->predecessors().contains(member.id) && areInContact(*observer, *node)) {
+            } else if (node->predecessors().contains(member.id) && areInContact(*observer, *node)
+                       && isAddressKnown(*observer, member.id)) {
                 const std::pair key(observer->number(), member.id);
                 const auto known = before.find(key);
                 const VirtualTime since = known == before.end() ? now : known->second;
@@ -54,6 +55,15 @@ const SimulatedNode *MajorityChecker::onlyNodeOf(NodeId id) const
             return nullptr;
     }
     return found;
+}
+
+bool MajorityChecker::isAddressKnown(const SimulatedNode &observer, NodeId id) const
+{
+    const auto hasAddress = [id](const Member &member) { return member.id == id && member.address.port != 0; };
+    return std::ranges::any_of(m_cluster.live(), [&](const SimulatedNode *node) {
+        return areInContact(observer, *node)
+            && std::ranges::any_of(node->gossip().members(node->monotonicNow()), hasAddress);
+    });
 }
 
 /// Nodes of level 0 know nothing of replacements.

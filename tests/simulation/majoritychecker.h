@@ -16,6 +16,8 @@ namespace nesoi::simulation
 ///  2. Every other member counts until it is forgotten, unless it has left or was removed.
 ///
 /// Members whose data file was copied are not checked, because they have run at several addresses.
+/// The first rule needs a node that knows the member's address: a digest has only ids, and its sender may fail before
+/// it has sent the details.
 class MajorityChecker
 {
 public:
@@ -26,6 +28,7 @@ public:
 private:
     /// Returns the only node that has run with this id, or null if there is no such node.
     [[nodiscard]] const SimulatedNode *onlyNodeOf(NodeId id) const;
+    [[nodiscard]] bool isAddressKnown(const SimulatedNode &observer, NodeId id) const;
     [[nodiscard]] bool areInContact(const SimulatedNode &observer, const SimulatedNode &successor) const;
 
     Cluster &m_cluster;

@@ -8,7 +8,7 @@
 namespace nesoi::simulation
 {
 
-const std::array<MutantName, 75> mutantNames{{
+const std::array<MutantName, 79> mutantNames{{
     {"none", Mutant::None},
     {"skip-part", Mutant::SkipPart},
     {"ignore-tombstone", Mutant::IgnoreTombstone},
@@ -34,6 +34,10 @@ const std::array<MutantName, 75> mutantNames{{
     {"ignore-own-death", Mutant::IgnoreOwnDeath},
     {"trust-the-deaf", Mutant::TrustTheDeaf},
     {"need-all-links", Mutant::NeedAllLinks},
+    {"forget-members", Mutant::ForgetMembers},
+    {"forget-voters", Mutant::ForgetVoters},
+    {"force-voters", Mutant::ForceVoters},
+    {"copy-to-any-node", Mutant::CopyToAnyNode},
     {"keep-alive-as-write", Mutant::KeepAliveAsWrite},
     {"trust-stored-times", Mutant::TrustStoredTimes},
     {"forget-deaths", Mutant::ForgetDeaths},

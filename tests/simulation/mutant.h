@@ -39,6 +39,10 @@ enum class Mutant : quint8 {
     IgnoreOwnDeath, ///< A node overlooks that a majority considers it dead.
     TrustTheDeaf, ///< A node overlooks that one which is cut off considers it dead.
     NeedAllLinks, ///< A node with one broken link ignores all others.
+    ForgetMembers, ///< A restart loses the list of members.
+    ForgetVoters, ///< A restart loses the list of voters.
+    ForceVoters, ///< Each change of the voters is forced.
+    CopyToAnyNode, ///< Nodes without a vote count for a majority of copies.
     KeepAliveAsWrite, ///< A keep-alive has the time of its request, like a PUT.
     TrustStoredTimes, ///< After a restart, a node forgets that hosts were kept alive.
     ForgetDeaths, ///< Does not store that a host which was kept alive has expired.
@@ -95,7 +99,7 @@ struct MutantName {
     QByteArrayView name;
     Mutant mutant;
 };
-extern const std::array<MutantName, 75> mutantNames;
+extern const std::array<MutantName, 79> mutantNames;
 
 [[nodiscard]] std::optional<Mutant> mutantFromText(QByteArrayView text);
 [[nodiscard]] QByteArrayView toText(Mutant mutant);

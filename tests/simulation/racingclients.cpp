@@ -6,6 +6,8 @@
 #include "resource/canonicaljson.h"
 #include "resource/mergepatch.h"
 
+#include <algorithm>
+
 #include <memory>
 
 namespace nesoi::simulation
@@ -148,25 +150,30 @@ void RacingClients::write(const ResourcePath &path, const Precondition &conditio
         const QByteArray body = R"({"config": ")" + config + R"(", "name": )" + jsonString(path.name()) + '}';
         request.document = *parseDocument(path, body, {});
     }
-    if (!request.isConditional() || m_random.chance(0.3)) {
-        const auto required = node->writes().roster().require({m_random.chance(0.5) ? 2 : 0});
+    const Copies copies{!request.isConditional() || m_random.chance(0.3) ? (m_random.chance(0.5) ? 2 : 0) : 1};
+    if (copies.count != 1) {
+        const auto required = node->writes().roster().require(copies);
         if (!required)
             return;
         required->addTo(request);
     }
-    submit(*node, std::move(request));
+    if (node->world().mutant == Mutant::CopyToAnyNode)
+        request.needsVoters = false;
+    submit(*node, std::move(request), {}, copies);
 }
 
 void RacingClients::submit(SimulatedNode &node, WriteRequest &&request,
-                           const std::function<void(const WriteOutcome &)> &next)
+                           const std::function<void(const WriteOutcome &)> &next, Copies copies)
 {
     const QByteArray client = racerPrefix + QByteArray::number(qulonglong(m_writes.size()));
     request.client = client;
-    m_writes[client]
-        = {.begun = m_cluster.timeline().now(), .isConditional = request.isConditional(), .required = request.copies};
+    m_writes[client] = {.begun = m_cluster.timeline().now(),
+                        .isConditional = request.isConditional(),
+                        .required = request.copies,
+                        .voters = copies.count == 0 ? node.voterLists() : VoterLists()};
     m_cluster.timeline().after(request.document.path == patchedPath() ? patchResponseLimit : responseLimit,
                                node.whileAlive([this, client] {
-                                   if (!m_writes.at(client).isFinished)
+                                   if (!m_writes.at(client).isFinished && !hasMetSlowDisk(m_writes.at(client)))
                                        violated(client, "has got no response in time");
                                }));
     node.writes().write(std::move(request), [this, &node, client, next](WriteOutcome &&outcome) {
@@ -174,6 +181,12 @@ void RacingClients::submit(SimulatedNode &node, WriteRequest &&request,
         if (next)
             next(outcome);
     });
+}
+
+bool RacingClients::hasMetSlowDisk(const Write &write) const
+{
+    return std::ranges::any_of(m_cluster.remaining(),
+                               [&write](const SimulatedNode *node) { return node->slowUntil() > write.begun; });
 }
 
 void RacingClients::finished(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome)
@@ -197,7 +210,7 @@ void RacingClients::finished(const SimulatedNode &node, const QByteArray &client
     }
     m_cluster.writeChecker().issued(outcome.record); // If it is already outdated, perhaps no node has stored it.
     m_cluster.writeChecker().acknowledged(*outcome.record);
-    checkCopies(client, outcome);
+    checkCopies(node, client, outcome);
     if (write.isConditional)
         checkOnlyOne(node.author(), client, outcome);
     if (outcome.decidedBy == DecidedBy::Leader)
@@ -225,17 +238,25 @@ void RacingClients::checkOnlyOne(NodeId process, const QByteArray &client, const
     winner = client;
 }
 
-void RacingClients::checkCopies(const QByteArray &client, const WriteOutcome &outcome)
+void RacingClients::checkCopies(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome)
 {
     const Write &write = m_writes.at(client);
     int disks = 0;
+    NodeIds holders;
     for (int number = 0; number < m_cluster.size(); ++number) {
-        const SimulatedNode &node = m_cluster.node(number);
-        const RecordPointer held = node.store().findIncludingTombstone(outcome.record->path());
+        const SimulatedNode &other = m_cluster.node(number);
+        const RecordPointer held = other.store().findIncludingTombstone(outcome.record->path());
         // A disk that was lost meanwhile may have had it.
-        if ((held && held->version() >= outcome.record->version()) || node.fileReplacedAt() >= write.begun)
-            ++disks;
+        if (other.fileReplacedAt() >= write.begun)
+            holders.insert(other.ids().begin(), other.ids().end());
+        else if (held && held->version() >= outcome.record->version())
+            holders.insert(other.id());
+        else
+            continue;
+        ++disks;
     }
+    if (!hasMostOfEach(write.voters, holders) && !hasMostOfEach(node.voterLists(), holders))
+        violated(client, "is not on the disks of most voters");
     if (outcome.copies < write.required || disks < outcome.copies)
         violated(client,
                  "is on " + QByteArray::number(disks) + " disks, and its response says "

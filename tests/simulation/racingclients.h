@@ -18,7 +18,9 @@ namespace nesoi::simulation
 ///  - No leader accepts two conditional writes of one version, and no node acknowledges two.
 ///  - No disk ever has a write that was refused.
 ///  - At its response, a write is on as many disks as the response says. So it survives the loss of all but one.
-///  - Each write gets a response within five seconds. Without faults, the leader decides each condition.
+///  - If it has asked for a majority, these are the disks of most voters.
+///  - Each write gets a response within five seconds, unless a disk is slow.
+///  - Without faults, the leader decides each condition.
 ///
 /// Others patch one application as fast as they can, each a member of its own. Without faults, each patch succeeds and
 /// keeps all patches that were acknowledged before it began.
@@ -36,6 +38,7 @@ private:
         VirtualTime begun = 0;
         bool isConditional = false;
         int required = 0;
+        VoterLists voters{}; ///< Of its node at the start, if it has asked for a majority.
         bool isFinished = false;
         bool isRefused = false;
         bool isOnDisk = false;
@@ -47,8 +50,9 @@ private:
 
     [[nodiscard]] SimulatedNode *anyWritable();
     /// next: called after the checks of the response.
-    void submit(SimulatedNode &node, WriteRequest &&request,
-                const std::function<void(const WriteOutcome &)> &next = {});
+    void submit(SimulatedNode &node, WriteRequest &&request, const std::function<void(const WriteOutcome &)> &next = {},
+                Copies copies = {});
+    [[nodiscard]] bool hasMetSlowDisk(const Write &write) const;
     void beginPatches();
     void patch(size_t patcher, int remaining);
     void checkPatch(const Counts &expected, const WriteOutcome &outcome);
@@ -57,7 +61,7 @@ private:
     void finished(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome);
     void stored(const SimulatedNode &node, const Record &record, bool isSynced);
     void checkOnlyOne(NodeId process, const QByteArray &client, const WriteOutcome &outcome);
-    void checkCopies(const QByteArray &client, const WriteOutcome &outcome);
+    void checkCopies(const SimulatedNode &node, const QByteArray &client, const WriteOutcome &outcome);
     void violated(const QByteArray &client, const QByteArray &what);
 
     Cluster &m_cluster;

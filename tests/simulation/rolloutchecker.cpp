@@ -145,13 +145,16 @@ void RolloutChecker::checkPromotion(const SimulatedNode &leader, const Rollout &
     const Stop &stop = trialOf(rollout).stops[rollout.startedAt];
     if (m_isHealthy && (stop.isAbortConfirmed || !stop.storedAt.empty()))
         violated(rollout, "is promoted after it was stopped in a healthy cluster");
-    // No majority without one of these nodes can exist, and the leader has had the time to compare with it.
+    // The leader has had the time to compare with each node that stored the stop long ago.
     const VirtualTime longAgo = m_cluster.timeline().now() - spreadingTime;
-    const auto knowing = std::ranges::count_if(stop.storedAt, [&](const auto &stopped) {
-        const SimulatedNode &node = m_cluster.node(stopped.first);
-        return stopped.second < longAgo && node.fileReplacedAt() < stopped.second;
-    });
-    if (knowing * 2 > m_cluster.size() && leader.gossip().majority() * 2 > m_cluster.size())
+    NodeIds unaware;
+    for (int number = 0; number < m_cluster.size(); ++number) {
+        const SimulatedNode &node = m_cluster.node(number);
+        const auto stored = stop.storedAt.find(number);
+        if (stored == stop.storedAt.end() || stored->second >= longAgo || node.fileReplacedAt() >= stored->second)
+            unaware.insert(node.ids().begin(), node.ids().end());
+    }
+    if (!stop.storedAt.empty() && !leader.mayBeMajority(unaware))
         violated(rollout, "is promoted by " + leader.name() + " long after a majority has stored that it was stopped");
 }
 

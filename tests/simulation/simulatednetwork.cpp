@@ -102,6 +102,8 @@ void SimulatedNetwork::request(int from, int to, std::function<qint64()> respond
             ended(hasSucceeded);
     };
     m_timeline.after(requestTimeout, [end] { end(false); });
+    if (!hasTcp(from) || !hasTcp(to))
+        return;
     m_timeline.after(delay(), [this, from, to, end, respond = std::move(respond)] {
         if (!isConnected(from, to)) {
             end(false);

@@ -58,6 +58,10 @@ public:
     void mend() { m_cut.clear(); }
     [[nodiscard]] bool hasCuts() const { return !m_cut.empty(); }
     [[nodiscard]] bool reaches(int from, int to) const;
+    /// Lets all connections from and to a node time out. Its datagrams still pass.
+    void blockTcp(int node) { m_withoutTcp.insert(node); }
+    void unblockTcp(int node) { m_withoutTcp.erase(node); }
+    [[nodiscard]] bool hasTcp(int node) const { return !m_withoutTcp.contains(node); }
     /// Returns whether a round trip is short enough for any request over TCP to succeed.
     [[nodiscard]] bool canAnswerInTime() const;
 
@@ -72,6 +76,7 @@ private:
     std::map<int, Receiver> m_receivers;
     std::map<int, int> m_groups;
     std::set<int> m_isolated;
+    std::set<int> m_withoutTcp;
     std::set<std::pair<int, int>> m_cut;
 };
 

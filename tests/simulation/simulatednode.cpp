@@ -7,7 +7,10 @@
 #include "gossip/wirecodec.h"
 #include "store/partindex.h"
 
+#include <QByteArrayList>
+
 #include <algorithm>
+#include <iterator>
 #include <limits>
 
 namespace nesoi::simulation
@@ -28,6 +31,37 @@ QByteArray withLiveEntry(const QByteArray &datagram, NodeId member, quint64 clus
         return datagram;
     const auto entry = std::ranges::find(message->entries, member, &DigestEntry::id);
     return entry != message->entries.end() && std::exchange(entry->down, false) ? encode(*message, cluster) : datagram;
+}
+
+void noteDeparture(World &world, const SimulatedNode &witness, NodeId id)
+{
+    for (const Member &member : witness.gossip().members(witness.monotonicNow())) {
+        if (member.id == id)
+            world.departed[id] = std::max(world.departed[id], member.generation);
+    }
+}
+
+QByteArray describeIds(const std::vector<NodeId> &ids)
+{
+    QByteArrayList names;
+    for (const NodeId id : ids)
+        names.append(id.toHex().first(4));
+    return '[' + names.join(' ') + ']';
+}
+
+QByteArray describeView(const SimulatedNode &node)
+{
+    const VirtualTime error = node.clusterMicroseconds() - node.wallMicroseconds() + node.clockOffset();
+    QByteArray text = QByteArray(node.gossip().isCutOff() ? "is cut off" : "has a majority") + ", its time is off by "
+        + QByteArray::number(error / millisecond) + " ms, it sees";
+    for (const Member &member : node.gossip().members(node.monotonicNow())) {
+        const int number = SimulatedNetwork::nodeAt(member.address);
+        text += ' ' + member.id.toHex().first(4) + (number < 0 ? QByteArray() : "@n" + QByteArray::number(number)) + ':'
+            + toText(member.state).toByteArray();
+    }
+    for (const std::vector<NodeId> &list : node.voterLists())
+        text += ' ' + describeIds(list);
+    return text;
 }
 
 } // namespace
@@ -97,6 +131,8 @@ void SimulatedNode::checkStoredTokens()
 void SimulatedNode::meetOthers()
 {
     m_ids.insert(m_id);
+    std::ranges::remove_copy(m_ids, std::inserter(m_world.replaced, m_world.replaced.end()), m_id);
+    m_electorate = m_savedElectorate;
     GossipIdentity identity{.id = m_id,
                             .generation = m_generation,
                             .startedAtMs = wallMicroseconds() / 1000,
@@ -104,6 +140,10 @@ void SimulatedNode::meetOthers()
                             .version = "simulated",
                             .level = m_level,
                             .hasData = m_hasData || (m_world.mutant == Mutant::ForgetNewFile && m_generation > 1)};
+    if (m_world.mutant == Mutant::ForgetMembers)
+        m_roster.members.clear();
+    if (m_world.mutant == Mutant::ForgetVoters)
+        m_roster.voters = {};
     GossipSettings settings = m_world.gossip;
     settings.beginAlone = m_beginAlone;
     if (m_level == oldLevel)
@@ -156,7 +196,7 @@ void SimulatedNode::handOver(VirtualTime end, const std::function<void()> &left)
 void SimulatedNode::finishLeaving(const std::function<void()> &left)
 {
     trace([] { return QByteArray("leaves"); });
-    m_world.departed.insert(m_id);
+    noteDeparture(m_world, *this, m_id);
     m_gossip->leave(monotonicNow());
     flush();
     stop();
@@ -184,7 +224,7 @@ void SimulatedNode::stop()
 void SimulatedNode::replaceDataFile(DataFile file)
 {
     m_file = std::move(file);
-    m_beginAlone = BeginAlone::IfEmpty;
+    m_beginAlone = m_world.beginAlone;
     m_fileReplacedAt = m_world.timeline.now();
     load();
     if (m_generation == 0)
@@ -202,6 +242,7 @@ void SimulatedNode::load()
     m_periodEnds.clear();
     m_checkpoints = {};
     m_roster = {};
+    m_savedElectorate = {};
     for (Row &row : m_file) {
         if (m_world.mutant == Mutant::TrustStoredTimes && row.written && isKeptAlive(*row.written)) {
             Record *plain = row.written->copy();
@@ -236,6 +277,8 @@ void SimulatedNode::apply(size_t number, Commit &commit)
         m_knownAddresses.insert(row.member);
     if (row.roster)
         m_roster = *row.roster;
+    if (row.electorate)
+        m_savedElectorate = *row.electorate;
     if (row.notedTime != 0) {
         m_notedTime = row.notedTime;
         m_periodEnds.push_back(number);
@@ -249,6 +292,16 @@ void SimulatedNode::setDisk(bool isWorking)
     trace([&] { return QByteArray(isWorking ? "its disk takes writes again" : "its disk refuses writes"); });
     if (isUp())
         m_gossip->setHealthy(isWorking);
+}
+
+void SimulatedNode::slowDownDisk(VirtualTime syncTime, VirtualTime duration)
+{
+    m_slowSyncTime = syncTime;
+    m_slowUntil = m_world.timeline.now() + duration;
+    trace([&] {
+        return "its disk needs " + QByteArray::number(syncTime / millisecond) + " ms for each sync, for "
+            + QByteArray::number(duration / second) + " s";
+    });
 }
 
 // ---- The Writer
@@ -426,8 +479,11 @@ void SimulatedNode::beginBatch()
         if (m_world.writeChecker.issued(record))
             trace([&] { return "derives " + WriteChecker::toText(*record); });
     }
-    const VirtualTime fsync
-        = m_random.chance(0.01) ? m_random.between(20, 200) * millisecond : m_random.between(300, 3000);
+    VirtualTime fsync = m_random.chance(0.01) ? m_random.between(20, 200) * millisecond : m_random.between(300, 3000);
+    if (m_world.timeline.now() < m_slowUntil) {
+        fsync = m_slowSyncTime;
+        m_slowSyncEnd = m_world.timeline.now() + fsync;
+    }
     m_world.timeline.after(m_file.size() == m_synced ? 0 : fsync, whileAlive([this, batch] { endBatch(*batch); }));
 }
 
@@ -496,6 +552,7 @@ void SimulatedNode::endBatch(Batch &batch)
 /// Called once a second: drops old tombstones, and records the end of each period (TombstoneGrace).
 void SimulatedNode::maintain()
 {
+    trace([this] { return describeView(*this); });
     submit([this](Batch &) {
         std::vector<RecordPointer> tombstones = m_store->tombstones();
         if (m_world.mutant != Mutant::DropAtOnce)
@@ -537,6 +594,7 @@ void SimulatedNode::receive(int from, const QByteArray &datagram)
     if (m_world.mutant == Mutant::NeedAllLinks && !m_world.network.reaches(m_number, 0))
         return;
     m_world.deaths.cutOffs().received(*this, datagram);
+    m_electorate.received(datagram);
     const quint64 malformed = m_gossip->statistics().refusedMalformed;
     const QByteArray read
         = overlooksOwnDeathAt(from) ? withLiveEntry(datagram, m_id, clusterHash(m_world.gossip.cluster)) : datagram;
@@ -552,6 +610,8 @@ void SimulatedNode::tick()
     publishKeepAlives();
     m_gossip->tick(monotonicNow(), wallMicroseconds());
     m_writes->forgetRoster();
+    if (claimsMajority())
+        m_electorate.age(tickInterval(), m_world.gossip.forgetAfterMs * millisecond);
     m_world.deaths.cutOffs().ticked(*this);
     const qint64 offset = m_world.mutant == Mutant::OwnClock ? 0 : m_gossip->clusterOffsetUs();
     m_clusterAhead = wallMicroseconds() - steadyMicroseconds() + offset;
@@ -675,6 +735,8 @@ void SimulatedNode::saveRoster()
     Roster roster = m_gossip->roster();
     if (m_level == oldLevel) // Its data file only shows whether it has met a member.
         roster = {.past = std::min(roster.past, Roster::Past::Unnamed)};
+    else
+        m_file.push_back({.electorate = std::make_shared<Electorate>(m_electorate)});
     if (roster != m_roster)
         m_file.push_back({.roster = std::make_shared<Roster>(std::move(roster))});
 }
@@ -682,8 +744,19 @@ void SimulatedNode::saveRoster()
 GossipNode::Removal SimulatedNode::remove(NodeId member)
 {
     trace([member] { return "is asked to remove member " + member.toHex().first(4); });
-    m_world.departed.insert(member);
+    noteDeparture(m_world, *this, member);
     return m_gossip->remove(member, monotonicNow());
+}
+
+bool SimulatedNode::declareVoters(const std::vector<NodeId> &ids, VoterChange change)
+{
+    const std::optional<Problem> problem = m_gossip->declareVoters(ids, change, monotonicNow());
+    trace([&] {
+        return (change == VoterChange::Forced ? "is forced" : "is asked") + (" to declare " + describeIds(ids))
+            + (problem ? ": " + problem->type : QByteArray());
+    });
+    flush();
+    return !problem;
 }
 
 void SimulatedNode::advanceHorizon()
@@ -693,6 +766,19 @@ void SimulatedNode::advanceHorizon()
 }
 
 // ---- What is known
+
+VoterLists SimulatedNode::voterLists() const
+{
+    VoterLists lists;
+    for (const VoterList &list : voters().lists())
+        lists.push_back(list.ids);
+    return lists;
+}
+
+bool SimulatedNode::hasVoters() const
+{
+    return std::ranges::any_of(voters().lists(), [](const auto &list) { return !list.ids.empty(); });
+}
 
 Subject SimulatedNode::subjectOf(const ResourcePath &hook) const
 {

@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "electorate.h"
 #include "expirychecker.h"
 #include "gossip/gossipnode.h"
 #include "mutant.h"
@@ -22,6 +23,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -52,7 +54,10 @@ struct World {
     Mutant mutant = Mutant::None;
     double upgradeChance = 0; ///< That an old node has the current level after a restart.
     std::vector<NetworkAddress> seeds{};
-    std::set<NodeId> departed{}; ///< Members that have ever left, or that an administrator has removed.
+    BeginAlone beginAlone = BeginAlone::IfEmpty; ///< Of each new data file.
+    /// The last generation with which a member has left, or with which an administrator has removed it.
+    std::map<NodeId, quint64> departed{};
+    NodeIds replaced{}; ///< Members at whose address another id has run later.
     std::function<SimulatedNode *(int node)> nodeAt{}; ///< Null if it is down.
     std::function<void(const SimulatedNode &node, const RecordPointer &tombstone)> dropped{};
     std::function<void(const SimulatedNode &node)> started = [](const SimulatedNode &) {};
@@ -72,6 +77,7 @@ struct Row {
     std::optional<bool> hasData{}; ///< A file without such a row has the cluster's data.
     NetworkAddress member{}; ///< An additional seed for the next start.
     std::shared_ptr<const Roster> roster{};
+    std::shared_ptr<const Electorate> electorate{};
 };
 
 /// What a client remembers between its heartbeats.
@@ -104,6 +110,7 @@ public:
     void submit(WriteRequest &&request);
     void storeDeaths(std::vector<RecordPointer> hosts); ///< Liveness::Reaper::store.
     GossipNode::Removal remove(NodeId member);
+    bool declareVoters(const std::vector<NodeId> &ids, VoterChange change); ///< Returns whether the node accepts it.
     void advanceHorizon();
     /// Sets how many writes of a future node get a field.
     void setFieldsChance(double chance) { m_fieldsChance = chance; }
@@ -121,6 +128,16 @@ public:
     [[nodiscard]] const SimulatedLive &live() const { return *m_live; }
     [[nodiscard]] SimulatedWrites &writes() { return *m_writes; } ///< The same.
     [[nodiscard]] const GossipNode &gossip() const { return *m_gossip; } ///< The same.
+
+    /// Returns the lists of voters that have reached this node; while it is down, those of its data file.
+    [[nodiscard]] const Voters &voters() const { return isUp() ? m_gossip->voters() : m_roster.voters; }
+    [[nodiscard]] VoterLists voterLists() const; ///< The ids of voters(). An empty list stands for all members.
+    [[nodiscard]] bool hasVoters() const; ///< Returns whether one of these lists is not empty.
+    [[nodiscard]] bool hasSavedVoters() const { return voters() == m_roster.voters; }
+    /// Returns how the node behaves. Checkers compare this with the world, and never take it for the truth.
+    [[nodiscard]] bool claimsMajority() const { return !m_gossip->isCutOff(); }
+    /// group: includes this node.
+    [[nodiscard]] bool mayBeMajority(const NodeIds &group) const { return m_electorate.mayBeMajority(*this, group); }
 
     /// Returns the subject of a web-hook as this node's clients see it.
     [[nodiscard]] Subject subjectOf(const ResourcePath &hook) const;
@@ -144,6 +161,11 @@ public:
     void setDisk(bool isWorking);
     [[nodiscard]] bool isHealthy() const { return m_isHealthy; }
     [[nodiscard]] VirtualTime healthySince() const { return m_healthySince; } ///< In the future if it is not.
+    /// Makes each sync that begins within a duration take this time.
+    void slowDownDisk(VirtualTime syncTime, VirtualTime duration);
+    /// Returns since when the disk has been neither slow nor failing. It is in the future if the disk still is.
+    [[nodiscard]] VirtualTime fastSince() const { return std::max(m_healthySince, slowUntil()); }
+    [[nodiscard]] VirtualTime slowUntil() const { return std::max(m_slowUntil, m_slowSyncEnd); }
 
     // ---- Clocks
 
@@ -249,6 +271,7 @@ private:
     std::vector<quint64> m_periodEnds; ///< The last row of each period for which the node ran.
     Checkpoints m_checkpoints;
     Roster m_roster;
+    Electorate m_savedElectorate;
     std::optional<Store> m_store; ///< Created again at each start.
 
     std::optional<KeepAliveBuffer> m_keepAlives; ///< The same.
@@ -261,7 +284,11 @@ private:
     bool m_isCommitting = false;
     bool m_isHealthy = true;
     VirtualTime m_healthySince = 0;
+    VirtualTime m_slowSyncTime = 0;
+    VirtualTime m_slowUntil = 0;
+    VirtualTime m_slowSyncEnd = 0; ///< Of the last slow sync.
     bool m_isLeaving = false;
+    Electorate m_electorate;
 
     std::unique_ptr<GossipNode> m_gossip; ///< Null while the node is down.
     std::unique_ptr<SimulatedHooks> m_hooks; ///< The same.

@@ -3,6 +3,7 @@
 
 #include "simulation.h"
 
+#include "clockchecker.h"
 #include "cluster.h"
 #include "faultinjector.h"
 #include "hostrefreshers.h"
@@ -14,7 +15,9 @@
 #include "racingclients.h"
 #include "simulatedreverts.h"
 #include "simulatedrollouts.h"
+#include "splitbrainchecker.h"
 #include "tokenclients.h"
+#include "voteroperator.h"
 #include "workload.h"
 
 #include <algorithm>
@@ -33,6 +36,7 @@ constexpr qint64 holdMs = 20'000;
 constexpr VirtualTime joiningTime = 20 * second; // Until all nodes serve. It may need an operator.
 constexpr VirtualTime healingTime = 10 * second; // Until all nodes hold the same records.
 constexpr VirtualTime electionTime = 30 * second;
+constexpr VirtualTime voterRepairTime = minute; // It may need an operator.
 constexpr VirtualTime notificationTime = 30 * second;
 constexpr VirtualTime rolloutEndTime = 3 * minute; // A leader waits a minute for an application that was lost.
 
@@ -49,6 +53,7 @@ ClusterSettings settingsOf(const Scenario &scenario, const TraceLog::Listener &t
     settings.bufferedEvents = random.chance(0.5) ? 16'384 : random.between(10, 60);
     settings.mutant = scenario.mutant;
     settings.trace = trace;
+    settings.beginAlone = scenario.hasVoters ? BeginAlone::Never : BeginAlone::IfEmpty;
     if (scenario.isMixed) {
         settings.levels = {futureLevel, oldLevel, currentLevel, oldLevel};
         settings.upgradeChance = random.chance(0.5) ? 0 : 0.3;
@@ -64,13 +69,59 @@ ExpiryChecker::Clocks clocksOf(const Scenario &scenario)
     return isOneWrong ? ExpiryChecker::Clocks::OneWrong : ExpiryChecker::Clocks::ManyWrong;
 }
 
+/// What all workloads share: the faults, the operator, and the checks of membership.
+class Conditions
+{
+public:
+    Conditions(Cluster &cluster, const Scenario &scenario)
+        : m_cluster(cluster)
+        , m_schedule(scenario.schedule)
+        , m_faults(cluster, scenario.faults)
+    {
+        if (scenario.hasVoters) {
+            m_faults.setOperator(m_operator.emplace(cluster));
+            m_splitBrain.emplace(cluster);
+        }
+    }
+
+    void start()
+    {
+        m_faults.start(m_schedule);
+        watch();
+    }
+    void heal() { m_faults.heal(); }
+    [[nodiscard]] const Schedule &injected() const { return m_faults.injected(); }
+    [[nodiscard]] std::optional<QByteArray> voterTrouble() const
+    {
+        return m_operator ? m_operator->trouble() : std::nullopt;
+    }
+
+private:
+    void watch()
+    {
+        m_majority.check();
+        m_links.check();
+        m_clocks.check();
+        m_cluster.timeline().after(500 * millisecond, [this] { watch(); });
+    }
+
+    Cluster &m_cluster;
+    const std::optional<Schedule> m_schedule;
+    FaultInjector m_faults;
+    MajorityChecker m_majority{m_cluster};
+    LinkChecker m_links{m_cluster};
+    ClockChecker m_clocks{m_cluster};
+    std::optional<VoterOperator> m_operator;
+    std::optional<SplitBrainChecker> m_splitBrain;
+};
+
 class Run
 {
 public:
     Run(const Scenario &scenario, const TraceLog::Listener &trace)
         : m_scenario(scenario)
         , m_cluster(settingsOf(scenario, trace))
-        , m_faults(m_cluster, scenario.faults)
+        , m_faults(m_cluster, scenario)
         , m_workload(m_cluster)
         , m_refreshers(m_cluster)
         , m_clients(m_cluster)
@@ -81,12 +132,41 @@ public:
 
     Verdict toTheEnd()
     {
+        const VirtualTime end = m_scenario.minutes * minute;
+        if (m_scenario.isQuick)
+            m_cluster.timeline().after(end - second, [this] { writeAtEachNode(); });
+        else
+            startClients(end);
+        m_faults.start();
+        watch();
+        while (!m_cluster.writeChecker().violation() && m_cluster.timeline().now() < end)
+            m_cluster.runFor(second);
+        if (!m_cluster.writeChecker().violation())
+            heal();
+        return {.violation = m_cluster.writeChecker().violation(),
+                .writes = m_cluster.writeChecker().acknowledgedCount(),
+                .healing = m_healing,
+                .notifications = std::ssize(m_cluster.receivers().arrivals()),
+                .injected = m_faults.injected()};
+    }
+
+private:
+    void writeAtEachNode()
+    {
+        for (SimulatedNode *node : m_cluster.live()) {
+            if (node->isServing())
+                node->write(*ResourcePath::fromRecordText("/app/" + node->name()),
+                            R"({"config": 1, "name": ")" + node->name() + "\"}");
+        }
+    }
+
+    void startClients(VirtualTime end)
+    {
         m_workload.start();
         m_refreshers.start();
         m_clients.start();
         m_tokens.start();
         m_racers.start();
-        m_faults.start();
         m_cluster.receivers().beginOutages();
         if (!m_scenario.faults)
             m_cluster.receivers().setBehavior(Receivers::Behavior::Honest);
@@ -96,9 +176,7 @@ public:
         if (!(m_scenario.faults & ~crashes) && !m_scenario.isMixed)
             m_cluster.deaths().keepAlives().setSteadyHost(HostRefreshers::steadyHost());
         m_cluster.deaths().cutOffs().start([this] { return m_cluster.live(); });
-        watch();
         watchClients();
-        const VirtualTime end = m_scenario.minutes * minute;
         m_cluster.timeline().after(end - HostRefreshers::maxLife, [this] {
             m_refreshers.stop();
             m_cluster.deaths().keepAlives().setSteadyHost(std::nullopt);
@@ -109,17 +187,8 @@ public:
         const auto setDown = [this](bool isDown) { return [=, this] { m_cluster.receivers().setAllDown(isDown); }; };
         m_cluster.timeline().after(end - m_cluster.random().between(5 * second, 15 * second), setDown(true));
         m_cluster.timeline().after(end - m_cluster.random().between(0, 5 * second), setDown(false));
-        while (!m_cluster.writeChecker().violation() && m_cluster.timeline().now() < end)
-            m_cluster.runFor(second);
-        if (!m_cluster.writeChecker().violation())
-            heal();
-        return {.violation = m_cluster.writeChecker().violation(),
-                .writes = m_cluster.writeChecker().acknowledgedCount(),
-                .healing = m_healing,
-                .notifications = std::ssize(m_cluster.receivers().arrivals())};
     }
 
-private:
     /// Checks what must be true at any time.
     void watch()
     {
@@ -135,8 +204,6 @@ private:
                                                       + QByteArray::number(member->number()) + " dead, which lives");
             }
         }
-        m_majority.check();
-        m_links.check();
         m_cluster.timeline().after(500 * millisecond, [this] { watch(); });
     }
 
@@ -161,20 +228,25 @@ private:
         m_healing = m_cluster.timeline().now() - begun;
         waitUntilFine(electionTime, [this] { return m_cluster.leaderTrouble(); });
         waitUntilFine(electionTime, [this] { return memberTrouble(); });
+        waitUntilFine(voterRepairTime, [this] { return m_faults.voterTrouble(); });
+        waitUntilFine(healingTime, [this] { return clockTrouble(); });
         checkWrites();
+        if (m_scenario.isQuick)
+            return;
         if (const auto trouble = m_tokens.trouble())
             m_cluster.writeChecker().violated(*trouble);
         if (!m_cluster.writeChecker().violation())
             checkHooks();
     }
 
-    /// A member that was removed must count again when it is back.
+    /// All nodes must find each other again, also those that were removed or forgotten.
     [[nodiscard]] std::optional<QByteArray> memberTrouble() const
     {
         const auto live = m_cluster.live();
         for (const SimulatedNode *observer : live) {
             for (const SimulatedNode *member : live) {
-                if (m_cluster.considers(*observer, *member, MemberState::Left))
+                if (!m_cluster.considers(*observer, *member, MemberState::Alive)
+                    && !m_cluster.considers(*observer, *member, MemberState::Suspect))
                     return observer->name() + " does not count " + member->name();
             }
         }
@@ -212,14 +284,6 @@ private:
             m_cluster.writeChecker().violated(QByteArray::number(total / second) + " s later: " + *found);
     }
 
-    /// Nodes count the clocks of different dead members. One that is a period ahead drops tombstones that others still
-    /// compare. A real period is an hour.
-    [[nodiscard]] bool agreeOnTime() const
-    {
-        const auto [earliest, latest] = std::ranges::minmax(m_cluster.live(), {}, &SimulatedNode::clusterMicroseconds);
-        return latest->clusterMicroseconds() - earliest->clusterMicroseconds() < grace.periodUs;
-    }
-
     /// All nodes agree, and no client writes any more.
     void checkHooks()
     {
@@ -228,9 +292,8 @@ private:
         waitUntilFine(notificationTime, [this] { return m_cluster.hookTrouble(); });
         m_cluster.runFor(5 * second);
         const quint64 compared = comparisons();
-        const bool mustBeQuiet = m_scenario.isMixed && agreeOnTime();
         m_cluster.runFor(5 * second);
-        if (mustBeQuiet && comparisons() > compared)
+        if (m_scenario.isMixed && comparisons() > compared)
             m_cluster.writeChecker().violated("nodes that agree do not stop comparing");
         const Store &store = m_cluster.live().front()->store();
         for (const Receivers::Arrival &arrival : m_cluster.receivers().arrivals()) {
@@ -241,8 +304,6 @@ private:
                                                   + QByteArray::number(double(arrival.sentAt) / second)
                                                   + " s after the start");
         }
-        // The wrong clocks of dead members count until these are forgotten, and then hosts have different ages.
-        waitUntilFine(forgetAfterMs * millisecond + electionTime, [this] { return clockTrouble(); });
         // Nodes do not drop a tombstone at the same moment. If a wrong clock has dated it, it hides the next write.
         waitUntilEqual();
         if (SimulatedNode *node = m_cluster.anyLive())
@@ -286,9 +347,7 @@ private:
     const Scenario m_scenario;
     Cluster m_cluster;
     JoinChecker m_joins{m_cluster};
-    MajorityChecker m_majority{m_cluster};
-    LinkChecker m_links{m_cluster};
-    FaultInjector m_faults;
+    Conditions m_faults;
     Workload m_workload;
     HostRefreshers m_refreshers;
     LiveClients m_clients;
@@ -327,7 +386,7 @@ void checkStates(Cluster &cluster, const std::vector<StateReporter *> &reporters
 Verdict runReverts(const Scenario &scenario, const TraceLog::Listener &trace)
 {
     Cluster cluster(settingsOf(scenario, trace));
-    FaultInjector faults(cluster, scenario.faults);
+    Conditions faults(cluster, scenario);
     SimulatedReverts reverts(cluster);
     cluster.deaths().setClocks(clocksOf(scenario));
     faults.start();
@@ -342,13 +401,14 @@ Verdict runReverts(const Scenario &scenario, const TraceLog::Listener &trace)
     return {.violation = cluster.writeChecker().violation(),
             .writes = cluster.writeChecker().acknowledgedCount(),
             .healing = healing,
-            .reverts = reverts.count()};
+            .reverts = reverts.count(),
+            .injected = faults.injected()};
 }
 
 Verdict runRollouts(const Scenario &scenario, const TraceLog::Listener &trace)
 {
     Cluster cluster(settingsOf(scenario, trace));
-    FaultInjector faults(cluster, scenario.faults);
+    Conditions faults(cluster, scenario);
     const bool hasOldInstances = scenario.seed % 3 == 0 && (scenario.faults || !scenario.hasSites);
     SimulatedRollouts rollouts(cluster, !scenario.faults, hasOldInstances ? 0.3 : 0, scenario.hasSites);
     WriteChecker &checker = cluster.writeChecker();
@@ -377,10 +437,21 @@ Verdict runRollouts(const Scenario &scenario, const TraceLog::Listener &trace)
             .writes = checker.acknowledgedCount(),
             .healing = healing,
             .promoted = rollouts.checker().count(RolloutState::Promoted),
-            .takenBack = rollouts.checker().count(RolloutState::TakenBack)};
+            .takenBack = rollouts.checker().count(RolloutState::TakenBack),
+            .injected = faults.injected()};
 }
 
 } // namespace
+
+const std::array<ScenarioSwitch, 7> scenarioSwitches{{
+    {"mixed", &Scenario::isMixed},
+    {"rollouts", &Scenario::hasRollouts},
+    {"protected", &Scenario::isProtected},
+    {"sites", &Scenario::hasSites},
+    {"reverts", &Scenario::hasReverts},
+    {"quick", &Scenario::isQuick},
+    {"voters", &Scenario::hasVoters},
+}};
 
 Verdict run(const Scenario &scenario, const TraceLog::Listener &trace)
 {
@@ -396,9 +467,11 @@ QByteArray replayCommand(const Scenario &scenario)
         + toText(scenario.faults);
     if (scenario.mutant != Mutant::None)
         command += " --mutant " + toText(scenario.mutant).toByteArray();
-    return command + (scenario.isMixed ? " --mixed" : "") + (scenario.hasRollouts ? " --rollouts" : "")
-        + (scenario.isProtected ? " --protected" : "") + (scenario.hasSites ? " --sites" : "")
-        + (scenario.hasReverts ? " --reverts" : "") + " --trace";
+    for (const ScenarioSwitch &each : scenarioSwitches) {
+        if (scenario.*each.isOn)
+            command += " --" + each.name.toByteArray();
+    }
+    return command + " --trace";
 }
 
 } // namespace nesoi::simulation

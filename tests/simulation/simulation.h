@@ -9,6 +9,7 @@
 
 #include <QByteArray>
 
+#include <array>
 #include <optional>
 
 namespace nesoi::simulation
@@ -16,6 +17,8 @@ namespace nesoi::simulation
 
 /// The parameters of a run: equal scenarios give equal runs.
 struct Scenario {
+    static constexpr int maxNodes = 5000;
+
     quint64 seed = 1;
     int nodes = 5;
     int minutes = 3; ///< Time with faults. Healing takes additional time.
@@ -26,7 +29,17 @@ struct Scenario {
     bool isProtected = false; ///< With hasRollouts: a policy asks for approvals and has a metric.
     bool hasSites = false; ///< With hasRollouts: these have waves, and sites are cut off now and then.
     bool hasReverts = false; ///< Instead of all that, instances fall back, and the leader reverts.
+    bool isQuick = false; ///< There are no clients, only one write at each node before the faults end.
+    bool hasVoters = false; ///< An operator declares voters, and changes them during the faults.
+    std::optional<Schedule> schedule{}; ///< Replaces the random choice of faults.
 };
+
+/// A part of a scenario that an option turns on.
+struct ScenarioSwitch {
+    QByteArrayView name;
+    bool Scenario::*isOn;
+};
+extern const std::array<ScenarioSwitch, 7> scenarioSwitches;
 
 struct Verdict {
     std::optional<QByteArray> violation{}; ///< The first violated guarantee.
@@ -36,6 +49,7 @@ struct Verdict {
     qsizetype promoted = 0; ///< Rollouts.
     qsizetype takenBack = 0; ///< The same.
     qsizetype reverts = 0;
+    Schedule injected{};
 };
 
 /// Runs a scenario to its end, or to the first violation.

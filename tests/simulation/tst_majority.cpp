@@ -57,7 +57,7 @@ class TestMajority : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void deadMembersCountAfterARestartUntilTheyAreForgotten()
+    void aNodeThatIsCutOffCountsDeadMembersUntilTheyAreRemoved()
     {
         Cluster cluster({.nodes = 5, .gossip = {.forgetAfterMs = 60'000}});
         cluster.runFor(settling);
@@ -69,9 +69,42 @@ private Q_SLOTS:
             cluster.runFor(10 * second);
             QVERIFY(node.gossip().isCutOff());
         }
-        cluster.runFor(20 * second); // Restarts do not begin the time again.
+        cluster.runFor(3 * minute);
+        QCOMPARE(node.gossip().majority(), 3);
+        for (const int number : {0, 1, 2, 3})
+            QCOMPARE(node.remove(cluster.node(number).id()), GossipNode::Removal::Done);
         QCOMPARE(node.gossip().majority(), 1);
         QVERIFY(!node.gossip().isCutOff());
+    }
+
+    void restartsDoNotKeepAMajorityFromForgetting()
+    {
+        Cluster cluster({.nodes = 4, .gossip = {.forgetAfterMs = 60'000}});
+        cluster.runFor(settling);
+        cluster.node(3).crash(SimulatedNode::Tail::Kept);
+        for (int i = 0; i < 5; ++i) {
+            restart(cluster.node(0));
+            cluster.runFor(10 * second);
+            QCOMPARE(cluster.node(0).gossip().majority(), 3);
+        }
+        cluster.runFor(25 * second);
+        QCOMPARE(cluster.node(0).gossip().majority(), 2);
+    }
+
+    void aLongCutHealsWithoutTheSeeds()
+    {
+        Cluster cluster({.nodes = 1, .gossip = {.forgetAfterMs = 60'000}});
+        for (int i = 0; i < 3; ++i)
+            cluster.addNode();
+        cluster.runFor(settling);
+        cluster.node(0).leave([] {});
+        cluster.runFor(settling);
+        cluster.network().isolate(3);
+        cluster.node(3).write(application, applicationText);
+        cluster.runFor(3 * minute);
+        cluster.network().rejoin(3);
+        cluster.runFor(settling);
+        QVERIFY(cluster.node(1).store().find(application));
     }
 
     void membersThatLeftDoNotCountAfterARestart()
@@ -108,8 +141,8 @@ private Q_SLOTS:
         cluster.runFor(2 * second);
         QCOMPARE(joiner.gossip().majority(), 4);
         QVERIFY(joiner.gossip().isCutOff());
-        cluster.runFor(40 * second); // It forgets them when the others do.
-        QCOMPARE(joiner.gossip().majority(), 2);
+        cluster.runFor(2 * minute);
+        QCOMPARE(joiner.gossip().majority(), 4);
     }
 
     void anOldDataFileBringsNoForgottenMemberBack()

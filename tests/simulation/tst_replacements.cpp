@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "cluster.h"
+#include "gossip/wirecodec.h"
 
 #include <QTest>
 
@@ -153,6 +154,43 @@ private Q_SLOTS:
             cluster.runFor(settling);
             QCOMPARE(counted(cluster), 3);
         }
+    }
+
+    void aWrongClockGetsNoFurtherVoteByAReplacement()
+    {
+        Cluster cluster({.nodes = 3});
+        cluster.node(2).setClockOffset(60 * minute);
+        for (int i = 0; i < 4; ++i) {
+            replace(cluster, 2, settling);
+            for (const SimulatedNode *node : cluster.live())
+                QVERIFY(qAbs(node->clusterMicroseconds() - cluster.node(0).wallMicroseconds()) < second);
+        }
+    }
+
+    /// It may be a predecessor, but the node cannot tell that without its address.
+    void aMemberThatOnlyADigestHasNamedStopsCounting_data()
+    {
+        QTest::addColumn<Steps>("steps");
+        QTest::newRow("with its removal") << Steps([](Cluster &cluster) { cluster.node(2).remove({2}); });
+        QTest::newRow("with a restart") << Steps([](Cluster &cluster) { restart(cluster, {2}, 0); });
+        QTest::newRow("with declared voters") << Steps([](Cluster &cluster) {
+            cluster.node(0).declareVoters({cluster.node(0).id(), cluster.node(1).id(), cluster.node(2).id()},
+                                          VoterChange::Agreed);
+        });
+    }
+    void aMemberThatOnlyADigestHasNamedStopsCounting()
+    {
+        QFETCH(const Steps, steps);
+        Cluster cluster({.nodes = 3});
+        cluster.runFor(settling);
+        const Message late{.header = {.kind = MessageKind::Push, .sender = cluster.node(0).id(), .generation = 1},
+                           .entries = {{.id = {2}, .generation = 1, .heartbeat = 1, .revision = 1}}};
+        cluster.network().send(0, 2, encode(late, clusterHash(cluster.world().gossip.cluster)));
+        cluster.runFor(settling);
+        QCOMPARE(cluster.node(2).gossip().majority(), 3);
+        steps(cluster);
+        cluster.runFor(settling);
+        QCOMPARE(cluster.node(2).gossip().majority(), 2);
     }
 
     void aNodeThatMovesReplacesNoMember()
