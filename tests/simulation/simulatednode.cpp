@@ -92,6 +92,7 @@ void SimulatedNode::start()
     m_synced = m_file.size();
     m_author = {m_random.next() | 1};
     m_clock = {};
+    m_diskSpeed = {};
     m_clusterAhead = wallMicroseconds() - steadyMicroseconds();
     trace([this] {
         return "starts as member " + m_id.toHex().first(4) + ", author " + m_author.toHex().first(4) + ", generation "
@@ -484,7 +485,22 @@ void SimulatedNode::beginBatch()
         fsync = m_slowSyncTime;
         m_slowSyncEnd = m_world.timeline.now() + fsync;
     }
-    m_world.timeline.after(m_file.size() == m_synced ? 0 : fsync, whileAlive([this, batch] { endBatch(*batch); }));
+    const VirtualTime duration = m_file.size() == m_synced ? 0 : fsync;
+    m_world.timeline.after(duration, whileAlive([=, this] {
+        if (duration > 0)
+            measureDisk(duration);
+        endBatch(*batch);
+    }));
+}
+
+/// The time of a sync does not depend on its size here, and there is one each second. So any can serve as a probe.
+void SimulatedNode::measureDisk(VirtualTime syncTime)
+{
+    if (const auto due = m_diskSpeed.nextProbe(); due && *due <= monotonicNow())
+        m_diskSpeed.noteProbe(syncTime / millisecond, monotonicNow());
+    else
+        m_diskSpeed.noteCommit(syncTime / millisecond, monotonicNow());
+    m_gossip->setDiskSlow(m_diskSpeed.isSlow());
 }
 
 void SimulatedNode::append(Record *record)

@@ -5,6 +5,7 @@
 
 #include "electorate.h"
 #include "expirychecker.h"
+#include "gossip/diskspeed.h"
 #include "gossip/gossipnode.h"
 #include "mutant.h"
 #include "random.h"
@@ -217,6 +218,7 @@ private:
     void append(Record *record);
     void commit(Batch &batch);
     void endBatch(Batch &batch);
+    void measureDisk(VirtualTime syncTime);
     void merge(std::vector<RecordPointer> records, Done done = {});
     void load();
     void apply(size_t row, Commit &commit);
@@ -284,6 +286,7 @@ private:
     bool m_isCommitting = false;
     bool m_isHealthy = true;
     VirtualTime m_healthySince = 0;
+    DiskSpeed m_diskSpeed;
     VirtualTime m_slowSyncTime = 0;
     VirtualTime m_slowUntil = 0;
     VirtualTime m_slowSyncEnd = 0; ///< Of the last slow sync.
