@@ -81,9 +81,17 @@ std::pair<KnownMember *, bool> GossipNode::Private::noteSender(const NetworkAddr
     const MessageHeader &head = message.header;
     const std::optional<bool> isHeard = isHeardBySender(self.id, message);
     KnownMember *sender = members.find(head.sender);
-    // A new process has had no time to hear this node. It is live until that time has passed.
-    if (!sender || head.generation > sender->generation)
-        sender = members.reportHeartbeat(head.sender, head.generation, head.heartbeat, false, now);
+    // A new process has had no time to hear this node. It is live until that time has passed. But an absent voter must
+    // first respond to the probe below, or each of its starts behind a one-way link would make a second majority.
+    if (!sender || head.generation > sender->generation) {
+        const bool wasAbsent = !sender || !sender->isLive() || sender->isDeaf;
+        if (isHeard == false && wasAbsent && voters.contains(head.sender)) {
+            members.addDead({.id = head.sender, .generation = head.generation, .address = from}, now);
+            sender = members.reportHeartbeat(head.sender, head.generation, 0, true, now);
+        } else {
+            sender = members.reportHeartbeat(head.sender, head.generation, head.heartbeat, false, now);
+        }
+    }
     if (!sender)
         return {nullptr, false};
     if (isHeard.has_value())
