@@ -59,6 +59,7 @@ void FaultInjector::later(VirtualTime delay, std::function<void()> event)
         m_random = random;
         if (!m_healed)
             event();
+        m_cluster.world().linksChanged();
     });
 }
 

@@ -23,7 +23,7 @@ class MajorityChecker
 public:
     explicit MajorityChecker(Cluster &cluster);
 
-    void check(); ///< Call it about twice a second.
+    void check(); ///< Call it at least every two seconds.
 
 private:
     /// Returns the only node that has run with this id, or null if there is no such node.

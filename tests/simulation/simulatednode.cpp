@@ -111,6 +111,7 @@ void SimulatedNode::start()
     m_world.timeline.after(m_random.between(0, second), whileAlive([this] { maintain(); }));
     checkStoredTokens();
     m_world.started(*this);
+    m_world.linksChanged();
 }
 
 /// Derives revocations from the data file, which an old node may have written.
@@ -487,10 +488,10 @@ void SimulatedNode::beginBatch()
     }
     const VirtualTime duration = m_file.size() == m_synced ? 0 : fsync;
     m_world.timeline.after(duration, whileAlive([=, this] {
-        if (duration > 0)
-            measureDisk(duration);
-        endBatch(*batch);
-    }));
+                               if (duration > 0)
+                                   measureDisk(duration);
+                               endBatch(*batch);
+                           }));
 }
 
 /// The time of a sync does not depend on its size here, and there is one each second. So any can serve as a probe.

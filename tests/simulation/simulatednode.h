@@ -49,6 +49,7 @@ struct World {
     Receivers &receivers;
     ExpiryChecker &deaths;
     GossipSettings gossip{};
+    int ticksPerInterval = 10;
     TombstoneGrace grace{};
     qint64 compareBytes = 1024 * 1024; ///< In one response.
     qint64 bufferedEvents = 16'384; ///< Number of events that streams can resume from.
@@ -62,6 +63,7 @@ struct World {
     std::function<SimulatedNode *(int node)> nodeAt{}; ///< Null if it is down.
     std::function<void(const SimulatedNode &node, const RecordPointer &tombstone)> dropped{};
     std::function<void(const SimulatedNode &node)> started = [](const SimulatedNode &) {};
+    std::function<void()> linksChanged = [] {}; ///< Called after each fault, its end, and each start of a node.
     std::function<void(const SimulatedNode &node)> gotData = [](const SimulatedNode &) {};
     std::function<void(const SimulatedNode &node, const Record &record, bool isSynced)> racerStored{};
     std::function<void(const SimulatedNode &node, const Commit &commit)> committed{};
@@ -240,7 +242,10 @@ private:
     void rememberMembers();
     void saveRoster();
     [[nodiscard]] qint64 notedTime() const { return std::max(m_notedTime, m_latest.toMicroseconds()); }
-    [[nodiscard]] VirtualTime tickInterval() const { return m_world.gossip.intervalMs * millisecond / 10; }
+    [[nodiscard]] VirtualTime tickInterval() const
+    {
+        return m_world.gossip.intervalMs * millisecond / m_world.ticksPerInterval;
+    }
     void handOver(VirtualTime end, const std::function<void()> &left);
     void finishLeaving(const std::function<void()> &left);
 

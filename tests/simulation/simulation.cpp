@@ -99,7 +99,8 @@ public:
 private:
     void watch()
     {
-        m_majority.check();
+        if (m_cluster.timeline().now() % (2 * second) == 0)
+            m_majority.check();
         m_links.check();
         m_clocks.check();
         m_cluster.timeline().after(500 * millisecond, [this] { watch(); });
@@ -133,10 +134,12 @@ public:
     Verdict toTheEnd()
     {
         const VirtualTime end = m_scenario.minutes * minute;
-        if (m_scenario.isQuick)
+        if (m_scenario.isQuick) {
+            m_cluster.world().ticksPerInterval = 5; // Still one for each probe.
             m_cluster.timeline().after(end - second, [this] { writeAtEachNode(); });
-        else
+        } else {
             startClients(end);
+        }
         m_faults.start();
         watch();
         while (!m_cluster.writeChecker().violation() && m_cluster.timeline().now() < end)

@@ -12,7 +12,7 @@ namespace nesoi::simulation
 namespace
 {
 
-constexpr VirtualTime splitWatchInterval = 200 * millisecond;
+constexpr VirtualTime splitWatchInterval = 250 * millisecond;
 constexpr VirtualTime timeToNoticeCut = 10 * second; // 20 intervals.
 
 } // namespace
@@ -21,6 +21,10 @@ SplitBrainChecker::SplitBrainChecker(Cluster &cluster, Scope scope)
     : m_cluster(cluster)
     , m_scope(scope)
 {
+    cluster.world().linksChanged = [this] {
+        watchLinks();
+        watchDataFiles();
+    };
     watch();
 }
 

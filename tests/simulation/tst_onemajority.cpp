@@ -70,6 +70,23 @@ private Q_SLOTS:
         QCOMPARE(cluster.writeChecker().violation().has_value(), !hasVoters);
     }
 
+    void aVoterThatStartsBehindAOneWayLinkMakesNoMajority()
+    {
+        Cluster cluster({.nodes = 3});
+        cluster.runFor(5 * second);
+        QVERIFY(cluster.node(0).declareVoters({cluster.node(0).id(), cluster.node(1).id(), cluster.node(2).id()},
+                                              VoterChange::Agreed));
+        cluster.runFor(5 * second);
+        cluster.network().cut(0, 1);
+        cluster.network().cut(0, 2);
+        for (int i = 0; i < 20; ++i) {
+            cluster.node(1).crash(SimulatedNode::Tail::Kept);
+            cluster.node(1).start();
+            cluster.runFor(1500 * millisecond);
+            QVERIFY(i < 6 || cluster.node(0).gossip().isCutOff());
+        }
+    }
+
     void aWrongCountIsCaught_data()
     {
         QTest::addColumn<Mutant>("mutant");
