@@ -185,9 +185,14 @@ void GossipNode::Private::updateDetails(const Message &message)
         if (details.id != self.id) {
             // A response may bring the details of a dead member that this node has forgotten since it asked.
             const auto entry = std::ranges::find(message.entries, details.id, &DigestEntry::id);
-            if (message.header.isResponse() && !members.find(details.id)
-                && (entry == message.entries.end() || entry->down))
-                continue;
+            if (message.header.isResponse() && (entry == message.entries.end() || entry->down)) {
+                const KnownMember *known = members.find(details.id);
+                if (!known)
+                    continue;
+                // That a dead member has restarted at some time is no sign of life.
+                if (!known->isLive())
+                    members.reportHeartbeat(details.id, details.generation, 0, true, now);
+            }
             if (members.updateDetails(details, now) && message.header.kind == MessageKind::Push)
                 detailsToPush[details.id] = message.header.sender;
         } else if (details.startedAtMs != own.startedAtMs) {
