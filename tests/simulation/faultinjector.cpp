@@ -234,7 +234,8 @@ void FaultInjector::crash(SimulatedNode &node, VirtualTime least, VirtualTime mo
 
 void FaultInjector::comeBack(int number)
 {
-    if (!m_cluster.node(number).isUp() && !m_cluster.isRetired(number) && number != m_absent)
+    const bool staysDown = number == m_absent && !m_cluster.network().isIsolated(number);
+    if (!m_cluster.node(number).isUp() && !m_cluster.isRetired(number) && !staysDown)
         m_cluster.node(number).start();
 }
 

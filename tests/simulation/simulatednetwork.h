@@ -54,6 +54,7 @@ public:
     void joinGroups() { m_groups.clear(); }
     void isolate(int node) { m_isolated.insert(node); } ///< From everyone, until it rejoins.
     void rejoin(int node) { m_isolated.erase(node); }
+    [[nodiscard]] bool isIsolated(int node) const { return m_isolated.contains(node); }
     void cut(int from, int to) { m_cut.insert({from, to}); } ///< One way.
     void mend() { m_cut.clear(); }
     [[nodiscard]] bool hasCuts() const { return !m_cut.empty(); }

@@ -44,6 +44,15 @@ void SplitBrainChecker::watch()
 void SplitBrainChecker::watchLinks()
 {
     Links links(m_cluster);
+    for (const SimulatedNode *node : m_cluster.live()) {
+        if (node->hasVoters())
+            continue;
+        for (const SimulatedNode *sender : m_cluster.live()) {
+            if (m_cluster.network().reaches(sender->number(), node->number()))
+                m_machines[node->number()].lostAt[sender->id()] = m_cluster.timeline().now();
+        }
+        passOnContacts();
+    }
     if (links == m_links)
         return;
     m_links = std::move(links);
@@ -53,6 +62,21 @@ void SplitBrainChecker::watchLinks()
         for (const NodeId partner : machine.partners)
             machine.lostAt[partner] = m_cluster.timeline().now();
         machine.partners = ways.partnersOf(*node);
+    }
+    passOnContacts();
+}
+
+/// Nodes pass on the heartbeats that they have received before a cut.
+void SplitBrainChecker::passOnContacts()
+{
+    for (const SimulatedNode *sender : m_cluster.live()) {
+        const Machine &source = m_machines[sender->number()];
+        for (auto &[number, machine] : m_machines) {
+            if (!machine.partners.contains(sender->id()))
+                continue;
+            for (const auto &[member, at] : source.lostAt)
+                machine.lostAt[member] = std::max(machine.lostAt[member], at);
+        }
     }
 }
 

@@ -14,7 +14,8 @@ namespace nesoi::simulation
 {
 
 /// Checks that two separated groups never both act as a majority. Two nodes are separated if no member has been
-/// connected with both of them within the time to notice a cut. This check counts no votes.
+/// connected with both of them within the time to notice a cut, directly or through a node that has changed sides
+/// since. Until a node knows the voters, a one-way link to it counts as a connection. This check counts no votes.
 ///
 /// It applies from the moment when all data files have the same voters. After one of the following events, it leaves
 /// out each two nodes with different lists or with none, until all data files have the same voters again:
@@ -40,6 +41,7 @@ private:
 
     void watch();
     void watchLinks();
+    void passOnContacts();
     void watchDataFiles();
     [[nodiscard]] NodeIds recentPartnersOf(const SimulatedNode &node);
     void check(const SimulatedNode &left, const SimulatedNode &right);
