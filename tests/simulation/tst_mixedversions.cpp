@@ -239,7 +239,8 @@ private Q_SLOTS:
 
     void aFeatureWaitsForDeadOldMembersButNotForThoseThatLeft()
     {
-        Cluster cluster({.gossip = {.forgetAfterMs = 30'000}, .levels = {currentLevel, oldLevel, oldLevel}});
+        Cluster cluster(
+            {.nodes = 4, .gossip = {.forgetAfterMs = 30'000}, .levels = {currentLevel, oldLevel, oldLevel}});
         const auto problem = [&] { return checkLevel(membersOf(cluster.node(0)), currentLevel, "It"); };
         const auto names = [&](int node) { return problem()->detail.contains(cluster.node(node).id().toHex()); };
         cluster.runFor(5 * second);

@@ -41,21 +41,21 @@ private Q_SLOTS:
         row("drop deletions at once", Mutant::DropAtOnce, "partition,crash");
         row("answer before the sync", Mutant::AnswerBeforeSync, "blackout");
         row("the first writer wins", Mutant::FirstWriterWins, "none");
-        row("a notification counts as accepted before it is", Mutant::AssumeAccepted, "crash", 2);
+        row("a notification counts as accepted before it is", Mutant::AssumeAccepted, "crash", 3);
         row("a failed delivery counts as accepted", Mutant::DropOnFailure, "none");
         row("waiting clients sleep through gossip", Mutant::SleepThroughGossip, "none");
         row("reads wait for too long", Mutant::Overstay, "none");
         row("a resumed stream loses a change", Mutant::SkipOnResume, "none");
         row("death is seen late", Mutant::LateExpiry, "none");
         row("ages go by a clock that is wrong", Mutant::OwnClock, "wrongclock");
-        row("a restart ends the first copy", Mutant::ForgetNewFile, "replace,restart,partition", 4);
+        row("a restart ends the first copy", Mutant::ForgetNewFile, "replace,restart,partition", 32);
         row("a follower reaps", Mutant::AllReap, "none");
         row("web-hooks are not told of deaths", Mutant::MuteDeath, "none");
         row("hosts expire without a majority", Mutant::ExpireCutOff, "partition");
         row("hosts expire before a cut is detected", Mutant::ExpireUnconfirmed, "partition");
         row("hosts expire when a cut ends", Mutant::ExpireAtHealing, "partition");
-        row("a keep-alive undoes a write", Mutant::KeepAliveAsWrite, "partition");
-        row("a crash expires live hosts", Mutant::TrustStoredTimes, "blackout");
+        row("a keep-alive undoes a write", Mutant::KeepAliveAsWrite, "partition", 5);
+        row("a crash expires live hosts", Mutant::TrustStoredTimes, "blackout", 4);
         row("a crash revives expired hosts", Mutant::ForgetDeaths, "blackout,restart");
         row("an edit brings a deleted secret back", Mutant::NoRevocation, "partition", 2);
         row("the leader agrees to everything", Mutant::LeaderAgrees, "none");
@@ -75,10 +75,10 @@ private Q_SLOTS:
     {
         addColumns();
         row("while it is cut off", Mutant::ReapCutOff, "absence");
-        row("right after a cut", Mutant::ReapAtHealing, "absence", 14);
-        row("although no majority hears it", Mutant::IgnoreOwnDeath, "oneway", 4);
-        row("which is cut off", Mutant::TrustTheDeaf, "oneway", 14);
-        row("although it reaches a majority", Mutant::NeedAllLinks, "oneway", 2);
+        row("right after a cut", Mutant::ReapAtHealing, "absence", 21);
+        row("although no majority hears it", Mutant::IgnoreOwnDeath, "oneway", 6);
+        row("which is cut off", Mutant::TrustTheDeaf, "oneway", 37);
+        row("although it reaches a majority", Mutant::NeedAllLinks, "oneway", 10);
     }
     void aWrongViewIsCaughtByItsOwnCheck()
     {

@@ -92,8 +92,8 @@ private Q_SLOTS:
         QTest::addColumn<Mutant>("mutant");
         QTest::addColumn<QByteArray>("violation");
         QTest::addColumn<int>("firstSeed");
-        QTest::newRow("forgotten members") << Mutant::ForgetMembers << QByteArray("no majority hears it") << 1;
-        QTest::newRow("forgotten voters") << Mutant::ForgetVoters << QByteArray("both act as a majority") << 1;
+        QTest::newRow("forgotten members") << Mutant::ForgetMembers << QByteArray("no majority hears it") << 8;
+        QTest::newRow("forgotten voters") << Mutant::ForgetVoters << QByteArray("both act as a majority") << 60;
         QTest::newRow("forced changes") << Mutant::ForceVoters << QByteArray("both act as a majority") << 1;
         QTest::newRow("copies without a vote") << Mutant::CopyToAnyNode << QByteArray("of most voters") << 1;
         QTest::newRow("a node's own clock") << Mutant::OwnClock << QByteArray("most clocks are right") << 1;

@@ -143,6 +143,9 @@ private Q_SLOTS:
         cluster.runFor(settling);
         for (const int number : {1, 2, 3, 4})
             cluster.node(number).crash(SimulatedNode::Tail::Kept);
+        cluster.runFor(settling);
+        for (const int number : {1, 2, 3, 4})
+            QCOMPARE(cluster.node(0).remove(cluster.node(number).id()), GossipNode::Removal::Done);
         cluster.runFor(150 * second);
         cluster.node(0).setDisk(false); // The returning node becomes the leader.
         cluster.node(1).start();
@@ -160,7 +163,7 @@ private Q_SLOTS:
         QTest::addColumn<VirtualTime>("cut");
         QTest::newRow("after the hold") << qint64(5000) << 30 * second;
         QTest::newRow("without a hold") << qint64(0) << 30 * second;
-        QTest::newRow("after it has forgotten the others") << qint64(5000) << 2 * minute;
+        QTest::newRow("after the others have forgotten it") << qint64(5000) << 2 * minute;
     }
     void aReturningNodeReapsOnlyAfterAComparison()
     {

@@ -47,13 +47,13 @@ private Q_SLOTS:
         const auto add = [](Mutant mutant, const char *faults, const char *violation, quint64 firstSeed = 1) {
             QTest::newRow(violation) << mutant << firstSeed << *faultsFromText(faults);
         };
-        add(Mutant::RollOutCutOff, "partition,absence", "no majority", 9);
+        add(Mutant::RollOutCutOff, "partition,absence", "no majority", 14);
         add(Mutant::CountTheDead, "none", "without most of its instances", 36);
         add(Mutant::RevertTooFar, "none", "to another version", 8);
-        add(Mutant::RevertUnchecked, "none", "to an invalid version", 33);
+        add(Mutant::RevertUnchecked, "none", "to an invalid version", 35);
         add(Mutant::RevertOne, "none", "without the other application", 4);
         add(Mutant::RevertDuringChange, "none", "while a change is under way", 44);
-        add(Mutant::RevertByClock, "partition", "over the later write", 161);
+        add(Mutant::RevertByClock, "partition", "over the later write", 196);
         add(Mutant::ForgetRevert, "none", "after a revert", 21);
         add(Mutant::NeverRevert, "none", "is not reverted", 43);
     }
