@@ -7012,6 +7012,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Starten Sie ihn, oder übergeben Sie seine Stimme mit nesoi voters set.</translation>
     </message>
     <message>
+        <source>There are too few voters, or their change is stuck.</source>
+        <translation>Es gibt zu wenige stimmberechtigte Knoten, oder ihr Wechsel stockt.</translation>
+    </message>
+    <message>
+        <source>Start the missing nodes, and run nesoi voters set.</source>
+        <translation>Starten Sie die fehlenden Knoten, und führen Sie nesoi voters set aus.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>Der Cluster ist offen: Wer einen Knoten erreicht, darf alles lesen und ändern.</translation>
     </message>

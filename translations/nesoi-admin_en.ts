@@ -7012,6 +7012,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Start it, or hand its vote over with nesoi voters set.</translation>
     </message>
     <message>
+        <source>There are too few voters, or their change is stuck.</source>
+        <translation>There are too few voters, or their change is stuck.</translation>
+    </message>
+    <message>
+        <source>Start the missing nodes, and run nesoi voters set.</source>
+        <translation>Start the missing nodes, and run nesoi voters set.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>The cluster is open: anyone who can reach a node can read and change everything.</translation>
     </message>

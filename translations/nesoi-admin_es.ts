@@ -7012,6 +7012,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Inícielo o transfiera su voto con nesoi voters set.</translation>
     </message>
     <message>
+        <source>There are too few voters, or their change is stuck.</source>
+        <translation>Hay muy pocos nodos votantes, o su cambio está bloqueado.</translation>
+    </message>
+    <message>
+        <source>Start the missing nodes, and run nesoi voters set.</source>
+        <translation>Inicie los nodos que faltan y ejecute nesoi voters set.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>El clúster está abierto: quien llegue a un nodo puede leerlo y modificarlo todo.</translation>
     </message>

@@ -7012,6 +7012,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Démarrez-le, ou transférez sa voix avec nesoi voters set.</translation>
     </message>
     <message>
+        <source>There are too few voters, or their change is stuck.</source>
+        <translation>Il y a trop peu de nœuds votants, ou leur changement est bloqué.</translation>
+    </message>
+    <message>
+        <source>Start the missing nodes, and run nesoi voters set.</source>
+        <translation>Démarrez les nœuds manquants, puis exécutez nesoi voters set.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>Le cluster est ouvert&#xa0;: quiconque atteint un nœud peut tout lire et tout modifier.</translation>
     </message>

@@ -6916,6 +6916,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>起動するか、nesoi voters set で投票権を引き継いでください。</translation>
     </message>
     <message>
+        <source>There are too few voters, or their change is stuck.</source>
+        <translation>投票ノードが少なすぎるか、その変更が停滞しています。</translation>
+    </message>
+    <message>
+        <source>Start the missing nodes, and run nesoi voters set.</source>
+        <translation>不足しているノードを起動し、nesoi voters set を実行してください。</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>このクラスターは公開されています。ノードに接続できる人は誰でも、すべてを読み取り変更できます。</translation>
     </message>

@@ -7012,6 +7012,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Starta den eller lämna över dess röst med nesoi voters set.</translation>
     </message>
     <message>
+        <source>There are too few voters, or their change is stuck.</source>
+        <translation>Det finns för få röstande noder, eller så har bytet av dem fastnat.</translation>
+    </message>
+    <message>
+        <source>Start the missing nodes, and run nesoi voters set.</source>
+        <translation>Starta noderna som saknas och kör nesoi voters set.</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>Klustret är öppet: alla som når en nod får läsa och ändra allt.</translation>
     </message>

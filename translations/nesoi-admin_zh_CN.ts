@@ -6916,6 +6916,14 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>请启动它，或使用 nesoi voters set 移交其投票权。</translation>
     </message>
     <message>
+        <source>There are too few voters, or their change is stuck.</source>
+        <translation>投票节点太少，或其变更已停滞。</translation>
+    </message>
+    <message>
+        <source>Start the missing nodes, and run nesoi voters set.</source>
+        <translation>请启动缺少的节点，然后运行 nesoi voters set。</translation>
+    </message>
+    <message>
         <source>The cluster is open: anyone who can reach a node can read and change everything.</source>
         <translation>集群是开放的：任何能连接到节点的人都可以读取和修改全部内容。</translation>
     </message>

@@ -304,6 +304,9 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
     if (entry.type == StatusType::VoterAbsent)
         return {{tr("This voter is absent, while another node runs without a vote."),
                  tr("Start it, or hand its vote over with nesoi voters set.")}};
+    if (entry.type == StatusType::VotersIncomplete)
+        return {{tr("There are too few voters, or their change is stuck."),
+                 tr("Start the missing nodes, and run nesoi voters set.")}};
     if (entry.type == StatusType::ClusterOpen)
         return {{tr("The cluster is open: anyone who can reach a node can read and change everything."),
                  tr("Give the nodes a cluster key.")}};

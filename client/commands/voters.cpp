@@ -32,7 +32,7 @@ Option forceVotersOption(VotersOptions &options)
 {
     return {.synopsis = "--force",
             .target = &options.forces,
-            .help = "Needs no majority. Only for the case that most voters\nare lost: make sure that they stay off"};
+            .help = "Goes on without a majority, or ends a stuck change.\nMake sure that the missing voters stay off"};
 }
 
 VoterIds votersOf(const ConfigValue &cluster)
@@ -134,8 +134,9 @@ std::optional<VoterIds> chooseVoters(const ConfigValue &cluster, const std::vect
     for (const std::string &name : names) {
         const VoterIds found = findNodes(cluster, name);
         if (found.size() != 1) {
-            log('"' + name + (found.empty() ? "\" is no live node" : "\" stands for several nodes")
-                + ". Use an id or an address that nesoi members --ids shows.");
+            log('"' + name
+                + (found.empty() ? "\" is not the id or IP address of a live node" : "\" stands for several nodes")
+                + ". See nesoi members --ids.");
             return std::nullopt;
         }
         ids.insert(*found.begin());
@@ -165,7 +166,7 @@ int awaitVoters(CommonOptions &common, Requester &requester, const VoterIds &ids
         }
         if (Clock::now() >= end) {
             log(votersOf(cluster) == ids ? "The change has begun, but too few nodes have confirmed it. Keep the former "
-                                           "voters running, see nesoi status, and repeat this command."
+                                           "voters running, and see nesoi status."
                                          : "Another change of the voters has won. See nesoi voters list.");
             return Failure;
         }
@@ -232,7 +233,8 @@ Command makeVotersSetCommand(CommonOptions &common)
     command.options = {
         {.synopsis = "[NODE]",
          .target = &options->nodes,
-         .help = "The ids or addresses of all voters, three to nine.\nDefault: the live nodes"},
+         .help = "The ids or addresses of all voters, three to nine.\nDefault: the live nodes",
+         .hasCommas = true},
         forceVotersOption(*options),
     };
     command.examples = {

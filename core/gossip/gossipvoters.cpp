@@ -17,15 +17,18 @@ namespace
 
 constexpr size_t votersFanout = 8; // Other members hear of a change in their next round.
 constexpr int notesPerInterval = 5;
+constexpr MonotonicMs recentComparisonIntervals = 30;
 
 Problem badVoters(QByteArray detail)
 {
     return {409, "bad-voters", std::move(detail)};
 }
 
-bool canBecomeVoter(const KnownMember &member)
+/// A member that is not ready has the lowest priority. One that has it by its setting still compares its data.
+bool canBecomeVoter(const KnownMember &member, MonotonicMs comparedSince)
 {
-    return member.isLive() && member.details.revision != 0 && member.data == DataState::Complete;
+    return member.isLive() && member.details.revision != 0 && member.data == DataState::Complete
+        && member.level >= votersLevel && (member.details.priority > minPriority || member.comparedAt >= comparedSince);
 }
 
 } // namespace
@@ -44,14 +47,15 @@ std::optional<Problem> GossipNode::declareVoters(std::vector<NodeId> ids, VoterC
         return Problem{409, "no-majority",
                        "This node sees no majority: ask another one, or start the missing nodes. If most voters are "
                        "lost for good, make sure that they stay off, and use --force (?force=true)."};
-    if (auto problem = checkLevel(members(now), ids.empty() ? 0 : votersLevel, "Declaring voters"))
+    const bool allowsOldMembers = ids.empty() || (overrides && d->voters.isDeclared());
+    if (auto problem = checkLevel(members(now), allowsOldMembers ? 0 : votersLevel, "Declaring voters"))
         return problem;
     if (ids == d->voters.latest() && !overrides)
         return std::nullopt;
     if (d->voters.isChanging() && !overrides)
         return Problem{409, "voters-changing",
                        "The last change of the voters is not complete: repeat this in a few seconds. If it stays so, "
-                       "see nesoi status for nodes that are down or cannot write to their disks."};
+                       "see nesoi status."};
     if (auto problem = ids.empty() ? std::nullopt : d->checkNewVoters(ids, change))
         return problem;
 
@@ -65,8 +69,10 @@ std::optional<Problem> GossipNode::declareVoters(std::vector<NodeId> ids, VoterC
 
 std::optional<Problem> GossipNode::Private::checkNewVoters(const std::vector<NodeId> &ids, VoterChange change) const
 {
-    const auto others = std::ranges::count_if(members.all(), [](const auto &one) { return canBecomeVoter(*one); });
-    const bool areLastNodes = change == VoterChange::Forced && voters.isDeclared() && std::ssize(ids) > others;
+    const MonotonicMs lately = now - recentComparisonIntervals * settings.intervalMs;
+    const auto others
+        = std::ranges::count_if(members.all(), [lately](const auto &one) { return canBecomeVoter(*one, lately); });
+    const bool areLastNodes = change == VoterChange::Forced && voters.wasEverDeclared() && std::ssize(ids) > others;
     if (ids.size() < VoterList::minSize && !areLastNodes)
         return badVoters("A cluster needs at least three voters, not " + QByteArray::number(ids.size())
                          + ": start or name more nodes.");
@@ -74,10 +80,9 @@ std::optional<Problem> GossipNode::Private::checkNewVoters(const std::vector<Nod
         return badVoters("A cluster can have at most nine voters: name three or five of its nodes.");
     for (const NodeId id : ids) {
         const KnownMember *member = members.find(id);
-        if (id != self.id && !voters.contains(id) && (!member || !canBecomeVoter(*member)))
+        if (id != self.id && !voters.contains(id) && (!member || !canBecomeVoter(*member, lately)))
             return badVoters("Node " + id.toHex()
-                             + " is not alive, or has not copied the data yet: wait until it is ready, or name other "
-                               "nodes.");
+                             + " is not ready, or runs an older release: see nesoi status, or name other nodes.");
     }
     return std::nullopt;
 }

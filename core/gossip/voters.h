@@ -16,7 +16,7 @@ struct VoterList {
     static constexpr size_t minSize = 3;
     static constexpr size_t maxSize = 9;
 
-    quint64 edition = 0; ///< Higher than that of every list that its author knew.
+    quint64 edition = 0; ///< The cluster's time in ms, but above that of every list that its author knew.
     std::vector<NodeId> ids{}; ///< Ascending. Empty: all members count that have not left.
 
     [[nodiscard]] bool contains(NodeId id) const;

@@ -62,7 +62,8 @@ const char *reasonOf(EnvelopeError error)
 QByteArray adviceOnCut(const ClusterView &view, const GossipNode &gossip)
 {
     if (view.voters.isDeclared())
-        return "Check the network and the voters. If most voters are lost for good, run nesoi voters set --force.";
+        return "Check the network and the voters. If most voters are lost for good, make sure that they stay off, "
+               "and run nesoi voters set --force.";
     if (std::ranges::count(view.members, MemberState::Dead, &Member::state) == 0)
         return adviceOnSeeds(gossip);
     return "Check the network and the other nodes. Remove nodes that will not return with nesoi members --remove ID.";

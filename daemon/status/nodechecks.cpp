@@ -23,6 +23,7 @@ namespace
 {
 
 constexpr qint64 maxUncomparedMs = 60'000;
+constexpr qint64 maxVoterChangeMs = 10'000;
 constexpr double maxClockErrorMs = 1000;
 constexpr qint64 minSpareDiskBytes = qint64(256) * 1024 * 1024; ///< Beyond the room for a copy of the data file.
 constexpr qsizetype maxIssuerLength = 300; ///< The report to the leader has a limited size.
@@ -46,7 +47,7 @@ bool areBackupsLate(const BackupService::Status &backups, qint64 uptimeMs)
         || backups.ageSeconds.value_or(double(uptimeMs) / 1000) > 2 * double(backups.intervalSeconds);
 }
 
-std::vector<StatusEntry> checkVoters(const ClusterView &view)
+std::vector<StatusEntry> checkVoters(const ClusterView &view, qint64 now)
 {
     const auto spare = std::ranges::find_if(
         view.members, [&view](const Member &member) { return member.isLive() && !view.voters.contains(member.id); });
@@ -56,6 +57,10 @@ std::vector<StatusEntry> checkVoters(const ClusterView &view)
         if (spare != view.members.end() && (voter == view.members.end() || !voter->isLive()))
             entries.emplace_back(entryAbout(*spare, StatusType::VoterAbsent)).path = pathOfMember(id);
     }
+    const VoterList &latest = view.voters.lists().back();
+    const bool isStuck = view.voters.isChanging() && std::abs(now / 1000 - qint64(latest.edition)) > maxVoterChangeMs;
+    if (isStuck || (view.voters.isDeclared() && latest.ids.size() < VoterList::minSize))
+        entries.push_back({StatusType::VotersIncomplete, "/cluster", {{u"changing"_s, isStuck}}});
     return entries;
 }
 
@@ -68,7 +73,7 @@ QByteArray pathOfMember(NodeId id)
 
 std::vector<StatusEntry> checkMembers(const ClusterView &view, qint64 now)
 {
-    std::vector<StatusEntry> entries = checkVoters(view);
+    std::vector<StatusEntry> entries = checkVoters(view, now);
     std::set<QByteArray> releases;
     const bool canCompare = std::ranges::count(view.members, MemberState::Alive, &Member::state) > 1;
     for (const Member &member : view.members) {

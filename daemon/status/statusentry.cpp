@@ -28,6 +28,9 @@ namespace
 constexpr const char *unhealthySummary = "{healthy} of {instances} healthy: {detail}.";
 constexpr const char *unhealthyAdvice
     = "See nesoi instances {path}. Read the logs of these instances, and check the services that they depend on.";
+constexpr const char *absentVoterAdvice
+    = "Start the voter, or check the network: it counts for the majority. If it is gone or has a new data file, an "
+      "administrator must run nesoi voters set. That needs a majority, and takes all live nodes unless you name some.";
 constexpr const char *goodVersionAdvice = "Store a good version with nesoi rollout {path} FILE.";
 
 /// In these sentences, {path} is the path, {name} its last segment, and any other word in braces a detail.
@@ -123,8 +126,9 @@ constexpr auto statusTable = [] {
          "node."},
         {IssuerKeysMissing, "The node {address} has no keys of a trusted issuer, so sign-ins with its JWTs fail.",
          "Its log names the issuer and the cause. Check the issuer, and the `trust` of its tokens."},
-        {VoterAbsent, "The voter {name} is absent, while the node {address} runs without a vote.",
-         "Start the voter. If it will not return, an administrator must hand its vote over with nesoi voters set."},
+        {VoterAbsent, "The voter {name} is absent, while the node {address} runs without a vote.", absentVoterAdvice},
+        {VotersIncomplete, "The cluster has fewer than three voters, so the majority needs each of them.",
+         "Once three nodes are ready, an administrator must run nesoi voters set."},
         {MixedReleases, "The nodes run different releases: {releases}.",
          "Find the older nodes with nesoi members, and finish the upgrade."},
         {CertificateExpiring, "The certificate of the node {address} expires at {expires} UTC.",
@@ -221,8 +225,12 @@ StatusWording wordingOf(const StatusEntry &entry)
         traits.nextStep = "Check the voters, the network and the cluster key. If most voters are lost for good, an "
                           "administrator must make sure that they stay off, and run nesoi voters set --force.";
     if (entry.details.contains(u"voter"))
-        traits.nextStep = "Start it, or check the network: it counts for the majority. If it will not return, an "
-                          "administrator must run nesoi voters set while at least three nodes are ready.";
+        traits.nextStep = absentVoterAdvice;
+    if (entry.type == StatusType::VotersIncomplete && entry.details[u"changing"].toBool()) {
+        traits.summary = "A change of the voters is stuck, so the majority needs both the old and the new ones.";
+        traits.nextStep = "Start the missing voters, and repair their disks. If that is impossible, an administrator "
+                          "must make sure that they stay off, and run nesoi voters set --force.";
+    }
     if (entry.type == StatusType::RolloutWaiting && count(u"approved") >= count(u"approvals"))
         traits.nextStep = "It waits for its metric, its instances or a rollback. Follow it with nesoi rollout {path}.";
     if (entry.type == StatusType::VersionRefused && count(u"held_back") > 0)

@@ -432,6 +432,14 @@ groups:
           summary: "Absent voters in {{ $labels.job }}: {{ $value }}."
           description: Run nesoi status. Start the voters, or hand their votes over with nesoi voters set.
 
+      - alert: NesoiVotersIncomplete
+        expr: max by (job, cluster) (nesoi_status_entries{type="voters-incomplete"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Incomplete lists of voters in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Start the missing nodes, and run nesoi voters set.
+
       - alert: NesoiMixedReleases
         expr: max by (job, cluster) (nesoi_status_entries{type="mixed-releases"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
         for: 1h

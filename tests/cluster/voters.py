@@ -4,6 +4,7 @@
 """Clusters with declared voters."""
 
 import json
+import resource
 import sqlite3
 import subprocess
 from collections.abc import Iterator
@@ -235,6 +236,20 @@ class Changes(VoterScenario):
             cluster.network.heal()
             await_voters(cluster.nodes, ids if is_accepted else ids_of([*others, alone]))
 
+    def test_full_disks_stall_a_change_and_get_no_new_vote(self):
+        with self.three_voters() as cluster:
+            first, *full = cluster.nodes
+            new = [first, join(cluster), join(cluster)]
+            old_ids, new_ids = ids_of([first, *full]), ids_of(new)
+            for node in full:
+                resource.prlimit(node.process.pid, resource.RLIMIT_FSIZE, (0, 0))
+            self.assertEqual(first.ask("PUT", VOTERS, {"voters": new_ids}).status, 202)
+            eventually("the status warns", lambda: "voters is stuck" in self.status(first))
+            self.assert_refused(first, "voters-changing", "PUT", VOTERS, old_ids)
+            self.nesoi(first, "voters", "set", "--force", ",".join(new_ids))
+            await_voters(new, new_ids)
+            self.assert_refused(first, "bad-voters", "PUT", VOTERS, old_ids)
+
     def test_a_forced_list_of_voters_holds_when_the_lost_ones_return(self):
         with self.three_voters() as cluster:
             survivor, *lost = cluster.nodes
@@ -249,6 +264,7 @@ class Changes(VoterScenario):
 
             self.declare_live_nodes(cluster, "--force")
             self.await_majority(survivor)
+            eventually("the status warns", lambda: "fewer than three voters" in self.status(survivor))
             self.start_instance(survivor, "a")
             self.start_rollout(survivor, b"1")
             await_config([survivor], b"1")

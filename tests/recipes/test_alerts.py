@@ -54,6 +54,7 @@ STATUS_ALERTS = {
     "token-expiring": ("NesoiTokenExpiring", "Tokens that expire soon"),
     "certificate-expiring": ("NesoiCertificateExpiring", "Certificates that expire soon"),
     "voter-absent": ("NesoiVoterAbsent", "Absent voters"),
+    "voters-incomplete": ("NesoiVotersIncomplete", "Incomplete lists of voters"),
     "mixed-releases": ("NesoiMixedReleases", "Unfinished upgrades"),
 }
 

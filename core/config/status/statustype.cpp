@@ -55,6 +55,7 @@ constexpr auto statusTypes = [] {
         {"secrets-key-missing", Warning},
         {"issuer-keys-missing", Warning},
         {"voter-absent", Warning},
+        {"voters-incomplete", Warning},
         {"mixed-releases", Warning},
         {"certificate-expiring", Warning},
         {"backup-old", Warning},

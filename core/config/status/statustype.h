@@ -56,6 +56,7 @@ enum class StatusType : std::uint8_t {
     SecretsKeyMissing,
     IssuerKeysMissing,
     VoterAbsent,
+    VotersIncomplete,
     MixedReleases,
     CertificateExpiring,
     BackupOld,
