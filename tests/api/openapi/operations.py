@@ -490,8 +490,8 @@ class OpenNode(ApiTest):
         ids = [node.get("/cluster")["self"]["id"] for node in (self.node, *others)]
         eventually("readiness", lambda: [one["priority"] for one in self.node.get("/cluster")["members"]] == [0] * 3)
         self.send(400, "PUT", "/cluster/voters", {"voters": []})
-        self.send(409, "PUT", "/cluster/voters?force=true", {"voters": ids[:2]})
-        self.send(202, "PUT", "/cluster/voters", {"voters": ids})
+        self.send(409, "PUT", "/cluster/voters", {"voters": ids[:2]})
+        self.send(202, "PUT", "/cluster/voters?force=true", {"voters": ids})
         eventually("the change is complete", lambda: not self.send(200, "GET", "/cluster").json()["voters_changing"])
         for other in others:
             other.kill()
