@@ -24,11 +24,14 @@ Problem badVoters(QByteArray detail)
     return {409, "bad-voters", std::move(detail)};
 }
 
-/// A member that is not ready has the lowest priority. One that has it by its setting still compares its data.
-bool canBecomeVoter(const KnownMember &member, MonotonicMs comparedSince)
+/// A member that is not ready has the lowest priority. One that has it by its setting still keeps up with the data and
+/// the voters.
+bool canBecomeVoter(const KnownMember &member, const Voters &voters, MonotonicMs comparedSince)
 {
+    const bool keepsUp = member.comparedAt >= comparedSince
+        && (!voters.wasEverDeclared() || member.voters == KnownMember::VotersState::Confirmed);
     return member.isLive() && member.details.revision != 0 && member.data == DataState::Complete
-        && member.level >= votersLevel && (member.details.priority > minPriority || member.comparedAt >= comparedSince);
+        && member.level >= votersLevel && (member.details.priority > minPriority || keepsUp);
 }
 
 } // namespace
@@ -71,7 +74,7 @@ std::optional<Problem> GossipNode::Private::checkNewVoters(const std::vector<Nod
 {
     const MonotonicMs lately = now - recentComparisonIntervals * settings.intervalMs;
     const auto others
-        = std::ranges::count_if(members.all(), [lately](const auto &one) { return canBecomeVoter(*one, lately); });
+        = std::ranges::count_if(members.all(), [&](const auto &one) { return canBecomeVoter(*one, voters, lately); });
     const bool areLastNodes = change == VoterChange::Forced && voters.wasEverDeclared() && std::ssize(ids) > others;
     if (ids.size() < VoterList::minSize && !areLastNodes)
         return badVoters("A cluster needs at least three voters, not " + QByteArray::number(ids.size())
@@ -80,7 +83,7 @@ std::optional<Problem> GossipNode::Private::checkNewVoters(const std::vector<Nod
         return badVoters("A cluster can have at most nine voters: name three or five of its nodes.");
     for (const NodeId id : ids) {
         const KnownMember *member = members.find(id);
-        if (id != self.id && !voters.contains(id) && (!member || !canBecomeVoter(*member, lately)))
+        if (id != self.id && !voters.contains(id) && (!member || !canBecomeVoter(*member, voters, lately)))
             return badVoters("Node " + id.toHex()
                              + " is not ready, or runs an older release: see nesoi status, or name other nodes.");
     }

@@ -88,7 +88,7 @@ class HeldWrites(RolloutTest):
         eventually("the hold", lambda: self.node.get("/app/shop/rollout/turns?for=/srv/shop/web1&in=service")["held"])
         self.replace_instances()
         self.await_hosts(self.old, "held back")
-        self.run_client(self.node, "policy", "delete", "shop")
+        self.assertEqual(self.start_client(self.node, "policy", "delete", "shop").exit_code(), 0)
         self.instances[0].stop()
         self.instances[0] = self.start_instance_on(HOSTS[0])
         self.await_hosts(self.old, "held back")

@@ -165,6 +165,9 @@ class Changes(VoterScenario):
     def test_one_command_replaces_all_voters(self):
         with self.three_voters() as cluster:
             old, new = list(cluster.nodes), [join(cluster) for _ in range(3)]
+            self.assertEqual(new[2].stop(), 0)
+            new[2].start(JOINING | {"NESOI_PRIORITY": "-1000"})  # It never leads, but can vote.
+            cluster.await_rounds(10)
             self.nesoi(old[0], "voters", "set", new[0].id, new[1].host.address, f"{new[2].host.address}:{PORT}")
             cut(cluster, old, new)  # The operator may switch the old nodes off as soon as the command has ended.
             await_voters(new, ids_of(new))
