@@ -37,6 +37,8 @@ QJsonObject Suspects::blameFailure(const Record &application, bool isOutage)
 {
     const ResourcePath path = application.path();
     Suspect suspect = m_suspects.value(path, {.isRepaired = true});
+    if (suspect.isRepaired && application.time.toMicroseconds() < suspect.repairedWith)
+        return {}; // This failure is left over from the last outage.
     if (suspect.isRepaired)
         suspect = suspectOf(application, application.replaces.toMicroseconds());
     if (isOutage)
@@ -64,6 +66,7 @@ std::optional<qint64> Suspects::noteRunning(const Record &application, qint64 ve
         suspect->repairedAt.reset();
     } else {
         suspect->repairedAt = suspect->repairedAt.value_or(now + repairTimeUs);
+        suspect->repairedWith = version;
         suspect->isRepaired = now >= suspect->repairedAt;
     }
     return suspect->repairedAt;

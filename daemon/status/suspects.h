@@ -49,6 +49,7 @@ private:
         qint64 working = 0;
         QJsonObject change{}; ///< Its time and its author; empty if this node has not seen the first bad change.
         std::optional<qint64> repairedAt{}; ///< Set while this version or a later one runs.
+        qint64 repairedWith = 0; ///< The version that has run since.
         bool isRepaired = false;
     };
 

@@ -185,6 +185,7 @@ class Blame(InstanceTest):
         self.assertEqual(self.blamed("instances-unhealthy"), (None, None))
         bad = self.change(5)
         self.ask("admin", 204, "DELETE", "/srv/mail/m3")
+        self.assertEqual(self.blamed("service-unhealthy"), (None, None))
         self.report("mail/m3", "crashed", using={"/app/mail": bad})
         self.assertEqual(self.blamed("service-unhealthy"), (bad, good))
 
