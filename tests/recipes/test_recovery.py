@@ -33,6 +33,7 @@ class Recovery(SituationTest):
         first.put("/app/shop", {"config": {"password": "old"}})
         first.put("/policies/prod", {"covers": "/app/shop"})
         first.put("/srv/shop/retired", {"endpoints": {"http": "http://127.0.0.2:1/"}, "ttl": 3600})
+        self.shell("nesoi voters set")
         backup = back_up(first)
         first.request("DELETE", "/srv/shop/retired")
         self.shell("nesoi set /app/shop password=new --emergency --reason test")
