@@ -75,12 +75,12 @@ qint64 GossipNode::Private::clusterOffsetUs() const
         if (const auto offset = member->clock.offsetUs())
             votes.push_back({member->address, now - member->heardAt, *offset, voters.contains(member->id)});
     }
+    std::ranges::sort(votes);
+    votes.erase(std::ranges::unique(votes, {}, &ClockVote::address).begin(), votes.end());
     const bool onlyVoters
         = std::cmp_greater_equal(std::ranges::count_if(votes, &ClockVote::isOfVoter), VoterList::minSize);
     if (onlyVoters)
         std::erase_if(votes, [](const ClockVote &vote) { return !vote.isOfVoter; });
-    std::ranges::sort(votes);
-    votes.erase(std::ranges::unique(votes, {}, &ClockVote::address).begin(), votes.end());
 
     const bool lacksClock = std::ranges::any_of(members.all(), [&](const auto &member) {
         return (!onlyVoters || voters.contains(member->id))
