@@ -66,14 +66,21 @@ void SplitBrainChecker::watchLinks()
     passOnContacts();
 }
 
-/// Nodes pass on the heartbeats that they have received before a cut.
+/// Nodes pass on the heartbeats that they have received before a cut. Until a node notices that a link has become
+/// one-way, it also passes on those of its new partners. They count from that cut.
 void SplitBrainChecker::passOnContacts()
 {
     for (const SimulatedNode *sender : m_cluster.live()) {
         const Machine &source = m_machines[sender->number()];
         for (auto &[number, machine] : m_machines) {
-            if (!machine.partners.contains(sender->id()))
+            if (!machine.partners.contains(sender->id())) {
+                const auto cut = machine.lostAt.find(sender->id());
+                if (cut == machine.lostAt.end() || !m_cluster.network().reaches(sender->number(), number))
+                    continue;
+                for (const NodeId partner : source.partners)
+                    machine.lostAt[partner] = std::max(machine.lostAt[partner], cut->second);
                 continue;
+            }
             for (const auto &[member, at] : source.lostAt)
                 machine.lostAt[member] = std::max(machine.lostAt[member], at);
         }
