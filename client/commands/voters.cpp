@@ -48,14 +48,17 @@ bool isLiveMember(const ConfigValue &member)
     return member.at("state").text == "alive" || member.at("state").text == "suspect";
 }
 
-/// Shows the voters, the former ones and the other live nodes.
+/// Shows the voters, the former ones and the other live nodes. During a change, any absent node may still count.
 void printVoters(const CommonOptions &common, const std::string &text, const VoterIds &before)
 {
     if (common.printsJson)
         return printBody(text);
     const ConfigValue cluster = parseResponse(text);
     const VoterIds voters = votersOf(cluster);
-    if (voters.empty()) {
+    const bool isChanging = cluster.at("voters_changing").text == "true";
+    if (isChanging)
+        log("The last change is not complete: keep the former voters running.");
+    if (voters.empty() && !isChanging) {
         std::puts("No voters are declared, so all nodes count that have not left.");
         return;
     }
@@ -69,15 +72,13 @@ void printVoters(const CommonOptions &common, const std::string &text, const Vot
     std::vector<std::vector<std::string>> rows{{"ID", "ADDRESS", "STATE", "VOTER"}};
     for (const ConfigValue &member : cluster.at("members").children) {
         const std::string id = member.at("id").text;
-        if (unlisted.erase(id) > 0 || isLiveMember(member))
+        if (unlisted.erase(id) > 0 || isLiveMember(member) || isChanging)
             rows.push_back({id, member.at("address").text, member.at("state").text, voteOf(id)});
     }
     for (const std::string &id : unlisted)
         rows.push_back({id, "-", "unknown", voteOf(id)});
     printTable(rows);
-    if (cluster.at("voters_changing").text == "true")
-        log("The last change is not complete: keep the former voters running.");
-    if (voters.size() < 3)
+    if (voters.size() < 3 && !isChanging)
         log("The majority needs every voter now. Add nodes, and run nesoi voters set again.");
 }
 

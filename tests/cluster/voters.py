@@ -253,6 +253,20 @@ class Changes(VoterScenario):
             await_voters(new, new_ids)
             self.assert_refused(first, "bad-voters", "PUT", VOTERS, old_ids)
 
+    def test_the_list_of_voters_shows_a_stuck_undo(self):
+        with self.three_voters() as cluster:
+            first, *full = cluster.nodes
+            ids = ids_of(full)
+            for node in full:
+                resource.prlimit(node.process.pid, resource.RLIMIT_FSIZE, (0, 0))
+            self.assertEqual(first.ask("DELETE", VOTERS).status, 202)
+            for node in full:
+                node.kill()
+            cluster.await_meeting()
+            listing = self.nesoi(first, "voters", "list")
+            for text in "not complete", *ids:
+                self.assertIn(text, listing)
+
     def test_a_forced_list_of_voters_holds_when_the_lost_ones_return(self):
         with self.three_voters() as cluster:
             survivor, *lost = cluster.nodes
