@@ -76,23 +76,34 @@ std::string describeRefusedVersions(const ConfigValue &host)
     return text;
 }
 
-/// Returns whether a state says more about a problem than the list of hosts does.
-bool isStateOfTrouble(const std::string &state)
+/// Returns whether a state says more than the list of hosts does.
+bool isWorthShowing(const std::string &state)
 {
     return state != "serving" && state != "stopped" && state != "silent" && state != "disabled";
 }
 
-bool hasDiagnosis(const InstanceList &list)
+/// The steps of an ordinary start or restart are no problem, even on a slow machine.
+bool needsAttention(const InstanceList &list)
 {
-    const auto isBehind = [](const ConfigValue &application) {
-        return application.at("status").text == "outdated" || application.at("status").text == "waiting";
+    const auto isFailure = [](const std::string &state) {
+        return state == "unhealthy" || state == "crashed" || state == "token-refused";
+    };
+    const auto isUnavailable = [](const ConfigValue &application) {
+        return application.find("waiting") != nullptr && application.at("waiting").text != "pending";
     };
     const auto hasProblem = [&](const ConfigValue &instance) {
         return !instance.at("conditions").children.empty()
-            || std::ranges::any_of(instance.at("applications").children, isBehind);
+            || std::ranges::any_of(instance.at("applications").children, isUnavailable);
     };
-    return std::ranges::any_of(list.json.at("counts").children, isStateOfTrouble, &ConfigValue::key)
+    return std::ranges::any_of(list.json.at("counts").children, isFailure, &ConfigValue::key)
         || std::ranges::any_of(list.instances(), hasProblem);
+}
+
+bool servesOutdatedVersion(const ConfigValue &instance)
+{
+    const auto isOutdated = [](const ConfigValue &application) { return application.at("status").text == "outdated"; };
+    return instance.at("state").text == "serving"
+        && std::ranges::any_of(instance.at("applications").children, isOutdated);
 }
 
 /// Prints resources, and collections as tables. Functions that return an int return an exit code.
@@ -212,7 +223,7 @@ std::vector<std::string> ResourcePrinter::markUnhealthyHosts(const std::string &
     for (const ConfigValue &instance : status.at("unhealthy").children) // Compat(0.4.0): These nodes have no list.
         details[hostNameOf(instance)] = {"unhealthy", instance.at("detail").text};
     for (const ConfigValue &instance : list.instances()) {
-        if (isStateOfTrouble(instance.at("state").text))
+        if (isWorthShowing(instance.at("state").text))
             details[hostNameOf(instance)] = {instance.at("state").text, instance.at("reason").text};
     }
     for (auto row = rows.begin() + 1; row != rows.end(); ++row) {
@@ -291,8 +302,10 @@ int ResourcePrinter::printHosts(const std::string &path)
     }
     printTable(rows);
     printLines(causes);
-    if (hasDiagnosis(list))
+    if (needsAttention(list))
         log("Some instances need attention. To see why: nesoi instances " + withoutQuery(path));
+    else if (std::ranges::any_of(list.instances(), servesOutdatedVersion))
+        log("Some instances do not run the stored version. To see which: nesoi instances " + withoutQuery(path));
     return Success;
 }
 

@@ -97,6 +97,23 @@ class Instances(RolloutTest):
         self.assertIn("nesoi instances /srv/shop", result.stderr)
         self.assertRegex(self.terminal("get", "/srv/shop"), f"web2 +crashed +{CRASH}")
 
+    def test_get_tells_an_ordinary_start_or_change_from_a_problem(self):
+        def note() -> str:
+            return self.expect(0, "get", "/srv/shop").stderr
+        self.report("web1")
+        self.report_state("web2", "waiting", "It verifies.", nesoi_waiting={SHOP: "pending"})
+        for state in "starting", "restarting", "stopped":
+            self.report_state(state, state, "As planned.", using={SHOP: UNKNOWN})
+        self.assertEqual(note(), "")
+        self.node.put(SHOP, {"config": 1})
+        self.assertIn("do not run the stored version", note())
+        for cause in "missing", "forbidden", "secret", "refused":
+            self.report_state("web2", "waiting", "It waits.", nesoi_waiting={SHOP: cause})
+            self.assertIn("need attention", note())
+        self.node.request("PUT", "/srv/shop/web2/health", {"detail": "HTTP 500"})
+        self.assertRegex(self.expect(0, "instances").stdout, "web2 +unhealthy")
+        self.assertIn("need attention", note())
+
     def test_differences_have_the_patches_of_each_host_and_are_masked(self):
         self.node.request("PUT", SCHEMA, {"properties": {"hidden": {"writeOnly": True}}})
         old, new = (self.node.put(SHOP, application("yaml", f"a: {n}\nhidden: hunter{n}\n",
