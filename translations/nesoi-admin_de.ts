@@ -7004,8 +7004,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Schließen Sie das Upgrade ab.</translation>
     </message>
     <message>
-        <source>This voter is absent, while another node runs without a vote.</source>
-        <translation>Dieser stimmberechtigte Knoten fehlt, während ein anderer ohne Stimme läuft.</translation>
+        <source>This voter is absent.</source>
+        <translation>Dieser stimmberechtigte Knoten fehlt.</translation>
     </message>
     <message>
         <source>Start it, or hand its vote over with nesoi voters set.</source>

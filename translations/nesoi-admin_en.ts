@@ -7004,8 +7004,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Finish the upgrade.</translation>
     </message>
     <message>
-        <source>This voter is absent, while another node runs without a vote.</source>
-        <translation>This voter is absent, while another node runs without a vote.</translation>
+        <source>This voter is absent.</source>
+        <translation>This voter is absent.</translation>
     </message>
     <message>
         <source>Start it, or hand its vote over with nesoi voters set.</source>

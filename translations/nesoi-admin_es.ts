@@ -7004,8 +7004,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Termine la actualización.</translation>
     </message>
     <message>
-        <source>This voter is absent, while another node runs without a vote.</source>
-        <translation>Este nodo votante está ausente, mientras otro funciona sin voto.</translation>
+        <source>This voter is absent.</source>
+        <translation>Este nodo votante está ausente.</translation>
     </message>
     <message>
         <source>Start it, or hand its vote over with nesoi voters set.</source>

@@ -7004,8 +7004,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Terminez la mise à niveau.</translation>
     </message>
     <message>
-        <source>This voter is absent, while another node runs without a vote.</source>
-        <translation>Ce nœud votant est absent, alors qu’un autre fonctionne sans voix.</translation>
+        <source>This voter is absent.</source>
+        <translation>Ce nœud votant est absent.</translation>
     </message>
     <message>
         <source>Start it, or hand its vote over with nesoi voters set.</source>

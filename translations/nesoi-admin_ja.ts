@@ -6908,8 +6908,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>アップグレードを完了してください。</translation>
     </message>
     <message>
-        <source>This voter is absent, while another node runs without a vote.</source>
-        <translation>この投票ノードは不在で、別のノードが投票権なしで稼働しています。</translation>
+        <source>This voter is absent.</source>
+        <translation>この投票ノードは不在です。</translation>
     </message>
     <message>
         <source>Start it, or hand its vote over with nesoi voters set.</source>

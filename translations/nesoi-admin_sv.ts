@@ -7004,8 +7004,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Slutför uppgraderingen.</translation>
     </message>
     <message>
-        <source>This voter is absent, while another node runs without a vote.</source>
-        <translation>Den här röstande noden saknas, medan en annan nod körs utan röst.</translation>
+        <source>This voter is absent.</source>
+        <translation>Den här röstande noden saknas.</translation>
     </message>
     <message>
         <source>Start it, or hand its vote over with nesoi voters set.</source>

@@ -6908,8 +6908,8 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>请完成升级。</translation>
     </message>
     <message>
-        <source>This voter is absent, while another node runs without a vote.</source>
-        <translation>此投票节点缺席，而另一个节点正在运行但没有投票权。</translation>
+        <source>This voter is absent.</source>
+        <translation>此投票节点缺席。</translation>
     </message>
     <message>
         <source>Start it, or hand its vote over with nesoi voters set.</source>

@@ -302,8 +302,7 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
         return {
             {tr("The nodes run different releases: %1.").arg(details.text(u"releases")), tr("Finish the upgrade.")}};
     if (entry.type == StatusType::VoterAbsent)
-        return {{tr("This voter is absent, while another node runs without a vote."),
-                 tr("Start it, or hand its vote over with nesoi voters set.")}};
+        return {{tr("This voter is absent."), tr("Start it, or hand its vote over with nesoi voters set.")}};
     if (entry.type == StatusType::VotersIncomplete)
         return {{tr("There are too few voters, or their change is stuck."),
                  tr("Start the missing nodes, and run nesoi voters set.")}};

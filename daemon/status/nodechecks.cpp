@@ -54,8 +54,14 @@ std::vector<StatusEntry> checkVoters(const ClusterView &view, qint64 now)
     std::vector<StatusEntry> entries;
     for (const NodeId id : view.voters.latest()) {
         const auto voter = std::ranges::find(view.members, id, &Member::id);
-        if (spare != view.members.end() && (voter == view.members.end() || !voter->isLive()))
-            entries.emplace_back(entryAbout(*spare, StatusType::VoterAbsent)).path = pathOfMember(id);
+        const bool isKnown = voter != view.members.end();
+        const bool hasSpare = spare != view.members.end();
+        if (isKnown && (voter->isLive() || !hasSpare)) // If it is absent, it is listed as dead or as having left.
+            continue;
+        entries.push_back(isKnown ? entryAbout(*voter, StatusType::VoterAbsent)
+                                  : StatusEntry{StatusType::VoterAbsent, pathOfMember(id)});
+        if (hasSpare)
+            entries.back().details[u"spare"] = QString::fromLatin1(spare->address.toText());
     }
     const VoterList &latest = view.voters.lists().back();
     const bool isStuck = view.voters.isChanging() && std::abs(now / 1000 - qint64(latest.edition)) > maxVoterChangeMs;

@@ -126,7 +126,7 @@ constexpr auto statusTable = [] {
          "node."},
         {IssuerKeysMissing, "The node {address} has no keys of a trusted issuer, so sign-ins with its JWTs fail.",
          "Its log names the issuer and the cause. Check the issuer, and the `trust` of its tokens."},
-        {VoterAbsent, "The voter {name} is absent, while the node {address} runs without a vote.", absentVoterAdvice},
+        {VoterAbsent, "The voter {name} is absent.", absentVoterAdvice},
         {VotersIncomplete, "The cluster has fewer than three voters, so the majority needs each of them.",
          "Once three nodes are ready, an administrator must run nesoi voters set."},
         {MixedReleases, "The nodes run different releases: {releases}.",
@@ -226,6 +226,8 @@ StatusWording wordingOf(const StatusEntry &entry)
                           "administrator must make sure that they stay off, and run nesoi voters set --force.";
     if (entry.details.contains(u"voter"))
         traits.nextStep = absentVoterAdvice;
+    if (entry.type == StatusType::VoterAbsent && entry.details.contains(u"spare"))
+        traits.summary = "The voter {name} is absent, while the node {spare} runs without a vote.";
     if (entry.type == StatusType::VotersIncomplete && entry.details[u"changing"].toBool()) {
         traits.summary = "A change of the voters is stuck, so the majority needs both the old and the new ones.";
         traits.nextStep = "Start the missing voters, and repair their disks. If that is impossible, an administrator "

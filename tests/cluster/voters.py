@@ -215,6 +215,21 @@ class Changes(VoterScenario):
             cluster.await_meeting()
             self.await_majority(first, replaced)
 
+    def test_the_status_names_the_absent_voter_even_on_a_node_that_never_met_it(self):
+        def details_on(node: Node) -> list[dict]:
+            return [entry["details"] for entry in json.loads(node.get("/status"))["entries"]
+                    if (entry["type"], entry["path"]) == ("voter-absent", f"/cluster/members/{stopped_id}")]
+
+        with self.three_voters() as cluster:
+            first, _, stopped = cluster.nodes
+            stopped_id = stopped.id
+            self.assertEqual(stopped.stop(), 0)
+            new = join(cluster)
+            addresses = {"address": f"{stopped.host.address}:{PORT}", "spare": f"{new.host.address}:{PORT}"}
+            eventually("the status names both nodes", lambda: details_on(first) == [addresses])
+            self.nesoi(first, "voters", "set", stopped_id, *ids_of(cluster.running()))
+            eventually("the new voter lists it", lambda: details_on(new) == [{}])
+
     def test_a_voter_that_was_replaced_a_moment_ago_keeps_no_vote(self):
         with self.three_voters({}) as cluster:  # With the usual interval, it still seems alive.
             first, _, replaced = cluster.nodes
