@@ -35,10 +35,10 @@ Option forceVotersOption(VotersOptions &options)
             .help = "Goes on without a majority, or ends a stuck change.\nMake sure that the missing voters stay off"};
 }
 
-VoterIds votersOf(const ConfigValue &cluster)
+VoterIds votersOf(const ConfigValue &cluster, const char *list = "voters")
 {
     VoterIds ids;
-    for (const ConfigValue &id : cluster.at("voters").children)
+    for (const ConfigValue &id : cluster.at(list).children)
         ids.insert(id.text);
     return ids;
 }
@@ -62,13 +62,17 @@ void printVoters(const CommonOptions &common, const std::string &text, const Vot
         std::puts("No voters are declared, so all nodes count that have not left.");
         return;
     }
+    const VoterIds outgoing = votersOf(cluster, "voters_outgoing");
     const auto voteOf = [&](const std::string &id) -> std::string {
         if (voters.contains(id))
             return before.contains(id) ? "yes" : "yes (added)";
+        if (outgoing.contains(id))
+            return "yes (until the change is complete)";
         return before.contains(id) ? "no (removed)" : "no";
     };
     VoterIds unlisted = voters;
     unlisted.insert(before.begin(), before.end());
+    unlisted.insert(outgoing.begin(), outgoing.end());
     std::vector<std::vector<std::string>> rows{{"ID", "ADDRESS", "STATE", "VOTER"}};
     for (const ConfigValue &member : cluster.at("members").children) {
         const std::string id = member.at("id").text;

@@ -263,6 +263,7 @@ class Changes(VoterScenario):
                 resource.prlimit(node.process.pid, resource.RLIMIT_FSIZE, (0, 0))
             self.assertEqual(first.ask("PUT", VOTERS, {"voters": new_ids}).status, 202)
             eventually("the status warns", lambda: "voters is stuck" in self.status(first))
+            self.assertCountEqual(first.view()["voters_outgoing"], ids_of(full))
             self.assert_refused(first, "voters-changing", "PUT", VOTERS, old_ids)
             self.nesoi(first, "voters", "set", "--force", ",".join(new_ids))
             await_voters(new, new_ids)
@@ -279,8 +280,9 @@ class Changes(VoterScenario):
                 node.kill()
             cluster.await_meeting()
             listing = self.nesoi(first, "voters", "list")
-            for text in "not complete", *ids:
-                self.assertIn(text, listing)
+            self.assertIn("not complete", listing)
+            for id in ids:
+                self.assertRegex(listing, rf"{id} .* yes \(until the change is complete\)")
 
     def test_a_forced_list_of_voters_holds_when_the_lost_ones_return(self):
         with self.three_voters() as cluster:

@@ -160,7 +160,8 @@ void TestClusterView::everyAttributeOfTheContractIsPrinted()
   },
   "stale": false,
   "voters": [],
-  "voters_changing": false
+  "voters_changing": false,
+  "voters_outgoing": []
 }
 )"));
 }

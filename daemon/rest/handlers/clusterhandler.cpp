@@ -18,6 +18,7 @@
 #include <algorithm>
 #include <atomic>
 #include <cmath>
+#include <set>
 
 using namespace Qt::StringLiterals;
 
@@ -97,6 +98,17 @@ QStringList toHexTexts(const std::vector<NodeId> &ids)
     for (const NodeId id : ids)
         texts.append(QString::fromLatin1(id.toHex()));
     return texts;
+}
+
+/// Returns the nodes that still count, because the change that takes their vote is not complete.
+std::vector<NodeId> outgoingVotersOf(const Voters &voters)
+{
+    std::set<NodeId> ids;
+    for (const VoterList &list : voters.lists())
+        ids.insert(list.ids.begin(), list.ids.end());
+    for (const NodeId id : voters.latest())
+        ids.erase(id);
+    return {ids.begin(), ids.end()};
 }
 
 std::optional<Response> changeVoters(const ApiCall &call, const std::vector<NodeId> &ids)
@@ -223,7 +235,8 @@ QByteArray toText(const ClusterView &view, const ChangeCounter &changes,
         {u"self"_s, self},
         {u"stale"_s, view.isStale()},
         {u"voters"_s, QJsonArray::fromStringList(toHexTexts(view.voters.latest()))},
-        {u"voters_changing"_s, view.areVotersChanging}});
+        {u"voters_changing"_s, view.areVotersChanging},
+        {u"voters_outgoing"_s, QJsonArray::fromStringList(toHexTexts(outgoingVotersOf(view.voters)))}});
 }
 
 } // namespace nesoi
