@@ -60,6 +60,7 @@ RequestNote::RequestNote(AuditLog *audit, const Request &request, QByteArray cli
     , m_client(std::move(client))
     , m_kind(kind)
     , m_isEmergency(audit && (claimsEmergency(request) || request.target.value("urgent") == "true"))
+    , m_isForced(audit && request.target.value("force") == "true")
 {
 }
 
@@ -128,6 +129,8 @@ void RequestNote::audit(const char *event, int status, QByteArrayView problemTyp
     add("error", problemType);
     if (m_isEmergency)
         line += ", \"emergency\": true";
+    if (m_isForced)
+        line += ", \"forced\": true";
     m_audit->add(line + "}\n");
     if (status / 100 == 2)
         m_audit->flush();

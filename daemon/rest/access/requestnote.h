@@ -53,6 +53,7 @@ private:
     QByteArray m_client;
     Kind m_kind;
     bool m_isEmergency; ///< The request claims one or is urgent, even if no policy covers its resource.
+    bool m_isForced;
     bool m_isFinished = false;
 };
 

@@ -164,6 +164,12 @@ class Audit(TokenTest):
         self.assertEqual([(line["error"], line.get("emergency")) for line in self.lines() if line["path"] == SHOP],
                          [(None, None), ("forbidden", True), (None, True)])
 
+    def test_forced_requests_are_marked(self):
+        for query in "", "?force=false", "?force=true":
+            self.ask(202, None, "DELETE", f"/cluster/voters{query}")
+        self.assertEqual([line.get("forced") for line in self.lines() if line["path"] == "/cluster/voters"],
+                         [None, None, True])
+
     def test_an_import_with_progress_is_logged_with_its_result(self):
         for name in ("bank", "shop"):
             self.ask(200, self.shop, "POST", "/import", export_of({f"/app/{name}": {"name": name, "config": 1}}),
