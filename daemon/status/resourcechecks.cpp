@@ -318,6 +318,7 @@ ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application
     if (counts.workingVersion == 0)
         counts.workingVersion = heldWith.value_or(0);
     counts.workingHash = m_suspects.hashOf(path, counts.workingVersion);
+    counts.isHeld = heldWith.has_value();
     m_board.setInstances(path.text(), counts);
     if (const auto next = m_suspects.noteRunning(application, counts.refused > 0 || heldWith ? 0 : newest, m_now))
         hasCome(*next, path);

@@ -61,7 +61,7 @@ void StatusBoard::setInstances(const QByteArray &application, const InstanceCoun
 {
     const std::lock_guard lock(m_mutex);
     const std::lock_guard refusalsLock(m_refusalsMutex);
-    if (counts.refused > 0)
+    if (counts.refused > 0 || counts.isHeld)
         m_refusals.insert(application, counts);
     else
         m_refusals.remove(application);
@@ -76,6 +76,12 @@ std::optional<InstanceCounts> StatusBoard::refusalOf(const Record &application) 
     const InstanceCounts counts = m_refusals.value(application.path().text());
     const bool isRefused = counts.refused > 0 && counts.version == application.updatedAt().toMicroseconds();
     return isRefused ? std::optional(counts) : std::nullopt;
+}
+
+bool StatusBoard::isHeld(const ResourcePath &application) const
+{
+    const std::lock_guard lock(m_refusalsMutex);
+    return m_refusals.value(application.text()).isHeld;
 }
 
 quint64 StatusBoard::revisionOfInstances(const ResourcePath &subject) const

@@ -30,6 +30,7 @@ struct InstanceCounts {
     qint64 unconfirmed = 0; ///< They count as current, too.
     qint64 workingVersion = 0; ///< What the instances run that have refused the stored one; 0: unknown.
     quint64 workingHash = 0; ///< Its textHashOf(); 0: unknown.
+    bool isHeld = false; ///< The version has failed on its canaries, so other instances do not get it.
 
     [[nodiscard]] qint64 total() const { return current + candidate + refused + outdated; }
     bool operator==(const InstanceCounts &) const = default;
@@ -82,6 +83,7 @@ public:
     [[nodiscard]] quint64 revisionOfInstances(const ResourcePath &subject) const;
     /// Returns nothing unless live instances have refused this version.
     [[nodiscard]] std::optional<InstanceCounts> refusalOf(const Record &application) const;
+    [[nodiscard]] bool isHeld(const ResourcePath &application) const; ///< InstanceCounts::isHeld.
 
     /// Replaces the entries of a source, such as the path of a resource. No two sources have the same Key. Returns the
     /// entries, each with a StatusEntry::since.
@@ -101,8 +103,8 @@ private:
     mutable std::mutex m_mutex; ///< Guards m_state. The thread that changes it reads it without the lock.
     State m_state;
 
-    mutable std::mutex m_refusalsMutex; ///< Writes ask for refusals, and must not wait for a long read().
-    QHash<QByteArray, InstanceCounts> m_refusals; ///< Those of State::instances that have any.
+    mutable std::mutex m_refusalsMutex; ///< Requests ask for refusals, and must not wait for a long read().
+    QHash<QByteArray, InstanceCounts> m_refusals; ///< Those of State::instances that have any, or a hold.
 };
 
 } // namespace nesoi

@@ -59,11 +59,7 @@ Response getLatePlace(const RolloutService &rollouts, const Read &read)
 /// A hold outlasts its budget. The status is asked first, because the queue reads the whole service.
 bool isStillHeld(const NodeContext &node, const ResourcePath &application, const ResourcePath &host)
 {
-    const auto showsHold = [&application](const StatusBoard::State &state) {
-        const auto row = state.rows.find({StatusType::VersionRefused, application.text()});
-        return row != state.rows.end() && row->second.entry.details.contains(u"restart_budget");
-    };
-    return node.status && node.status->board().read(showsHold)
+    return node.status && node.status->board().isHeld(application)
         && node.rollouts.latePlaceOf(application, host, true).value_or(LatePlace()).isHeld;
 }
 
