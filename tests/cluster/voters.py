@@ -9,6 +9,7 @@ import sqlite3
 import subprocess
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from pathlib import Path
 
 from support.clocks import JumpingClock
 from support.namespaces.cluster import Cluster
@@ -365,6 +366,10 @@ class Changes(VoterScenario):
 
 
 class Backups(VoterScenario):
+    def restore(self, node: Node, backup: Path) -> str:
+        return subprocess.check_output([self.program, "--restore", backup, "--data-file", node.data_file],
+                                       stderr=subprocess.STDOUT, text=True, timeout=PATIENCE, env=clean_environment())
+
     def test_a_recovery_drops_the_voters_and_says_so(self):
         with self.three_voters() as cluster:
             first = cluster.nodes[0]
@@ -372,15 +377,21 @@ class Backups(VoterScenario):
             for node in cluster.nodes:
                 node.kill()
                 node.delete_data_file()
-            output = subprocess.check_output([self.program, "--restore", backup, "--data-file", first.data_file],
-                                             stderr=subprocess.STDOUT, text=True, timeout=PATIENCE,
-                                             env=clean_environment())
-            self.assertIn("nesoi voters set", output)
+            self.assertIn("nesoi voters set", self.restore(first, backup))
             for node in cluster.nodes:
                 node.start(JOINING)
                 self.assertEqual((node.view()["voters"], node.get(CONFIG)), ([], b"0"))
             self.await_majority(*cluster.nodes)
             self.declare_live_nodes(cluster)
+
+    @needs("long")
+    def test_a_restored_node_takes_no_voters_from_a_running_cluster(self):
+        with self.three_voters() as cluster:
+            ids, restored = ids_of(cluster.nodes), cluster.add()
+            self.restore(restored, back_up(cluster.nodes[0]))
+            restored.start(JOINING)
+            cluster.await_meeting()
+            await_voters(cluster.nodes, ids)
 
     def test_imports_and_restores_never_change_the_voters(self):
         def save(name: str) -> None:
