@@ -375,9 +375,6 @@ void GossipNode::advanceHorizon(MonotonicMs now)
 
 void GossipNode::Private::updateHold()
 {
-    // Compat(0.1.0): Its data file names no members. After this time, they count as forgotten.
-    if (past == Roster::Past::Unnamed && runningMs() >= settings.forgetAfterMs)
-        past = Roster::Past::Named;
     if (isCutOff()) {
         hold.noteCutOff({.heardAt = heardFromMajority(),
                          .clusterTimeUs = wallUs + clusterOffsetUs(),

@@ -50,6 +50,12 @@ std::optional<Problem> GossipNode::declareVoters(std::vector<NodeId> ids, VoterC
         return Problem{409, "no-majority",
                        "This node sees no majority: ask another one, or start the missing nodes. If most voters are "
                        "lost for good, make sure that they stay off, and use --force (?force=true)."};
+    // Compat(0.1.0): Its data file names no members that one could remove. A list would undo the voters of the others.
+    if (overrides && ids.empty() && d->past == Roster::Past::Unnamed) {
+        d->past = Roster::Past::Named;
+        d->hasVotersToSave = true;
+        return std::nullopt;
+    }
     const bool allowsOldMembers = ids.empty() || (overrides && d->voters.isDeclared());
     if (auto problem = checkLevel(members(now), allowsOldMembers ? 0 : votersLevel, "Declaring voters"))
         return problem;

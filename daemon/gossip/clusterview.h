@@ -30,6 +30,7 @@ struct ClusterView {
     MonotonicMs upSince = 0; ///< GossipNode::upSince().
     int majority = 1; ///< GossipNode::majority().
     bool isCutOff = false; ///< GossipNode::isCutOff().
+    bool hasUnnamedMembers = false; ///< Compat(0.1.0): Roster::Past::Unnamed.
     Voters voters{};
     bool areVotersChanging = false; ///< GossipNode::areVotersChanging().
     ExpiryHorizon horizon{};

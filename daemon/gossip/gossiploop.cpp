@@ -414,6 +414,7 @@ void GossipLoop::publish()
     view->upSince = std::min(m_startedAt, m_gossip->upSince());
     view->majority = m_gossip->majority();
     view->isCutOff = m_gossip->isCutOff();
+    view->hasUnnamedMembers = m_roster.past == Roster::Past::Unnamed;
     view->voters = m_gossip->voters();
     view->areVotersChanging = m_gossip->areVotersChanging();
     view->horizon = m_gossip->expiryHorizon();

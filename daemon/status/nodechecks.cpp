@@ -122,6 +122,8 @@ std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &
     addIf(view.isCutOff, StatusType::NodeCutOff);
     if (const qint64 voters = std::ssize(view.voters.lists().front().ids); view.isCutOff && voters > 0)
         entries.back().details[u"voters"] = voters;
+    if (view.isCutOff && view.hasUnnamedMembers)
+        entries.back().details[u"upgraded"] = true;
     addIf(std::abs(view.clockOffsetMs) > maxClockErrorMs, StatusType::NodeClockWrong);
     addIf(writer.storageError().has_value(), StatusType::NodeDiskFailing);
     addIf(writer.isDiskSlow(), StatusType::NodeDiskSlow);

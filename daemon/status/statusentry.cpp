@@ -224,6 +224,10 @@ StatusWording wordingOf(const StatusEntry &entry)
     if (entry.type == StatusType::NodeCutOff && count(u"voters") > 0)
         traits.nextStep = "Check the voters, the network and the cluster key. If most voters are lost for good, an "
                           "administrator must make sure that they stay off, and run nesoi voters set --force.";
+    if (entry.type == StatusType::NodeCutOff && entry.details.contains(u"upgraded")) // Compat(0.1.0): It has no ids.
+        traits.nextStep
+            = "It has met no node since its upgrade: check the other nodes and the network. If they are all "
+              "gone for good, an administrator must run nesoi voters unset --force on this node.";
     if (entry.details.contains(u"voter"))
         traits.nextStep = absentVoterAdvice;
     if (entry.type == StatusType::VoterAbsent && entry.details.contains(u"spare"))

@@ -34,6 +34,20 @@ class Voters(ReleaseTest):
             if release.has_client:
                 self.assertEqual(self.nesoi(release, old, "members").count("alive"), 4)
 
+    @for_each_release(lambda release: release.can_join_present_nodes and release.level == 0)
+    def test_the_last_node_of_a_release_without_a_roster_can_go_on_alone(self, release: Build):
+        with self.cluster(release, 2, has_key=True) as cluster:
+            node, lost = cluster.nodes
+            self.assertEqual(node.stop(), 0)
+            lost.kill()
+            node.program = self.present.nesoid
+            node.start(self.settings)
+            eventually("the status has the advice", lambda: b"nesoi voters unset --force" in node.get("/status"))
+            self.nesoi(self.present, node, "voters", "unset", "--force")
+            self.assertFalse(node.view()["cut_off"])
+            self.restart(self.present, node)
+            self.assertFalse(node.view()["cut_off"])
+
     @for_each_release(lambda release: release.level == 3)
     def test_nodes_go_back_after_unset_and_return(self, release: Build):
         with self.cluster(release, 3, has_key=True) as cluster:

@@ -253,6 +253,25 @@ private Q_SLOTS:
         QVERIFY(runUntil(cluster, 30 * second, [&] { return !problem(); }));
     }
 
+    void timeMakesNoMajorityOfAnUpgradedNode()
+    {
+        Cluster cluster({.nodes = 3,
+                         .gossip = {.forgetAfterMs = 30'000},
+                         .levels = {oldLevel, oldLevel, oldLevel},
+                         .upgradeChance = 1});
+        SimulatedNode &node = cluster.node(2);
+        cluster.runFor(5 * second);
+        cluster.network().isolate(2);
+        node.crash(SimulatedNode::Tail::Kept);
+        node.start();
+        cluster.runFor(60 * second);
+        QVERIFY(!node.declareVoters({}, VoterChange::Agreed));
+        QVERIFY(node.gossip().isCutOff());
+        QVERIFY(node.declareVoters({}, VoterChange::Forced));
+        QVERIFY(!node.gossip().isCutOff());
+        QVERIFY(!node.gossip().voters().wasEverDeclared());
+    }
+
     void anUpgradedMemberGetsWhatItCouldNotHold()
     {
         Cluster cluster({.nodes = 2, .levels = {futureLevel, oldLevel}, .upgradeChance = 1});
