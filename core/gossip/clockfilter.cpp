@@ -14,6 +14,8 @@ namespace
 
 constexpr size_t sampleCount = 8;
 constexpr qint64 clockStepUs = 20'000; // Clocks drift apart less than this within a few samples.
+constexpr qint64 congestionUs = 100'000; // Of a round trip, beyond the shortest one.
+constexpr qint64 timePerDrift = 1000; // NTP slews a clock by half of this rate at most.
 constexpr qint64 maxRoundTripUs = 10'000'000; // A longer time cannot be that of one exchange.
 
 } // namespace
@@ -23,13 +25,20 @@ void ClockFilter::add(qint64 requestSent, qint64 requestReceived, qint64 respons
     const qint64 roundTrip = (responseReceived - requestSent) - (responseSent - requestReceived);
     if (roundTrip < 0 || roundTrip > maxRoundTripUs)
         return;
-    const Sample sample{roundTrip, (requestReceived - requestSent) / 2 + (responseSent - responseReceived) / 2};
+    const Sample sample{roundTrip, (requestReceived - requestSent) / 2 + (responseSent - responseReceived) / 2,
+                        responseReceived};
     const auto last = m_samples.empty() ? m_samples.end() : m_samples.begin() + static_cast<ptrdiff_t>(m_last);
     if (last != m_samples.end()
         && std::abs(last->offsetUs - sample.offsetUs) > (last->roundTripUs + roundTrip) / 2 + clockStepUs) {
         m_samples.clear(); // The other clock was set.
         m_last = 0;
     }
+    const auto isMuchBetter = [&sample](const Sample &earlier) {
+        return sample.roundTripUs - earlier.roundTripUs
+            > congestionUs + (sample.takenAtUs - earlier.takenAtUs) / timePerDrift;
+    };
+    if (std::ranges::any_of(m_samples, isMuchBetter))
+        return;
     if (m_samples.size() < sampleCount) {
         m_samples.push_back(sample);
         m_last = m_samples.size() - 1;

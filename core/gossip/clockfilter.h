@@ -13,7 +13,8 @@ namespace nesoi
 
 /// Measures how far another node's wall clock is ahead of this node's steady clock, as NTP does it (RFC 5905, 8): of
 /// the last few samples, the one with the shortest round trip counts, because a delay makes an offset wrong by at most
-/// half of it. If the other clock was set, older samples do not count.
+/// half of it. If the other clock was set, older samples do not count. Those from a congested network push out no
+/// better ones, until the clocks may have drifted by as much as their delay.
 class ClockFilter
 {
 public:
@@ -27,6 +28,7 @@ private:
     struct Sample {
         qint64 roundTripUs;
         qint64 offsetUs;
+        qint64 takenAtUs;
     };
     std::vector<Sample> m_samples; ///< At most sampleCount, written in turn.
     size_t m_last = 0; ///< The newest sample.

@@ -41,6 +41,7 @@ private Q_SLOTS:
     void itForgetsABadHour();
     void aPauseOfOurOwnIsExcused();
     void clockOffsetsComeFromTheShortestRoundTrip();
+    void congestionMovesNoClockUnlessItLasts();
     void aClockThatWasSetIsMeasuredAgain();
     void impossibleRoundTripsAreIgnored();
 };
@@ -124,6 +125,21 @@ void TestPhiDetector::clockOffsetsComeFromTheShortestRoundTrip()
     for (int i = 0; i < 8; ++i)
         filter.add(0, 5000, 5000, 2000);
     QCOMPARE(*filter.offsetUs(), 4000);
+}
+
+void TestPhiDetector::congestionMovesNoClockUnlessItLasts()
+{
+    constexpr qint64 oneSecond = 1'000'000;
+    ClockFilter filter;
+    filter.add(0, 500, 500, 1000);
+    const auto delayRequests = [&filter](qint64 from) {
+        for (qint64 now = from; now < from + 20 * oneSecond; now += oneSecond)
+            filter.add(now - 2 * oneSecond, now, now, now);
+    };
+    delayRequests(3 * oneSecond);
+    QCOMPARE(*filter.offsetUs(), 0);
+    delayRequests(3600 * oneSecond);
+    QCOMPARE(*filter.offsetUs(), oneSecond);
 }
 
 void TestPhiDetector::aClockThatWasSetIsMeasuredAgain()
