@@ -32,15 +32,17 @@ void ChangeFeed::committed(const Commit &commit)
     if (std::ranges::all_of(commit.changes, isPassedOn))
         return passOn(commit);
     for (const Change &change : commit.changes) {
-        if (change.kind == Change::Kind::Completed && change.after->pathKind() == ResourcePath::Kind::Host)
-            m_liveness.complete(change.after);
-        else if (change.after->pathKind() == ResourceKind::Hold)
+        if (change.after->pathKind() == ResourceKind::Hold)
             m_liveness.noteHold(*change.after);
     }
     Commit rest = commit;
     std::erase_if(rest.changes, [](const Change &change) { return !isPassedOn(change); });
     if (!rest.changes.empty())
         passOn(rest);
+    for (const Change &change : commit.changes) { // The version that one completes may be in the same commit.
+        if (change.kind == Change::Kind::Completed && change.after->pathKind() == ResourcePath::Kind::Host)
+            m_liveness.complete(change.after);
+    }
 }
 
 void ChangeFeed::passOn(const Commit &commit)

@@ -27,6 +27,14 @@ constexpr NodeId other{0xb0b};
 
 std::atomic<qint64> wallTime; ///< The cluster's time. It changes only when a test sets it.
 
+/// Returns a host that accepts keep-alives, and whose ttl is over.
+RecordPointer overdueRefresh()
+{
+    const auto time = HybridTime::fromMicroseconds(wallTime - 20 * second);
+    const QByteArray text = "{\n  \"ttl\": 10,\n  \"updated_at\": \"" + time.toUpdatedAt() + "\"\n}\n";
+    return RecordPointer(Record::create(path("/srv/dm/one"), time, other, Record::Kind::Value, text, {1}, {}, time));
+}
+
 /// Records the commits, with two words per host: "created one", "refreshed one", "expired one", …
 class Listener final : public CommitListener
 {
@@ -250,13 +258,16 @@ private Q_SLOTS:
     {
         Node node(m_log);
         node.liveness.missedRefreshes(); // So only the commit itself can report the death.
-        const auto time = HybridTime::fromMicroseconds(wallTime - 20 * second);
-        const QByteArray text = "{\n  \"ttl\": 10,\n  \"updated_at\": \"" + time.toUpdatedAt() + "\"\n}\n";
-        const RecordPointer refresh(
-            Record::create(path("/srv/dm/one"), time, other, Record::Kind::Value, text, {1}, {}, time));
-        node.writer->merge({markExpired(*refresh, 0)});
+        node.writer->merge({markExpired(*overdueRefresh(), 0)});
         QTRY_COMPARE(node.listener.told(), "created one, expired one"_ba);
         QVERIFY(!node.isAlive("one"));
+    }
+
+    void aMarkCountsIfItsHostIsInTheSameCommit()
+    {
+        Node node(m_log);
+        node.writer->merge({overdueRefresh(), markExpired(*overdueRefresh(), 0)});
+        QTRY_COMPARE(node.listener.told(), "created one, expired one"_ba);
     }
 
     void aDeletedHostDoesNotDie()
