@@ -171,6 +171,8 @@ void RacingClients::submit(SimulatedNode &node, WriteRequest &&request,
                         .isConditional = request.isConditional(),
                         .required = request.copies,
                         .voters = copies.count == 0 ? node.voterLists() : VoterLists()};
+    for (int number = 0; number < m_cluster.size(); ++number)
+        m_writes[client].ids[number] = m_cluster.node(number).id();
     m_cluster.timeline().after(request.document.path == patchedPath() ? patchResponseLimit : responseLimit,
                                node.whileAlive([this, client] {
                                    if (!m_writes.at(client).isFinished && !hasMetSlowDisk(m_writes.at(client)))
@@ -250,7 +252,7 @@ void RacingClients::checkCopies(const SimulatedNode &node, const QByteArray &cli
         if (other.fileReplacedAt() >= write.begun)
             holders.insert(other.ids().begin(), other.ids().end());
         else if (held && held->version() >= outcome.record->version())
-            holders.insert(other.id());
+            holders.insert({other.id(), write.ids.contains(number) ? write.ids.at(number) : other.id()});
         else
             continue;
         ++disks;

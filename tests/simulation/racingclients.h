@@ -39,6 +39,7 @@ private:
         bool isConditional = false;
         int required = 0;
         VoterLists voters{}; ///< Of its node at the start, if it has asked for a majority.
+        std::map<int, NodeId> ids{}; ///< Of all nodes at the start. A copy may confirm it, and then take a new id.
         bool isFinished = false;
         bool isRefused = false;
         bool isOnDisk = false;

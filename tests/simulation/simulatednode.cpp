@@ -661,8 +661,10 @@ void SimulatedNode::flush()
         merge(std::move(records));
     for (const OutgoingComparison &comparison : m_gossip->takeComparisons())
         compare(comparison);
-    if (m_gossip->takeVotersToSave())
+    if (m_gossip->takeVotersToSave()) {
+        m_writes->forgetRoster();
         submit([this](Batch &) { saveRoster(); }, [this](bool) { flush(); });
+    }
     if (m_gossip->takeDataToMark())
         markData();
 }
