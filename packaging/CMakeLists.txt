@@ -25,6 +25,7 @@ function(nesoi_manual package)
     set(folder ${CMAKE_INSTALL_DATADIR}/doc/${package})
     set(top ${PROJECT_SOURCE_DIR})
     install(FILES copyright ${top}/ARCHITECTURE.md ${top}/CHANGELOG.md ${top}/CONTRIBUTING.md ${top}/README.md
+                  ${top}/SECURITY.md
         DESTINATION ${folder} COMPONENT ${package})
     install(DIRECTORY ${top}/docs DESTINATION ${folder} COMPONENT ${package} PATTERN __pycache__ EXCLUDE)
     install(FILES ${top}/bench/README.md DESTINATION ${folder}/bench COMPONENT ${package})
