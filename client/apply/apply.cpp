@@ -449,7 +449,7 @@ int printFolderFile(const ApplyOptions &options, const std::string &name)
             InstanceConfig config = InstanceConfig::of(files.config.document);
             ConfigValue named = patch->second;
             named.key = patch->first;
-            if (const std::optional<std::string> cause = config.applyPatches({&named}))
+            if (const std::optional<std::string> cause = config.applyPatches({named}))
                 return logError(*cause, WrongUsage);
             printBody(config.file.bytes());
             return Success;

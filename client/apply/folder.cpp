@@ -8,7 +8,6 @@
 #include "base/output.h"
 #include "base/progress.h"
 #include "config/editing/editing.h"
-#include "config/instances/patches.h"
 #include "config/text/encoding.h"
 #include "config/text/names.h"
 
@@ -149,22 +148,6 @@ bool canPatchFormat(ConfigFormat base, ConfigFormat patch)
         || (patch == ConfigFormat::Json && base != ConfigFormat::Text);
 }
 
-/// Returns the bytes of a configuration with a later file written into it.
-Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile &patch)
-{
-    if (!canPatchFormat(base.format, patch.format))
-        return Error{"The files have different formats, " + std::string(formatName(base.format)) + " and "
-                     + std::string(formatName(patch.format))
-                     + ". Use one format for both, or rename one of them if it belongs to another application."};
-    // In YAML, `port:80` is a string.
-    if (!base.document.at("config").children.empty() && !patch.document.at("config").text.empty())
-        return Error{patch.path + " has a single value instead of keys, so it would replace the whole configuration."};
-    const Result<ConfigFile, EditError> merged = mergeFiles(base.decoded(), patch.decoded());
-    if (!merged)
-        return Error{merged.error().detail};
-    return merged->bytes();
-}
-
 /// Only the values of a schema are stored, so JSON and YAML can be mixed.
 std::string mergeSchemas(const FolderFile &base, const FolderFile &patch)
 {
@@ -196,32 +179,27 @@ void mergeFolderFile(Folder &folder, FolderFile &file, FolderFile later, bool is
     file = std::move(merged);
 }
 
-void collectPatches(Folder &folder, FolderApplication &files)
-{
-    for (const auto &[label, sources] : files.patchFiles) {
-        for (const FolderFile &file : sources) {
-            if (!files.config.exists())
-                folder.unusable.push_back(
-                    {file.path + ": A patch needs the file of its application. Add that file, or correct this name."});
-            if (!files.config.isValid() || !file.isValid())
-                continue;
-            // It must meet the rules for the file of a later folder. The format of db.conf is not known yet.
-            const auto merged
-                = files.config.format == ConfigFormat::Text ? std::string() : mergeConfigs(files.config, file);
-            if (const Result<ConfigValue, Error> patch = merged ? parsePatchFile(files.config, file) : merged.error())
-                combinePatches(files.patches[label], *patch);
-            else
-                folder.invalid.push_back({file.path + ": " + patch.error().text});
-        }
-    }
-}
-
 } // namespace
 
 ConfigFile FolderFile::decoded() const
 {
     DecodedText text = decodeText(bytes);
     return {format, text.encoding, std::move(text.text)};
+}
+
+Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile &patch)
+{
+    if (!canPatchFormat(base.format, patch.format))
+        return Error{"The files have different formats, " + std::string(formatName(base.format)) + " and "
+                     + std::string(formatName(patch.format))
+                     + ". Use one format for both, or rename one of them if it belongs to another application."};
+    // In YAML, `port:80` is a string.
+    if (!base.document.at("config").children.empty() && !patch.document.at("config").text.empty())
+        return Error{patch.path + " has a single value instead of keys, so it would replace the whole configuration."};
+    const Result<ConfigFile, EditError> merged = mergeFiles(base.decoded(), patch.decoded());
+    if (!merged)
+        return Error{merged.error().detail};
+    return merged->bytes();
 }
 
 Folder readFolders(const std::vector<std::string> &paths, const std::string &prefix, const std::string &skippedFile)

@@ -28,11 +28,15 @@ struct FolderFile {
     [[nodiscard]] ConfigFile decoded() const;
 };
 
+/// Returns the bytes of a configuration with a later file written into it.
+[[nodiscard]] Result<std::string, Error> mergeConfigs(const FolderFile &base, const FolderFile &patch);
+
 struct FolderApplication {
     FolderFile config;
     FolderFile schema;
     std::map<std::string, std::vector<FolderFile>> patchFiles; ///< By their labels, in the order of the folders
-    std::map<std::string, ConfigValue> patches; ///< Of those files. An empty object stands for no patch.
+    std::map<std::string, ConfigValue>
+        patches; ///< Of those files, as in patchesOf(). An empty object stands for no patch.
 };
 
 /// An entry of a folder that is neither a configuration nor a schema.

@@ -56,13 +56,16 @@ struct SimilarKeySearch {
         std::map<std::string_view, const ConfigValue *> added;
         for (const ConfigValue &member : patch.children)
             added.emplace(member.key, &member);
-        std::map<std::string, const ConfigValue *> untouched;
+        std::vector<const ConfigValue *> others;
         for (const ConfigValue &member : base.children) {
             if (const auto change = added.extract(member.key))
                 compare(member, *change.mapped(), keyOfMember(parent, member.key, true));
             else
-                untouched.emplace(foldedKey(member.key, separators), &member);
+                others.push_back(&member);
         }
+        std::map<std::string, const ConfigValue *> untouched;
+        for (std::size_t i = 0; !added.empty() && i < others.size(); ++i)
+            untouched.emplace(foldedKey(others[i]->key, separators), others[i]);
         for (const auto &[key, member] : added) {
             if (const auto old = untouched.find(foldedKey(key, separators)); old != untouched.end())
                 warn(*old->second, *member, parent);

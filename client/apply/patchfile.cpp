@@ -3,10 +3,15 @@
 
 #include "apply/patchfile.h"
 
+#include "config/differences/respellings.h"
+#include "config/editing/excerpts.h"
+#include "config/editing/spelling.h"
 #include "config/formats/outline.h"
-#include "config/formats/readers.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
+#include "config/values/memberindex.h"
+
+#include <algorithm>
 
 namespace nesoi
 {
@@ -17,81 +22,140 @@ namespace
 /// Returns the first value of a patch that would mean something else as JSON, or null. base: what it replaces.
 const ConfigValue *findSpecialValue(const ConfigValue &value, const ConfigValue &base, ConfigFormat format)
 {
-    using enum ConfigFormat;
     using Type = ConfigValue::Type;
-    const std::string &written = value.spelling;
-    const bool isOctal = value.type == Type::Number && written.size() > 1 && written[0] == '0' && written[1] >= '0'
-        && written[1] <= '9';
-    const bool isFlag = value.type == Type::Null && written.empty() && base.type == Type::Null && !value.key.empty();
-    if ((format == Yaml && (written.starts_with('!') || isOctal)) || (isFlag && (format == Yaml || format == Ini))
-        || (format == Toml && value.type == Type::String && written.find_first_of("\"'") != 0)
-        || (format == Env && !variablesUsedIn(written).empty()))
+    const bool isFlag
+        = value.type == Type::Null && value.spelling.empty() && base.type == Type::Null && !value.key.empty();
+    if (isBeyondJson(format, value) || (isFlag && (format == ConfigFormat::Yaml || format == ConfigFormat::Ini)))
         return &value;
+    const MemberIndex members(base);
     for (const ConfigValue &child : value.children) {
-        if (const ConfigValue *found = findSpecialValue(child, base.at(child.key), format))
+        if (const ConfigValue *found = findSpecialValue(child, members.at(child.key), format))
             return found;
     }
     return nullptr;
 }
 
-bool isWrittenInQuotes(const ConfigValue &value)
+/// Returns the first value of YAML whose tag a merge would drop, or null.
+const ConfigValue *findLostTag(const ConfigValue &value)
 {
-    return value.spelling.starts_with('"') || value.spelling.starts_with('\'');
-}
-
-/// Returns the first value of a patch that gains or loses quotes which its readers care about, or null.
-const ConfigValue *findRequotedValue(const ConfigValue &value, const ConfigValue &base, const ConfigValue &result,
-                                     ConfigFormat format)
-{
-    if (value.type != ConfigValue::Type::Null && result.type == ConfigValue::Type::String
-        && isWrittenInQuotes(value) != isWrittenInQuotes(result)) {
-        // In YAML, a single word needs quotes only if some reader takes it for another type.
-        const bool isWord = !value.text.empty()
-            && value.text.find_first_not_of("0123456789+-._:aefilnorstuyAEFILNORSTUYZ") == std::string::npos;
-        if (format == ConfigFormat::Ini
-            || (format == ConfigFormat::Yaml && isWord && isWrittenInQuotes(result) && !isWrittenInQuotes(base)))
-            return &value;
-    }
-    if (value.type != ConfigValue::Type::Object)
-        return nullptr;
-    for (const ConfigValue &child : value.children) {
-        if (const ConfigValue *found = findRequotedValue(child, base.at(child.key), result.at(child.key), format))
+    const bool isObject = value.type == ConfigValue::Type::Object;
+    if ((isObject || value.type == ConfigValue::Type::Null) && value.spelling.starts_with('!'))
+        return &value;
+    for (std::size_t i = 0; isObject && i < value.children.size(); ++i) {
+        if (const ConfigValue *found = findLostTag(value.children[i]))
             return found;
     }
     return nullptr;
+}
+
+/// Returns why a valid file cannot be a patch. config: the application's file, or an excerpt.
+std::optional<Error> checkPatchFile(const ConfigFile &config, const FolderFile &file)
+{
+    ConfigValue base = InstanceConfig::ofFile(config).values;
+    // It must meet the rules for the file of a later folder.
+    if (config.format != ConfigFormat::Text) {
+        if (const auto merged = mergeConfigs({{}, config.bytes(), config.format, jsonObject({{"config", base}})}, file);
+            !merged)
+            return merged.error();
+    }
+    const ConfigValue values = parseSource(file.format, file.decoded().text)->values;
+    if (values.type != ConfigValue::Type::Object && values.type != ConfigValue::Type::Null)
+        return Error{"A patch must be a single document with the keys that it changes."};
+    const bool keepsSpelling = file.format == config.format;
+    const ConfigValue *lost
+        = keepsSpelling ? findLostTag(values) : findSpecialValue(values, patchTarget(base, config.format), file.format);
+    if (lost == nullptr)
+        return std::nullopt;
+    return Error{"line " + std::to_string(lost->line)
+                 + (keepsSpelling ? ": A patch cannot give a tag to an object or to a missing value. Put the tag into "
+                                    "the application's file."
+                                  : ": A patch in another format than the application's file can have no tags, dates, "
+                                    "octal numbers, variables or keys without a value. Write a plain value.")};
+}
+
+/// Returns the spelling of a patch, or an empty text if it needs none. sources: have passed checkPatchFile().
+std::string neededSpelling(const ConfigFile &config, ConfigValue patch, const std::vector<FolderFile> &sources)
+{
+    if (config.format == ConfigFormat::Json || std::ranges::count(sources, config.format, &FolderFile::format) == 0)
+        return {};
+    FilePatch combined{.values = {ConfigValue::Type::Object}};
+    for (const FolderFile &file : sources) {
+        if (auto written = FilePatch::read(file.decoded(), config.format);
+            written && !written->values.children.empty()) {
+            combinePatches(combined.values, written->values);
+            combined.plainKeys.merge(written->plainKeys);
+        }
+    }
+    const auto plain = FilePatch::ofJson(patch).writeInto(config);
+    patch.spelling = printSpelling(config, std::move(combined));
+    const auto spelled = spelledPatch(config.format, patch).writeInto(config);
+    // The order of variables comes from the spelling, too.
+    const bool usesVariables = config.format == ConfigFormat::Env && dependsOnSpelling(config.format, patch);
+    return plain && spelled && !usesVariables && areReadAlike(*plain, *spelled) ? "" : patch.spelling;
+}
+
+/// A file such as db.conf gets the format of its application only later. Its patch files tell which one that is.
+ConfigFile fileToPatch(const FolderApplication &files)
+{
+    ConfigFile config = files.config.decoded();
+    for (const auto &[label, sources] : files.patchFiles) {
+        for (const FolderFile &file : sources) {
+            if (config.format != ConfigFormat::Text || file.format == ConfigFormat::Json)
+                continue;
+            if (const auto values = parseConfig(file.format, config.text); values && !values->children.empty())
+                config.format = file.format;
+            return config;
+        }
+    }
+    return config;
+}
+
+/// Returns the values of each label, from its valid files.
+std::vector<ConfigValue> combinedPatches(const FolderApplication &files)
+{
+    std::vector<ConfigValue> patches;
+    for (const auto &[label, sources] : files.patchFiles) {
+        ConfigValue &patch = patches.emplace_back(ConfigValue{.type = ConfigValue::Type::Object, .key = label});
+        for (const FolderFile &file : sources) {
+            if (file.document.at("config").type == ConfigValue::Type::Object)
+                combinePatches(patch, file.document.at("config"));
+        }
+    }
+    return patches;
 }
 
 } // namespace
 
-Result<ConfigValue, Error> parsePatchFile(const FolderFile &config, const FolderFile &file)
+void collectPatches(Folder &folder, FolderApplication &files)
 {
-    const ConfigValue values = parseSource(file.format, file.decoded().text)->values;
-    if (values.type == ConfigValue::Type::Null)
-        return ConfigValue{ConfigValue::Type::Object};
-    if (values.type != ConfigValue::Type::Object)
-        return Error{"A patch must be a single document with the keys that it changes."};
-    const auto refuse = [](const ConfigValue &value, const char *why) {
-        return Error{"line " + std::to_string(value.line) + ": " + why};
-    };
-    InstanceConfig patched{config.decoded(), parseSource(config.format, config.decoded().text)->values};
-    const ConfigValue base = patchTarget(patched.values, config.format);
-    if (const ConfigValue *special = findSpecialValue(values, base, file.format))
-        return refuse(*special,
-                      "A patch is stored as JSON, which has no tags, dates, octal numbers, variables or keys without a "
-                      "value. Write a plain value.");
-    const ConfigValue &patch = file.document.at("config");
-    if (file.format != config.format || patched.applyPatches({&patch})) // A node says why it does not fit.
-        return patch;
-    const ConfigValue *requoted
-        = findRequotedValue(values, base, patchTarget(patched.values, config.format), file.format);
-    if (requoted == nullptr)
-        return patch;
-    return refuse(
-        *requoted,
-        file.format == ConfigFormat::Ini
-            ? "A patched value gets its quotes from the application's file. Give that file this key, with the same "
-              "quoting."
-            : "Instances would get this value as a string. Put it in quotes, or write true, false or a plain number.");
+    for (const auto &[label, sources] : files.patchFiles) {
+        for (std::size_t i = 0; !files.config.exists() && i < sources.size(); ++i)
+            folder.unusable.push_back(
+                {sources[i].path
+                 + ": A patch needs the file of its application. Add that file, or correct this name."});
+    }
+    if (files.patchFiles.empty() || !files.config.isValid())
+        return;
+    const ConfigFile config = fileToPatch(files);
+    const std::vector<ConfigValue> patches = combinedPatches(files);
+    const auto count = std::ranges::count_if(patches, [](const ConfigValue &patch) { return !patch.children.empty(); });
+    const bool mayBeJson = files.config.format == ConfigFormat::Json || files.config.format == ConfigFormat::Text;
+    if (!mayBeJson && std::size_t(count) * config.text.size() > maxPatchedBytes) {
+        folder.invalid.push_back({files.config.path + ": " + tooManyPatches});
+        files.config.document = {};
+        return;
+    }
+    forEachExcerpt(config, patches, [&](const ConfigValue &patch, const ConfigFile &excerpt) {
+        const std::vector<FolderFile> &sources = files.patchFiles.at(patch.key);
+        const std::size_t errors = folder.invalid.size();
+        for (const FolderFile &file : sources) {
+            if (const auto error
+                = file.isValid() && checkPatchFile(excerpt, file) ? checkPatchFile(config, file) : std::nullopt)
+                folder.invalid.push_back({file.path + ": " + error->text});
+        }
+        if (folder.invalid.size() == errors)
+            (files.patches[patch.key] = patch).spelling = neededSpelling(excerpt, patch, sources);
+    });
 }
 
 } // namespace nesoi

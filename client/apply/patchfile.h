@@ -8,8 +8,8 @@
 namespace nesoi
 {
 
-/// Returns the values of a file such as shop@eu.yaml, or an error if one of them would not reach the instances as it
-/// was meant. Both files must be valid.
-[[nodiscard]] Result<ConfigValue, Error> parsePatchFile(const FolderFile &config, const FolderFile &file);
+/// Turns the files such as shop@eu.yaml into FolderApplication::patches, or adds their errors to the folder. A patch
+/// gets a spelling only if its values alone would be read differently than the same file in a later folder.
+void collectPatches(Folder &folder, FolderApplication &files);
 
 } // namespace nesoi

@@ -12,6 +12,7 @@
 #include "base/pins.h"
 #include "base/progress.h"
 #include "config/advice/warnings.h"
+#include "config/differences/respellings.h"
 #include "config/formats/configfile.h"
 #include "config/instances/patches.h"
 #include "config/text/names.h"
@@ -282,7 +283,33 @@ private:
             else
                 patches->set(label, patch);
         }
+        if (!fitSpellingToNode(application, *patches))
+            return false;
         setPatches(application.document, *std::move(patches));
+        return true;
+    }
+
+    /// Compat(0.4.0): Such a node cannot roll out a spelling, or tell which instances are too old for it.
+    bool fitSpellingToNode(const ComparedApplication &application, ConfigValue &patches)
+    {
+        const ConfigValue &stored = application.stored.value.at(spellingMember);
+        const auto isNew = [&](const ConfigValue &patch) { return !patch.spelling.empty() && !stored.find(patch.key); };
+        if (std::ranges::none_of(patches.children, isNew)
+            || !isUnknownRoute(InstanceList(m_nodes, application.stored.path, 1).response))
+            return true;
+        for (ConfigValue &patch : patches.children) {
+            if (!isNew(patch))
+                continue;
+            const std::string cause = application.files.patchFiles.at(patch.key).back().path
+                + ": The node is too old for the spelling of this patch";
+            if (dependsOnSpelling(application.files.config.format, patch)
+                && !haveSameValues(application.stored.value.at("for").at(patch.key), patch)) {
+                fail(cause + ". Upgrade nesoid, or write plain values with the quotes of the application's file.");
+                return false;
+            }
+            warn(cause + ", so instances get its values with other quotes. Upgrade nesoid.", true);
+            patch.spelling.clear();
+        }
         return true;
     }
 

@@ -60,7 +60,7 @@ Result<ConfigValue, Error> patchesToChange(const ConfigValue &document)
         return Error{"/app/" + document.at("name").text + " has its own field named "
                      + (hasOwnFile ? "`config_file`" : "`for`")
                      + ", and Nesoi needs this name. Rename that field first."};
-    return ConfigValue{ConfigValue::Type::Object, {}, patches.children};
+    return ignoresPatches(document) ? patches : patchesOf(document);
 }
 
 Result<Configuration, Error> withSecrets(Configuration configuration, const SecretValues &secrets, bool needsFile)

@@ -172,8 +172,10 @@ std::vector<std::string> describeDifferences(const ConfigValue &before, const Co
     const bool hasPatches = comparison.after && (before.find("for") != nullptr || after.find("for") != nullptr);
     const bool showsPatches = hasPatches && appendPatchDifferences(lines, before, after, options, found);
     for (ConfigValue *others : {&othersBefore, &othersAfter}) {
-        if (showsPatches && hasOnlyActivePatches(before) && hasOnlyActivePatches(after))
+        if (showsPatches && hasOnlyActivePatches(before) && hasOnlyActivePatches(after)) {
             others->remove("for");
+            others->remove(spellingMember);
+        }
         found.findInApplication(*others, options.schemas);
     }
     std::ranges::move(describePinChanges(before, after), std::back_inserter(lines));

@@ -4,6 +4,8 @@
 #include "base/patchdifferences.h"
 
 #include "base/output.h"
+#include "config/differences/respellings.h"
+#include "config/editing/excerpts.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
 
@@ -31,10 +33,15 @@ struct DifferingKeys {
     /// Returns whether one of them is this key, or lies above or below it.
     [[nodiscard]] bool overlap(const std::string &key) const
     {
-        return keys.contains(key) || std::ranges::any_of(keys, [&key](const std::string &other) {
-                   const auto [outer, inner] = std::minmax(key, other);
-                   return outer.empty() || inner.starts_with(outer + '.') || inner.starts_with(outer + '[');
-               });
+        const auto hasBelow = [this](const std::string &prefix) {
+            const auto next = keys.lower_bound(prefix);
+            return next != keys.end() && next->starts_with(prefix);
+        };
+        for (std::size_t end = 0; end != std::string::npos; end = key.find_first_of(".[", end + 1)) {
+            if (keys.contains(key.substr(0, end)))
+                return true;
+        }
+        return key.empty() ? !keys.empty() : keys.contains(key) || hasBelow(key + '.') || hasBelow(key + '[');
     }
 };
 
@@ -67,6 +74,7 @@ public:
         const std::size_t count = names.size() + combinations.size();
         if (count * (m_before.config.file.text.size() + m_after.config.file.text.size() + count) > maxComparedBytes)
             return false;
+        makeExcerpts();
         m_common = compare(m_before.config.values, m_after.config.values);
         std::vector<PatchCombination> groups;
         groups.reserve(count);
@@ -112,7 +120,22 @@ private:
 
     struct Side {
         InstanceConfig config;
-        const ConfigValue &patches;
+        ConfigValue patches;
+        InstanceConfig excerpt{}; ///< For the patches of both sides, if one of them has a spelling
+
+        [[nodiscard]] WrittenValues writtenValues(const PatchCombination &names, bool usesSpelling = true) const
+        {
+            InstancePatches own;
+            for (const std::string &name : names) {
+                if (const ConfigValue *patch = patches.find(name))
+                    own.emplace_back(*patch).spelling = usesSpelling ? patch->spelling : "";
+            }
+            for (const InstanceConfig *source : {&excerpt, &config}) {
+                if (InstanceConfig result = *source; !result.applyPatches(own))
+                    return writtenValuesOf(result.file);
+            }
+            return {};
+        }
 
         [[nodiscard]] ConfigValue values(const PatchCombination &names) const
         {
@@ -164,18 +187,73 @@ private:
         return m_mayMissCombinations || (reached != m_reachedTogether.end() && reached->second.overlap(key));
     }
 
+    void makeExcerpts()
+    {
+        std::vector<ConfigValue> all = m_before.patches.children;
+        all.insert(all.end(), m_after.patches.children.begin(), m_after.patches.children.end());
+        if (std::ranges::all_of(all, [](const ConfigValue &patch) { return patch.spelling.empty(); }))
+            return;
+        for (Side *side : {&m_before, &m_after})
+            side->excerpt = InstanceConfig::ofFile(excerptFor(side->config.file, all).value_or(side->config.file));
+    }
+
+    /// Returns the values that the instances get afterwards, with their masks.
+    [[nodiscard]] WrittenValues shownValues(const PatchCombination &group) const
+    {
+        ConfigValue values = m_after.values(group);
+        Secrets secrets = m_secrets;
+        secrets.findInConfig(values, m_options.schemas, m_application);
+        ConfigValue shown = m_options.showsSecrets ? values : secrets.masked(values);
+        return writtenValuesOf(patchTarget(shown, m_after.config.file.format));
+    }
+
+    /// Describes what a spelling changes besides the values, and adds these keys to those that are reached.
+    void appendRespellings(std::vector<std::string> &lines, const PatchCombination &group, DifferingKeys &reached) const
+    {
+        const auto isSpelled = [this](const std::string &name) {
+            return !m_before.patches.at(name).spelling.empty() || !m_after.patches.at(name).spelling.empty();
+        };
+        if (std::ranges::none_of(group, isSpelled))
+            return;
+        WrittenValues before = m_before.writtenValues(group);
+        WrittenValues plain = m_after.writtenValues(group, false);
+        const WrittenValues shown = shownValues(group);
+        for (const auto &[key, value] : m_after.writtenValues(group)) {
+            // Another value has its own line, so it needs a second one only if it is written in an unusual way.
+            const bool isSame = before.contains(key) && before[key].text == value.text;
+            const WrittenValue &old = isSame ? before[key] : plain[key];
+            const bool changesKey = old.key != value.key && !old.key.empty() && !value.key.empty();
+            if ((old.spelling == value.spelling && !changesKey) || (!isSame && value.spelling == "null"))
+                continue;
+            reached.keys.insert(key);
+            const auto print = [&](const WrittenValue &written) {
+                const std::string text = changesKey ? written.key + ": " + written.spelling : written.spelling;
+                return text.empty() ? "nothing" : shownPart(m_options.showsSecrets ? text : maskSecretsInText(text));
+            };
+            if (!shown.contains(key))
+                lines.emplace_back("the spelling of a secret changes");
+            else if (shown.at(key).text != value.text)
+                lines.push_back(shownPart(key) + ": the spelling of a secret changes");
+            else
+                lines.push_back(shownPart(key) + " is written as " + print(value)
+                                + (isSame ? " instead of " + print(old) : ""));
+        }
+    }
+
     [[nodiscard]] std::vector<std::string> describe(const PatchCombination &group, bool isChanged) const
     {
         const bool isSingle = group.size() == 1;
         std::vector<ConfigDifference> own = compare(m_before.values(group), m_after.values(group));
         const DifferingKeys written = writtenKeys(group);
-        const DifferingKeys reached(own);
+        DifferingKeys reached(own);
         DifferingKeys expected(m_common);
         std::erase_if(own, [&](const ConfigDifference &difference) {
             return !isChanged || (expected.keys.contains(difference.key) && !written.overlap(difference.key));
         });
         std::vector<std::string> lines;
         appendDifferences(lines, own);
+        if (isChanged)
+            appendRespellings(lines, group, reached);
         if (isSingle && m_after.patches.find(group.front()) == nullptr)
             lines.emplace_back("the patch is removed");
         expected.keys.insert(written.keys.begin(), written.keys.end());

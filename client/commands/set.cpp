@@ -16,6 +16,7 @@
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
 #include "config/text/names.h"
+#include "config/values/memberindex.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
 #include "net/refusal.h"
@@ -89,12 +90,16 @@ void completeRemovals(ConfigValue &patch, const ConfigValue &ofFile, const Confi
 {
     if (patch.type != ConfigValue::Type::Object || ofFile.type != ConfigValue::Type::Object)
         return;
+    const MemberIndex fileMembers(ofFile);
+    const MemberIndex wantedMembers(wanted);
     for (ConfigValue &member : patch.children)
-        completeRemovals(member, ofFile.at(member.key), wanted.at(member.key));
+        completeRemovals(member, fileMembers.at(member.key), wantedMembers.at(member.key));
+    ConfigValue removals{ConfigValue::Type::Object};
     for (const ConfigValue &member : ofFile.children) {
-        if (wanted.find(member.key) == nullptr)
-            patch.set(member.key, {});
+        if (wantedMembers.find(member.key) == nullptr)
+            removals.children.push_back({.key = member.key});
     }
+    combinePatches(patch, removals);
 }
 
 /// Returns an application with the assignments in the patch that --for names.
@@ -121,7 +126,7 @@ Result<ConfigValue, Error> withAssignedPatch(const SetOptions &options, ConfigVa
         patches->remove(options.patchName);
     else
         patches->set(options.patchName, patch);
-    if (const ConfigValue before = config.values; !config.applyPatches({&patch})) { // Otherwise the node says why not.
+    if (const ConfigValue before = config.values; !config.applyPatches({patch})) { // Otherwise the node says why not.
         for (const std::string &warning : warnOfMisreadValues(format, before, config.values))
             log("Warning: " + warning);
     }

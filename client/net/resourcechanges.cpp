@@ -7,6 +7,7 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "config/differences/filecomparison.h"
+#include "config/instances/patches.h"
 #include "net/instancelist.h"
 
 #include <algorithm>
@@ -162,6 +163,7 @@ bool canBeRolledOut(const ConfigValue &current, const ConfigValue &earlier)
     const auto otherFields = [](ConfigValue document) {
         if (document.at("for").type == ConfigValue::Type::Object)
             document.remove("for");
+        document.remove(spellingMember);
         document.remove("config");
         document.remove("updated_at");
         std::erase_if(document.children, isPinsMember);

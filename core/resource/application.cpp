@@ -53,6 +53,22 @@ Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &lim
                    .facts = {.hint = hint}};
 }
 
+/// Lets the spelling follow the values of `for`, so that it keeps no value that a client has replaced or removed.
+void updateSpelling(CanonicalObject &object, ConfigFormat format)
+{
+    if (!object.find(spellingMember))
+        return;
+    ConfigValue parts{ConfigValue::Type::Object};
+    for (const char *key : {"for", spellingMember}) {
+        if (const JsonMember *member = object.find(key))
+            parts.set(key, parseJsonOrNull(asStd(member->text)));
+    }
+    if (const ConfigValue spelling = spellingOfPatches(patchesOf(parts), format); spelling.children.empty())
+        object.remove(spellingMember);
+    else
+        object.set({spellingMember, JsonMember::Type::Object, toByteArray(indentJson(printCompact(spelling), 1))});
+}
+
 /// appliesPatches: false if `for` must stay ignored.
 Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObject &&object, const FileMembers &members,
                                         bool appliesPatches = true)
@@ -67,6 +83,7 @@ Result<Document, Problem> printWithFile(const ResourcePath &path, CanonicalObjec
                            "application, or use a format with keys."};
         file.text.insert(file.text.indexOf("\n    \"text\": "), patchedLine);
     }
+    updateSpelling(object, members.format);
     object.set(members.config);
     object.set(std::move(file));
     Document document = printDocument(path, std::move(object));
@@ -217,11 +234,13 @@ Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArray
     return printWithFile(path, *std::move(object), members, !keepsPatchesIgnored);
 }
 
-ConfigValue filePatchesIn(QByteArrayView text)
+FilePatches filePatchesIn(QByteArrayView text)
 {
     const ConfigValue document = text.contains(patchedLine) ? parseJsonOrNull(asStd(text)) : ConfigValue();
     const auto effective = effectiveFile(document);
-    return effective && effective->file.format != ConfigFormat::Json ? patchesOf(document) : ConfigValue();
+    return effective && effective->file.format != ConfigFormat::Json
+        ? FilePatches{effective->file.format, patchesOf(document)}
+        : FilePatches();
 }
 
 bool differBesideConfiguration(QByteArrayView one, QByteArrayView other)
@@ -229,7 +248,8 @@ bool differBesideConfiguration(QByteArrayView one, QByteArrayView other)
     using namespace std::string_view_literals;
     const auto otherMembers = [](QByteArrayView text) {
         auto object = parseCanonicalObject(text, maxStoredDepth);
-        for (const std::string_view key : {"config"sv, "config_file"sv, "for"sv, "updated_at"sv, secretPinsMember}) {
+        for (const std::string_view key : {"config"sv, "config_file"sv, "for"sv, std::string_view(spellingMember),
+                                           "updated_at"sv, secretPinsMember}) {
             if (object)
                 object->remove(QByteArrayView(key));
         }

@@ -48,8 +48,13 @@ struct FileMembers {
 [[nodiscard]] Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArrayView currentText,
                                                           const FileMembers &members, bool keepsPatchesIgnored = false);
 
+struct FilePatches {
+    ConfigFormat format = ConfigFormat::Json;
+    ConfigValue patches{};
+};
+
 /// Returns the patchesOf() a stored application whose file is not JSON. For most others, it parses nothing.
-[[nodiscard]] ConfigValue filePatchesIn(QByteArrayView text);
+[[nodiscard]] FilePatches filePatchesIn(QByteArrayView text);
 /// Returns whether two texts of an application differ in a field that no rollout can change.
 [[nodiscard]] bool differBesideConfiguration(QByteArrayView one, QByteArrayView other);
 

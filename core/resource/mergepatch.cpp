@@ -95,7 +95,7 @@ Result<Document, Problem> patchDocument(const ResourcePath &path, QByteArrayView
         if (changesFile && !changes->find("config"))
             document->remove("config"); // It gets the values of the new file.
         // Otherwise the file is not parsed again, and stays as it is. `for` depends on its format.
-        ofResult.acceptsMismatch = !changesFile && !changes->find("for");
+        ofResult.acceptsMismatch = !changesFile && !changes->find("for") && !changes->find(spellingMember);
     }
     const std::string text = printCompact(*document);
     auto result = parseDocument(path, QByteArrayView(text), ofResult);

@@ -126,11 +126,12 @@ struct ApplicationCheck {
     void run(const ConfigValue &application)
     {
         const ConfigValue &config = application.at("config");
+        const ConfigValue patches = ignoresPatches(application) ? application.at("for") : patchesOf(application);
         const SchemaReport base = check(config);
         if (refusesRootType(base) && hasYamlDocuments(application))
-            return runOnDocuments(config.children, application.at("for"));
+            return runOnDocuments(config.children, patches);
         note(base, {}, nullptr);
-        runOnPatches(config, base, application.at("for"));
+        runOnPatches(config, base, patches);
     }
 
     /// base: the report without patches. prefix: of the pointers.

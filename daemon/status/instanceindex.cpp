@@ -43,7 +43,7 @@ void InstanceIndex::put(const Store &store, const ResourcePath &host, const std:
             continue;
         m_applications[application][versions].insert(host.text());
         if (auto names = patchNamesOfOldInstance(*instance->host, application); !names.empty())
-            m_oldInstances[application][host.text()] = std::move(names);
+            m_oldInstances[application][host.text()] = {std::move(names), patchesOnlyJson(*instance->host)};
     }
 }
 
@@ -65,12 +65,13 @@ std::vector<ResourcePath> InstanceIndex::applicationsOf(const ResourcePath &host
     return applications;
 }
 
-QByteArrayList InstanceIndex::hostsIgnoring(const ResourcePath &application, const PatchNames &patches) const
+QByteArrayList InstanceIndex::hostsIgnoring(const ResourcePath &application, const FilePatchNames &patches) const
 {
     QByteArrayList hosts;
     const auto old = m_oldInstances.value(application);
     for (auto host = old.begin(); host != old.end(); ++host) {
-        if (std::ranges::any_of(*host, [&patches](const std::string &name) { return patches.contains(name); }))
+        const PatchNames &ignored = host->patchesOnlyJson ? patches.all : patches.dependingOnSpelling;
+        if (std::ranges::any_of(host->patches, [&ignored](const std::string &name) { return ignored.contains(name); }))
             hosts.append(host.key());
     }
     return hosts;

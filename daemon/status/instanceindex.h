@@ -38,11 +38,20 @@ public:
     }
     [[nodiscard]] const Groups &groupsOf(const ResourcePath &application) const;
     [[nodiscard]] std::vector<ResourcePath> applicationsOf(const ResourcePath &host) const; ///< Only of a live host.
-    /// Compat(0.3.0): Returns the paths of the instances that have one of these patches, but patch only JSON.
-    [[nodiscard]] QByteArrayList hostsIgnoring(const ResourcePath &application, const PatchNames &patches) const;
+    struct FilePatchNames {
+        PatchNames all;
+        PatchNames dependingOnSpelling;
+    };
+    /// Compat(0.4.0): Returns the paths of the instances that have one of these patches, but are too old for it.
+    [[nodiscard]] QByteArrayList hostsIgnoring(const ResourcePath &application, const FilePatchNames &patches) const;
 
 private:
-    QHash<ResourcePath, QMap<QByteArray, std::vector<std::string>>> m_oldInstances; ///< With their patchNames().
+    struct OldInstance {
+        PatchCombination patches;
+        bool patchesOnlyJson = false;
+    };
+
+    QHash<ResourcePath, QMap<QByteArray, OldInstance>> m_oldInstances;
     QHash<ResourcePath, Groups> m_applications;
     QHash<ResourcePath, QMap<QByteArray, qint64>> m_services; ///< With the numbers of their instances.
     QHash<QByteArray, std::vector<std::pair<ResourcePath, ReportedVersions>>> m_hosts; ///< None is empty.

@@ -3,6 +3,7 @@
 
 #include "status/resourcechecks.h"
 
+#include "config/differences/respellings.h"
 #include "resource/application.h"
 #include "resource/policy.h"
 #include "resource/token.h"
@@ -197,9 +198,12 @@ void ResourceChecks::notePatches(const ResourcePath &application)
 {
     m_filePatches.remove(application);
     const RecordPointer record = m_store.find(application);
-    const ConfigValue patches = record ? filePatchesIn(record->body()) : ConfigValue();
-    for (const ConfigValue &patch : patches.children)
-        m_filePatches[application].insert(patch.key);
+    const FilePatches stored = record ? filePatchesIn(record->body()) : FilePatches();
+    for (const ConfigValue &patch : stored.patches.children) {
+        m_filePatches[application].all.insert(patch.key);
+        if (dependsOnSpelling(stored.format, patch))
+            m_filePatches[application].dependingOnSpelling.insert(patch.key);
+    }
 }
 
 void ResourceChecks::notePins(const ResourcePath &application)

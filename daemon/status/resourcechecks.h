@@ -77,7 +77,7 @@ private:
     ServiceChecks m_services;
     QHash<ResourcePath, RolloutFacts> m_rollouts; ///< By application.
     QHash<ResourcePath, RolloutFacts> m_failedProposals; ///< By application.
-    QHash<ResourcePath, PatchNames> m_filePatches; ///< Of the applications whose files are not JSON.
+    QHash<ResourcePath, InstanceIndex::FilePatchNames> m_filePatches; ///< Of files that are not JSON.
     QHash<ResourcePath, TurnProgress> m_turns; ///< Of the applications whose instances wait for a restart budget.
     QHash<ResourcePath, qint64> m_nextChecks;
     std::set<std::pair<qint64, ResourcePath>> m_schedule; ///< The same, ordered by time.

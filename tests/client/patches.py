@@ -4,6 +4,7 @@
 """The patches in `for`: in each format, in rollouts, and as files such as shop@eu.yaml."""
 
 import json
+import re
 import subprocess
 
 from support.needs import needs
@@ -20,6 +21,13 @@ def application(format_name: str, text: str, **patches: object) -> dict:
 
 
 class PatchTest(ChangeTest):
+    def write(self, name: str, files: dict[str, str]):
+        folder = self.folder / name
+        folder.mkdir(exist_ok=True)
+        for file, text in files.items():
+            (folder / file).write_text(text)
+        return folder
+
     def file_for(self, label: str) -> str:
         return self.expect(0, "get", SHOP, "--label", label).stdout
 
@@ -146,6 +154,19 @@ class PatchRollouts(PolicyTest):
             self.assertEqual(self.finish(), ["eu1"])
         self.assertNotIn("for", self.node.get(SHOP))
 
+    def test_a_spelling_alone_is_approved_tried_and_undone(self):
+        folder = self.folder / "git"
+        self.apply(0, OLD, eu=644)
+        self.finish()
+        self.protect("--approvals", 1)
+        (folder / "shop@eu.yaml").write_text("pool: {max: 0644}")
+        self.assertIn("--rollout", self.run_as("ci", 1, "apply", folder).stderr)
+        for command, line in (("apply", folder), "0644 instead of 644"), (("undo", SHOP), "644 instead of 0644"):
+            self.run_as("ci", 0, *command, *self.START)
+            approval = self.run_as("bob", 0, "approve", SHOP, "--yes", "--proposal", self.proposal()["id"])
+            self.assertIn(f"for eu: pool.max is written as {line}", approval.stdout)
+            self.assertEqual(self.finish(), ["eu1"])
+
     def test_only_an_equal_change_joins_and_an_emergency_promotes_all_of_it(self):
         self.protect()
         self.apply(0, NEW, eu=50)
@@ -183,13 +204,6 @@ class PatchRollouts(PolicyTest):
 
 
 class PatchFiles(PatchTest):
-    def write(self, name: str, files: dict[str, str]):
-        folder = self.folder / name
-        folder.mkdir(exist_ok=True)
-        for file, text in files.items():
-            (folder / file).write_text(text)
-        return folder
-
     def test_the_patches_of_several_folders_are_combined(self):
         folders = (self.write("base", {"hop.yaml": "a: 1 # c\nb: 1\nc: 1\n", "hop@eu.yaml": "a: 2\nb: null\n"}),
                    self.write("prod", {"hop.yaml": "c: 4", "hop@eu.json": '{"a": 3}'}), "--prefix", "s")
@@ -214,11 +228,9 @@ class PatchFiles(PatchTest):
     def test_wrong_files_are_named(self):
         for number, (base, name, text) in enumerate((
             ("mail.yaml", "shop@eu.yaml", "a: 1"), ("shop.yaml", "shop@.yaml", "a: 1"), ("shop.txt", "shop@eu.txt", ""),
-            ("shop.yaml", "shop@eu.yaml", "a: 0644"), ("shop.yaml", "shop@eu.yaml", "a: !env A"),
+            ("shop.toml", "shop@eu.yaml", "a: 0644"), ("shop.toml", "shop@eu.yaml", "a: !env A"),
             ("shop.yaml", "shop@eu.yaml", "a:1"), ("shop.yaml", "shop@eu.env", "A=1"),
-            ("shop.toml", "shop@eu.toml", "a = 2027-01-01"), ("shop.env", "shop@eu.env", "A=${B}/x"),
-            ("shop.ini", "shop@eu.ini", "[a]\nflag"), ("shop.ini", "shop@eu.ini", '[a]\nsamesite = "None"'),
-            *(("shop.yaml", "shop@eu.yaml", f"a: {value}") for value in ("off", ".inf", "2026-01-02")),
+            ("shop.yaml", "shop@eu.toml", "a = 2027-01-01"), ("shop.yaml", "shop@eu.yaml", "a: !map {b: 1}"),
         )):
             self.assertIn(name, self.expect(2, "diff", self.write(str(number), {base: "", name: text})).stderr)
 
@@ -234,3 +246,18 @@ class PatchFiles(PatchTest):
         self.write("git", {"shop.yaml": "a: 2\nb: 2", "shop@s7.yaml": "a: 70"})
         self.assertRegex(self.expect(1, "diff", folder).stdout,
                          r"b: 1 → 2\n  for s0, .* more: a stays as it is\n  for s7: a: 7 → 70\n1 to")
+
+    def test_a_misfit_among_many_patches_is_found(self):
+        text = "".join(f"k{i}: {i}\n" for i in range(300)).replace("k50: ", "k50: &x ").replace("k200: 200", "k200: *x")
+        patches = {f"s{i}": {f"k{i}": "new"} for i in range(60)}
+        status, body = self.node.request("PUT", SHOP, application("yaml", text, **patches))
+        self.assertEqual((status, json.loads(body)["pointer"]), (400, "/for/s50"))
+        files = {f"shop@{label}.json": json.dumps(patch) for label, patch in patches.items()}
+        errors = self.expect(2, "diff", self.write("git", files | {"shop.yaml": text})).stderr
+        self.assertEqual(re.findall(r"shop@(\w+)", errors), ["s50"])
+
+    def test_too_many_patches_are_refused_before_any_merge(self):
+        misfits = {f"shop@s{i}.json": '{"A": [1]}' for i in range(400)}
+        errors = self.expect(1, "apply", self.write("git", misfits | {"shop.env": "#" * 50_000})).stderr
+        self.assertIn("at most 16 MiB", errors)
+        self.assertNotIn("Cannot write", errors)

@@ -43,7 +43,7 @@ void InstanceConfigTest::aFileStaysUnlessAPatchChangesItsJson()
     const auto changes = [](ConfigFormat format, const ConfigValue &patch) {
         const InstanceConfig before{{.format = format, .text = "[ 1 ]"}, parseJsonOrNull("[1]")};
         InstanceConfig after = before;
-        return !after.applyPatches({&patch}) && after != before;
+        return !after.applyPatches({patch}) && after != before;
     };
     QVERIFY(changes(ConfigFormat::Json, parseJsonOrNull("[2]")));
     QVERIFY(!changes(ConfigFormat::Json, parseJsonOrNull("[1]")));

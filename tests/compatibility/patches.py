@@ -69,3 +69,41 @@ class Patches(ReleaseTest):
             ):
                 change()
                 self.assertEqual(nesoi("get", "--label", "eu"), f"a: {value}\n")
+
+    @for_each_release(lambda release: release.level == 3)
+    def test_the_spelling_waits_for_old_nodes_and_instances(self, release: Build):
+        def apply(build: Build, patch: str, code: int = 0) -> str:
+            (folder / "shop@eu.env").write_text(patch)
+            result = run(*self.client_command(build, node, "apply", str(folder), "--strict"))
+            self.assertEqual(result.returncode, code, result.stderr)
+            return result.stderr
+
+        def file_of(build: Build) -> str:
+            return self.nesoi(build, node, "get", "/app/shop", "--label", "eu")
+
+        def old_instance():
+            return self.running(release, node, "run", "--app", f"shop={self.folder / 'live'}", "--label", "eu",
+                                "--srv", "shop/a", "--on-change", "restart", "--", "sleep", "infinity")
+
+        folder = self.folder / "git"
+        folder.mkdir()
+        (folder / "shop.env").write_text("DATA=~/shop\n")
+        with self.cluster(release, 1) as cluster:
+            node, = cluster.nodes
+            self.assertIn("node is too old", apply(self.present, "DATA=$HOME", 1))
+            self.assertIn("node is too old", apply(self.present, "DATA=~/eu"))
+            self.restart(self.present, node)
+            self.assertEqual(file_of(self.present), "DATA='~/eu'\n")
+            with old_instance():
+                eventually("it runs", lambda: b"using" in node.ask("GET", "/srv/shop/a").body)
+                self.assertIn("upgrade nesoi on /srv/shop/a", apply(self.present, "DATA=$HOME", 1))
+                self.assertIn("upgrade nesoi on /srv/shop/a", apply(self.present, "DATA=~/eu"))
+            apply(release, "DATA=~/eu\nB=1")
+            self.assertEqual((file_of(self.present), file_of(release)), ("DATA=~/eu\nB=1\n", "DATA='~/eu'\nB=1\n"))
+
+            apply(self.present, "DATA=$HOME")
+            with old_instance():
+                eventually("the status has it", lambda: "patch-ignored" in str(get_json(node, "/status")["entries"]))
+            self.restart(release, node)
+            self.nesoi(release, node, "set", "/app/shop", "--for", "eu", "DATA=/data")
+            self.assertEqual(file_of(self.present), "DATA=/data\n")

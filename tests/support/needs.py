@@ -112,6 +112,7 @@ NEEDS = PLAIN_NEEDS | {
     "python-consul": _module("consul"),
     "python-dotenv": _module("dotenv"),
     "redis": _commands("redis-server", "redis-server", "redis-cli"),
+    "ruby": _commands("ruby", "ruby"),
     "scp": _commands("openssh-client", "scp"),
     "socat": _commands("socat", "socat"),
     "unbound": _commands("unbound", "unbound"),

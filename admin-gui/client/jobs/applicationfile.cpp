@@ -76,11 +76,10 @@ QByteArray withPatchChanges(const QByteArray &document, QByteArrayView before, Q
 {
     ConfigValue result = parseValue(document);
     ConfigValue patches = patchesOf(result);
-    const ConfigValue later = parseValue(after);
-    const PatchNames changed
-        = changedPatches(before.isEmpty() ? patches : patchesOf(parseValue(before)), patchesOf(later));
+    const ConfigValue later = patchesOf(parseValue(after));
+    const PatchNames changed = changedPatches(before.isEmpty() ? patches : patchesOf(parseValue(before)), later);
     for (const std::string &name : changed) {
-        if (const ConfigValue *patch = patchesOf(later).find(name))
+        if (const ConfigValue *patch = later.find(name))
             patches.set(name, *patch);
         else
             patches.remove(name);

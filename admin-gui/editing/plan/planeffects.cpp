@@ -51,6 +51,14 @@ struct Delivered {
         return findPatches(document, patchNames(host.labels, asStd(host.name)));
     }
 
+    [[nodiscard]] std::string printPatchesOf(const HostRow &host) const
+    {
+        std::string text;
+        for (const ConfigValue &patch : patchesOf(host))
+            text += printCompact(patch) + patch.spelling;
+        return text;
+    }
+
     /// Returns nothing if the instance would refuse its patches.
     [[nodiscard]] std::optional<InstanceConfig> configOf(const HostRow &host) const
     {
@@ -137,16 +145,14 @@ void PlanEffects::addInstances(const PlanItem &item, Instances &found) const
         return;
     const Delivered before(item, item.before.text);
     const Delivered after(item, item.text);
-    std::map<std::pair<InstancePatches, InstancePatches>, bool> differs; // Most instances get the same patches.
-    const auto mayDiffer = [changesAll = before.unpatched != after.unpatched](const auto &one, const auto &other) {
-        const auto print = [](const ConfigValue *patch) { return printCompact(*patch); };
-        return changesAll || !std::ranges::equal(one, other, {}, print, print); // Patching a file takes much longer.
-    };
+    std::map<std::pair<std::string, std::string>, bool> differs; // Most instances get the same patches.
+    const bool changesAll = before.unpatched != after.unpatched;
     for (const HostRow &host : instances) {
         if (m_reaches && !m_reaches(host))
             continue;
-        const std::pair patches(before.patchesOf(host), after.patchesOf(host));
-        if (!differs.contains(patches) && mayDiffer(patches.first, patches.second))
+        const std::pair patches(before.printPatchesOf(host), after.printPatchesOf(host));
+        if (!differs.contains(patches)
+            && (changesAll || patches.first != patches.second)) // Patching a file takes long.
             differs[patches] = before.configOf(host) != after.configOf(host);
         const bool counts = !host.isOutOfService && host.useOf(item.path.name())->version != 0;
         if (counts)
@@ -203,13 +209,13 @@ QStringList PlanEffects::patchTexts(const PlanItem &item) const
     QMap<QString, QStringList> hosts; // By the patches that they get.
     for (const HostRow &host : m_instances.value(item.path.name().toByteArray())) {
         QStringList patches;
-        for (const ConfigValue *patch : after.patchesOf(host)) {
+        for (const ConfigValue &patch : after.patchesOf(host)) {
             QStringList keys;
-            for (const ConfigValue &member : patch->children)
+            for (const ConfigValue &member : patch.children)
                 keys << QString::fromStdString(member.key);
-            const bool isPartial = patch->type == ConfigValue::Type::Object;
+            const bool isPartial = patch.type == ConfigValue::Type::Object;
             //: In parentheses after the name of a patch: it replaces the whole configuration.
-            patches << u"%1 (%2)"_s.arg(QString::fromStdString(patch->key),
+            patches << u"%1 (%2)"_s.arg(QString::fromStdString(patch.key),
                                         isPartial ? joinFirst(keys, u", "_s, 3) : tr("everything"));
         }
         if (!patches.isEmpty())

@@ -4,6 +4,7 @@
 #include "editing/plan/planrollout.h"
 
 #include "client/jobs/applicationfile.h"
+#include "config/instances/patches.h"
 #include "config/values/secretreferences.h"
 #include "editing/plan/planeffects.h"
 #include "resource/application.h"
@@ -29,7 +30,7 @@ QStringList changedOtherMembers(const QByteArray &before, const QByteArray &afte
         for (const ConfigValue &member : document->children) {
             const ConfigValue *counterpart = (document == &*one ? *other : *one).find(member.key);
             if (!counterpart || !haveSameValues(member, *counterpart))
-                names << QString::fromStdString(member.key);
+                names << QString::fromStdString(member.key == spellingMember ? "for" : member.key);
         }
     }
     names.removeDuplicates();

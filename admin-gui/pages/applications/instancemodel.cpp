@@ -204,9 +204,9 @@ QString InstanceModel::patchesText(const InstanceRow &row) const
     if (!row.hasHost)
         return tr("(not known)");
     QStringList names;
-    for (const ConfigValue *patch :
+    for (const ConfigValue &patch :
          findPatches(m_document, patchNames(row.labels, row.name.section(u'/', 1).toStdString())))
-        names << QString::fromStdString(patch->key);
+        names << QString::fromStdString(patch.key);
     return names.join(u" + "_s);
 }
 

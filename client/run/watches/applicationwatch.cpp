@@ -3,6 +3,7 @@
 
 #include "run/watches/applicationwatch.h"
 #include "base/output.h"
+#include "config/instances/patches.h"
 
 #include <chrono>
 #include <utility>
@@ -185,7 +186,8 @@ void ApplicationWatch::store()
     const SharedOffer offer = m_applicationSecrets.result();
     const SharedOffer last = std::exchange(m_stored, m_applicationSecrets.offer());
     const bool hasOtherPatches = last && (m_ledger.refusal() || m_ledger.memory().refusal || m_ledger.lateState())
-        && !haveSameValues(parseResponse(last->document).at("for"), parseResponse(m_stored->document).at("for"));
+        && !changedPatches(patchesOf(parseResponse(last->document)), patchesOf(parseResponse(m_stored->document)))
+                .empty();
     m_hasAsked = true;
     m_ledger.store(offer, m_turnReason, hasOtherPatches);
     const std::optional<RefusedVersion> refusal = m_ledger.memory().refusal;

@@ -170,6 +170,18 @@ void forgetSpelling(ConfigValue &value)
     std::ranges::for_each(value.children, forgetSpelling);
 }
 
+void spellAsCompactJson(ConfigValue &value)
+{
+    value.line = 1;
+    value.spelling = value.type == ConfigValue::Type::Null ? "null" : "";
+    std::ranges::for_each(value.children, spellAsCompactJson);
+}
+
+size_t sizeOfFirstDocument(const ConfigFile &file)
+{
+    return file.format == ConfigFormat::Properties ? endOfFirstPropertiesDocument(file.text) : file.text.size();
+}
+
 void collectPlainKeys(const SourceEntry &entry, std::string_view text, std::set<std::string, std::less<>> &keys)
 {
     if (!entry.key.empty() && text.substr(entry.begin, entry.keyEnd - entry.begin) == entry.key)
@@ -229,40 +241,56 @@ Result<ConfigFile, EditError> mergeFiles(const ConfigFile &base, const ConfigFil
 {
     if (base.format == ConfigFormat::Text || patch.format == ConfigFormat::Text)
         return patch;
-    const auto sizeOfFirst = [](const ConfigFile &file) {
-        return file.format == ConfigFormat::Properties ? endOfFirstPropertiesDocument(file.text) : file.text.size();
-    };
-    const ConfigFile first{base.format, base.encoding, base.text.substr(0, sizeOfFirst(base))};
-    auto source = parseSource(base.format, first.text);
-    auto changes = parseSource(patch.format, patch.text);
-    if (!source || !changes)
-        return invalidFile(source ? changes.error() : source.error());
-    if (base.format != patch.format)
+    const Result<FilePatch, EditError> changes = FilePatch::read(patch, base.format);
+    return changes ? changes->writeInto(base) : changes.error();
+}
+
+Result<FilePatch, EditError> FilePatch::read(const ConfigFile &file, ConfigFormat target)
+{
+    auto changes = parseSource(file.format, file.text);
+    if (!changes)
+        return invalidFile(changes.error());
+    if (file.format != target)
         forgetSpelling(changes->values);
     const auto patches = documentsOf(changes->values, changes->outline);
-    if (patches.size() > 1 || sizeOfFirst(patch) < patch.text.size())
+    if (patches.size() > 1 || sizeOfFirstDocument(file) < file.text.size())
         return EditError{EditError::Cause::Documents,
                          {},
                          "A file with several documents (---) cannot patch another one. Give it a single document, or "
                          "remove the earlier file."};
-    if (patches.empty())
+    FilePatch patch{file.format, patches.empty() ? ConfigValue() : std::move(*patches.front()),
+                    std::move(changes->outline)};
+    if (file.format == ConfigFormat::Yaml && target == ConfigFormat::Yaml)
+        collectPlainKeys(patch.outline, file.text, patch.plainKeys);
+    return patch;
+}
+
+FilePatch FilePatch::ofJson(ConfigValue values)
+{
+    spellAsCompactJson(values);
+    return {.values = std::move(values)};
+}
+
+Result<ConfigFile, EditError> FilePatch::writeInto(const ConfigFile &base) const
+{
+    const ConfigFile first{base.format, base.encoding, base.text.substr(0, sizeOfFirstDocument(base))};
+    auto source = parseSource(base.format, first.text);
+    if (!source)
+        return invalidFile(source.error());
+    if (values.type == ConfigValue::Type::Null)
         return base;
     ConfigValue wanted = source->values;
     const auto targets = documentsOf(wanted, source->outline);
     ConfigValue &target = !targets.empty() ? *targets.front()
         : wanted.children.empty()          ? wanted
                                            : wanted.children.front();
-    if (auto error
-        = applyFilePatch({base.format, target, source->outline}, {patch.format, *patches.front(), changes->outline}))
+    if (auto error = applyFilePatch({base.format, target, source->outline}, *this))
         return *std::move(error);
-    WriterOptions options;
-    if (base.format == ConfigFormat::Yaml && patch.format == ConfigFormat::Yaml)
-        collectPlainKeys(changes->outline, patch.text, options.plainKeys);
-    auto edited = editSource(first, *source, std::move(wanted), {}, std::move(options));
+    auto edited = editSource(first, *source, std::move(wanted), {}, {.plainKeys = plainKeys});
     if (!edited)
         return edited.error();
     if (base.format == ConfigFormat::Env)
-        return withVariablesInOrder(*edited, source->values, changes->values);
+        return withVariablesInOrder(*edited, source->values, values);
     edited->file.text += base.text.substr(first.text.size());
     return std::move(edited->file);
 }

@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <set>
 #include <string>
 
 namespace nesoi
@@ -51,5 +52,20 @@ editFile(const ConfigFile &file, const std::function<void(ConfigValue &)> &chang
 /// removes one that has a value. If the base has several documents, such as Spring's profiles, only the first one is
 /// patched. A text replaces the base as a whole. Files of different formats are merged by their values alone.
 [[nodiscard]] Result<ConfigFile, EditError> mergeFiles(const ConfigFile &base, const ConfigFile &patch);
+
+/// A merge patch as its author has written it.
+struct FilePatch {
+    ConfigFormat format = ConfigFormat::Json;
+    ConfigValue values{}; ///< With their spelling and lines. A null without a spelling is a key without a value.
+    SourceEntry outline{};
+    std::set<std::string, std::less<>> plainKeys{}; ///< Those of YAML that have no quotes
+
+    /// target: the format of the file that it patches. In another one, the values have no spelling.
+    [[nodiscard]] static Result<FilePatch, EditError> read(const ConfigFile &file, ConfigFormat target);
+    /// Returns the same as read() does for these values as compact JSON.
+    [[nodiscard]] static FilePatch ofJson(ConfigValue values);
+    /// Does the rest of mergeFiles().
+    [[nodiscard]] Result<ConfigFile, EditError> writeInto(const ConfigFile &base) const;
+};
 
 } // namespace nesoi

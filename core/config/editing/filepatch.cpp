@@ -28,16 +28,15 @@ std::string pathTo(const std::string &parent, const std::string &name)
 class PatchCheck
 {
 public:
-    PatchCheck(const SourceDocument &base, const SourceDocument &patch)
+    PatchCheck(const SourceDocument &base, const FilePatch &patch)
         : m_base(base)
         , m_patch(patch)
     {
         index(base.values, {}, {});
-        for (const SourceDocument *document : {&base, &patch}) {
-            std::set<std::string> seen;
-            if (document->format == ConfigFormat::Ini)
-                findRepeated(document->outline, {}, seen);
-        }
+        if (std::set<std::string> seen; base.format == ConfigFormat::Ini)
+            findRepeated(base.outline, {}, seen);
+        if (std::set<std::string> seen; patch.format == ConfigFormat::Ini)
+            findRepeated(patch.outline, {}, seen);
     }
 
     /// key: from pathTo(). dotted: the same with a dot before each name, so that it is equal for all that Spring joins.
@@ -110,7 +109,7 @@ private:
     }
 
     const SourceDocument &m_base;
-    const SourceDocument &m_patch;
+    const FilePatch &m_patch;
     std::map<std::string, const ConfigValue *> m_values;
     std::set<std::string> m_dottedKeys;
     std::set<std::string> m_repeatedKeys;
@@ -129,7 +128,7 @@ void addFlags(ConfigValue &merged, const std::string &key, const Flags &flags)
 
 } // namespace
 
-std::optional<EditError> applyFilePatch(const SourceDocument &base, const SourceDocument &patch)
+std::optional<EditError> applyFilePatch(const SourceDocument &base, const FilePatch &patch)
 {
     const PatchCheck check(base, patch);
     if (auto error = check.check(patch.values, {}, {}))

@@ -20,8 +20,8 @@ struct SourceDocument {
     const SourceEntry &outline; ///< Of the whole file.
 };
 
-/// Applies a document to another one as a merge patch. Refuses it where a merge patch would quietly do something else
+/// Applies a patch to the values of a document. Refuses it where a merge patch would quietly do something else
 /// than its author means.
-[[nodiscard]] std::optional<EditError> applyFilePatch(const SourceDocument &base, const SourceDocument &patch);
+[[nodiscard]] std::optional<EditError> applyFilePatch(const SourceDocument &base, const FilePatch &patch);
 
 } // namespace nesoi

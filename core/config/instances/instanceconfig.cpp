@@ -3,10 +3,13 @@
 
 #include "config/instances/instanceconfig.h"
 
+#include "config/differences/respellings.h"
 #include "config/editing/editing.h"
+#include "config/editing/spelling.h"
 #include "config/instances/patches.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/text/names.h"
+#include "config/values/memberindex.h"
 
 #include <fnmatch.h>
 
@@ -19,16 +22,16 @@ namespace
 {
 
 /// Returns why the patch cannot be written into the file.
-std::optional<std::string> writePatch(InstanceConfig &config, const ConfigValue &patch)
+std::optional<std::string> writePatch(InstanceConfig &config, const FilePatch &patch)
 {
     using Type = ConfigValue::Type;
     constexpr const char *lacksKeys = "The file has no keys at its top level.";
-    if (patch.type != Type::Object)
+    if (patch.values.type != Type::Object)
         return "It must be an object with the keys that it changes.";
     if (const Type type = patchTarget(config.values, config.file.format).type;
         config.file.format == ConfigFormat::Text || (type != Type::Object && type != Type::Null))
         return lacksKeys;
-    auto file = mergeFiles(config.file, {.text = printCompact(patch)});
+    auto file = patch.writeInto(config.file);
     if (!file)
         return file.error().detail;
     auto source = parseSource(file->format, file->text);
@@ -36,6 +39,36 @@ std::optional<std::string> writePatch(InstanceConfig &config, const ConfigValue 
         return lacksKeys;
     config.file = *std::move(file);
     config.values = std::move(source->values);
+    return std::nullopt;
+}
+
+/// A value without a spelling gets the quotes of the one that it replaces. Those must be the quotes of the file, and
+/// not those of another patch. So a patch takes the final values in advance wherever this can matter.
+void takeFinalValues(ConfigValue &patch, const ConfigValue &last, bool isSpelled)
+{
+    using enum ConfigValue::Type;
+    if (patch.type == Object) {
+        const MemberIndex members(last);
+        for (ConfigValue &member : patch.children)
+            takeFinalValues(member, members.at(member.key), isSpelled);
+    } else if (patch.type != Null && last.type != Null && last.type != Object
+               && (isSpelled || hasPlaceholder(last.text))) {
+        patch = last;
+    }
+}
+
+std::optional<std::string> writePatches(InstanceConfig &config, const InstancePatches &patches)
+{
+    std::vector<FilePatch> spelled;
+    ConfigValue combined;
+    for (const ConfigValue &patch : patches)
+        combinePatches(combined, spelled.emplace_back(spelledPatch(config.file.format, patch)).values);
+    for (std::size_t i = 0; i < patches.size(); ++i) {
+        if (i + 1 < patches.size())
+            takeFinalValues(spelled[i].values, combined, !patches[i].spelling.empty());
+        if (const auto cause = writePatch(config, spelled[i]))
+            return "The patch for " + abbreviate(patches[i].key) + " cannot be applied. " + *cause;
+    }
     return std::nullopt;
 }
 
@@ -63,11 +96,12 @@ bool isHeldHost(const ConfigValue &host)
 
 InstancePatches findPatches(const ConfigValue &document, const std::vector<std::string> &names)
 {
-    const ConfigValue &all = patchesOf(document);
+    if (ignoresPatches(document))
+        return {};
     InstancePatches patches;
     for (const std::string &name : names) {
-        if (const ConfigValue *patch = all.find(name))
-            patches.push_back(patch);
+        if (const ConfigValue *patch = document.at("for").find(name))
+            patches.emplace_back(*patch).spelling = document.at(spellingMember).at(name).text;
     }
     return patches;
 }
@@ -78,17 +112,21 @@ InstanceConfig InstanceConfig::of(const ConfigValue &document)
             secretMarksOf(document)};
 }
 
+InstanceConfig InstanceConfig::ofFile(const ConfigFile &file)
+{
+    auto values = parseConfig(file.format, file.text);
+    return {file, values ? *std::move(values) : ConfigValue()};
+}
+
 std::optional<std::string> InstanceConfig::applyPatches(const InstancePatches &patches)
 {
     if (file.format != ConfigFormat::Json) {
-        for (const ConfigValue *patch : patches) {
-            if (const auto cause = writePatch(*this, *patch))
-                return "The patch for " + abbreviate(patch->key) + " cannot be applied. " + *cause;
-        }
+        if (auto cause = writePatches(*this, patches))
+            return cause;
     } else if (!patches.empty()) {
         const std::string before = printCompact(values);
-        for (const ConfigValue *patch : patches)
-            applyMergePatch(values, *patch);
+        for (const ConfigValue &patch : patches)
+            applyMergePatch(values, patch);
         if (printCompact(values) != before)
             file = {.text = printIndented(values)};
     }

@@ -25,7 +25,7 @@ namespace nesoi
 /// Returns whether a host in a list of live hosts has expired, and is there only because of a floor.
 [[nodiscard]] bool isHeldHost(const ConfigValue &host);
 
-using InstancePatches = std::vector<const ConfigValue *>;
+using InstancePatches = std::vector<ConfigValue>;
 
 /// Returns the patchesOf() an application that have these patchNames().
 [[nodiscard]] InstancePatches findPatches(const ConfigValue &document, const std::vector<std::string> &names);
@@ -38,6 +38,7 @@ struct InstanceConfig {
     SecretNames marks{};
 
     [[nodiscard]] static InstanceConfig of(const ConfigValue &document); ///< Without the patches.
+    [[nodiscard]] static InstanceConfig ofFile(const ConfigFile &file); ///< Without pins.
 
     /// Makes this what an instance with these patches gets. JSON is printed again if they change a value, and other
     /// files are edited. Only the pins and marks remain that the values refer to. If a patch cannot be written, this

@@ -3,7 +3,10 @@
 
 #include "config/instances/patches.h"
 
+#include "config/editing/filepatch.h"
+#include "config/editing/spelling.h"
 #include "config/formats/configfile.h"
+#include "config/values/memberindex.h"
 
 #include <algorithm>
 #include <map>
@@ -22,6 +25,12 @@ void turnScalarsIntoStrings(ConfigValue &value)
     std::ranges::for_each(value.children, turnScalarsIntoStrings);
 }
 
+bool hasKeyWithoutValue(const ConfigValue &patch)
+{
+    return patch.type == ConfigValue::Type::Object ? std::ranges::any_of(patch.children, hasKeyWithoutValue)
+                                                   : patch.type == ConfigValue::Type::Null && patch.spelling.empty();
+}
+
 } // namespace
 
 bool ignoresPatches(const ConfigValue &document)
@@ -33,15 +42,36 @@ bool ignoresPatches(const ConfigValue &document)
         && effectiveFile(document).value_or(EffectiveFile()).file.format != ConfigFormat::Json;
 }
 
-const ConfigValue &patchesOf(const ConfigValue &document)
+ConfigValue patchesOf(const ConfigValue &document)
 {
-    static const ConfigValue none{ConfigValue::Type::Object};
-    const ConfigValue &patches = document.at("for");
-    return patches.type == ConfigValue::Type::Object && !ignoresPatches(document) ? patches : none;
+    if (document.at("for").type != ConfigValue::Type::Object || ignoresPatches(document))
+        return {ConfigValue::Type::Object};
+    ConfigValue patches = document.at("for");
+    const MemberIndex spellings(document.at(spellingMember));
+    for (ConfigValue &patch : patches.children)
+        patch.spelling = spellings.at(patch.key).text;
+    return patches;
+}
+
+ConfigValue spellingOfPatches(const ConfigValue &patches, ConfigFormat format)
+{
+    ConfigValue member{ConfigValue::Type::Object};
+    for (const ConfigValue &patch : patches.children) {
+        if (std::string text = updatedSpelling(format, patch); !text.empty())
+            member.children.push_back({ConfigValue::Type::String, std::move(text), {}, patch.key});
+    }
+    std::ranges::sort(member.children, {}, &ConfigValue::key); // As a node stores them.
+    return member.children.empty() ? ConfigValue() : member;
 }
 
 void setPatches(ConfigValue &document, ConfigValue patches)
 {
+    const auto format = parseFormat(document.at("config_file").at("format").text);
+    if (ConfigValue spelling = spellingOfPatches(patches, format.value_or(ConfigFormat::Json));
+        spelling.children.empty())
+        document.remove(spellingMember);
+    else
+        document.set(spellingMember, std::move(spelling));
     if (patches.children.empty())
         document.remove("for");
     else
@@ -59,9 +89,9 @@ PatchNames changedPatches(const ConfigValue &before, const ConfigValue &after)
 {
     std::map<std::string, std::pair<std::string, std::string>> texts;
     for (const ConfigValue &patch : before.children)
-        texts[patch.key].first = printCompact(patch);
+        texts[patch.key].first = printCompact(patch) + patch.spelling;
     for (const ConfigValue &patch : after.children)
-        texts[patch.key].second = printCompact(patch);
+        texts[patch.key].second = printCompact(patch) + patch.spelling;
     PatchNames names;
     for (const auto &[name, pair] : texts) {
         if (pair.first != pair.second)
@@ -115,7 +145,10 @@ void patchValues(ConfigValue &config, ConfigValue patch, ConfigFormat format)
 {
     if (hasOnlyStringValues(format))
         turnScalarsIntoStrings(patch);
-    applyMergePatch(patchTarget(config, format), patch);
+    ConfigValue &target = patchTarget(config, format);
+    const FilePatch spelled = patch.spelling.empty() ? FilePatch::ofJson({}) : spelledPatch(format, patch);
+    if (!hasKeyWithoutValue(spelled.values) || applyFilePatch({format, target, {}}, spelled).has_value())
+        applyMergePatch(target, patch);
 }
 
 } // namespace nesoi

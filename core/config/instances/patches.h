@@ -18,15 +18,25 @@ namespace nesoi
 /// Compat(0.3.0): This flag in `config_file` says that `for` applies to a file that is not JSON. That release could
 /// store such patches, but ignored them, and an upgrade must not change what programs get.
 inline constexpr char patchedFlag[] = "patched";
+/// The member beside `for` with the spelling of the patches that need one (config/editing/spelling.h).
+inline constexpr char spellingMember[] = "nesoi_spelling";
+
+/// The limit for the size of a file that is not JSON times the number of its patches.
+inline constexpr std::size_t maxPatchedBytes = std::size_t{16} << 20U;
+inline constexpr char tooManyPatches[] = "The size of the file times the number of its patches may be at most 16 MiB: "
+                                         "move the values that differ into an application of their own.";
 
 using PatchNames = std::set<std::string>;
 using PatchCombination = std::vector<std::string>; ///< Names of patches, in the order in which they apply
 
 /// Returns whether an application has patches that need the patchedFlag, and lacks it.
 [[nodiscard]] bool ignoresPatches(const ConfigValue &document);
-/// Returns the patches that apply, as an object. A `for` that is no object has none.
-[[nodiscard]] const ConfigValue &patchesOf(const ConfigValue &document);
-/// Replaces the patches, and lets them apply. An empty object removes `for`.
+/// Returns the patches that apply, as an object. A `for` that is no object has none. The ConfigValue::spelling of each
+/// patch is its text in the spellingMember.
+[[nodiscard]] ConfigValue patchesOf(const ConfigValue &document);
+/// Returns the spellingMember for such patches and their present values. It is null if none has a spelling.
+[[nodiscard]] ConfigValue spellingOfPatches(const ConfigValue &patches, ConfigFormat format);
+/// Replaces the patches and their spelling, and lets them apply. An empty object removes `for`.
 void setPatches(ConfigValue &document, ConfigValue patches);
 /// Returns the names of the patches that were added, changed or removed. before, after: as from patchesOf().
 [[nodiscard]] PatchNames changedPatches(const ConfigValue &before, const ConfigValue &after);

@@ -5,8 +5,10 @@
 
 #include "config/formats/outline.h"
 #include "config/formats/parsers.h"
+#include "config/instances/patches.h"
 #include "config/masking/secretlines.h"
 #include "config/schemas/writeonly.h"
+#include "config/values/memberindex.h"
 #include "config/values/secretreferences.h"
 
 #include <algorithm>
@@ -349,6 +351,12 @@ void Secrets::findInApplication(const ConfigValue &document, std::span<const Con
     const ConfigValue *patches = document.find("for");
     for (std::size_t i = 0; patches && i < patches->children.size(); ++i)
         findInConfig(patches->children[i], schemas);
+    const MemberIndex patchesByName(document.at("for"));
+    for (const ConfigValue &spelling : document.at(spellingMember).children) { // It repeats the values of its patch.
+        const ConfigValue *patch = patchesByName.find(spelling.key);
+        if (!patch || !haveSameValues(masked(*patch), *patch))
+            add(spelling);
+    }
 }
 
 void Secrets::findByName(const ConfigValue &value)

@@ -32,9 +32,14 @@ bool patchesOnlyJson(const Record &host)
     return topLevelMember(host.body(), host_attribute::siteSupport).isNull();
 }
 
+bool ignoresSpelling(const Record &host)
+{
+    return patchesOnlyJson(host) || topLevelMember(host.body(), host_attribute::budgetSupport).isNull();
+}
+
 std::vector<std::string> patchNamesOfOldInstance(const Record &host, const ResourcePath &application)
 {
-    const auto report = patchesOnlyJson(host) ? HostReport::parse(host, application) : std::nullopt;
+    const auto report = ignoresSpelling(host) ? HostReport::parse(host, application) : std::nullopt;
     return report ? patchNames(report->labels, asStd(host.name())) : std::vector<std::string>();
 }
 

@@ -19,7 +19,9 @@ namespace nesoi
 
 /// Compat(0.3.0): Returns whether the instance of a host patches only JSON.
 [[nodiscard]] bool patchesOnlyJson(const Record &host);
-/// Compat(0.3.0): Returns the patchNames() of such an instance, and nothing for other hosts.
+/// Compat(0.4.0): Returns whether it ignores at least the spelling of patches.
+[[nodiscard]] bool ignoresSpelling(const Record &host);
+/// Compat(0.4.0): Returns the patchNames() of such an instance, and nothing for other hosts.
 [[nodiscard]] std::vector<std::string> patchNamesOfOldInstance(const Record &host, const ResourcePath &application);
 
 } // namespace nesoi

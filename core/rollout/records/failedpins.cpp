@@ -5,6 +5,7 @@
 
 #include "config/formats/configfile.h"
 #include "config/formats/format.h"
+#include "config/instances/patches.h"
 #include "config/values/secretreferences.h"
 #include "rollout/records/recordmembers.h"
 #include "store/recordfields.h"
@@ -59,7 +60,8 @@ PinSet rotatedPinsOf(const Record &base, QByteArrayView candidate)
     const ConfigValue after = parseJsonOrNull(asStd(candidate));
     const auto bytesOf
         = [](const ConfigValue &one) { return effectiveFile(one).value_or(EffectiveFile()).file.bytes(); };
-    const bool isRotation = bytesOf(before) == bytesOf(after) && haveSameValues(before.at("for"), after.at("for"));
+    const bool isRotation = bytesOf(before) == bytesOf(after) && haveSameValues(before.at("for"), after.at("for"))
+        && haveSameValues(before.at(spellingMember), after.at(spellingMember));
     return isRotation ? withoutPins(pinSetOf(after), pinSetOf(before)) : PinSet();
 }
 

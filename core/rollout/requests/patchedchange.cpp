@@ -11,6 +11,19 @@
 namespace nesoi
 {
 
+namespace
+{
+
+std::string spellingsOf(const InstancePatches &patches)
+{
+    std::string texts;
+    for (const ConfigValue &patch : patches)
+        texts += patch.spelling;
+    return texts;
+}
+
+} // namespace
+
 PatchedChange::PatchedChange(QByteArrayView base, QByteArrayView candidate)
 {
     if (topLevelMember(base, "for") != "{" && topLevelMember(candidate, "for") != "{")
@@ -89,8 +102,8 @@ bool PatchedChange::reaches(Names names, bool isOld)
 bool PatchedChange::compare(const InstancePatches &before, const InstancePatches &after)
 {
     for (const InstancePatches *patches : {&before, &after}) {
-        for (const ConfigValue *patch : *patches)
-            m_budget -= m_cost / 2 + std::ssize(printCompact(*patch));
+        for (const ConfigValue &patch : *patches)
+            m_budget -= m_cost / 2 + std::ssize(printCompact(patch));
     }
     if (m_budget < 0 || m_sides[0].printValues(before) != m_sides[1].printValues(after))
         return true;
@@ -102,7 +115,7 @@ bool PatchedChange::compare(const InstancePatches &before, const InstancePatches
     if (one.file.format != ConfigFormat::Json || other.file.format != ConfigFormat::Json)
         m_editingBudget -= qint64(edited);
     if (edited > 0 && m_editingBudget < 0)
-        return changesLayout();
+        return spellingsOf(before) != spellingsOf(after) || changesLayout();
     return one.applyPatches(before) || other.applyPatches(after) || one != other;
 }
 
@@ -122,7 +135,7 @@ InstancePatches PatchedChange::Side::find(const Names &names, bool isOld) const
     InstancePatches found;
     for (const std::string &name : names) {
         if (patches.contains(name) && (!isOld || config.file.format == ConfigFormat::Json))
-            found.push_back(&patches.at(name));
+            found.push_back(patches.at(name));
     }
     return found;
 }
@@ -130,8 +143,8 @@ InstancePatches PatchedChange::Side::find(const Names &names, bool isOld) const
 std::string PatchedChange::Side::printValues(const InstancePatches &own) const
 {
     ConfigValue values = config.values;
-    for (const ConfigValue *patch : own)
-        patchValues(values, *patch, config.file.format);
+    for (const ConfigValue &patch : own)
+        patchValues(values, patch, config.file.format);
     std::string text = printCompact(values);
     for (const std::string &name : secretsReferredIn(values))
         text += ' ' + (config.pins.contains(name) ? config.pins.at(name) : "");

@@ -3,6 +3,7 @@
 
 #include "rollout/requests/policyrules.h"
 
+#include "config/instances/patches.h"
 #include "resource/application.h"
 #include "rollout/instances/instances.h"
 #include "rollout/instances/watchedhost.h"
@@ -32,14 +33,15 @@ Problem protectedBy(const Policy &policy, const ResourcePath &application, const
             .subtype = subtype};
 }
 
-/// Returns the text of an application's `for`; empty if it has none.
+/// Returns the text of an application's `for` and of its spelling; empty if it has none.
 QByteArray patchesIn(QByteArrayView application)
 {
     if (topLevelMember(application, "for").isNull())
         return {};
     const auto object = parseCanonicalObject(application, maxStoredDepth);
     const JsonMember *patches = object ? object->find("for") : nullptr;
-    return patches ? patches->text : QByteArray();
+    const JsonMember *spelling = object ? object->find(spellingMember) : nullptr;
+    return (patches ? patches->text : QByteArray()) + (spelling ? spelling->text : QByteArray());
 }
 
 /// text: the new one; empty for a deletion, or if it is not known.

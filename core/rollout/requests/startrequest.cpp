@@ -78,7 +78,8 @@ ApiWarnings warningsForApprovers(const RolloutStart &start, const Result<Rollout
         : ApiWarnings{warningOf("no-instances", "No instance could try the change when it was proposed.")};
     for (const ApiWarning &warning : start.warnings) {
         if (warnings.size() < maxWarnings
-            && (warning.is("refused-base") || warning.is("kept-pin") || warning.is("text-reference")))
+            && (warning.is("refused-base") || warning.is("kept-pin") || warning.is("text-reference")
+                || warning.is("old-spelling")))
             warnings.push_back(warning);
     }
     return warnings;

@@ -13,6 +13,7 @@
 #include "rest/writes/httpwrite.h"
 #include "rest/writes/kindrules.h"
 #include "rest/writes/parsebody.h"
+#include "rest/writes/patchrules.h"
 #include "rest/writes/secretwarnings.h"
 #include "store/batch.h"
 #include "store/entitytag.h"
@@ -136,6 +137,8 @@ std::optional<Problem> checkProposedConditions(const ApiCall &call, const Resour
 ApiWarnings takeWarningsOfCheck(const ApiCall &call, ProposedChange &change)
 {
     ApiWarnings warnings = warnOfPinnedSecrets(call.node, call.access, change.document, true);
+    if (auto warning = warnOfIgnoredSpelling(call.node, change.document))
+        warnings.push_back(*std::move(warning));
     if (change.skipsSchema)
         warnings.insert(
             warnings.begin(),

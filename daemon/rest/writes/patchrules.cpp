@@ -3,8 +3,11 @@
 
 #include "rest/writes/patchrules.h"
 
+#include "config/differences/respellings.h"
+#include "config/editing/excerpts.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
+#include "config/values/memberindex.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "resource/application.h"
@@ -21,69 +24,99 @@ namespace nesoi
 namespace
 {
 
-/// Compat(0.3.0): Its `nesoi run` patches only JSON.
-std::optional<Problem> checkInstancesOfPatches(const NodeContext &node, const ResourcePath &application,
-                                               const PatchNames &names)
+/// Returns the live instances that have one of these patches, and are too old. It is empty if there are none.
+QByteArray oldInstancesWith(const NodeContext &node, const ResourcePath &application, const PatchNames &names,
+                            bool (*isTooOld)(const Record &host))
 {
+    if (names.empty())
+        return {};
     const auto isPatch = [&names](const std::string &name) { return names.contains(name); };
     SomeNames<10> found;
     const IsHostAlive isAlive = std::bind_front(&Liveness::isAlive, &node.liveness);
-    for (const Instance &instance : instancesOf(node.store, isAlive, application, {.filter = patchesOnlyJson})) {
-        if (instance.runs() && std::ranges::any_of(patchNamesOfOldInstance(*instance.host, application), isPatch))
+    for (const Instance &instance : instancesOf(node.store, isAlive, application, {.filter = isTooOld})) {
+        if (instance.runs() && !instance.isOutOfService
+            && std::ranges::any_of(patchNamesOfOldInstance(*instance.host, application), isPatch))
             found.add(instance.path.text());
     }
-    if (found.isEmpty())
-        return std::nullopt;
-    return Problem{409, "old-instances",
-                   "Instances of " + application.text()
-                       + " would ignore their patches, because the file is not JSON: upgrade nesoi on " + found.toText()
-                       + ", or stop them."};
+    return found.toText();
 }
 
 /// Tries each patch alone, because a node does not know which labels an instance will have.
-std::optional<Problem> tryPatches(QByteArrayView text, QByteArrayView base, const PatchNames &changed)
+std::optional<Problem> tryPatches(QByteArrayView text, QByteArrayView base, std::vector<ConfigValue> patches,
+                                  const PatchNames &changed)
 {
-    constexpr size_t maxPatchedBytes = 16 << 20; // They take a few seconds.
-    const ConfigValue document = parseJsonOrNull(asStd(text));
-    const InstanceConfig config = InstanceConfig::of(document);
-    const std::vector<ConfigValue> &patches = patchesOf(document).children;
-    if (patches.size() * config.file.text.size() > maxPatchedBytes)
-        return Problem{413, "body-too-large",
-                       "The size of the file times the number of its patches may be at most 16 MiB: move the values "
-                       "that differ into an application of their own."};
+    const ConfigFile file = storedFile(text).value_or(EffectiveFile()).file;
+    if (patches.size() * file.text.size() > maxPatchedBytes)
+        return Problem{413, "body-too-large", tooManyPatches};
     const ConfigFile before = storedFile(base).value_or(EffectiveFile()).file;
-    const bool keepsFile = before.format == config.file.format && before.encoding == config.file.encoding
-        && before.text == config.file.text;
-    for (const ConfigValue &patch : patches) {
-        if (keepsFile && !changed.contains(patch.key))
-            continue;
-        if (const auto cause = InstanceConfig(config).applyPatches({&patch}))
-            return Problem{400, "bad-patch", toByteArray(*cause), "/for" + pointerStep(toByteArray(patch.key))};
-    }
-    return std::nullopt;
+    if (before.format == file.format && before.encoding == file.encoding && before.text == file.text)
+        std::erase_if(patches, [&changed](const ConfigValue &patch) { return !changed.contains(patch.key); });
+    std::optional<Problem> problem;
+    forEachExcerpt(file, patches, [&](const ConfigValue &patch, const ConfigFile &excerpt) {
+        if (problem || !InstanceConfig::ofFile(excerpt).applyPatches({patch}))
+            return;
+        if (const auto cause = InstanceConfig::ofFile(file).applyPatches({patch}))
+            problem = Problem{400, "bad-patch", toByteArray(*cause), "/for" + pointerStep(toByteArray(patch.key))};
+    });
+    return problem;
 }
+
+/// The patches that a write adds or changes. An old program that has come later must not block other changes.
+struct WrittenPatches {
+    PatchNames all;
+    PatchNames spelled;
+    PatchNames wrongWithoutSpelling; ///< Not those that only get their spelling: old instances keep what they have.
+
+    WrittenPatches(const FilePatches &before, const FilePatches &after)
+    {
+        const PatchNames changed = changedPatches(before.patches, after.patches);
+        const MemberIndex stored(before.patches);
+        for (const ConfigValue &patch : after.patches.children) {
+            if (!changed.contains(patch.key))
+                continue;
+            all.insert(patch.key);
+            if (!patch.spelling.empty())
+                spelled.insert(patch.key);
+            if (!haveSameValues(stored.at(patch.key), patch) && dependsOnSpelling(after.format, patch))
+                wrongWithoutSpelling.insert(patch.key);
+        }
+    }
+};
 
 struct PatchRules {
     const NodeContext &node;
     bool isRestore; ///< What a cluster has once stored is not tried again.
     bool allowsOldInstances;
 
+    /// Compat(0.4.0): Its `nesoi run` ignores the spelling, and that of 0.3.0 patches only JSON.
+    [[nodiscard]] std::optional<Problem> checkInstances(const ResourcePath &path, const WrittenPatches &written) const
+    {
+        const auto refuse = [&path](const char *what, const QByteArray &hosts) {
+            return Problem{409, "old-instances",
+                           "Instances of " + path.text() + " would ignore " + what + ": upgrade nesoi on " + hosts
+                               + ", or stop them."};
+        };
+        if (const auto hosts = oldInstancesWith(node, path, written.all, patchesOnlyJson); !hosts.isEmpty())
+            return refuse("their patches, because the file is not JSON", hosts);
+        if (const auto hosts = oldInstancesWith(node, path, written.wrongWithoutSpelling, ignoresSpelling);
+            !hosts.isEmpty())
+            return refuse("the spelling of their patches, and get wrong values", hosts);
+        return std::nullopt;
+    }
+
     [[nodiscard]] std::optional<Problem> check(const Document &application, const RecordPointer &base) const
     {
-        const ConfigValue patches = filePatchesIn(application.text);
-        if (patches.children.empty())
+        FilePatches after = filePatchesIn(application.text);
+        if (after.patches.children.empty())
             return std::nullopt;
         const QByteArrayView baseText = base ? base->body() : QByteArrayView();
-        const PatchNames changed = changedPatches(filePatchesIn(baseText), patches);
-        PatchNames written; // An old program that has come later must not block other changes.
-        for (const ConfigValue &patch : patches.children) {
-            if (changed.contains(patch.key))
-                written.insert(patch.key);
-        }
-        auto problem = written.empty() ? std::nullopt : checkSiteLevel(node, "A patch for a file that is not JSON");
-        if (!problem && !written.empty() && !allowsOldInstances)
-            problem = checkInstancesOfPatches(node, application.path, written);
-        return problem || isRestore ? problem : tryPatches(application.text, baseText, written);
+        const WrittenPatches written(filePatchesIn(baseText), after);
+        auto problem = written.all.empty() ? std::nullopt : checkSiteLevel(node, "A patch for a file that is not JSON");
+        if (!problem && !allowsOldInstances)
+            problem = checkInstances(application.path, written);
+        if (!problem && !isRestore)
+            problem = tryPatches(application.text, baseText, std::move(after.patches.children), written.all);
+        return problem;
     }
 };
 
@@ -107,7 +140,28 @@ std::optional<Problem> checkPatches(PendingWrite &write)
         request.derivation
             = std::make_shared<WriteRequest::Derivation>(WriteRequest::Derivation{unchecked->base, derive});
     }
-    return rules.check(request.document, write.node.store.find(write.path()));
+    if (auto problem = rules.check(request.document, write.node.store.find(write.path())))
+        return problem;
+    if (auto warning = warnOfIgnoredSpelling(write.node, request.document))
+        request.warnings.insert(request.warnings.begin(), *std::move(warning));
+    return std::nullopt;
+}
+
+std::optional<ApiWarning> warnOfIgnoredSpelling(const NodeContext &node, const Document &document)
+{
+    if (document.path.kind() != ResourceKind::Application || !document.text.contains(spellingMember))
+        return std::nullopt;
+    const RecordPointer base = node.store.find(document.path);
+    const WrittenPatches written(filePatchesIn(base ? base->body() : QByteArrayView()), filePatchesIn(document.text));
+    const QByteArray hosts = oldInstancesWith(node, document.path, written.spelled, ignoresSpelling);
+    if (hosts.isEmpty())
+        return std::nullopt;
+    ApiWarning warning = warningOf("old-spelling",
+                                   "Instances are too old for the spelling of their patches, so they get the values "
+                                   "with other quotes: upgrade nesoi on "
+                                       + hosts + '.');
+    warning.isAdvisory = true; // Their release accepts these patches with --strict.
+    return warning;
 }
 
 std::optional<Problem> checkSiteLevel(const NodeContext &node, QByteArrayView feature)
