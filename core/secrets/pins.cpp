@@ -109,10 +109,10 @@ private:
         if (base.time > restoredAt)
             return;
         for (const auto &[name, id] : secretPinsIn(m_base)) {
-            const std::vector<SecretVersion> versions = secretVersionsOf(m_store, name);
-            if (m_kept[name] == id && !versions.empty()
-                && versions.front().createdAt > QByteArrayView(restoredAt.toUpdatedAt()))
-                m_kept[name] = asStd(versions.front().record->name());
+            const RecordPointer latest = m_store.latestVersionOf(name);
+            if (m_kept[name] == id && latest
+                && SecretVersion::of(latest).createdAt > QByteArrayView(restoredAt.toUpdatedAt()))
+                m_kept[name] = asStd(latest->name());
         }
     }
 

@@ -47,8 +47,8 @@ std::vector<SecretVersion> secretVersionsOf(const Store &store, std::string_view
 
 std::string latestSecretVersion(const Store &store, std::string_view name)
 {
-    const std::vector<SecretVersion> versions = secretVersionsOf(store, name);
-    return std::string(versions.empty() ? "" : asStd(versions.front().record->name()));
+    const RecordPointer latest = store.latestVersionOf(name);
+    return std::string(latest ? asStd(latest->name()) : "");
 }
 
 Problem noSecret(std::string_view name)
@@ -91,10 +91,9 @@ Result<Document, Problem> newSecretVersion(const Store &store, const SecretKeys 
                        "The value of a secret must be UTF-8 without NUL characters, and not empty. Encode binary "
                        "data, for example with base64, and refer to it as nesoi-secret(NAME|base64-decode)."};
     const ResourcePath path = *secret.member(NodeId{id}.toHex());
-    const std::vector<SecretVersion> earlier = secretVersionsOf(store, asStd(secret.name()));
     // It must become the latest one, even if the clock of another node was ahead.
-    if (!earlier.empty())
-        now = std::max(now, parseMoment(earlier.front().createdAt.toByteArray()).value_or(0) + 1);
+    if (const RecordPointer latest = store.latestVersionOf(asStd(secret.name())))
+        now = std::max(now, parseMoment(SecretVersion::of(latest).createdAt.toByteArray()).value_or(0) + 1);
     CanonicalObject object;
     setString(object, "created_at", momentText(now));
     setString(object, "name", secret.name());

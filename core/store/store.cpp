@@ -30,6 +30,14 @@ bool isRevocationTombstone(const RecordPointer &record)
     return record && record->pathKind() == Kind::Revocation && record->isTombstone();
 }
 
+/// Returns the key of a record in m_secretVersions.
+std::array<std::string_view, 3> secretVersionKey(const Record &version)
+{
+    const std::string_view secret = asStd(collectionText(version.pathText()));
+    return {secret.substr(secret.rfind('/') + 1), asStd(topLevelMember(version.body(), "created_at")),
+            asStd(version.name())};
+}
+
 bool isEverything(const Selection &selection)
 {
     return selection.prefix.isEmpty() && selection.after.isEmpty() && selection.limit < 0;
@@ -135,6 +143,15 @@ RecordPointer Store::firstWithSameSecret(const ResourcePath &token) const
     const std::shared_lock lock(m_mutex);
     const auto found = m_firstWithSecret.find(token);
     return found == m_firstWithSecret.end() ? RecordPointer() : found->second;
+}
+
+RecordPointer Store::latestVersionOf(std::string_view secretName) const
+{
+    const std::shared_lock lock(m_mutex);
+    const auto end = m_secretVersions.lower_bound({secretName, "\xFF", ""});
+    if (end == m_secretVersions.begin() || std::prev(end)->first[0] != secretName)
+        return {};
+    return m_secretVersions.lower_bound({secretName, std::prev(end)->first[1], ""})->second;
 }
 
 HostOrigin Store::originOf(const Record &host) const
@@ -439,6 +456,10 @@ void Store::addToCollections(const RecordPointer &record, const RecordPointer &r
         m_allMaintenance.insert(record, replaced);
     if (kind == Kind::Host && !replaced)
         m_servicesHash.add(path);
+    if (kind == Kind::SecretVersion && replaced)
+        m_secretVersions.erase(secretVersionKey(*replaced));
+    if (kind == Kind::SecretVersion)
+        m_secretVersions.emplace(secretVersionKey(*record), record);
     m_mentions.replace(replaced.data(), record.data());
     if (replaced)
         count(*replaced, -1);
@@ -463,6 +484,8 @@ void Store::removeFromCollections(const RecordPointer &record)
         m_allHooks.erase(*record);
     if (kind == Kind::Maintenance)
         m_allMaintenance.erase(*record);
+    if (kind == Kind::SecretVersion)
+        m_secretVersions.erase(secretVersionKey(*record));
 }
 
 template <auto KeyOf>

@@ -20,6 +20,7 @@
 #include <mutex>
 #include <shared_mutex>
 #include <span>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -138,6 +139,8 @@ public:
     [[nodiscard]] PolicyPointer policyOf(const ResourcePath &subject) const;
     /// Returns the earliest known version of a token that has its latest secret, or null if the token is deleted.
     [[nodiscard]] RecordPointer firstWithSameSecret(const ResourcePath &token) const;
+    /// Returns the live version of a secret with the latest `created_at`, or null. Among equals, the first name wins.
+    [[nodiscard]] RecordPointer latestVersionOf(std::string_view secretName) const;
     /// Returns when a host was first registered. host: its current record or tombstone.
     [[nodiscard]] HostOrigin originOf(const Record &host) const;
 
@@ -246,6 +249,8 @@ private:
     Collection<textOf> m_allMaintenance;
     SortedRecords<textOf> m_tombstones;
     std::map<ResourcePath, RecordPointer> m_firstWithSecret; ///< For firstWithSameSecret().
+    /// The name of the secret, `created_at` and the id of each live version. They point into its record.
+    std::map<std::array<std::string_view, 3>, RecordPointer> m_secretVersions;
     mutable PartIndex m_parts;
     Size m_size;
     Accounts m_accounts;

@@ -5,6 +5,7 @@
 #include "secrets/pins.h"
 #include "secrets/secretversion.h"
 
+#include <QRandomGenerator>
 #include <QTest>
 
 #include <algorithm>
@@ -57,6 +58,7 @@ private Q_SLOTS:
     void aCiphertextOpensOnlyAtItsOwnPath();
     void aDamagedCiphertextIsUnreadable();
     void aNewVersionIsTheLatestWhateverTheClockSays();
+    void theLatestVersionIsAlwaysTheFirstOfTheList();
     void aReencryptionChangesOnlyTheKey();
     void aDestructionWinsInEveryOrder();
     void findsReferences_data();
@@ -107,6 +109,28 @@ void TestSecretVersions::aNewVersionIsTheLatestWhateverTheClockSays()
     node.receive(putSecret(ahead, "one", 9));
     putSecret(node, "two", 5);
     QCOMPARE(latestSecretVersion(node.store, "db"), "0000000000000005");
+}
+
+void TestSecretVersions::theLatestVersionIsAlwaysTheFirstOfTheList()
+{
+    constexpr std::array names{"d", "db", "db-2"};
+    QRandomGenerator random(1);
+    Store store;
+    for (quint64 time = 1; time < 1000; ++time) {
+        const ResourcePath path = pathOf("/secrets/" + QByteArray(names.at(random.bounded(3U))) + "/000000000000000"
+                                         + QByteArray::number(random.bounded(4)));
+        const QByteArray text = "{\n  \"created_at\": \"" + QByteArray::number(random.bounded(3)) + "\"\n}\n";
+        const bool isLive = random.bounded(2) == 0;
+        const RecordPointer record(Record::create(
+            path, {time}, {1}, isLive ? Record::Kind::Value : Record::Kind::Tombstone, isLive ? text : QByteArray()));
+        store.apply(record);
+        if (random.bounded(5) == 0)
+            store.drop(std::array{record});
+        for (const char *name : names) {
+            const std::vector<SecretVersion> versions = secretVersionsOf(store, name);
+            QVERIFY(store.latestVersionOf(name) == (versions.empty() ? RecordPointer() : versions.front().record));
+        }
+    }
 }
 
 void TestSecretVersions::aReencryptionChangesOnlyTheKey()
