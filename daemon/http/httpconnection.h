@@ -57,6 +57,7 @@ public:
 
     /// Sends the response to the current request. Pipelined requests are handled in the next round.
     void answerLater(Response &&response);
+    void review(Response &response); ///< HttpWorker::review()
     bool stream(const QByteArray &bytes); ///< HttpWorker::stream()
     void endStream(); ///< HttpWorker::endStream()
     void resumeSource(); ///< Reply::resume()

@@ -46,12 +46,17 @@ void markIfOutdated(Response &response, const HttpBudget &budget)
 
 } // namespace
 
+void HttpConnection::review(Response &response)
+{
+    if (m_state == State::Handling && m_handling.review)
+        std::exchange(m_handling.review, {})(response);
+}
+
 void HttpConnection::answerLater(Response &&response)
 {
     if (m_state != State::Handling)
         return;
-    if (const auto review = std::exchange(m_handling.review, {}))
-        review(response);
+    review(response);
     send(std::move(response), std::exchange(m_request, QByteArray()));
     if (m_state == State::Reading)
         resumeSoon();

@@ -139,6 +139,12 @@ void HttpWorker::answer(quint64 token, Response &&response)
         connection->second->answerLater(std::move(response));
 }
 
+void HttpWorker::review(quint64 token, Response &response)
+{
+    if (const auto connection = m_connections.find(token); connection != m_connections.end())
+        connection->second->review(response);
+}
+
 bool HttpWorker::stream(quint64 token, const QByteArray &bytes)
 {
     const auto connection = m_connections.find(token);

@@ -77,6 +77,7 @@ public:
     /// Sends the response to a request that handle() has not answered. Does nothing if its client has disconnected. The
     /// response may begin a stream.
     void answer(quint64 token, Response &&response);
+    void review(quint64 token, Response &response); ///< Calls Handling::review now, instead of in answer().
     [[nodiscard]] bool isConnected(quint64 token) const { return m_connections.contains(token); }
     /// Sends more of a stream (Response::isStream) as one chunk. Returns whether the kernel accepted all of it. If not,
     /// the rest is buffered, and nothing more must be sent before RequestHandler::writable(). Returns true if the

@@ -241,7 +241,7 @@ void RestApi::review(const ApiCall &call, const RouteMatch &match, const std::op
     call.handling.review = [this, token, note, isReading = call.request.head.isReading()](Response &late) {
         const bool isCurrent = m_authenticator.isCurrent(token);
         if (note && (isCurrent || !isReading))
-            note->finish(late);
+            note->finish(late, m_auditLines);
         if (!isCurrent)
             late = Response::refusal(tokenEndedMeanwhile(isReading));
     };
@@ -307,10 +307,31 @@ Response RestApi::respondWithoutRoute(const Request &request, const RouteMatch &
 /// Posts one task for all replies of a batch.
 void RestApi::written(std::vector<WriteOutcome> &&outcomes)
 {
-    m_worker.mailbox()->post([this, outcomes = std::move(outcomes)] {
-        for (const WriteOutcome &outcome : outcomes)
-            m_worker.answer(outcome.token, responseTo(outcome));
-    });
+    m_worker.mailbox()->post([this, outcomes = std::move(outcomes)] { respondToWrites(outcomes); });
+}
+
+/// Waits for the audit log only once for many responses.
+void RestApi::respondToWrites(const std::vector<WriteOutcome> &outcomes)
+{
+    constexpr qsizetype maxHeldBytes = 256 * 1024;
+    for (auto outcome = outcomes.begin(); outcome != outcomes.end();) {
+        std::vector<std::pair<quint64, Response>> responses;
+        responses.reserve(outcomes.size());
+        std::string lines;
+        m_auditLines = &lines;
+        for (qsizetype bytes = 0; outcome != outcomes.end() && bytes < maxHeldBytes; ++outcome) {
+            auto &[token, response] = responses.emplace_back(outcome->token, responseTo(*outcome));
+            m_worker.review(token, response);
+            bytes += response.body.size();
+        }
+        m_auditLines = nullptr;
+        if (!lines.empty()) {
+            m_node.audit->add(lines);
+            m_node.audit->flush();
+        }
+        for (auto &[token, response] : responses)
+            m_worker.answer(token, std::move(response));
+    }
 }
 
 void RestApi::woken()

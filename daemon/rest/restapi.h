@@ -52,6 +52,7 @@ public:
 private:
     [[nodiscard]] Result<TokenPointer, Problem> checkAccess(const Request &request, const RouteMatch &match);
     void review(const ApiCall &call, const RouteMatch &match, const std::optional<Response> &response, bool isLarge);
+    void respondToWrites(const std::vector<WriteOutcome> &outcomes);
     [[nodiscard]] bool lacksDataFor(const Request &request, const RouteMatch &match);
     [[nodiscard]] Response respondWithoutRoute(const Request &request, const RouteMatch &match) const;
     [[nodiscard]] LongPolls::Callbacks longPollCallbacks();
@@ -65,6 +66,7 @@ private:
     Clock::time_point m_nextAccessCheck{}; ///< When to look for clients whose tokens have changed.
     bool m_wasStale = false; ///< HttpBudget::isStale at the last woken().
     bool m_areStreamsFirst = false; ///< At the last deadlineReached().
+    std::string *m_auditLines = nullptr; ///< Not null while respondToWrites() collects the lines of a commit.
     CrossOrigin m_crossOrigin;
     Transfers m_transfers;
     RequestBatches m_batches{m_node, m_worker};

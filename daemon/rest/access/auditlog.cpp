@@ -4,10 +4,12 @@
 #include "rest/access/auditlog.h"
 
 #include "logging.h"
+#include "store/hybridclock.h"
 
 #include <QDateTime>
 #include <QFileInfo>
 
+#include <climits>
 #include <fcntl.h>
 #include <pthread.h>
 #include <unistd.h>
@@ -50,7 +52,8 @@ QString cannotWriteAuditLog(const QString &file)
 
 QByteArray beginAuditLine()
 {
-    return R"({"time": ")" + QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs).toLatin1() + '"';
+    QByteArray time = HybridTime::fromMicroseconds(QDateTime::currentMSecsSinceEpoch() * 1000).toUpdatedAt();
+    return R"({"time": ")" + time.replace(' ', 'T').chopped(3) + "Z\"";
 }
 
 AuditLog::AuditLog(QString file, QString marker)
@@ -80,13 +83,14 @@ std::optional<QString> AuditLog::start()
     return std::nullopt;
 }
 
-void AuditLog::add(const QByteArray &line)
+void AuditLog::add(QByteArrayView lines)
 {
-    const std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     if (m_pending.size() > maxPendingAuditBytes)
-        return drop();
-    m_pending += line;
+        return drop(lines.count('\n'));
+    m_pending += lines;
     ++m_added;
+    lock.unlock();
     m_changed.notify_one();
 }
 
@@ -140,20 +144,24 @@ void AuditLog::run(const std::stop_token &stop)
         QFile::remove(m_marker);
 }
 
-void AuditLog::write(const QByteArray &lines)
+/// Returns how many of the lines are lost.
+qsizetype AuditLog::writeAtOnce(QByteArrayView lines)
 {
-    const auto writeLine = [this](const QByteArray &line) {
-        // One line at a time, so that other lines on the standard error do not end up inside it.
-        const QByteArray bytes = m_isInLine ? '\n' + line : line;
-        const ssize_t written = ::write(m_descriptor.get(), bytes.constData(), static_cast<size_t>(bytes.size()));
-        const bool isWhole = written == bytes.size();
-        if (written > 0)
-            m_isInLine = !isWhole;
-        if (!std::exchange(m_isFailing, !isWhole) && !isWhole)
-            qCWarning(lcAccess, "Cannot write the audit log %ls, so lines are dropped. Check its disk.",
-                      qUtf16Printable(m_file));
-        return isWhole;
-    };
+    const QByteArray bytes = QByteArray(m_isInLine ? "\n" : "").append(lines);
+    const ssize_t written = ::write(m_descriptor.get(), bytes.constData(), static_cast<size_t>(bytes.size()));
+    if (written > 0)
+        m_isInLine = bytes.at(written - 1) != '\n';
+    const qsizetype lost = lines.last(std::min<qsizetype>(bytes.size() - written, lines.size())).count('\n');
+    if (lost > 0 && !m_isFailing)
+        qCWarning(lcAccess, "Cannot write the audit log %ls, so lines are dropped. Check its disk.",
+                  qUtf16Printable(m_file));
+    m_isFailing = lost > 0;
+    return lost;
+}
+
+void AuditLog::write(QByteArrayView lines)
+{
+    const auto writeLine = [this](const QByteArray &line) { return writeAtOnce(line) == 0; };
     if (m_wasInterrupted)
         m_wasInterrupted = !writeLine(beginAuditLine() + ", \"event\": \"interrupted\"}\n");
     const quint64 dropped = m_dropped;
@@ -161,11 +169,12 @@ void AuditLog::write(const QByteArray &lines)
         && writeLine(beginAuditLine() + R"(, "event": "dropped", "lines": )" + QByteArray::number(dropped - m_reported)
                      + "}\n"))
         m_reported = dropped;
-    for (qsizetype begin = 0; begin < lines.size();) {
-        const qsizetype end = lines.indexOf('\n', begin) + 1;
-        if (!writeLine(lines.sliced(begin, end - begin)))
-            drop();
-        begin = end;
+    while (!lines.isEmpty()) {
+        // A pipe takes this much at once, so other lines on the standard error do not end up inside of these.
+        const QByteArrayView fitting = lines.first(std::min<qsizetype>(lines.size(), PIPE_BUF - 1));
+        const qsizetype size = std::max(fitting.lastIndexOf('\n'), lines.indexOf('\n')) + 1;
+        drop(writeAtOnce(lines.first(size)));
+        lines = lines.sliced(size);
     }
 }
 

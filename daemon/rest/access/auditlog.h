@@ -36,17 +36,18 @@ public:
     /// Makes the next lines go to the file that now has the name.
     void reopen() { m_mustReopen = true; }
 
-    /// line: with its line feed.
-    void add(const QByteArray &line);
+    /// lines: each with its line feed.
+    void add(QByteArrayView lines);
     /// Waits until the lines so far are written, so that they outlast a kill. It gives up on a slow file.
     void flush();
-    void drop() { ++m_dropped; } ///< Counts a line that the caller has left out.
+    void drop(qsizetype lines = 1) { m_dropped += quint64(lines); } ///< Counts lines that were left out.
     [[nodiscard]] quint64 dropped() const { return m_dropped; }
 
 private:
     [[nodiscard]] bool open();
     void run(const std::stop_token &stop);
-    void write(const QByteArray &lines);
+    void write(QByteArrayView lines);
+    qsizetype writeAtOnce(QByteArrayView lines);
 
     const QString m_file;
     const QString m_marker;
@@ -64,8 +65,8 @@ private:
     std::condition_variable_any m_changed;
     QByteArray m_pending;
     std::condition_variable m_progress;
-    quint64 m_added = 0; ///< Lines.
-    quint64 m_handled = 0; ///< Those of them that were written or dropped.
+    quint64 m_added = 0; ///< Calls of add().
+    quint64 m_handled = 0; ///< Those of them whose lines were written or dropped.
     bool m_isStuck = false; ///< flush() has given up, and the thread has made no progress since.
     std::chrono::steady_clock::time_point m_stallsPaidAt; ///< Each slow write moves it forward.
     std::jthread m_thread; ///< Destroyed first. It writes the pending lines before it stops.

@@ -3,6 +3,7 @@
 
 #include "rest/access/requestnote.h"
 
+#include "config/values/jsonsyntax.h"
 #include "logging.h"
 #include "resource/token.h"
 
@@ -67,7 +68,7 @@ RequestNote::RequestNote(AuditLog *audit, const Request &request, QByteArray cli
 RequestNote::~RequestNote()
 {
     if (!m_isFinished && m_kind == Kind::Write)
-        audit("write", 0, {});
+        audit("write", 0, {}, nullptr);
 }
 
 void RequestNote::setEntry(const QByteArray &method, const QByteArray &path)
@@ -76,7 +77,7 @@ void RequestNote::setEntry(const QByteArray &method, const QByteArray &path)
     m_path = path;
 }
 
-void RequestNote::finish(const Response &response)
+void RequestNote::finish(const Response &response, std::string *lines)
 {
     m_isFinished = true;
     const bool isRefused = isAccessRefusal(response.status);
@@ -85,13 +86,13 @@ void RequestNote::finish(const Response &response)
         return;
     const Problem problem = response.problem ? *response.problem : Problem();
     if (!isRefused)
-        return audit(isRead ? "read" : "write", response.status, problem.type);
+        return audit(isRead ? "read" : "write", response.status, problem.type, lines);
     logRefusal(problem.detail);
     static LineLimit ofStrangers(100);
     if (m_audit && m_client.isEmpty() && !ofStrangers.take())
         m_audit->drop();
     else
-        audit("refusal", response.status, problem.type);
+        audit("refusal", response.status, problem.type, lines);
 }
 
 void RequestNote::logRefusal(const QByteArray &detail) const
@@ -110,13 +111,19 @@ void RequestNote::logRefusal(const QByteArray &detail) const
            detail.constData(), token.constData());
 }
 
-void RequestNote::audit(const char *event, int status, QByteArrayView problemType) const
+void RequestNote::audit(const char *event, int status, QByteArrayView problemType, std::string *lines) const
 {
     if (!m_audit)
         return;
-    QByteArray line = beginAuditLine();
-    const auto add = [&line](const char *key, QByteArrayView text) {
-        line.append(", \"").append(key).append("\": ").append(text.isEmpty() ? "null" : jsonString(text));
+    std::string ownLine;
+    std::string &line = lines ? *lines : ownLine;
+    line += asStd(beginAuditLine());
+    const auto add = [&line](std::string_view key, QByteArrayView text) {
+        line.append(", \"").append(key).append("\": ");
+        if (text.isEmpty())
+            line += "null";
+        else
+            appendJsonString(line, asStd(text));
     };
     const QByteArrayView name = tokenNameOf(m_client);
     add("event", event);
@@ -125,13 +132,16 @@ void RequestNote::audit(const char *event, int status, QByteArrayView problemTyp
     add("address", m_address);
     add("method", m_method.toPercentEncoding());
     add("path", m_path.toPercentEncoding("/"));
-    line += ", \"status\": " + (status == 0 ? "null" : QByteArray::number(status));
+    line += ", \"status\": " + (status == 0 ? "null" : std::to_string(status));
     add("error", problemType);
     if (m_isEmergency)
         line += ", \"emergency\": true";
     if (m_isForced)
         line += ", \"forced\": true";
-    m_audit->add(line + "}\n");
+    line += "}\n";
+    if (lines)
+        return;
+    m_audit->add(line);
     if (status / 100 == 2)
         m_audit->flush();
 }

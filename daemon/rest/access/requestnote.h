@@ -39,12 +39,13 @@ public:
 
     /// Makes it the note of one request in a batch.
     void setEntry(const QByteArray &method, const QByteArray &path);
-    void finish(const Response &response);
+    /// lines: if not null, it gets the line for the AuditLog. The caller must add and flush that before it responds.
+    void finish(const Response &response, std::string *lines = nullptr);
 
 private:
     void logRefusal(const QByteArray &detail) const;
     /// status: 0 if there was no response.
-    void audit(const char *event, int status, QByteArrayView problemType) const;
+    void audit(const char *event, int status, QByteArrayView problemType, std::string *lines) const;
 
     AuditLog *m_audit;
     QByteArray m_method;

@@ -4,6 +4,7 @@
 """What ends with a token, what it leaves behind, and what the logs say about it."""
 
 import concurrent.futures
+import datetime
 import json
 import os
 import signal
@@ -211,6 +212,20 @@ class Audit(TokenTest):
             self.node.kill()
             self.node.start()
         self.assertEqual([line["event"] for line in self.lines()], ["write", "interrupted", "write"])
+
+    def test_writes_of_one_commit_have_their_lines_before_their_responses(self):
+        paths = [f"/app/a{number}" for number in range(40)]
+        self.node.send_signal(signal.SIGSTOP)
+        writes = [self.begin(self.node, "PUT", path, json.dumps({"name": path[5:], "config": 1})) for path in paths]
+        self.node.send_signal(signal.SIGCONT)
+        for path, write in zip(paths, writes):
+            self.assertEqual(write.getresponse().status, 201)
+            self.assertIn(f'"{path}"', self.file.read_text())
+        lines = self.lines()
+        self.assertCountEqual([line["path"] for line in lines], paths)
+        self.assertRegex(lines[0]["time"], r"^[-\d]{10}T[:\d]{8}\.\d{3}Z$")
+        self.assertAlmostEqual(datetime.datetime.fromisoformat(lines[0]["time"]).timestamp(),
+                               self.file.stat().st_mtime, delta=LIMIT)
 
     def test_a_torn_line_does_not_swallow_the_next_one(self):
         self.node.kill()
