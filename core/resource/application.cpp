@@ -40,7 +40,7 @@ Result<ParsedFile, Problem> parseFile(ConfigFile file, const DocumentLimits &lim
 {
     if (file.text.size() > maxFileDocumentBytes)
         return documentTooLarge();
-    auto source = parseSource(file.format, file.text, fileParseLimits(limits));
+    auto source = parseForWarnings(file, fileParseLimits(limits));
     if (source)
         return ParsedFile{std::move(file), *std::move(source)};
     // Compat(0.3.0): The console matches ". Or name another format:".
@@ -147,6 +147,48 @@ Problem suggestFileRoute(Problem problem, const ResourcePath &path)
     return problem;
 }
 
+/// Returns whether values are clearly within the limits of a document for nesting and indentation.
+/// depth: the number of containers around them. indentation: counts its bytes.
+bool isShallow(const ConfigValue &values, int depth, int maxDepth, qint64 &indentation)
+{
+    constexpr qint64 safeIndentation = 4 << 20;
+    indentation += 2 * qint64(depth);
+    const auto isShallowChild
+        = [&](const ConfigValue &child) { return isShallow(child, depth + 1, maxDepth, indentation); };
+    return depth < maxDepth && indentation < safeIndentation && std::ranges::all_of(values.children, isShallowChild);
+}
+
+/// Returns the canonical text of a member `config_file`, whose fields are sorted scalars.
+QByteArray printFileMember(const ConfigValue &member)
+{
+    std::string text;
+    text.reserve(member.at("text").text.size() * 3 / 2);
+    for (const ConfigValue &field : member.children) {
+        text += (text.empty() ? "{\n    \"" : ",\n    \"") + field.key + "\": ";
+        if (field.type == ConfigValue::Type::String)
+            appendJsonString(text, field.text);
+        else
+            text += field.text;
+    }
+    return toByteArray(text.append("\n  }"));
+}
+
+/// Returns a canonical text without `config` and the text of its file, which are most of it. Without a file, it
+/// returns the whole text.
+QByteArray withoutFileContent(std::string_view text)
+{
+    const size_t config = text.find("\n  \"config\": ");
+    const size_t file = config < text.size() ? text.find("\n  \"", config + 1) : config;
+    if (file >= text.size() || !text.substr(file).starts_with("\n  \"config_file\": {\n"))
+        return toByteArray(text);
+    const size_t line = text.find(",\n    \"text\": \"", text.find("\n    \"nesoi_file\": ", file));
+    const size_t end = text.find("\n  }", file);
+    if (line >= end || end >= text.size())
+        return toByteArray(text);
+    return toByteArray(text.substr(0, config)) + toByteArray(text.substr(file, line - file))
+        + toByteArray(text.substr(end));
+}
+
 } // namespace
 
 Result<Document, Problem> parseApplication(const ResourcePath &path, QByteArrayView body, const DocumentLimits &limits,
@@ -196,16 +238,24 @@ Result<FileMembers, Problem> makeFileMembers(ParsedFile &&parsed, const Document
 {
     const ConfigFile &file = parsed.file;
     const ConfigValue &values = parsed.source.values;
-    const std::string json
-        = R"({"config":)" + printCompact(values) + R"(,"config_file":)" + printCompact(file.toMember(values)) + '}';
-    if (json.size() > maxFileDocumentBytes)
+    const std::string compact = printCompact(values);
+    FileMembers members{file.format,
+                        {"config", JsonMember::Type::Object, {}},
+                        {"config_file", JsonMember::Type::Object, printFileMember(file.toMemberForJson(compact))}};
+    if (compact.size() + size_t(members.file.text.size()) > maxFileDocumentBytes)
         return documentTooLarge();
-    // The reader of all documents makes sure that this one can be sent back.
-    auto object = parseCanonicalObject(QByteArrayView(json), limits.maxDepth, KeyOrder::Application);
-    if (!object)
-        return object.error();
-    return FileMembers{file.format, std::move(object->members[0]), std::move(object->members[1]),
-                       std::make_shared<const ParsedFile>(std::move(parsed))};
+    if (qint64 indentation = 0; !values.children.empty() && isShallow(values, 1, limits.maxDepth, indentation)) {
+        members.config.type = compact.starts_with('{') ? JsonMember::Type::Object : JsonMember::Type::Array;
+        members.config.text = toByteArray(indentJson(compact, 1));
+    } else { // The reader of all documents makes sure that this one can be sent back.
+        const QByteArray json = R"({"config":)" + toByteArray(compact) + R"(,"config_file":)" + members.file.text + '}';
+        auto object = parseCanonicalObject(json, limits.maxDepth, KeyOrder::Application);
+        if (!object)
+            return object.error();
+        members.config = std::move(object->members[0]);
+    }
+    members.parsed = std::make_shared<const ParsedFile>(std::move(parsed));
+    return members;
 }
 
 Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayView bytes, const DocumentLimits &limits)
@@ -220,7 +270,8 @@ Result<FileMembers, Problem> parseFileMembers(ConfigFormat format, QByteArrayVie
 Result<Document, Problem> replaceConfigFile(const ResourcePath &path, QByteArrayView currentText,
                                             const FileMembers &members, bool keepsPatchesIgnored)
 {
-    auto object = parseCanonicalObject(currentText.isEmpty() ? "{}" : currentText, maxStoredDepth, KeyOrder::Kept);
+    const QByteArray others = withoutFileContent(currentText.isEmpty() ? "{}" : asStd(currentText));
+    auto object = parseCanonicalObject(others, maxStoredDepth, KeyOrder::Kept);
     if (!object)
         return object.error();
     if (object->find("config_file") && !markedFile(*object))

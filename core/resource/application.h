@@ -21,7 +21,7 @@ KindTraits::Parse parseApplication;
 
 struct ParsedFile {
     ConfigFile file;
-    ParsedSource source;
+    ParsedSource source; ///< May be that of parseForWarnings(), which is not enough for editing.
 };
 
 /// The members `config` and `config_file` of a file that was parsed and checked.

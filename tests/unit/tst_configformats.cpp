@@ -79,6 +79,10 @@ private Q_SLOTS:
     void anErrorHasItsPlaceAndCause();
     void randomFilesComeBackByteForByte_data();
     void randomFilesComeBackByteForByte();
+    void aFileMakesACanonicalDocument_data() { aFileHasItsValues_data(); }
+    void aFileMakesACanonicalDocument();
+    void aFileThatIndentationWouldInflateIsRefused();
+    void aRepeatedKeyIsFoundAtEachPlace();
     void namesAndMediaTypesSuggestAFormat();
     void agreementIgnoresOnlyOrderAndSpelling();
     void aMergePatchKeepsOrderAndSpelling();
@@ -230,6 +234,41 @@ void TestConfigFormats::randomFilesComeBackByteForByte()
             bytes.replace(place, i % 2, QByteArray(1, char(random.bounded(256))));
             if (const QByteArray damaged = storeAndSendBack(format, bytes); !damaged.isNull() || name == "text")
                 QCOMPARE(toByteArray(storedFile(damaged).value().file.bytes()), bytes);
+        }
+    }
+}
+
+void TestConfigFormats::aFileMakesACanonicalDocument()
+{
+    QFETCH(const QByteArray, format);
+    QFETCH(const QByteArray, text);
+    const ResourcePath path = *ResourcePath::parse("/app/shop");
+    const auto members = parseFileMembers(*parseFormat(asStd(format)), text, {});
+    QVERIFY(members);
+    for (const char *others : {"", R"({"a": {"config": 1}, "z": {"text": ""}})", R"({"config2": 1})"}) {
+        const QByteArray document = replaceConfigFile(path, others, *members)->text;
+        QCOMPARE(parseCanonicalObject(document, maxStoredDepth, KeyOrder::Application)->print(), document);
+        QCOMPARE(replaceConfigFile(path, document, *members)->text, document);
+    }
+}
+
+void TestConfigFormats::aFileThatIndentationWouldInflateIsRefused()
+{
+    const QByteArray text = QByteArray(200, '[') + "0,"_ba.repeated(25'000) + QByteArray(200, ']');
+    const auto members = parseFileMembers(ConfigFormat::Json, text, {.maxDepth = 1000});
+    QVERIFY(!members);
+    QCOMPARE(members.error().type, "too-deep");
+}
+
+void TestConfigFormats::aRepeatedKeyIsFoundAtEachPlace()
+{
+    const auto member = [](int number) { return '"' + QByteArray::number(number) + "\": 1,"; };
+    for (const char *format : {"json", "yaml"}) {
+        QByteArray text = "{";
+        for (int size = 0; size < 20; ++size) {
+            for (int key = 0; key <= size; ++key)
+                QCOMPARE(outcomeOf(format, text + member(key) + '}').endsWith("occurs twice"), key < size);
+            text += member(size);
         }
     }
 }

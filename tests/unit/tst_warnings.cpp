@@ -24,7 +24,11 @@ std::vector<FileWarning> warningsOf(std::string_view format, std::string_view by
     const auto source = parseSource(file.format, file.text);
     if (!source)
         return {{.key = source.error().message()}};
-    return findWarnings(file, *source, std::array{*parseStrictJson(schema)});
+    const std::array schemas{*parseStrictJson(schema)};
+    auto warnings = findWarnings(file, *source, schemas);
+    if (warnings != findWarnings(file, *parseForWarnings(file, {}), schemas))
+        return {{.key = "parseForWarnings() leads to other warnings"}};
+    return warnings;
 }
 
 /// Returns a text such as "3 versions pool.min 10 8; 5 tag password".

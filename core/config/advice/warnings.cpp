@@ -32,6 +32,8 @@ std::optional<ConfigValue> oldYamlBoolean(std::string_view text)
 {
     constexpr std::array<std::string_view, 12> words{"yes", "Yes", "YES", "on",  "On",  "ON",
                                                      "no",  "No",  "NO",  "off", "Off", "OFF"};
+    if (text.size() < 2 || text.size() > 3 || !consistsOf(text.substr(0, 1), "ynoYNO"))
+        return std::nullopt;
     const auto *word = std::ranges::find(words, text);
     if (word == words.end())
         return std::nullopt;
@@ -96,7 +98,7 @@ std::optional<ConfigValue> otherYamlReading(const ConfigValue &value)
         return boolean;
     const std::string_view number = text.substr(text.starts_with('+') || text.starts_with('-') ? 1 : 0);
     const bool beginsWithPoint = text.starts_with('.');
-    const std::size_t firstDigit = number.find_first_of("0123456789");
+    const std::size_t firstDigit = number.substr(0, 2).find_first_of("0123456789");
     if (firstDigit > (number.starts_with('.') ? 1U : 0U) || text.size() > maxNumberBytes)
         return std::nullopt;
     const auto digits = firstDigit == 0 || beginsWithPoint ? oldYamlNumber(number) : std::nullopt;
@@ -113,9 +115,9 @@ bool isUnknownTagAlone(const ConfigValue &value)
 {
     // Docker Compose and CloudFormation use the last two without a value.
     constexpr std::array<std::string_view, 6> known{"!!null", "!!map", "!!seq", "!!set", "!reset", "!GetAZs"};
-    const std::string_view tag = trimBlanks(value.spelling);
-    return value.type == ConfigValue::Type::Null && tag.starts_with('!')
-        && tag.find_first_of(" \t\r\n") == std::string_view::npos && std::ranges::count(known, tag) == 0;
+    const std::string_view tag = value.type == ConfigValue::Type::Null ? trimBlanks(value.spelling) : "";
+    return tag.starts_with('!') && tag.find_first_of(" \t\r\n") == std::string_view::npos
+        && std::ranges::count(known, tag) == 0;
 }
 
 /// Returns the value at a path of Spring, whose parts may be nested keys or have dots. Returns null if there is none.
@@ -223,6 +225,9 @@ private:
         const std::string &text = value.spelling;
         if (text.empty() || std::string_view("\"'|>").find(text[0]) != std::string_view::npos)
             return;
+        if ((value.type == Type::Boolean || (value.type == Type::Number && !hasAnyOf("eE", text)))
+            && text == value.text)
+            return; // All versions of YAML read these like JSON.
         const auto other = otherYamlReading(value);
         const bool hasFalseSpace = text.starts_with(noBreakSpace) || text.starts_with("-\u00A0")
             || text.find(":\u00A0") != std::string::npos;
@@ -409,6 +414,18 @@ private:
 };
 
 } // namespace
+
+Result<ParsedSource, SyntaxError> parseForWarnings(const ConfigFile &file, ParseLimits limits)
+{
+    limits.isOutlinedKey
+        = [](std::string_view key) { return (key.size() <= 3 && oldYamlBoolean(key)) || hasNoBreakSpaceAtEdge(key); };
+    if (file.format != ConfigFormat::Json)
+        return parseSource(file.format, file.text, limits);
+    auto values = parseConfig(file.format, file.text, limits);
+    if (!values)
+        return values.error();
+    return ParsedSource{*std::move(values), {}};
+}
 
 std::vector<FileWarning> findWarnings(const ConfigFile &file, const ParsedSource &source,
                                       std::span<const ConfigValue> schemas)

@@ -53,6 +53,9 @@ struct FileWarning {
     bool operator==(const FileWarning &) const = default;
 };
 
+/// Returns the values of a file, and only as much of their spelling and outline as findWarnings() needs.
+[[nodiscard]] Result<ParsedSource, SyntaxError> parseForWarnings(const ConfigFile &file, ParseLimits limits);
+
 /// Returns the warnings about a file in the order of its lines, at most maxPerKind of each kind. Takes linear time.
 ///
 /// source: from parseSource() for this file. schemas: the JSON Schemas that apply to it. They name the paths that a

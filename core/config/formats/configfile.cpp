@@ -15,9 +15,8 @@ namespace
 using Type = ConfigValue::Type;
 
 /// Returns the FNV-1a hash of a file and its values. It is stored, so it must stay the same in all releases.
-std::string checksumOf(const ConfigFile &file, const ConfigValue &config)
+std::string checksumOf(const ConfigFile &file, std::string_view values)
 {
-    const std::string values = printCompact(config);
     std::uint64_t hash = 0xCBF29CE484222325;
     for (const std::string_view part :
          std::array<std::string_view, 5>{formatName(file.format), "\n", values, "\n", file.text}) {
@@ -30,7 +29,7 @@ std::string checksumOf(const ConfigFile &file, const ConfigValue &config)
 
 bool agreesWith(const ConfigFile &file, const ConfigValue *checksum, const ConfigValue &config)
 {
-    if (checksum && checksum->text == checksumOf(file, config))
+    if (checksum && checksum->text == checksumOf(file, printCompact(config)))
         return true;
     const auto values = parseConfig(file.format, file.text);
     return values && haveSameValues(*values, config);
@@ -44,6 +43,11 @@ std::string ConfigFile::bytes() const
 }
 
 ConfigValue ConfigFile::toMember(const ConfigValue &config) const
+{
+    return toMemberForJson(printCompact(config));
+}
+
+ConfigValue ConfigFile::toMemberForJson(std::string_view config) const
 {
     ConfigValue member{Type::Object};
     member.set("checksum", ConfigValue::string(checksumOf(*this, config)));

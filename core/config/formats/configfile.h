@@ -25,6 +25,8 @@ struct ConfigFile {
 
     /// Returns the member `config_file`. config: the values of this file.
     [[nodiscard]] ConfigValue toMember(const ConfigValue &config) const;
+    /// Returns the same for the printCompact() of the values.
+    [[nodiscard]] ConfigValue toMemberForJson(std::string_view config) const;
 
     struct MemberError {
         std::string detail; ///< A sentence that says what to correct.

@@ -7,6 +7,7 @@
 #include "config/text/encoding.h"
 #include "config/text/linenumbers.h"
 #include "config/text/spelling.h"
+#include "config/values/jsonscanner.h"
 #include "config/values/jsonsyntax.h"
 
 #include <algorithm>
@@ -176,6 +177,9 @@ Result<ParsedSource, SyntaxError> parseSource(ConfigFormat format, std::string_v
 
 ConfigValue decimalOrString(std::string_view text)
 {
+    std::string_view json;
+    if (JsonScanner(text).takeNumber(json) && json.size() == text.size() && isPortableNumber(text))
+        return {ConfigValue::Type::Number, std::string(text)};
     constexpr std::string_view digits = "0123456789";
     std::string_view rest = text;
     std::string number(takePrefix(rest, "+-", 1) == "-" ? "-" : "");

@@ -47,6 +47,8 @@ struct ParseLimits {
     std::size_t maxDepth = 1000; ///< Levels of arrays and objects.
     std::size_t maxAliasBytes = maxFileDocumentBytes; ///< Total size of what YAML aliases copy, as compact JSON.
     bool allowsRepeatedKeys = false; ///< In JSON, the last value of a key counts. Otherwise a second one is an error.
+    /// If set, the outline of YAML leaves out the children of collections that have no such key at any depth.
+    bool (*isOutlinedKey)(std::string_view key) = nullptr;
 };
 
 /// Why a text is not valid in its format.

@@ -5,6 +5,10 @@
 #include "config/text/encoding.h"
 #include "config/text/linenumbers.h"
 #include "config/values/jsonscanner.h"
+#include "config/values/jsonsyntax.h"
+
+#include <array>
+#include <utility>
 
 namespace nesoi
 {
@@ -37,11 +41,9 @@ public:
     }
 
 private:
-    bool skipSpace()
-    {
-        m_scanner.next();
-        return !m_isFile || m_scanner.skipComments();
-    }
+    static constexpr size_t maxExpectedSize = 16;
+
+    bool skipSpace() { return m_scanner.next() != '/' || !m_isFile || m_scanner.skipComments(); }
 
     bool parseValue(ConfigValue &value, size_t depth, SourceEntry *entry)
     {
@@ -69,7 +71,8 @@ private:
             return parseString(value.text);
         }
         if (first == 't' || first == 'f') {
-            value = {Type::Boolean, first == 't' ? "true" : "false"};
+            value.type = Type::Boolean;
+            value.text = first == 't' ? "true" : "false";
             return m_scanner.takeWord(value.text);
         }
         if (first != '-' && !JsonScanner::isDigit(first))
@@ -77,7 +80,8 @@ private:
         std::string_view number;
         if (!m_scanner.takeNumber(number))
             return false;
-        value = m_isFile ? decimalOrString(number) : ConfigValue{Type::Number, std::string(number)};
+        value.type = m_isFile && !isPortableNumber(number) ? Type::String : Type::Number;
+        value.text = number;
         return true;
     }
 
@@ -93,14 +97,22 @@ private:
     bool parseContainer(ConfigValue &value, size_t depth, SourceEntry *entry)
     {
         const auto child = [entry] { return entry ? &entry->children.emplace_back() : nullptr; };
+        size_t &lastSize = m_lastSizes[depth % m_lastSizes.size()];
+        const size_t expectedSize = std::exchange(lastSize, 0);
         if (m_scanner.take('[')) {
             value.type = Type::Array;
-            return parseList(']', [&] { return parseElement(value.children.emplace_back(), depth, child()); });
+            value.children.reserve(expectedSize);
+            if (!parseList(']', [&] { return parseElement(value.children.emplace_back(), depth, child()); }))
+                return false;
+        } else {
+            ObjectBuilder object;
+            object.reserve(expectedSize);
+            if (!m_scanner.take('{') || !parseList('}', [&] { return parseMember(object, depth, child()); }))
+                return false;
+            value.type = Type::Object;
+            value.children = std::move(object).finish().children;
         }
-        ObjectBuilder object;
-        if (!m_scanner.take('{') || !parseList('}', [&] { return parseMember(object, depth, child()); }))
-            return false;
-        value = std::move(object).finish();
+        lastSize = value.children.size() <= maxExpectedSize ? value.children.size() : 0;
         return true;
     }
 
@@ -142,16 +154,15 @@ private:
             *entry = {.key = key, .begin = begin, .keyEnd = m_scanner.position()};
         if (!skipSpace())
             return false;
-        if (!m_limits.allowsRepeatedKeys && object.contains(key))
+        const auto [value, isNew] = object.findOrAdd(std::move(key));
+        if (!isNew && !m_limits.allowsRepeatedKeys)
             return fail("this key occurs twice", begin);
+        if (!isNew)
+            *value = {.key = value->key};
         if (!m_scanner.take(':'))
             return fail("a colon is missing");
-        ConfigValue value;
-        if (!skipSpace() || !parseValue(value, depth, entry))
-            return false;
-        value.line = line;
-        object.set(std::move(key), std::move(value));
-        return true;
+        value->line = line;
+        return skipSpace() && parseValue(*value, depth, entry);
     }
 
     bool fail(std::string cause, std::optional<size_t> offset = {})
@@ -165,6 +176,7 @@ private:
     ParseLimits m_limits;
     bool m_isFile;
     LineCounter m_lines;
+    std::array<size_t, 8> m_lastSizes{}; ///< Of the last container at each depth. The next one is probably alike.
     std::optional<SyntaxError> m_error; ///< Not set if the scanner found the error.
 };
 

@@ -38,22 +38,24 @@ YamlProperties yamlPropertiesIn(std::string_view text, size_t begin, size_t end)
     return properties;
 }
 
-std::string beginYamlEntry(SourceEntry &entry, const yaml_event_t &event, std::string_view text, size_t begin,
-                           size_t end)
+std::string_view beginYamlEntry(SourceEntry &entry, const yaml_event_t &event, std::string_view text, size_t begin,
+                                size_t end)
 {
     using Form = SourceEntry::Form;
-    entry = {.begin = begin, .keyEnd = begin, .tagBegin = begin, .valueBegin = begin, .end = end};
+    entry.begin = entry.keyEnd = entry.tagBegin = entry.valueBegin = begin;
+    entry.end = end;
     if (event.type == YAML_ALIAS_EVENT) {
         entry.form = Form::Alias;
         return {};
     }
     if (event.type == YAML_SCALAR_EVENT) {
+        if (event.data.scalar.style == YAML_PLAIN_SCALAR_STYLE && !event.data.scalar.anchor && !event.data.scalar.tag)
+            return {};
         const YamlProperties properties = yamlPropertiesIn(text, begin, end);
         entry.valueBegin = skipSpaceAndComments(text.substr(0, end), properties.end);
         if (event.data.scalar.style == YAML_LITERAL_SCALAR_STYLE || event.data.scalar.style == YAML_FOLDED_SCALAR_STYLE)
             entry.end = endOfBlockScalar(text, entry.valueBegin, end);
-        const std::string_view value = entry.valueIn(text);
-        return std::string(properties.tag).append(properties.tag.empty() || value.empty() ? "" : " ").append(value);
+        return properties.tag;
     }
     entry.isList = event.type == YAML_SEQUENCE_START_EVENT;
     const bool isFlow = entry.isList ? event.data.sequence_start.style == YAML_FLOW_SEQUENCE_STYLE
@@ -63,23 +65,20 @@ std::string beginYamlEntry(SourceEntry &entry, const yaml_event_t &event, std::s
     // The event of a list that is not indented includes the first dash.
     const bool hasDash = !isFlow && entry.isList && text.substr(end, 1) != "-";
     entry.valueBegin = entry.end = std::max(begin, hasBracket || hasDash ? end - 1 : end);
-    return std::string(yamlPropertiesIn(text, begin, entry.valueBegin).tag);
+    return yamlPropertiesIn(text, begin, entry.valueBegin).tag;
 }
 
-void addYamlValue(SourceEntry &collection, SourceEntry value, std::string_view text)
+void finishYamlEntry(SourceEntry &collection, const SourceEntry &key, std::string_view text)
 {
+    SourceEntry &value = collection.children.back();
     if (!collection.isList) {
-        SourceEntry &key = collection.children.back();
-        value.key = std::move(key.key);
-        value.begin = key.begin;
-        value.keyEnd = key.keyEnd;
-        collection.children.pop_back();
+        value.begin = key.tagBegin;
+        value.keyEnd = key.end;
     } else if (collection.form == SourceEntry::Form::Block) {
         value.begin = std::min(skipSpaceAndComments(text, collection.end), value.tagBegin - 1);
         value.keyEnd = value.begin + 1;
     }
     collection.end = value.end;
-    collection.children.push_back(std::move(value));
 }
 
 void finishYamlOutline(SourceEntry &outline, std::string_view text)

@@ -24,11 +24,11 @@ struct YamlProperties {
 };
 [[nodiscard]] YamlProperties yamlPropertiesIn(std::string_view text, std::size_t begin, std::size_t end);
 
-/// Fills the entry of a node from its first event, which has these places. Returns the spelling of its value.
-[[nodiscard]] std::string beginYamlEntry(SourceEntry &entry, const yaml_event_s &event, std::string_view text,
-                                         std::size_t begin, std::size_t end);
-/// Adds a finished node to a list, or makes it the value of a mapping's last entry.
-void addYamlValue(SourceEntry &collection, SourceEntry value, std::string_view text);
+/// Fills a new entry from the first event of its node, which has these places. Returns the tag as it is written.
+[[nodiscard]] std::string_view beginYamlEntry(SourceEntry &entry, const yaml_event_s &event, std::string_view text,
+                                              std::size_t begin, std::size_t end);
+/// Completes the last entry of a collection, whose value was parsed. key: that of a mapping's entry.
+void finishYamlEntry(SourceEntry &collection, const SourceEntry &key, std::string_view text);
 /// Makes the outline of a file from an entry whose children are its documents.
 void finishYamlOutline(SourceEntry &outline, std::string_view text);
 

@@ -10,7 +10,10 @@
 #include <charconv>
 #include <deque>
 #include <map>
+#include <memory>
+#include <memory_resource>
 #include <set>
+#include <span>
 
 namespace nesoi
 {
@@ -24,28 +27,38 @@ constexpr size_t maxYamlNodes = maxFileDocumentBytes / 8; ///< More do not fit i
 // libyaml compares each %TAG with all others, and copies its prefix for each use.
 constexpr size_t maxTagDirectives = 100;
 constexpr size_t maxTagBytes = 1024;
+constexpr size_t fewYamlKeys = 8; ///< Most mappings have no more.
 
-/// Resolves a plain scalar by the core schema of YAML 1.2.
-ConfigValue resolvePlainScalar(std::string_view text)
+/// Resolves a plain scalar by the core schema of YAML 1.2. Returns its type, and appends its text to the result.
+[[gnu::flatten]] Type resolvePlainScalar(std::string_view text, std::string &result)
 {
+    const auto resolveAs = [&result](Type type, std::string_view resolved) {
+        result += resolved;
+        return type;
+    };
     if (text.empty() || text == "~" || text == "null" || text == "Null" || text == "NULL")
-        return {};
+        return Type::Null;
     if (text == "true" || text == "True" || text == "TRUE")
-        return {Type::Boolean, "true"};
+        return resolveAs(Type::Boolean, "true");
     if (text == "false" || text == "False" || text == "FALSE")
-        return {Type::Boolean, "false"};
+        return resolveAs(Type::Boolean, "false");
+    if (text[0] > '9')
+        return resolveAs(Type::String, text);
     if (text.starts_with("0x") || text.starts_with("0o")) {
         std::uint64_t number = 0;
         const auto [end, error] = std::from_chars(text.begin() + 2, text.end(), number, text[1] == 'x' ? 16 : 8);
         if (error == std::errc() && end == text.end())
-            return {Type::Number, std::to_string(number)};
+            return resolveAs(Type::Number, std::to_string(number));
     }
-    return decimalOrString(text);
+    const ConfigValue decimal = decimalOrString(text);
+    return resolveAs(decimal.type, decimal.text);
 }
 
 /// Returns whether a scalar is a string whatever its text is. Unknown tags make no difference.
 bool isAlwaysString(std::string_view tag, yaml_scalar_style_t style)
 {
+    if (tag.empty())
+        return style != YAML_PLAIN_SCALAR_STYLE;
     constexpr std::string_view standard = "tag:yaml.org,2002:";
     const std::string_view name = tag.starts_with(standard) ? tag.substr(standard.size()) : "";
     if (name == "null" || name == "bool" || name == "int" || name == "float" || name == "merge")
@@ -53,36 +66,42 @@ bool isAlwaysString(std::string_view tag, yaml_scalar_style_t style)
     return tag == "!" || name == "str" || name == "binary" || style != YAML_PLAIN_SCALAR_STYLE;
 }
 
-/// A node of the YAML graph. An alias is another pointer to it, so its cost is known before it is copied.
+/// A node of the YAML graph. An alias shares the parts of its anchor, so its cost is known before they are copied.
 struct YamlNode {
     enum class Kind : std::uint8_t { Plain, String, Sequence, Mapping };
 
     Kind kind = Kind::Plain;
-    std::string text{};
-    std::vector<const YamlNode *> children{}; ///< Of a mapping: keys and values in turn. Keys are scalars.
-    size_t line = 0; ///< Where it begins, from 1.
-    std::string spelling{};
-    // With all aliases expanded:
-    size_t bytes = 2; ///< About its size as compact JSON.
-    size_t spellingBytes = 0;
-    size_t nodes = 1;
-    size_t height = 0; ///< Levels of collections.
-    bool isOpen = false; ///< Its end was not parsed yet.
+    std::uint32_t line = 0; ///< Where it begins, from 1.
+    std::string_view text{};
+    std::string_view spelling{};
+    const YamlNode *firstChild = nullptr;
+    size_t childCount = 0;
+    std::vector<ConfigValue> *expanded = nullptr; ///< Replaces the children of a collection that is used only once.
 
+    /// Those of a mapping are keys and values in turn. Keys are scalars.
+    [[nodiscard]] std::span<const YamlNode> children() const { return {firstChild, childCount}; }
     [[nodiscard]] bool isMergeKey() const { return kind == Kind::Plain && text == "<<"; }
     [[nodiscard]] bool isMapping() const { return kind == Kind::Mapping; }
     [[nodiscard]] bool canBeMerged() const
     {
-        return isMapping() || (kind == Kind::Sequence && std::ranges::all_of(children, &YamlNode::isMapping));
+        return isMapping()
+            || (kind == Kind::Sequence && !expanded && std::ranges::all_of(children(), &YamlNode::isMapping));
     }
+};
 
-    void add(const YamlNode *child)
+/// A node with the size that it has if all aliases are expanded.
+struct MeasuredYamlNode : YamlNode {
+    size_t bytes = 2; ///< About its size as compact JSON.
+    size_t spellingBytes = 0;
+    size_t nodes = 1;
+    size_t height = 0; ///< Levels of collections.
+
+    void count(const MeasuredYamlNode &child)
     {
-        children.push_back(child);
-        bytes += child->bytes;
-        spellingBytes += child->spellingBytes;
-        nodes += child->nodes;
-        height = std::max(height, child->height + 1);
+        bytes += child.bytes;
+        spellingBytes += child.spellingBytes;
+        nodes += child.nodes;
+        height = std::max(height, child.height + 1);
     }
 };
 
@@ -92,8 +111,8 @@ ConfigValue expand(const YamlNode &node);
 void mergeInto(ObjectBuilder &object, const YamlNode &source)
 {
     if (!source.isMapping()) {
-        for (const YamlNode *mapping : source.children)
-            mergeInto(object, *mapping);
+        for (const YamlNode &mapping : source.children())
+            mergeInto(object, mapping);
         return;
     }
     for (ConfigValue &member : expand(source).children) {
@@ -102,43 +121,66 @@ void mergeInto(ObjectBuilder &object, const YamlNode &source)
     }
 }
 
-ConfigValue expandValue(const YamlNode &node)
+ConfigValue expandWithMerges(std::span<const YamlNode> pairs)
 {
-    if (node.kind == YamlNode::Kind::Plain)
-        return resolvePlainScalar(node.text);
-    if (node.kind == YamlNode::Kind::String)
-        return ConfigValue::string(node.text);
-    if (node.kind == YamlNode::Kind::Sequence) {
-        ConfigValue array{Type::Array};
-        array.children.reserve(node.children.size());
-        for (const YamlNode *child : node.children)
-            array.children.push_back(withLine(expand(*child), child->line));
-        return array;
-    }
     ObjectBuilder object;
-    for (size_t i = 0; i < node.children.size(); i += 2) {
-        if (node.children[i]->isMergeKey())
-            mergeInto(object, *node.children[i + 1]);
+    for (size_t i = 0; i < pairs.size(); i += 2) {
+        if (pairs[i].isMergeKey())
+            mergeInto(object, pairs[i + 1]);
         else
-            object.set(node.children[i]->text, withLine(expand(*node.children[i + 1]), node.children[i]->line));
+            object.set(std::string(pairs[i].text), withLine(expand(pairs[i + 1]), pairs[i].line));
     }
     return std::move(object).finish();
 }
 
+void expandInto(ConfigValue &value, const YamlNode &node);
+
+std::vector<ConfigValue> expandChildren(const YamlNode &collection)
+{
+    const std::span children = collection.children();
+    if (collection.isMapping() && std::ranges::any_of(children, &YamlNode::isMergeKey))
+        return expandWithMerges(children).children;
+    const size_t step = collection.isMapping() ? 2 : 1;
+    std::vector<ConfigValue> values(children.size() / step);
+    for (size_t i = 0; i < values.size(); ++i) {
+        expandInto(values[i], children[i * step + step - 1]);
+        values[i].line = children[i * step].line;
+        if (collection.isMapping())
+            values[i].key += children[i * step].text;
+    }
+    return values;
+}
+
+/// value: a new one.
+void expandInto(ConfigValue &value, const YamlNode &node)
+{
+    value.spelling += node.spelling;
+    if (node.kind == YamlNode::Kind::Plain) {
+        value.type = resolvePlainScalar(node.text, value.text);
+    } else if (node.kind == YamlNode::Kind::String) {
+        value.type = Type::String;
+        value.text = node.text;
+    } else {
+        value.type = node.isMapping() ? Type::Object : Type::Array;
+        value.children = node.expanded ? std::move(*node.expanded) : expandChildren(node);
+    }
+}
+
 ConfigValue expand(const YamlNode &node)
 {
-    ConfigValue value = expandValue(node);
-    value.spelling = node.spelling;
+    ConfigValue value;
+    expandInto(value, node);
     return value;
 }
 
 /// Builds the graph from the events of libyaml. Each parse…() begins at the first event of its node and ends at the
-/// last one. After an error, functions return false or null.
+/// last one. After an error, functions return false.
 class YamlComposer
 {
 public:
     YamlComposer(std::string_view text, const ParseLimits &limits)
         : m_text(text)
+        , m_isAscii(std::none_of(text.begin(), text.end(), [](char c) { return isUtf8Continuation(c); }))
         , m_source(text, limits)
         , m_reader(m_source.adapted())
         , m_limits(limits)
@@ -148,26 +190,30 @@ public:
 
     ParsedConfig parse(SourceEntry *outline)
     {
-        YamlNode documents{YamlNode::Kind::Sequence};
+        MeasuredYamlNode documents{{YamlNode::Kind::Sequence}};
         while (advanceBefore(YAML_STREAM_END_EVENT)) {
             m_anchors.clear();
             if (m_event.type != YAML_DOCUMENT_START_EVENT || !advanceBefore(YAML_DOCUMENT_END_EVENT))
                 continue;
-            if (const YamlNode *root = parseNode(0, outline ? &outline->children.emplace_back() : nullptr))
-                documents.add(root);
+            MeasuredYamlNode root;
+            if (parseNode(root, 0, outline ? &outline->children.emplace_back() : nullptr))
+                addChild(documents, root);
         }
+        documents.firstChild = m_children.data();
         if (outline)
             finishYamlOutline(*outline, m_text);
-        if (!m_error && documents.children.size() > 1 && documents.height > m_limits.maxDepth)
+        if (!m_error && documents.childCount > 1 && documents.height > m_limits.maxDepth)
             fail(tooDeepCause(m_limits));
         if (m_error)
             return *m_error;
-        if (documents.children.empty())
+        if (documents.childCount == 0)
             return ConfigValue();
-        return expand(documents.children.size() == 1 ? *documents.children.front() : documents);
+        return expand(documents.childCount == 1 ? *documents.firstChild : documents);
     }
 
 private:
+    using Anchored = std::optional<MeasuredYamlNode>; ///< Empty until the end of the node is parsed.
+
     /// Reads the next event. Returns whether it is another one than this.
     bool advanceBefore(yaml_event_type_t end)
     {
@@ -180,6 +226,8 @@ private:
     /// Returns the place of a mark in the text. libyaml counts characters.
     size_t placeOf(const yaml_mark_t &mark)
     {
+        if (m_isAscii)
+            return std::min(mark.index, m_text.size());
         for (; m_characters < mark.index && m_bytes < m_text.size(); ++m_characters) {
             while (++m_bytes < m_text.size() && isUtf8Continuation(m_text[m_bytes])) { }
         }
@@ -189,88 +237,155 @@ private:
         return m_bytes;
     }
 
-    /// entry: gets the outline of the node, or is null.
-    const YamlNode *parseNode(size_t depth, SourceEntry *entry)
+    /// Returns a copy that lives as long as the graph.
+    template <typename Item>
+    const Item *keep(std::span<const Item> items)
     {
-        std::string spelling;
-        if (entry)
-            spelling = beginYamlEntry(*entry, m_event, m_text, placeOf(m_event.start_mark), placeOf(m_event.end_mark));
+        Item *copy = std::pmr::polymorphic_allocator<Item>(&m_graph).allocate(items.size());
+        std::uninitialized_copy(items.begin(), items.end(), copy);
+        return copy;
+    }
+
+    std::string_view keepText(std::string_view text) { return {keep<char>(text), text.size()}; }
+
+    void addChild(MeasuredYamlNode &collection, const MeasuredYamlNode &child)
+    {
+        m_children.push_back(child);
+        ++collection.childCount;
+        collection.count(child);
+    }
+
+    void keepChildren(YamlNode &collection)
+    {
+        const std::span children = std::span(m_children).last(collection.childCount);
+        collection.firstChild = children.data();
+        // Only aliases and lists of merged mappings need the graph.
+        if (m_anchored.empty() && (collection.isMapping() || !collection.canBeMerged()))
+            collection.expanded = &m_expanded.emplace_back(expandChildren(collection));
+        collection.firstChild = collection.expanded ? nullptr : keep<YamlNode>(children);
+        m_children.resize(m_children.size() - children.size());
+    }
+
+    /// Begins the outline of a node, and returns its spelling.
+    std::string_view beginEntry(SourceEntry &entry)
+    {
+        const std::string_view tag
+            = beginYamlEntry(entry, m_event, m_text, placeOf(m_event.start_mark), placeOf(m_event.end_mark));
+        const std::string_view value = m_event.type == YAML_SCALAR_EVENT ? entry.valueIn(m_text) : "";
+        if (tag.empty() || value.empty())
+            return tag.empty() ? value : tag;
+        return keepText(std::string(tag).append(" ").append(value));
+    }
+
+    /// entry: gets the outline of the node, or is null.
+    bool parseNode(MeasuredYamlNode &node, size_t depth, SourceEntry *entry)
+    {
+        node.spelling = entry ? beginEntry(*entry) : "";
         if (m_event.type == YAML_ALIAS_EVENT)
-            return parseAlias(depth);
+            return parseAlias(node, depth);
         // The events of all nodes begin with these two members.
         const yaml_char_t *anchor = m_event.data.scalar.anchor;
         const std::string_view tag = m_event.data.scalar.tag ? reinterpret_cast<char *>(m_event.data.scalar.tag) : "";
         if (tag.size() > maxTagBytes)
             return fail("this tag is too long");
         if (!charge(1, 0))
-            return nullptr;
-        YamlNode &node = m_nodes.emplace_back();
-        node.line = m_event.start_mark.line + 1;
-        node.spelling = std::move(spelling);
+            return false;
+        node.line = std::uint32_t(m_event.start_mark.line + 1);
         node.spellingBytes = node.spelling.size();
-        if (anchor)
-            m_anchors[m_source.anchor(m_event, anchor)] = &node;
-        if (m_event.type != YAML_SCALAR_EVENT)
-            return depth < m_limits.maxDepth ? parseCollection(node, depth + 1, entry) : fail(tooDeepCause(m_limits));
-        node.kind = isAlwaysString(tag, m_event.data.scalar.style) ? YamlNode::Kind::String : YamlNode::Kind::Plain;
-        node.text = m_source.scalar(m_event);
-        node.bytes += node.text.size();
-        return &node;
+        Anchored *anchored = anchor ? &m_anchored.emplace_back() : nullptr;
+        if (anchored)
+            m_anchors[m_source.anchor(m_event, anchor)] = anchored;
+        if (m_event.type == YAML_SCALAR_EVENT) {
+            node.kind = isAlwaysString(tag, m_event.data.scalar.style) ? YamlNode::Kind::String : YamlNode::Kind::Plain;
+            const std::string_view text = m_source.scalar(m_event);
+            node.text = text == node.spelling ? node.spelling : keepText(text);
+            node.bytes += node.text.size();
+        } else if (!parseCollection(node, depth + 1, entry)) {
+            return false;
+        }
+        if (anchored)
+            *anchored = node;
+        return true;
     }
 
-    const YamlNode *parseAlias(size_t depth)
+    bool parseAlias(MeasuredYamlNode &node, size_t depth)
     {
         const auto found = m_anchors.find(m_source.anchor(m_event, m_event.data.alias.anchor));
         if (found == m_anchors.end())
             return fail("no anchor before this alias has its name; a string that begins with * needs quotes");
-        const YamlNode *node = found->second;
-        if (node->isOpen)
+        const Anchored &anchored = *found->second;
+        if (!anchored)
             return fail("this alias is inside of its own anchor");
-        if (depth + node->height > m_limits.maxDepth)
+        node = *anchored;
+        if (depth + node.height > m_limits.maxDepth)
             return fail(tooDeepCause(m_limits));
         // A spelling can be far longer than its value. Escapes alone make it at most ten times as long.
-        return charge(node->nodes, std::max(node->bytes, node->spellingBytes / 16)) ? node : nullptr;
+        return charge(node.nodes, std::max(node.bytes, node.spellingBytes / 16));
     }
 
-    const YamlNode *parseCollection(YamlNode &node, size_t depth, SourceEntry *entry)
+    bool parseCollection(MeasuredYamlNode &node, size_t depth, SourceEntry *entry)
     {
+        if (depth > m_limits.maxDepth)
+            return fail(tooDeepCause(m_limits));
         node.kind = m_event.type == YAML_MAPPING_START_EVENT ? YamlNode::Kind::Mapping : YamlNode::Kind::Sequence;
         node.height = 1;
-        node.isOpen = true;
         std::set<std::string_view> keys;
-        while (advanceBefore(node.isMapping() ? YAML_MAPPING_END_EVENT : YAML_SEQUENCE_END_EVENT)) {
+        const yaml_event_type_t end = node.isMapping() ? YAML_MAPPING_END_EVENT : YAML_SEQUENCE_END_EVENT;
+        SourceEntry keyEntry;
+        if (entry && m_limits.isOutlinedKey)
+            entry->children.reserve(fewYamlKeys);
+        while (advanceBefore(end)) {
+            keyEntry.children.clear();
+            if (node.isMapping() && (!parseKey(node, keys, depth, entry ? &keyEntry : nullptr) || !advanceBefore(end)))
+                return false;
             const yaml_mark_t begin = m_event.start_mark;
-            const bool isKey = node.isMapping() && node.children.size() % 2 == 0;
-            SourceEntry part;
-            const YamlNode *child
-                = isKey ? parseKey(depth, entry ? &part : nullptr) : parseNode(depth, entry ? &part : nullptr);
-            if (!child)
-                return nullptr;
-            if (entry && isKey)
-                entry->children.push_back({.key = child->text, .begin = part.tagBegin, .keyEnd = part.end});
-            else if (entry)
-                addYamlValue(*entry, std::move(part), m_text);
-            if (isKey && !child->isMergeKey() && !keys.insert(child->text).second)
-                return fail("this key occurs twice", begin);
-            if (node.isMapping() && !isKey && node.children.back()->isMergeKey() && !child->canBeMerged())
+            MeasuredYamlNode value;
+            if (!parseNode(value, depth, entry ? &entry->children.emplace_back() : nullptr))
+                return false;
+            if (node.isMapping() && m_children.back().isMergeKey() && !value.canBeMerged())
                 return fail("the value of << must be a mapping, or a list of mappings", begin);
-            node.add(child);
+            if (entry && node.isMapping())
+                entry->children.back().key.append(m_children.back().text);
+            if (entry)
+                finishYamlEntry(*entry, keyEntry, m_text);
+            addChild(node, value);
         }
-        node.isOpen = false;
-        if (entry && !m_error && entry->form == SourceEntry::Form::Flow)
-            entry->end = placeOf(m_event.end_mark);
-        return m_error ? nullptr : &node;
+        keepChildren(node);
+        if (entry && !m_error)
+            endCollectionEntry(*entry);
+        return !m_error;
     }
 
-    /// Parses a key. A collection becomes its JSON text.
-    const YamlNode *parseKey(size_t depth, SourceEntry *entry)
+    void endCollectionEntry(SourceEntry &entry)
     {
-        const YamlNode *key = parseNode(depth, entry);
-        if (!key || key->height == 0)
-            return key;
-        YamlNode &string = m_nodes.emplace_back(YamlNode{YamlNode::Kind::String, printCompact(expand(*key))});
-        string.bytes += string.text.size();
-        return charge(1, string.bytes) ? &string : nullptr; // Each key in a key doubles the number of escapes.
+        if (entry.form == SourceEntry::Form::Flow)
+            entry.end = placeOf(m_event.end_mark);
+        const auto isNeeded
+            = [this](const SourceEntry &child) { return !child.children.empty() || m_limits.isOutlinedKey(child.key); };
+        if (m_limits.isOutlinedKey && std::ranges::none_of(entry.children, isNeeded))
+            entry.children = std::vector<SourceEntry>();
+    }
+
+    /// Parses a key, and adds it to its mapping. A collection becomes its JSON text.
+    /// laterKeys: those after the first few, which are searched one by one.
+    bool parseKey(MeasuredYamlNode &mapping, std::set<std::string_view> &laterKeys, size_t depth, SourceEntry *entry)
+    {
+        const yaml_mark_t begin = m_event.start_mark;
+        MeasuredYamlNode key;
+        if (!parseNode(key, depth, entry))
+            return false;
+        if (key.height > 0) {
+            key = {{.kind = YamlNode::Kind::String, .text = keepText(printCompact(expand(key)))}};
+            key.bytes += key.text.size();
+            if (!charge(1, key.bytes)) // Each key in a key doubles the number of escapes.
+                return false;
+        }
+        const std::span pairs = std::span(m_children).last(mapping.childCount);
+        bool isRepeated = pairs.size() >= 2 * fewYamlKeys && !key.isMergeKey() && !laterKeys.insert(key.text).second;
+        for (size_t i = 0; i < std::min(pairs.size(), 2 * fewYamlKeys) && !isRepeated; i += 2)
+            isRepeated = pairs[i].text == key.text && !pairs[i].isMergeKey() && !key.isMergeKey();
+        addChild(mapping, key);
+        return !isRepeated || fail("this key occurs twice", begin);
     }
 
     /// Counts new nodes and copied bytes. Returns whether they are within the limits.
@@ -285,22 +400,26 @@ private:
         return !m_error;
     }
 
-    const YamlNode *fail(std::string cause, std::optional<yaml_mark_t> place = {})
+    bool fail(std::string cause, std::optional<yaml_mark_t> place = {})
     {
         const yaml_mark_t mark = place.value_or(m_event.start_mark);
         m_error = SyntaxError{mark.line + 1, mark.column + 1, std::move(cause)};
-        return nullptr;
+        return false;
     }
 
     std::string_view m_text;
+    bool m_isAscii;
     size_t m_characters = 0; ///< The last mark of placeOf(),
     size_t m_bytes = 0; ///< and its result.
     YamlSource m_source;
     YamlReader m_reader;
     ParseLimits m_limits;
     yaml_event_t m_event{};
-    std::deque<YamlNode> m_nodes; ///< Owns all nodes, and never moves them.
-    std::map<std::u32string_view, const YamlNode *> m_anchors; ///< Of the current document.
+    std::pmr::monotonic_buffer_resource m_graph; ///< Owns the texts and children of all nodes.
+    std::vector<YamlNode> m_children; ///< Those of all open collections.
+    std::deque<std::vector<ConfigValue>> m_expanded;
+    std::deque<Anchored> m_anchored;
+    std::map<std::string, const Anchored *> m_anchors; ///< Of the current document.
     size_t m_expandedNodes = 0;
     size_t m_copiedBytes = 0;
     std::optional<SyntaxError> m_error;

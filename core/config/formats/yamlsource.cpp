@@ -6,6 +6,7 @@
 #include "config/text/encoding.h"
 
 #include <algorithm>
+#include <array>
 
 namespace nesoi
 {
@@ -80,7 +81,8 @@ void simplifyAnchors(std::u32string &text)
 /// Returns the edited text with the scalars of the unedited one.
 std::u32string restoreScalars(std::u32string edited, std::u32string_view unedited, size_t maxDepth)
 {
-    YamlReader reader(edited);
+    const std::string input = toUtf8(edited);
+    YamlReader reader(input);
     const auto restore = [&](size_t begin, size_t end) { unedited.copy(edited.data() + begin, end - begin, begin); };
     yaml_token_t token{};
     size_t scanned = 0;
@@ -97,10 +99,25 @@ std::u32string restoreScalars(std::u32string edited, std::u32string_view unedite
     return edited;
 }
 
+/// Returns false only if the functions above would change nothing. It is much quicker than they are.
+bool mayNeedAdapting(std::string_view text)
+{
+    const auto followsSeparator = [text](char mark) {
+        size_t i = text.find(mark);
+        while (i > 0 && i < text.size() && !isAmong(std::uint8_t(text[i - 1]), separators))
+            i = text.find(mark, i + 1);
+        return i < text.size();
+    };
+    const auto occurs = [text](std::string_view part) { return text.find(part) != std::string_view::npos; };
+    constexpr std::array<std::string_view, 5> parts{"\t", "\x7F", "\xC2", "\u2028", "\u2029"}; // C2 begins C1 controls.
+    return std::ranges::any_of(parts, occurs) || std::ranges::any_of(std::string_view(":?&*"), followsSeparator)
+        || !isUtf8(text);
+}
+
 } // namespace
 
-YamlReader::YamlReader(std::u32string_view text)
-    : m_input(toUtf8(text))
+YamlReader::YamlReader(std::string_view text)
+    : m_input(text)
 {
     yaml_parser_initialize(&m_parser);
     yaml_parser_set_encoding(&m_parser, YAML_UTF8_ENCODING);
@@ -127,35 +144,42 @@ SyntaxError YamlReader::error() const
 }
 
 YamlSource::YamlSource(std::string_view text, const ParseLimits &limits)
-    : m_original(toUtf32(text))
-    , m_adapted(m_original)
-    , m_hasStandIns(insertStandIns(m_adapted))
+    : m_adapted(text)
 {
-    std::u32string edited = m_adapted;
+    if (!mayNeedAdapting(text))
+        return;
+    m_original = toUtf32(text);
+    std::u32string unedited = m_original;
+    m_hasStandIns = insertStandIns(unedited);
+    std::u32string edited = unedited;
     replaceTabs(edited);
     simplifyAnchors(edited);
-    if (edited != m_adapted)
-        m_adapted = restoreScalars(std::move(edited), m_adapted, limits.maxDepth);
+    if (edited != unedited)
+        edited = restoreScalars(std::move(edited), unedited, limits.maxDepth);
+    m_adapted = toUtf8(edited);
 }
 
-std::string YamlSource::scalar(const yaml_event_t &event) const
+std::string_view YamlSource::scalar(const yaml_event_t &event)
 {
     const std::string_view value(reinterpret_cast<const char *>(event.data.scalar.value), event.data.scalar.length);
     if (!m_hasStandIns)
-        return std::string(value);
+        return value;
     std::u32string characters = toUtf32(value);
     for (char32_t &c : characters)
         c %= standInOffset;
-    return toUtf8(characters);
+    m_scalar = toUtf8(characters);
+    return m_scalar;
 }
 
-std::u32string_view YamlSource::anchor(const yaml_event_t &event, const yaml_char_t *name) const
+std::string YamlSource::anchor(const yaml_event_t &event, const yaml_char_t *name) const
 {
+    if (m_original.empty())
+        return reinterpret_cast<const char *>(name);
     const std::u32string_view text = m_original;
     size_t i = event.start_mark.index;
     while (i < text.size() && text[i] != '&' && text[i] != '*') // A tag and comments may come first.
         i = text.find_first_not_of(U" \t\r\n", text.find_first_of(text[i] == '#' ? U"\r\n" : U" \t\r\n", i));
-    return text.substr(i + 1, std::string_view(reinterpret_cast<const char *>(name)).size());
+    return toUtf8(text.substr(i + 1, std::string_view(reinterpret_cast<const char *>(name)).size()));
 }
 
 } // namespace nesoi

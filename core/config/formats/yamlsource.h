@@ -17,7 +17,7 @@ namespace nesoi
 class YamlReader
 {
 public:
-    explicit YamlReader(std::u32string_view text);
+    explicit YamlReader(std::string_view text); ///< The text must outlive it.
     ~YamlReader();
     YamlReader(const YamlReader &) = delete;
     YamlReader &operator=(const YamlReader &) = delete;
@@ -27,7 +27,7 @@ public:
     [[nodiscard]] SyntaxError error() const;
 
 private:
-    std::string m_input;
+    std::string_view m_input;
     yaml_parser_t m_parser{};
 };
 
@@ -39,15 +39,16 @@ public:
     YamlSource(std::string_view text, const ParseLimits &limits);
 
     /// Returns the text for libyaml.
-    [[nodiscard]] std::u32string_view adapted() const { return m_adapted; }
-    /// Returns the original value of a scalar event.
-    [[nodiscard]] std::string scalar(const yaml_event_t &event) const;
+    [[nodiscard]] std::string_view adapted() const { return m_adapted; }
+    /// Returns the original value of a scalar event. It is valid until the next event.
+    [[nodiscard]] std::string_view scalar(const yaml_event_t &event);
     /// Returns the original name of the anchor or alias of an event.
-    [[nodiscard]] std::u32string_view anchor(const yaml_event_t &event, const yaml_char_t *name) const;
+    [[nodiscard]] std::string anchor(const yaml_event_t &event, const yaml_char_t *name) const;
 
 private:
-    std::u32string m_original;
-    std::u32string m_adapted;
+    std::u32string m_original; ///< Empty if the text suits libyaml as it is.
+    std::string m_adapted;
+    std::string m_scalar;
     bool m_hasStandIns = false;
 };
 

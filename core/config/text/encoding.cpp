@@ -164,6 +164,7 @@ std::string abbreviate(std::string_view text)
 
 bool isUtf8(std::string_view bytes)
 {
+    bytes = {std::find_if(bytes.begin(), bytes.end(), [](char c) { return std::uint8_t(c) >= 0x80; }), bytes.end()};
     while (const size_t size = utf8CharacterSize(bytes))
         bytes.remove_prefix(size);
     return bytes.empty();

@@ -25,15 +25,20 @@ public:
     /// Returns the line of a byte, from 1. offset: at least that of the previous call.
     [[nodiscard]] std::size_t lineAt(std::string_view text, std::size_t offset)
     {
-        for (; m_offset < offset; ++m_offset) {
+        while (m_offset < offset) {
             if (isLineEndAt(text, m_offset))
                 ++m_line;
+            m_nextLf = m_nextLf > m_offset ? m_nextLf : text.find('\n', m_offset + 1);
+            m_nextCr = m_nextCr > m_offset ? m_nextCr : text.find('\r', m_offset + 1);
+            m_offset = std::min(m_nextLf, m_nextCr);
         }
         return m_line;
     }
 
 private:
-    std::size_t m_offset = 0;
+    std::size_t m_offset = 0; ///< The first byte that may end a line, and is not counted yet.
+    std::size_t m_nextLf = 0;
+    std::size_t m_nextCr = 0;
     std::size_t m_line = 1;
 };
 

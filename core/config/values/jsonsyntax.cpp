@@ -10,6 +10,7 @@
 #include <charconv>
 #include <cmath>
 #include <cstdint>
+#include <utility>
 
 namespace nesoi
 {
@@ -19,21 +20,15 @@ namespace
 
 // Text is built in std::string, because appending single characters to it is inlined.
 
-void appendEscaped(std::string &out, char character)
-{
+/// For each byte of a string, the letter after its backslash; 0 if it needs no escape.
+constexpr std::array<char, 256> escapeLetters = [] {
     constexpr std::string_view special("\"\\\b\f\n\r\t");
-    constexpr std::string_view letters("\"\\bfnrt");
-    constexpr std::string_view hexDigits("0123456789abcdef");
-    out += '\\';
-    if (const size_t i = special.find(character); i != std::string_view::npos) {
-        out += letters[i];
-        return;
-    }
-    const auto code = static_cast<unsigned char>(character);
-    out += "u00";
-    out += hexDigits[code >> 4];
-    out += hexDigits[code & 0xF];
-}
+    std::array<char, 256> letters{};
+    std::fill_n(letters.begin(), 0x20, 'u');
+    for (size_t i = 0; i < special.size(); ++i)
+        letters[static_cast<unsigned char>(special[i])] = "\"\\bfnrt"[i];
+    return letters;
+}();
 
 void appendLineBreak(std::string &out, size_t depth)
 {
@@ -98,17 +93,28 @@ bool fitsInto(std::string_view number)
 
 void appendJsonString(std::string &out, std::string_view utf8)
 {
-    out += '"';
-    size_t plain = 0; // Where the characters that need no escaping begin
-    for (size_t i = 0; i < utf8.size(); ++i) {
-        if (static_cast<unsigned char>(utf8[i]) >= 0x20 && utf8[i] != '"' && utf8[i] != '\\')
-            continue;
-        out.append(utf8, plain, i - plain);
-        appendEscaped(out, utf8[i]);
-        plain = i + 1;
+    std::array<char, 512> buffer; // The text of a file has too many escapes for an append() between each two.
+    constexpr size_t partSize = 80; // It fits even if each byte becomes six.
+    size_t size = 0;
+    buffer[size++] = '"';
+    for (size_t begin = 0; begin < utf8.size(); begin += partSize) {
+        if (begin > 0)
+            out.append(buffer.data(), std::exchange(size, 0));
+        for (const char character : utf8.substr(begin, partSize)) {
+            const auto code = static_cast<unsigned char>(character);
+            const char letter = escapeLetters[code];
+            if (letter == 0) [[likely]] {
+                buffer[size++] = character;
+                continue;
+            }
+            buffer[size++] = '\\';
+            buffer[size++] = letter;
+            for (int shift = 12; letter == 'u' && shift >= 0; shift -= 4)
+                buffer[size++] = "0123456789abcdef"[(code >> shift) & 0xF];
+        }
     }
-    out.append(utf8, plain);
-    out += '"';
+    buffer[size++] = '"';
+    out.append(buffer.data(), size);
 }
 
 std::string indentJson(std::string_view compact, size_t depth)
@@ -158,6 +164,9 @@ bool isJsonInteger(std::string_view number)
 
 bool isPortableNumber(std::string_view number)
 {
+    constexpr size_t safeDigits = 15;
+    if (number.size() <= safeDigits && std::ranges::none_of(number, [](char c) { return c == 'e' || c == 'E'; }))
+        return true;
     if (!isJsonInteger(number))
         return isHeldByDouble(number);
     return number.front() == '-' ? fitsInto<std::int64_t>(number) : fitsInto<std::uint64_t>(number);

@@ -20,7 +20,8 @@ namespace
 
 using Type = ConfigValue::Type;
 
-void appendCompact(std::string &out, const ConfigValue &value)
+// GCC inlines too little in a unit as large as this library.
+[[gnu::flatten]] void appendCompact(std::string &out, const ConfigValue &value)
 {
     const bool isObject = value.type == Type::Object;
     if (isObject || value.type == Type::Array) {
@@ -104,21 +105,37 @@ std::size_t ObjectBuilder::slotOf(std::string_view key) const
     return slot;
 }
 
+bool ObjectBuilder::contains(std::string_view key) const
+{
+    return m_slots.empty() ? m_object.find(key) != nullptr : m_slots[slotOf(key)] != 0;
+}
+
 void ObjectBuilder::set(std::string key, ConfigValue value)
 {
+    ConfigValue &member = *findOrAdd(std::move(key)).first;
+    value.key = std::move(member.key);
+    member = std::move(value);
+}
+
+std::pair<ConfigValue *, bool> ObjectBuilder::findOrAdd(std::string &&key)
+{
+    constexpr std::size_t minHashedMembers = 8;
     std::vector<ConfigValue> &members = m_object.children;
-    if (members.size() * 2 >= m_slots.size()) {
-        m_slots.assign(std::max<std::size_t>(16, members.size() * 4), 0);
+    if (members.size() >= minHashedMembers && members.size() * 2 >= m_slots.size()) {
+        m_slots.assign(members.size() * 4, 0);
         for (std::uint32_t place = 1; place <= members.size(); ++place)
             m_slots[slotOf(members[place - 1].key)] = place;
     }
-    std::uint32_t &place = m_slots[slotOf(key)];
-    if (place == 0) {
-        members.emplace_back();
-        place = static_cast<std::uint32_t>(members.size());
+    if (!m_slots.empty()) {
+        std::uint32_t &place = m_slots[slotOf(key)];
+        if (place != 0)
+            return {&members[place - 1], false};
+        place = static_cast<std::uint32_t>(members.size() + 1);
+    } else if (const auto member = std::ranges::find(members, key, &ConfigValue::key); member != members.end()) {
+        return {&*member, false};
     }
-    value.key = std::move(key);
-    members[place - 1] = std::move(value);
+    members.emplace_back().key = std::move(key);
+    return {&members.back(), true};
 }
 
 ConfigValue jsonBoolean(bool isTrue)

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace nesoi
@@ -58,9 +59,12 @@ template <typename Integer>
 class ObjectBuilder
 {
 public:
-    [[nodiscard]] bool contains(std::string_view key) const { return !m_slots.empty() && m_slots[slotOf(key)] != 0; }
+    void reserve(std::size_t members) { m_object.children.reserve(members); }
+    [[nodiscard]] bool contains(std::string_view key) const;
     /// Replaces a member in its place, or appends it.
     void set(std::string key, ConfigValue value);
+    /// Returns the member with this key, and whether it is a new one, which is null. Its key must not be changed.
+    std::pair<ConfigValue *, bool> findOrAdd(std::string &&key);
     [[nodiscard]] ConfigValue finish() && { return std::move(m_object); }
 
 private:
@@ -68,6 +72,7 @@ private:
 
     ConfigValue m_object{ConfigValue::Type::Object};
     /// A hash table of the members' places, counted from 1; 0: free. It has no copy of the keys, and is half empty.
+    /// Small objects have none.
     std::vector<std::uint32_t> m_slots;
 };
 
