@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Compares one node with HTTPS and tokens with one Consul server with HTTPS and ACLs."""
+"""Compares one node with HTTPS, tokens and an audit log with one Consul server with HTTPS and ACLs."""
 
 import json
 import shutil
@@ -111,9 +111,9 @@ def compare_watchers(servers: list[Contender], count: int) -> bool:
             use_limited_token(server)
             costs.append(measure_watchers(server, count))
     (memory, seconds), (their_memory, their_seconds) = costs
-    show("processor time for a new connection", [f"{seconds * 1e3:.2f} ms", "", f"{their_seconds * 1e3:.2f} ms"],
+    show("processor time for a new connection", [f"{seconds * 1e3:.2f} ms", f"{their_seconds * 1e3:.2f} ms"],
          seconds / their_seconds)
-    return show("memory for each watcher", [f"{memory / 1e3:.1f} kB", "", f"{their_memory / 1e3:.1f} kB"],
+    return show("memory for each watcher", [f"{memory / 1e3:.1f} kB", f"{their_memory / 1e3:.1f} kB"],
                 memory / their_memory, f"≤ {MAX_MEMORY_RATIO}", memory / their_memory <= MAX_MEMORY_RATIO)
 
 
@@ -124,9 +124,8 @@ def run(nesoid: str, work: Path, is_quick: bool) -> bool:
     facts = machine.describe({"nesoid": nesoid, "consul": consul}, SOURCE, work)
     facts["Others' work on the cores"] = f"{machine.busy_share():.0%}"
     print("".join(f"- {name}: {fact}\n" for name, fact in facts.items()))
-    print("| | nesoid | with an audit log | Consul | Ratio | Must |\n|---|---:|---:|---:|---:|---|", flush=True)
-    servers: list[Contender] = [NesoidWithTls(nesoid, work / "nesoid"), AuditedNesoid(nesoid, work / "audited"),
-                                ConsulWithTls(consul, work / "consul")]
+    print("| | nesoid | Consul | Ratio | Must |\n|---|---:|---:|---:|---|", flush=True)
+    servers: list[Contender] = [AuditedNesoid(nesoid, work / "nesoid"), ConsulWithTls(consul, work / "consul")]
     with ExitStack() as stack:
         for server in servers:
             stack.enter_context(server)
@@ -136,7 +135,7 @@ def run(nesoid: str, work: Path, is_quick: bool) -> bool:
             server.pause()
         results = [compare_rates(servers, load, state, 1 if is_quick else 5)
                    for load in MIN_RATIOS for state in ("idle", "busy")]
-    servers = [NesoidWithTls(nesoid, work / "watched-nesoid"), ConsulWithTls(consul, work / "watched-consul")]
+    servers = [AuditedNesoid(nesoid, work / "watched-nesoid"), ConsulWithTls(consul, work / "watched-consul")]
     return compare_watchers(servers, WATCHERS // 5 if is_quick else WATCHERS) and all(results)
 
 
