@@ -134,12 +134,15 @@ std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &lab
     Records records;
     for (const Type type : {Type::A, Type::Aaaa})
         pick(machines, key, type, lookup, records);
+    Records alias;
+    if (records.empty() && machines.count(key, Type::Cname) == 1)
+        pick(machines, key, Type::Cname, lookup, alias);
     if (labels.size() >= 3 && isProtocolLabel(labels[1])) {
         const auto [ports, portKey] = chooseSets(match(labels.mid(2)).service, choice, labels[0] + labels[1], lookup);
         pick(ports, portKey, Type::Srv, lookup, records);
     }
-    if (records.empty() && machines.count(key, Type::Cname) == 1)
-        pick(machines, key, Type::Cname, lookup, records);
+    if (records.empty())
+        records = std::move(alias);
     const bool exists = !records.empty() || !service.isEmpty() || hasNamesBelow
         || (isProtocolLabel(labels[0]) && !match(labels.mid(1)).service.isEmpty());
     return exists ? std::optional(std::move(records)) : std::nullopt;
@@ -147,11 +150,12 @@ std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &lab
 
 /// Returns where the records for a key of ownRecordsOf() are, and their key there. The result is the same for all
 /// types. Otherwise a client would get the IPv6 addresses of other sites if its own site has only IPv4.
+/// The next call may change the sets.
 std::pair<const DnsRecordSets &, QByteArray> DnsNames::chooseSets(const QByteArray &service, const Choice &choice,
                                                                   const QByteArray &key, Lookup &lookup)
 {
     if (!choice.preferredLabel.isEmpty()) {
-        const DnsRecordSets &sets = recordsOf(service, View::Labels, lookup);
+        const DnsRecordSets &sets = recordsWithLabel(service, choice.preferredLabel, lookup);
         const QByteArray labelledKey = keyWithLabel(choice.preferredLabel, key);
         for (const Type type : {Type::A, Type::Aaaa, Type::Cname, Type::Srv}) {
             if (sets.count(labelledKey, type) > 0)
@@ -243,13 +247,36 @@ const DnsRecordSets &DnsNames::recordsOf(const QByteArray &name, View view, Look
         DnsRecordSets::Contribution records;
         if (update.record && update.state.isAlive && !update.state.hasMaintenance)
             records = view == View::Consul ? consulRecordsOf(*update.record)
-                : view == View::Labels     ? labelledRecordsOf(*update.record)
+                : view == View::Labels     ? labelledRecordsOf(*update.record, service.labels)
                                            : ownRecordsOf(*update.record);
         service.records.put(update.host, records, m_random);
     };
     if (!service.follower.advance(hostsAtOnce, apply))
         lookup.isUnfinished = true;
     return service.records;
+}
+
+/// Returns sets that include the records of a label, and are valid until the next call. Only common labels that clients
+/// ask for are kept, because the records of all labels would need many times the memory of the hosts.
+const DnsRecordSets &DnsNames::recordsWithLabel(const QByteArray &name, const QByteArray &label, Lookup &lookup)
+{
+    constexpr qsizetype maxHostsOfRareLabel = 8;
+    if (std::optional<RecordQueue> hosts = m_index.fewWithLabel(name, label, maxHostsOfRareLabel)) {
+        m_rareLabel = {};
+        while (!hosts->isEmpty()) {
+            const RecordPointer host = hosts->takeFirst();
+            m_rareLabel.put(host->name().toByteArray(), labelledRecordsOf(*host, {label}), m_random);
+        }
+        return m_rareLabel;
+    }
+    const std::pair key(name, View::Labels);
+    const auto found = m_services.find(key);
+    if (auto labels = found == m_services.end() ? QSet<QByteArray>() : found->second.labels; !labels.contains(label)) {
+        labels.insert(label);
+        m_services.erase(key);
+        m_services.emplace(key, Service{.follower = HostFollower(m_store, m_index, name), .labels = labels});
+    }
+    return recordsOf(name, View::Labels, lookup);
 }
 
 /// The key of a machine is empty. That of a port is "_ENDPOINT_PROTOCOL".
@@ -275,14 +302,16 @@ DnsRecordSets::Contribution DnsNames::ownRecordsOf(const Record &host) const
     return records;
 }
 
-/// Returns ownRecordsOf() once for each label of the host.
-DnsRecordSets::Contribution DnsNames::labelledRecordsOf(const Record &host) const
+/// Returns ownRecordsOf() once for each of these labels that the host has.
+DnsRecordSets::Contribution DnsNames::labelledRecordsOf(const Record &host, const QSet<QByteArray> &labels) const
 {
-    const DnsRecordSets::Contribution own = ownRecordsOf(host);
     DnsRecordSets::Contribution records;
-    for (const QByteArrayView label : preferableLabelsOf(host)) {
-        for (const auto &[key, record] : own)
-            records.emplace_back(keyWithLabel(label.toByteArray().toLower(), key), record);
+    for (const QByteArrayView spelling : preferableLabelsOf(host)) {
+        const QByteArray label = spelling.toByteArray().toLower();
+        if (!labels.contains(label))
+            continue;
+        for (const auto &[key, record] : ownRecordsOf(host))
+            records.emplace_back(keyWithLabel(label, key), record);
     }
     return records;
 }

@@ -12,6 +12,7 @@
 #include <QByteArray>
 #include <QByteArrayList>
 #include <QHostAddress>
+#include <QSet>
 
 #include <map>
 #include <optional>
@@ -83,6 +84,7 @@ private:
         HostFollower follower;
         DnsRecordSets records{};
         QByteArray master{}; ///< With View::Master: the name and the version of the host that `records` has.
+        QSet<QByteArray> labels{}; ///< With View::Labels: those that `records` has, in lower case.
         bool isUsed = true;
     };
 
@@ -96,8 +98,11 @@ private:
     [[nodiscard]] ServiceNames::Match match(const QByteArrayList &labels) const;
     void pick(const DnsRecordSets &sets, const QByteArray &key, dns::Type type, const Lookup &lookup, Records &records);
     [[nodiscard]] const DnsRecordSets &recordsOf(const QByteArray &name, View view, Lookup &lookup);
+    [[nodiscard]] const DnsRecordSets &recordsWithLabel(const QByteArray &name, const QByteArray &label,
+                                                        Lookup &lookup);
     [[nodiscard]] DnsRecordSets::Contribution ownRecordsOf(const Record &host) const;
-    [[nodiscard]] DnsRecordSets::Contribution labelledRecordsOf(const Record &host) const;
+    [[nodiscard]] DnsRecordSets::Contribution labelledRecordsOf(const Record &host,
+                                                                const QSet<QByteArray> &labels) const;
     [[nodiscard]] DnsRecordSets::Contribution consulRecordsOf(const Record &host) const;
     [[nodiscard]] DnsRecord portRecord(const ServiceEndpoint &endpoint, const DnsRecord &machine) const;
 
@@ -110,6 +115,7 @@ private:
     const QByteArray m_server; ///< ns.DOMAIN
     const DnsRecord m_soa;
     std::map<std::pair<QByteArray, View>, Service> m_services;
+    DnsRecordSets m_rareLabel; ///< The last result of recordsWithLabel() for a label that few hosts have.
     std::minstd_rand m_random;
 };
 

@@ -66,7 +66,7 @@ void DnsRecordSets::remove(const SetKey &key, const QByteArray &data)
     set.places[set.data.back()].index = index;
     set.data[index].swap(set.data.back());
     set.data.pop_back();
-    set.places.remove(data);
+    set.places.erase(data);
     if (set.data.empty())
         m_sets.remove(key);
 }

@@ -9,6 +9,7 @@
 #include <QHash>
 
 #include <random>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -41,7 +42,7 @@ private:
         };
 
         std::vector<QByteArray> data; ///< DnsRecord::data, in random order.
-        QHash<QByteArray, Place> places;
+        std::unordered_map<QByteArray, Place> places; ///< A QHash needs almost 2 KiB even for one record.
     };
 
     void add(const SetKey &key, const QByteArray &data, std::minstd_rand &random);

@@ -106,6 +106,14 @@ struct ServiceIndex::Service {
         std::array<TagDigits, 2> tags{}; ///< After this change, by Scope.
     };
 
+    /// Keeps the spellings of a label together. The one in upper case comes first.
+    struct LabelOrder {
+        bool operator()(const QByteArray &one, const QByteArray &other) const
+        {
+            const int order = one.compare(other, Qt::CaseInsensitive);
+            return order == 0 ? one < other : order < 0;
+        }
+    };
     struct Label {
         SortedRecords<indexedNameOf> hosts;
         CollectionHash hash;
@@ -158,7 +166,7 @@ struct ServiceIndex::Service {
             return;
         hashes[size_t(Scope::InService)].remove(host.name(), host);
         for (const QByteArrayView name : preferableLabelsOf(host)) {
-            const auto label = labels.find(name);
+            const auto label = labels.find(name.toByteArray());
             label->second.hosts.erase(host.name());
             label->second.hash.remove(host.name(), host);
             if (label->second.hosts.isEmpty())
@@ -224,7 +232,7 @@ struct ServiceIndex::Service {
     std::array<SortedRecords<indexedNameOf>, 3> hosts; ///< By State.
     qsizetype held = 0; ///< The stand-ins in hosts[InService].
     std::array<CollectionHash, 2> hashes; ///< By Scope.
-    std::map<QByteArray, Label, std::less<>> labels; ///< The hosts in service by their labels. None is empty.
+    std::map<QByteArray, Label, LabelOrder> labels; ///< The hosts in service by their labels. None is empty.
     Names claimants; ///< The hosts with `"master": true`.
     Names masters; ///< The hosts in service with this ElectionRole.
     Names candidates; ///< The same.
@@ -352,7 +360,7 @@ ServiceIndex::LabelledHosts ServiceIndex::withLabel(QByteArrayView service, QByt
 {
     const std::lock_guard lock(m_mutex);
     const Service &found = find(service);
-    const auto place = found.labels.find(label);
+    const auto place = found.labels.find(label.toByteArray());
     if (place == found.labels.end())
         return {};
     LabelledHosts labelled{.summary = {found.stamp(), found.refreshes, place->second.hash.entityTag()},
@@ -361,6 +369,23 @@ ServiceIndex::LabelledHosts ServiceIndex::withLabel(QByteArrayView service, QByt
                            .latest = found.latest};
     place->second.hosts.appendTo(labelled.hosts);
     return labelled;
+}
+
+std::optional<RecordQueue> ServiceIndex::fewWithLabel(QByteArrayView service, const QByteArray &label,
+                                                      qsizetype max) const
+{
+    RecordQueue hosts;
+    qsizetype count = 0;
+    const std::lock_guard lock(m_mutex);
+    const auto &labels = find(service).labels;
+    const auto end = labels.upper_bound(label.toLower());
+    for (auto spelling = labels.lower_bound(label.toUpper()); spelling != end; ++spelling) {
+        count += spelling->second.hosts.size();
+        if (count > max)
+            return std::nullopt;
+        spelling->second.hosts.appendTo(hosts);
+    }
+    return hosts;
 }
 
 RecordPointer ServiceIndex::masterOf(QByteArrayView service, Scope scope) const

@@ -116,6 +116,10 @@ public:
     /// Returns the hosts in service, ordered by name, without a look at each of them.
     [[nodiscard]] std::pair<RecordQueue, Summary> inService(QByteArrayView service) const;
     [[nodiscard]] LabelledHosts withLabel(QByteArrayView service, QByteArrayView label) const;
+    /// Returns the same hosts for all spellings of a label in upper and lower case, or nothing if they are more than
+    /// max.
+    [[nodiscard]] std::optional<RecordQueue> fewWithLabel(QByteArrayView service, const QByteArray &label,
+                                                          qsizetype max) const;
     /// Returns the masterAmong() the hosts in a scope, or null.
     [[nodiscard]] RecordPointer masterOf(QByteArrayView service, Scope scope) const;
     /// Returns whether several hosts have `"master": true`. Only then can a refresh make another one the master.

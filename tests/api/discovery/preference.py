@@ -89,6 +89,24 @@ class Preference(PolicyTest):
         self.add("c", "us")
         self.await_each_view("bcd")
 
+    @needs("dig")
+    def test_dns_follows_sites_of_any_size_in_any_spelling(self):
+        def assert_site(label, names):
+            self.assertCountEqual(self.dig(f"api.{label}.prefer").split(), [f"127.0.0.{ord(name)}" for name in names])
+
+        self.add("e", "EU", "Eu")
+        assert_site("eU", "abe")
+        self.add("fghijkl", "Eu")
+        assert_site("eu", "abefghijkl")
+        self.add("mnopqrstu", "us")
+        assert_site("us", "cdmnopqrstu")
+        assert_site("eu", "abefghijkl")
+        self.add("efghijkl", "US")
+        assert_site("eu", "ab")
+        assert_site("us", "cdefghijklmnopqrstu")
+        self.add("mnopqrstu", "eu")
+        assert_site("eu", "abmnopqrstu")
+
     def test_a_long_poll_ends_only_if_its_list_changes(self):
         def poll(target, change, known=None):
             known = known or self.ask("admin", 200, "GET", target)
