@@ -115,17 +115,20 @@ NodeId randomNodeId()
 }
 
 /// Passes the records of the file to another thread, in their order. That thread takes them in blocks, until an empty
-/// one.
+/// one. Only a few small blocks wait, because the history may be larger than the free memory.
 class SqliteLog::LoadedRecords
 {
 public:
     static constexpr size_t blockSize = 1024;
+    static constexpr qint64 maxBlockBytes = 1 << 20;
+    static constexpr size_t maxBlocks = 8;
     using Block = std::vector<RecordPointer>;
 
     void put(Block &&block)
     {
         {
-            const std::lock_guard lock(m_mutex);
+            std::unique_lock lock(m_mutex);
+            m_taken.wait(lock, [this] { return m_blocks.size() < maxBlocks; });
             m_blocks.push_back(std::move(block));
         }
         m_added.notify_one();
@@ -136,12 +139,14 @@ public:
         m_added.wait(lock, [this] { return !m_blocks.empty(); });
         Block block = std::move(m_blocks.front());
         m_blocks.pop_front();
+        m_taken.notify_one();
         return block;
     }
 
 private:
     std::mutex m_mutex;
     std::condition_variable m_added;
+    std::condition_variable m_taken;
     std::deque<Block> m_blocks;
 };
 
@@ -277,7 +282,8 @@ std::optional<StorageError> SqliteLog::read(const Settings &settings, const Load
         return refusal;
     auto damage = std::async(std::launch::async, [&] { return checkStructure(m_file, settings.vfs); });
     LoadedRecords records;
-    auto loading = std::async(std::launch::async, [&] {
+    // If an exception ended only this thread, put() would wait forever.
+    auto loading = std::async(std::launch::async, [&]() noexcept {
         for (auto block = records.take(); !block.empty(); block = records.take()) {
             for (const RecordPointer &record : block) {
                 noteChange(record, loader(record));
@@ -310,11 +316,13 @@ std::optional<StorageError> SqliteLog::readMeta(const Settings &settings)
 std::optional<StorageError> SqliteLog::readRows(LoadedRecords &records)
 {
     LoadedRecords::Block block;
+    qint64 bytes = 0;
     m_lastSequence = m_meta.lastSequence;
     const std::optional<QString> damage = schema::checkLog(*m_database, m_version, m_meta, [&](RecordPointer &&record) {
         m_lastSequence = std::max(m_lastSequence, qint64(record->sequence));
+        bytes = (block.empty() ? 0 : bytes) + rowBytes(*record);
         block.push_back(std::move(record));
-        if (block.size() == LoadedRecords::blockSize)
+        if (block.size() == LoadedRecords::blockSize || bytes >= LoadedRecords::maxBlockBytes)
             records.put(std::exchange(block, {}));
     });
     if (!damage || !damage->isEmpty())
