@@ -212,3 +212,14 @@ class Reserve(LimitTest):
         self.assertEqual(self.usage("small"), (0, 0))
         self.assertAlmostEqual(self.usage("admin")[0] + self.usage("(others)")[0],
                                self.metrics()["nesoi_store_used_ratio"] * (1 << 20), delta=0.1)
+
+
+@needs("long")
+class DataFile(LimitTest):
+    def test_only_tombstones_let_it_grow_once_the_history_is_full(self) -> None:
+        history, hosts = 100_000, 500
+        self.node = self.start_node("--history-size", history)
+        for number in range(hosts):
+            self.register(201, None, f"/srv/shop/h{number}", number * 37 % 8000, ttl=600, reap=600)
+            self.send(204, self.node, "DELETE", f"/srv/shop/h{number}")
+        self.assertLess(self.node.data_file.stat().st_size, 2 * (2 * history + 120 * hosts))
