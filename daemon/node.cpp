@@ -28,6 +28,7 @@
 #include "live/liveness.h"
 #include "live/recoverytimer.h"
 #include "live/serviceindex.h"
+#include "memorywatch.h"
 #include "rest/access/auditlog.h"
 #include "rest/access/jwtverifier.h"
 #include "rest/access/tokenindex.h"
@@ -100,13 +101,6 @@ int affordableHookConnections(const Options &options, int httpClients)
     const int clients = httpClients + (options.dnsPort > 0 ? affordableDnsConnections() : 0);
     const qint64 left = maxOpenFiles() - clients - reservedDescriptors() - 100;
     return static_cast<int>(std::clamp<qint64>(left / 3, 3, HookSender::Settings().maxConnections));
-}
-
-/// Returns the memory of the machine or of this process's control group.
-qint64 usableMemory()
-{
-    const qint64 memory = qint64(sysconf(_SC_PHYS_PAGES)) * sysconf(_SC_PAGESIZE);
-    return std::min(memory, CgroupLimits::read().memoryBytes.value_or(memory));
 }
 
 /// Returns the number of processors that this process may use. Qt knows its cpuset, but not its quota.
@@ -259,6 +253,7 @@ struct DataParts {
 
     ClusterClock clock;
     Store store;
+    MemoryWatch memory{store};
     ChangeCounter changes{store}; // Compat(preview): For `behind` and its metrics.
     std::unique_ptr<TokenIndex> tokens;
     std::unique_ptr<JwtVerifier> jwts; ///< Null in open mode.
@@ -267,13 +262,14 @@ struct DataParts {
 
 std::optional<QString> DataParts::open(const Options &options, const ClusterKeys &keys)
 {
-    auto opened
-        = Writer::open({.file = options.dataFile,
-                        .historyBytes = options.historyBytes,
-                        .hasClusterKey = !keys.isEmpty(),
-                        .mayLoseKey = options.isOpen,
-                        .joinsCluster = !options.seeds.isEmpty() || options.beginAlone == BeginAlone::Never},
-                       {.maxStorage = options.maxStorage > 0 ? options.maxStorage : usableMemory() / 2}, store, clock);
+    auto opened = Writer::open({.file = options.dataFile,
+                                .historyBytes = options.historyBytes,
+                                .hasClusterKey = !keys.isEmpty(),
+                                .mayLoseKey = options.isOpen,
+                                .joinsCluster = !options.seeds.isEmpty() || options.beginAlone == BeginAlone::Never},
+                               {.maxStorage = options.maxStorage > 0 ? options.maxStorage : usableMemory() / 2,
+                                .measureMemory = [this] { return memory.measure(); }},
+                               store, clock);
     if (!opened)
         return opened.error().sentence;
     writer = *std::move(opened);

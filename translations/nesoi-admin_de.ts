@@ -6959,6 +6959,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Das letzte Backup ist fehlgeschlagen oder zu alt.</translation>
     </message>
     <message>
+        <source>The node uses more than 60 % of its memory.</source>
+        <translation>Der Knoten belegt mehr als 60 % seines Arbeitsspeichers.</translation>
+    </message>
+    <message>
         <source>The data uses more than 80 % of --max-storage.</source>
         <translation>Die Daten belegen mehr als 80 % von --max-storage.</translation>
     </message>

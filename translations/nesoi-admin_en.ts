@@ -6959,6 +6959,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>The last backup has failed or is too old.</translation>
     </message>
     <message>
+        <source>The node uses more than 60 % of its memory.</source>
+        <translation>The node uses more than 60 % of its memory.</translation>
+    </message>
+    <message>
         <source>The data uses more than 80 % of --max-storage.</source>
         <translation>The data uses more than 80 % of --max-storage.</translation>
     </message>

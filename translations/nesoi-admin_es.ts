@@ -6959,6 +6959,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>La última copia de seguridad falló o es demasiado antigua.</translation>
     </message>
     <message>
+        <source>The node uses more than 60 % of its memory.</source>
+        <translation>El nodo usa más del 60 % de su memoria.</translation>
+    </message>
+    <message>
         <source>The data uses more than 80 % of --max-storage.</source>
         <translation>Los datos ocupan más del 80 % de --max-storage.</translation>
     </message>

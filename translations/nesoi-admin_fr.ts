@@ -6959,6 +6959,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>La dernière sauvegarde a échoué ou est trop ancienne.</translation>
     </message>
     <message>
+        <source>The node uses more than 60 % of its memory.</source>
+        <translation>Le nœud utilise plus de 60 % de sa mémoire.</translation>
+    </message>
+    <message>
         <source>The data uses more than 80 % of --max-storage.</source>
         <translation>Les données occupent plus de 80 % de --max-storage.</translation>
     </message>

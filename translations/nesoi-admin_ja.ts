@@ -6863,6 +6863,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>最後のバックアップが失敗したか、古すぎます。</translation>
     </message>
     <message>
+        <source>The node uses more than 60 % of its memory.</source>
+        <translation>ノードのメモリ使用量が 60 % を超えています。</translation>
+    </message>
+    <message>
         <source>The data uses more than 80 % of --max-storage.</source>
         <translation>データが --max-storage の 80 % を超えています。</translation>
     </message>

@@ -6959,6 +6959,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Den senaste säkerhetskopian misslyckades eller är för gammal.</translation>
     </message>
     <message>
+        <source>The node uses more than 60 % of its memory.</source>
+        <translation>Noden använder mer än 60 % av sitt minne.</translation>
+    </message>
+    <message>
         <source>The data uses more than 80 % of --max-storage.</source>
         <translation>Data upptar mer än 80 % av --max-storage.</translation>
     </message>

@@ -6863,6 +6863,10 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>最近一次备份失败或已过旧。</translation>
     </message>
     <message>
+        <source>The node uses more than 60 % of its memory.</source>
+        <translation>节点的内存使用量已超过 60 %。</translation>
+    </message>
+    <message>
         <source>The data uses more than 80 % of --max-storage.</source>
         <translation>数据已超过 --max-storage 的 80 %。</translation>
     </message>

@@ -284,6 +284,8 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
         return {{tr("The node's disk is slow."), tr("Check the disk and what else uses it.")}};
     if (entry.type == StatusType::BackupOld)
         return {{tr("The last backup has failed or is too old."), checkDisk}};
+    if (entry.type == StatusType::NodeStorageFull && entry.details.contains(u"memory"))
+        return {{tr("The node uses more than 60 % of its memory."), tr("Delete data, or raise the limit.")}};
     if (entry.type == StatusType::NodeStorageFull)
         return {{tr("The data uses more than 80 % of --max-storage."), tr("Delete data, or raise the limit.")}};
     if (entry.type == StatusType::NodeClockWrong)

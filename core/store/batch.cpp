@@ -86,11 +86,15 @@ std::vector<PreviousSecret> passOnSecrets(WriteRequest &request, const Record &t
                                                                 : std::vector<PreviousSecret>();
 }
 
-/// Returns whether a write may be that of an instance which has been restarted.
-bool registersAgain(const Document &document, const RecordPointer &current)
+WritePurpose purposeOfWrite(const Document &document, const RecordPointer &current)
 {
     constexpr qsizetype maxHostSize = 8192;
-    return current && document.path.kind() == ResourceKind::Host && document.text.size() <= maxHostSize;
+    const ResourceKind kind = document.path.kind();
+    if (current && kind == ResourceKind::Host && document.text.size() <= maxHostSize)
+        return WritePurpose::ReturningInstance;
+    const bool isState = kind == ResourceKind::Maintenance
+        || (!document.path.traits().isListed && kind != ResourceKind::SecretVersion);
+    return current || isState ? WritePurpose::Change : WritePurpose::NewResource;
 }
 
 /// Appends a field of the replaced record, unless the new fields have their own.
@@ -175,7 +179,7 @@ std::vector<RecordPointer> recordsOf(const WriteOutcome &outcome)
 
 Batch::Batch(const Context &context)
     : m_context(context)
-    , m_limits(context.store, context.maxStorage, !context.acceptsTokens)
+    , m_limits(context.store, context.maxStorage, context.memory, !context.acceptsTokens)
     , m_promised(context.owed)
 {
     for (const RecordPointer &record : m_promised)
@@ -348,10 +352,8 @@ Result<QByteArray, Problem> Batch::fitIntoLimits(const WriteRequest &request, co
         return document.path.kind() == ResourceKind::Application ? request.fields : keepOwner(request.fields);
 
     const StorageGrowth growth = growthWith(request.fields);
-    if (growth.total <= 0 && growth.own <= 0)
-        return request.fields;
     if (!request.isDeletion() && !repeatsHost(request, current)) {
-        if (auto problem = m_limits.check(request.client, growth, registersAgain(document, current)))
+        if (auto problem = m_limits.check(request.client, growth, purposeOfWrite(document, current)))
             return *std::move(problem);
         return request.fields;
     }

@@ -57,6 +57,7 @@ public:
         qint64 now; ///< The cluster's time, in microseconds since 1970.
         NodeId author; ///< Of clients' writes.
         qint64 maxStorage; ///< See StorageLimits.
+        MemoryUse memory{};
         bool acceptsTokens = false; ///< The node has a cluster key.
         bool isDiskFailing = false;
         std::vector<RecordPointer> owed{}; ///< promised() of the previous batch if it has failed. They are added first.
@@ -97,7 +98,7 @@ public:
     [[nodiscard]] size_t refused() const { return m_refused; }
     [[nodiscard]] size_t merged() const { return m_merged; } ///< Records of other nodes that were newer.
     [[nodiscard]] quint64 stale() const { return m_stale; } ///< Records of other nodes that were not newer.
-    [[nodiscard]] bool hasFoundStorageFull() const { return m_limits.wasFull(); }
+    [[nodiscard]] StorageLimits::Shortage shortage() const { return m_limits.shortage(); }
 
     /// The records to write, in order; not shared with any other thread yet.
     [[nodiscard]] const std::vector<Record *> &records() const { return m_records; }

@@ -15,6 +15,14 @@ namespace nesoi
 namespace
 {
 
+// Values of MemoryUse::ratio(). The rest of the memory is for reads, heartbeats and the writes of other nodes.
+constexpr double highMemory = 0.6;
+constexpr double fullMemory = 0.7;
+constexpr double maxMemoryForGrowth = 0.8;
+constexpr double maxMemoryForNewResources = 0.84;
+constexpr double maxMemoryForInstances = 0.87;
+constexpr double maxMemoryForSmallWrites = 0.9;
+
 QByteArray describeUsage(const Account &account)
 {
     const QByteArray usage = jsonString(account.name) + " uses " + QByteArray::number(account.bytes) + " bytes";
@@ -34,8 +42,14 @@ Problem quotaExceeded(const Account &account, qint64 growth)
             .subtype = "quota"};
 }
 
-Problem storageFull(const QByteArray &usage)
+Problem storageFull(StorageLimits::Shortage shortage, const QByteArray &usage)
 {
+    if (shortage == StorageLimits::Shortage::Memory)
+        return {.status = 507,
+                .type = "storage-full",
+                .detail = "The node has too little memory for more data: " + usage
+                    + ". Give every node more memory, or shorten or delete live resources.",
+                .subtype = "memory"};
     return {507, "storage-full",
             "The stored data has reached --max-storage: " + usage
                 + ". Raise the limit on every node, or shorten or delete live resources. What deleted resources use is "
@@ -52,6 +66,19 @@ void StorageGrowth::add(QByteArrayView client, qint64 size, const RecordPointer 
     own += hasSameWriter || (replaced && ownerOf(*replaced) == tokenNameOf(client)) ? size - freed : size;
 }
 
+void MemoryUse::update(qint64 nowUsed, qint64 nowLimit, qint64 stored)
+{
+    used = nowUsed;
+    limit = nowLimit;
+    if (!storedWithRoom || ratio() < fullMemory)
+        storedWithRoom = stored;
+}
+
+bool MemoryUse::isHigh() const
+{
+    return ratio() > highMemory;
+}
+
 QByteArray describeLargestAccounts(const Store &store)
 {
     constexpr qsizetype maxNamed = 3;
@@ -65,9 +92,10 @@ QByteArray describeLargestAccounts(const Store &store)
     return usages.isEmpty() ? QByteArray("nothing is stored yet") : usages.join(", ");
 }
 
-StorageLimits::StorageLimits(const Store &store, qint64 maxStorage, bool isOpen)
+StorageLimits::StorageLimits(const Store &store, qint64 maxStorage, const MemoryUse &memory, bool isOpen)
     : m_store(store)
     , m_maxStorage(maxStorage)
+    , m_memory(memory)
     , m_isOpen(isOpen)
 {
 }
@@ -92,7 +120,7 @@ bool StorageLimits::fitsQuota(QByteArrayView client, const StorageGrowth &growth
     return account.quota() == 0 || account.bytes + growth.own <= account.quota();
 }
 
-bool StorageLimits::fitsStorage(QByteArrayView client, const StorageGrowth &growth, bool registersAgain) const
+bool StorageLimits::fitsStorage(QByteArrayView client, const StorageGrowth &growth, WritePurpose purpose) const
 {
     const qint64 excess = growth.total <= 0 ? 0 : m_store.size().stored + m_growth + growth.total - m_maxStorage;
     if (excess <= 0)
@@ -101,22 +129,44 @@ bool StorageLimits::fitsStorage(QByteArrayView client, const StorageGrowth &grow
     const Account account = accountOf(client);
     const qint64 left = reserve - excess;
     // Whatever they use, instances may fill half of the reserve, and administrators three quarters.
-    return left >= account.bytes + growth.own || (registersAgain && left >= reserve / 2)
+    return left >= account.bytes + growth.own || (purpose == WritePurpose::ReturningInstance && left >= reserve / 2)
         || (account.isOfAdministrator() && left >= reserve / 4);
 }
 
-std::optional<Problem> StorageLimits::check(QByteArrayView client, const StorageGrowth &growth, bool registersAgain)
+bool StorageLimits::fitsMemory(QByteArrayView client, const StorageGrowth &growth, WritePurpose purpose) const
+{
+    const qint64 added = m_growth + growth.total;
+    const double ratio = m_memory.ratio(added);
+    if (ratio < fullMemory)
+        return true;
+    // This much data is harmless even if it needs fifteen times its size.
+    const qint64 little = m_memory.limit / 512;
+    const qint64 excess = m_store.size().stored + added - m_memory.storedWithRoom.value_or(0);
+    // A change may be a rollback, which must still fit if reads have taken more memory since it became full.
+    if (accountOf(client).bytes + growth.own <= little || (purpose == WritePurpose::Change && excess <= 8 * little))
+        return ratio < maxMemoryForSmallWrites;
+    // A write that adds no bytes can still need more memory, for example if it replaces a text with labels.
+    if (purpose == WritePurpose::ReturningInstance || growth.total <= 0)
+        return ratio < maxMemoryForInstances;
+    // The data may grow a little, so that a short peak of other work refuses nothing.
+    if (excess <= little)
+        return ratio < maxMemoryForNewResources;
+    return purpose == WritePurpose::Change && ratio < maxMemoryForGrowth;
+}
+
+std::optional<Problem> StorageLimits::check(QByteArrayView client, const StorageGrowth &growth, WritePurpose purpose)
 {
     if (!fitsQuota(client, growth))
         return quotaExceeded(accountOf(client), growth.own);
-    if (fitsStorage(client, growth, registersAgain))
+    const bool hasStorage = fitsStorage(client, growth, purpose);
+    if (hasStorage && fitsMemory(client, growth, purpose))
         return std::nullopt;
-    m_wasFull = true;
+    m_shortage = hasStorage ? Shortage::Memory : Shortage::Storage;
     if (const Account account = accountOf(client); !m_isOpen && !account.isOfAdministrator())
-        return storageFull(describeUsage(account) + ", and the node's log shows who uses most");
+        return storageFull(m_shortage, describeUsage(account) + ", and the node's log shows who uses most");
     if (m_largestAccounts.isEmpty())
         m_largestAccounts = describeLargestAccounts(m_store);
-    return storageFull(m_largestAccounts);
+    return storageFull(m_shortage, m_largestAccounts);
 }
 
 Account StorageLimits::accountOf(QByteArrayView client) const

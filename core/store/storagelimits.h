@@ -10,6 +10,7 @@
 #include <QByteArrayView>
 
 #include <functional>
+#include <limits>
 #include <map>
 #include <optional>
 
@@ -25,10 +26,31 @@ struct StorageGrowth {
     void add(QByteArrayView client, qint64 size, const RecordPointer &replaced);
 };
 
+/// What a write is for. If the memory runs short, the earlier values are refused first.
+enum class WritePurpose : quint8 {
+    NewResource,
+    Change, ///< Of a resource that exists, perhaps as a tombstone. Also a part of a rollout, or the state of a host.
+    ReturningInstance, ///< It registers a host that the cluster knows, perhaps as a tombstone.
+};
+
+/// The real memory of a node, in bytes. With its indexes, a resource can need many times its storedSize().
+struct MemoryUse {
+    qint64 used = 0;
+    qint64 limit = std::numeric_limits<qint64>::max();
+    /// Store::Size::stored at the last time when the memory was not full. The data may always return to this size,
+    /// because the allocator keeps much of what deletions free, and so `used` does not show it.
+    std::optional<qint64> storedWithRoom{};
+
+    /// Takes over a measurement. stored: Store::Size::stored.
+    void update(qint64 nowUsed, qint64 nowLimit, qint64 stored);
+    [[nodiscard]] double ratio(qint64 growth = 0) const { return double(used + growth) / double(limit); }
+    [[nodiscard]] bool isHigh() const; ///< Whether the operator should be warned.
+};
+
 /// Returns a clause that names the accounts which use most of the storage.
 [[nodiscard]] QByteArray describeLargestAccounts(const Store &store);
 
-/// Decides whether writes fit into --max-storage with its reserve, and into the quotas of tokens
+/// Decides whether writes fit into --max-storage with its reserve, into the memory, and into the quotas of tokens
 /// (docs/reference/configuration.md#storage).
 ///
 /// The reserve is a tenth of --max-storage. A client may write into it if it then uses no more than is left of the
@@ -39,30 +61,33 @@ class StorageLimits
 {
 public:
     /// isOpen: the node has no cluster key, so each client may know who uses the storage.
-    StorageLimits(const Store &store, qint64 maxStorage, bool isOpen);
+    StorageLimits(const Store &store, qint64 maxStorage, const MemoryUse &memory, bool isOpen);
 
     /// Counts a record that is not in the Store yet. replaced: may be null.
     void count(const Record &record, const RecordPointer &replaced);
 
     [[nodiscard]] bool fitsQuota(QByteArrayView client, const StorageGrowth &growth) const;
-    /// registersAgain: the write is of an instance whose host the cluster knows, perhaps as a tombstone.
     [[nodiscard]] bool fitsStorage(QByteArrayView client, const StorageGrowth &growth,
-                                   bool registersAgain = false) const;
-    /// Returns the 507 Problem unless the growth fits both.
+                                   WritePurpose purpose = WritePurpose::NewResource) const;
+    /// Returns the 507 Problem unless the growth fits both, and the memory.
     [[nodiscard]] std::optional<Problem> check(QByteArrayView client, const StorageGrowth &growth,
-                                               bool registersAgain = false);
+                                               WritePurpose purpose);
 
-    [[nodiscard]] bool wasFull() const { return m_wasFull; } ///< Whether check() has refused for --max-storage.
+    enum class Shortage : quint8 { None, Storage, Memory };
+    /// Returns why check() has last refused a write, apart from quotas.
+    [[nodiscard]] Shortage shortage() const { return m_shortage; }
 
 private:
+    [[nodiscard]] bool fitsMemory(QByteArrayView client, const StorageGrowth &growth, WritePurpose purpose) const;
     [[nodiscard]] Account accountOf(QByteArrayView client) const;
 
     const Store &m_store;
     const qint64 m_maxStorage;
+    const MemoryUse m_memory;
     const bool m_isOpen;
     qint64 m_growth = 0;
     std::map<QByteArray, qint64, std::less<>> m_growthByOwner;
-    bool m_wasFull = false;
+    Shortage m_shortage = Shortage::None;
     QByteArray m_largestAccounts; ///< Kept, because it needs a look at all accounts.
 };
 

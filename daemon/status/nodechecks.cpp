@@ -128,8 +128,11 @@ std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &
     addIf(writer.storageError().has_value(), StatusType::NodeDiskFailing);
     addIf(writer.isDiskSlow(), StatusType::NodeDiskSlow);
     addIf(writer.diskFreeBytes() < writer.statistics().fileBytes + minSpareDiskBytes, StatusType::NodeDiskLow);
-    addIf(double(parts.store.size().stored) > maxStorageRatio * double(writer.maxStorage()),
+    const bool lacksMemory = writer.memory().isHigh();
+    addIf(lacksMemory || double(parts.store.size().stored) > maxStorageRatio * double(writer.maxStorage()),
           StatusType::NodeStorageFull);
+    if (lacksMemory)
+        entries.back().details[u"memory"] = true;
     addIf(parts.history.isDamaged(), StatusType::NodeFileDamaged);
     addIf(parts.secretKeys.lacksKeys(), StatusType::SecretsKeyMissing);
     addIf(parts.backups != nullptr && areBackupsLate(parts.backups->status(), uptimeMsOf(*self, now)),

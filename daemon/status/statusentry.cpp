@@ -228,6 +228,10 @@ StatusWording wordingOf(const StatusEntry &entry)
         traits.nextStep
             = "It has met no node since its upgrade: check the other nodes and the network. If they are all "
               "gone for good, an administrator must run nesoi voters unset --force on this node.";
+    if (entry.type == StatusType::NodeStorageFull && entry.details.contains(u"memory")) {
+        traits.summary = "The node {address} uses more than 60% of its memory, and refuses new data from 70% on.";
+        traits.nextStep = "Delete resources, or give all nodes more memory.";
+    }
     if (entry.details.contains(u"voter"))
         traits.nextStep = absentVoterAdvice;
     if (entry.type == StatusType::VoterAbsent && entry.details.contains(u"spare"))

@@ -109,7 +109,7 @@ struct Writer::Private {
     [[nodiscard]] bool commit(Batch &batch);
     void applyToStore(std::span<Record *const> records, std::span<const RecordPointer> derived);
     void count(const Batch &batch);
-    void warnOfFullStorage();
+    void warnOfShortage(StorageLimits::Shortage shortage);
     void publish(size_t answered, qint64 bytes = 0);
     void add(Merge &&merge);
     void add(DiskHealth::Operation operation, Done done = {});
@@ -397,6 +397,11 @@ qint64 Writer::maxStorage() const
     return d->settings.maxStorage;
 }
 
+MemoryUse Writer::memory() const
+{
+    return d->settings.measureMemory();
+}
+
 NodeId Writer::nodeId() const
 {
     const std::lock_guard lock(d->mutex);
@@ -531,8 +536,8 @@ std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requ
     }
     batch.addRevocations();
     const bool isOnDisk = commit(batch);
-    if (batch.hasFoundStorageFull())
-        warnOfFullStorage();
+    if (batch.shortage() != StorageLimits::Shortage::None)
+        warnOfShortage(batch.shortage());
     owed = isOnDisk ? std::vector<RecordPointer>() : batch.promised();
     publish(batch.requests(), bytes);
     for (const Merge &merge : merges) {
@@ -542,13 +547,15 @@ std::vector<WriteReply> Writer::Private::writeBatch(std::span<WriteRequest> requ
     return batch.takeReplies();
 }
 
-void Writer::Private::warnOfFullStorage()
+void Writer::Private::warnOfShortage(StorageLimits::Shortage shortage)
 {
     const auto now = SteadyClock::now();
     if (now < nextStorageWarning)
         return;
     nextStorageWarning = now + std::chrono::minutes(1);
-    qCWarning(lcStorage, "A write was refused, because the data has reached --max-storage: %s.",
+    qCWarning(lcStorage, "A write was refused, because %s: %s.",
+              shortage == StorageLimits::Shortage::Memory ? "the node has too little memory"
+                                                          : "the data has reached --max-storage",
               describeLargestAccounts(store).constData());
 }
 
@@ -559,6 +566,7 @@ Batch::Context Writer::Private::batchContext()
             .now = clusterClock.now(),
             .author = author,
             .maxStorage = settings.maxStorage,
+            .memory = settings.measureMemory(),
             .acceptsTokens = acceptsTokens,
             .isDiskFailing = disk.isFailing(),
             .owed = owed};

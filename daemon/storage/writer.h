@@ -59,6 +59,8 @@ public:
         qint64 maxQueuedBytes = 256 * 1024 * 1024; ///< The same for the bytes of their documents.
         /// Maximum size of the stored data. Clients' writes that would exceed it are refused (507).
         qint64 maxStorage = std::numeric_limits<qint64>::max();
+        /// Called for each batch, on any thread. Clients' writes are also refused if the memory runs short.
+        std::function<MemoryUse()> measureMemory = [] { return MemoryUse(); };
         RefreshBatcher::Settings refreshes{};
     };
 
@@ -135,6 +137,7 @@ public:
     // ---- What is known of it
 
     [[nodiscard]] qint64 maxStorage() const; ///< Settings::maxStorage.
+    [[nodiscard]] MemoryUse memory() const; ///< Settings::measureMemory.
     [[nodiscard]] NodeId nodeId() const; ///< The member id; may change: changeNodeId().
     [[nodiscard]] NodeId author() const; ///< Author of clients' writes. A new number at each start.
     [[nodiscard]] quint64 generation() const { return m_generation; }

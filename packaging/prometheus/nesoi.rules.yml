@@ -106,6 +106,14 @@ groups:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of --max-storage."
           description: See who uses it in nesoi_store_client_bytes. Delete resources, or raise the limit on all nodes.
 
+      - alert: NesoiMemoryAlmostFull
+        expr: nesoi_memory_used_ratio > 0.6
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory."
+          description: It refuses new data from 70% on. Delete resources, or give all nodes more memory.
+
       - alert: NesoiSecretsKeyMissing
         expr: nesoi_secret_versions_without_key > 0
         for: 5m

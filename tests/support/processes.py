@@ -74,10 +74,10 @@ class Node:
         return f"{'https' if self.certificate else 'http'}://127.0.0.1:{self.port}"
 
     def start(self, path: str = "/readyz", options: Sequence[str] = (),
-              environment: Mapping[str, str] | None = None) -> None:
-        """Waits until the node responds to this path with 200. The options and variables are for this start."""
+              environment: Mapping[str, str] | None = None, wrapper: Sequence[str] = ()) -> None:
+        """Waits until the node responds to this path with 200. The other arguments are for this start."""
         with self._log.open("ab") as log:
-            self._process = subprocess.Popen([*self._command, *options], stdout=log, stderr=log,
+            self._process = subprocess.Popen([*wrapper, *self._command, *options], stdout=log, stderr=log,
                                              env=clean_environment(environment))
         eventually(f"{self.url} is ready: {self._log.read_text()}", lambda: self._serves(path), LIMIT)
 

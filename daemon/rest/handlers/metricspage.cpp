@@ -293,6 +293,9 @@ void addProcess(const NodeContext &node, MetricsText &text)
     text.single("process_cpu_seconds_total", "counter", "User and system time.",
                 double(std::clock()) / double(CLOCKS_PER_SEC));
     text.single("process_resident_memory_bytes", "gauge", "Resident memory.", residentBytes());
+    text.single("nesoi_memory_used_ratio", "gauge",
+                "How much of its memory the node uses; from 0.7 on, it refuses new data.",
+                node.writer.memory().ratio());
     text.single("process_open_fds", "gauge", "Open file descriptors.", openDescriptors());
 }
 

@@ -47,8 +47,8 @@ Result<TransferReport, Problem> Pass::run(const NodeContext &node, const Origin 
         return *std::move(problem);
     if (auto problem = checking.finishSchemas())
         return *std::move(problem);
-    StorageLimits limits(node.store, node.writer.maxStorage(), node.tokens.isOpen());
-    if (auto problem = limits.check(origin.client, checking.m_growth)) {
+    StorageLimits limits(node.store, node.writer.maxStorage(), node.writer.memory(), node.tokens.isOpen());
+    if (auto problem = limits.check(origin.client, checking.m_growth, WritePurpose::NewResource)) {
         problem->detail.prepend("Nothing was changed, because the file does not fit. ");
         return *std::move(problem);
     }

@@ -1,0 +1,214 @@
+# SPDX-FileCopyrightText: 2026 The Nesoi authors
+# SPDX-License-Identifier: Apache-2.0
+
+"""Nodes refuse new data before they run out of memory, and continue their other work."""
+
+import itertools
+import json
+import re
+import resource
+import subprocess
+from collections.abc import Callable
+from pathlib import Path
+
+from support.needs import needs
+from support.patience import eventually
+from support.processes import MEMORY, Node, free_port
+from support.recipes import program
+from support.transfers import TransferTest, export_of
+
+MIB = 1 << 20
+DATA_LIMIT = ["prlimit", f"--data={512 * MIB}:"]
+Write = tuple[str, str, str | bytes]  # The method, the path and the body
+
+
+def host(name: str, **attributes: object) -> dict:
+    return {"name": name, "endpoints": {"http": "127.0.0.1:80"}} | attributes
+
+
+def labels(number: int) -> Write:
+    names = (f"h{number}-{i}" for i in range(100))
+    return "POST", "/import", export_of(
+        {f"/srv/flood/{name}": host(name, labels=[f"{name}-{i}" for i in range(32)]) for name in names})
+
+
+def hosts(number: int) -> Write:
+    return "POST", "/import", export_of({f"/srv/s{number}-{i}/h": host("h") for i in range(500)})
+
+
+def patches(number: int) -> Write:
+    patched = {f"web{i}": {"text": str(i) * 2000} for i in range(100)}
+    return "PUT", f"/app/a{number}", json.dumps({"name": f"a{number}", "config": {"text": ""}, "for": patched})
+
+
+def secret_versions(number: int) -> Write:
+    return "PUT", f"/secrets/s{number % 50}", str(number).ljust(65536, "x")
+
+
+class MemoryTest(TransferTest):
+    """All requests have the token that fills the memory, so none passes as that of a small client."""
+
+    parent_folder = MEMORY
+
+    def setUp(self) -> None:
+        super().setUp()
+        if re.search(r"lib[at]san", subprocess.run(["ldd", self.nesoid], capture_output=True, text=True).stdout):
+            self.skipTest("Sanitizers need more memory than these limits allow.")
+        for kind in "cluster", "secrets":
+            self._run_nesoid(f"--new-{kind}-key", self.folder / kind)
+
+    def start_limited(self, wrapper: list[str], *options: object) -> Node:
+        key = "--cluster-key-file", self.folder / "cluster"
+        node = self.new_node(*key, "--secrets-key-file", self.folder / "secrets", "--threads", 2, "--max-storage", "1G",
+                             *options)
+        node.token = self._run_nesoid(*key, "--admin-token")
+        node.start(wrapper=wrapper)
+        return node
+
+    def ratio(self, node: Node) -> float:
+        page = self.send(200, node, "GET", "/metrics").body
+        return float(re.findall(rb"(?m)^nesoi_memory_used_ratio (\S+)", page)[0])
+
+    def warnings(self, node: Node) -> int:
+        return node.request("GET", "/status")[1].count(b"60% of its memory")
+
+    def is_accepted(self, node: Node, write: Write) -> bool:
+        connection = self.begin(node, *write)
+        response = connection.getresponse()
+        body = response.read()
+        connection.close()
+        if response.status >= 300:
+            self.assertEqual((response.status, json.loads(body).get("subtype")), (507, "memory"), body)
+        return response.status < 300
+
+    def flood(self, node: Node, write: Callable[[int], Write]) -> None:
+        """Writes until the node refuses. It must have warned before."""
+        numbers = itertools.count()
+        while self.ratio(node) < 0.62:
+            self.assertTrue(self.is_accepted(node, write(next(numbers))))
+        eventually("the status warns", lambda: self.warnings(node) or not self.is_accepted(node, write(next(numbers))))
+        self.assertIn("MiB of memory", node.log())
+        while self.is_accepted(node, write(next(numbers))):
+            pass
+        eventually("the status warns", lambda: self.warnings(node))
+
+    def check_work_continues(self, node: Node, write: Callable[[int], Write]) -> None:
+        """Floods a node during a rollout."""
+        eventually("there is a leader", lambda: node.get("/cluster")["leader"])
+        good = node.put("/app/shop", {"config": "good" * 200_000})["updated_at"]
+        base = node.put("/app/shop", {"config": "bad"})["updated_at"]
+        web1 = host("web1", ttl=600, nesoi_rollout=1, using={"/app/shop": base})
+        node.put("/srv/shop/web1", web1)
+        self.send(201, node, "POST", "/app/shop/rollout?bake=600&timeout=600", '"worse"')
+        small = node.put("/tokens/small", {"allow": {"/srv": "write"}})["token"]
+
+        self.flood(node, write)
+
+        self.send(200, node, "POST", "/app/shop/rollout/abort")
+        eventually("the rollout has ended", lambda: "ended_at" in node.get("/app/shop/rollout"))
+        undo = self.call(node, "undo", "/app/shop", good, environment={"NESOI_TOKEN": str(node.token)})
+        self.assertEqual(undo.returncode, 0, undo.stderr)
+        beat = self.send(200, node, "PUT", "/srv/shop/web1", json.dumps(web1), {"Prefer": "keep-alive"})
+        self.send(204, node, "POST", "/srv/shop/web1/keep-alive", fields={"If-Match": beat.fields["ETag"]})
+        self.send(204, node, "DELETE", "/srv/shop/web1")
+        node.put("/srv/shop/web1", web1 | {"labels": ["returned"]})
+        self.send(201, node, "PUT", "/srv/shop/web2", json.dumps(host("web2")), token=small)
+        for path in "/app", "/srv", "/secrets", "/export":
+            self.send(200, node, "GET", path)
+
+    def check_limit(self, wrapper: list[str], write: Callable[[int], Write]) -> Node:
+        node = self.start_limited(wrapper)
+        self.check_work_continues(node, write)
+        node.kill()
+        node.start(wrapper=wrapper)
+        self.assertEqual(node.alive_hosts(), ["web1", "web2"])
+        return node
+
+
+@needs("long", cores=1)
+class ResourceLimits(MemoryTest):
+    @needs("dig")
+    def test_many_labels_in_a_cluster(self) -> None:
+        port = free_port()
+        node = self.start_limited(DATA_LIMIT, "--dns-port", port)
+        other = self.start_limited(DATA_LIMIT, "--seed", f"127.0.0.1:{node.port}")
+        self.check_work_continues(node, labels)
+        eventually("the other node has all hosts", lambda: other.get("/srv") == node.get("/srv"))
+        query = [program("dig"), "-r", "+short", "@127.0.0.1", "-p", str(port), "flood.h0-0-0.prefer.nesoi.internal"]
+        self.assertEqual(subprocess.check_output(query, text=True), "127.0.0.1\n")
+        self.send(200, node, "GET", "/v1/health/service/flood")
+
+        resource.prlimit(other.pid, resource.RLIMIT_DATA, (resource.RLIM_INFINITY, resource.RLIM_INFINITY))
+        eventually("the higher limit counts", lambda: self.is_accepted(other, patches(0)))
+        eventually("the full node receives it", lambda: node.request("GET", "/app/a0")[0] == 200)
+        node.kill()
+        node.start(wrapper=DATA_LIMIT)
+
+    def test_many_hosts(self) -> None:
+        self.check_limit(DATA_LIMIT, hosts)
+
+    def test_many_patches(self) -> None:
+        self.check_limit(DATA_LIMIT, patches)
+
+    def test_many_secret_versions(self) -> None:
+        self.check_limit(["prlimit", f"--as={768 * MIB}"], secret_versions)
+
+
+@needs("long", "namespaces", cores=1)
+class ControlGroup(MemoryTest):
+    """The node sees the files of a control group. Instead of the kernel, the test checks that it keeps the limit."""
+
+    LIMIT = 128 * MIB
+
+    def setUp(self) -> None:
+        super().setUp()
+        for name, text in {"cgroup": "0::/", "mountinfo": f"2 1 0:2 / {self.folder} ro - cgroup2 cgroup rw",
+                           "memory.max": self.LIMIT}.items():
+            (self.folder / name).write_text(f"{text}\n")
+        script = 'for name in cgroup mountinfo; do mount --bind "$0/$name" /proc/$$/$name; done; exec "$@"'
+        self.wrapper = ["unshare", "--map-root-user", "--mount", "sh", "-ec", script, str(self.folder)]
+        self.node = self.start_limited(self.wrapper)
+
+    def tearDown(self) -> None:
+        sizes = dict(re.findall(r"(\w+):\s+(\d+) kB", Path(f"/proc/{self.node.pid}/status").read_text()))
+        self.assertLess((int(sizes["VmHWM"]) - int(sizes["RssFile"])) * 1024, self.LIMIT)
+
+    def test_each_kind_is_refused_until_scattered_deletions_make_room(self) -> None:
+        self.flood(self.node, labels)
+        for number in itertools.count():
+            if not self.is_accepted(self.node, ("PUT", f"/app/{number}", f'{{"name": "{number}", "config": 1}}')):
+                break
+        documents = {"/srv/shop/new": host("new"), "/app/new": {"name": "new", "config": "x" * 100},
+                     "/app/0/schema": {"title": "x" * 100}, "/secrets/new": "x",
+                     "/srv/flood/web-hooks/new": {"name": "new", "endpoint": self.node.url},
+                     "/tokens/new": {"name": "new", "allow": {"/app": "read"}},
+                     "/policies/new": {"name": "new", "covers": "/app/other"}}
+        writes = [("PUT", path, json.dumps(document)) for path, document in documents.items()]
+        self.assertEqual([write for write in writes if self.is_accepted(self.node, write)], [])
+        self.assertIn('too little memory: "admin" uses', self.node.log())
+        for number in range(20):
+            self.send(204, self.node, "DELETE", f"/srv/flood/h{number}-0")
+        self.assertEqual([write for write in writes if self.is_accepted(self.node, write)], writes)
+
+    def test_growing_resources_leave_room_for_instances(self) -> None:
+        self.node.put("/srv/shop/web1", host("web1"))
+        self.fill(self.node, {f"/app/{i}": {"name": str(i), "config": 1} for i in range(2000)})
+        self.flood(self.node, lambda i: ("PUT", f"/app/{i}", json.dumps({"name": str(i), "config": "x" * 100_000})))
+        self.node.put("/srv/shop/web1", host("web1", labels=["returned"]))
+        for number in range(2000):
+            self.send(204, self.node, "DELETE", f"/app/{number}")
+        eventually("there is room again", lambda: self.is_accepted(self.node, labels(0)))
+
+    def test_labels_in_place_of_longer_texts_are_refused(self) -> None:
+        for number in range(160):
+            names = (f"h{number}-{i}" for i in range(100))
+            self.fill(self.node, {f"/srv/flood/{name}": host(name, text="x" * 700) for name in names})
+        self.flood(self.node, labels)
+
+    def test_a_node_starts_with_more_history_than_memory(self) -> None:
+        self.node.kill()
+        self.node.start(options=["--history-size", "1G"])
+        for number in range(170):
+            self.node.put("/app/shop", {"config": str(number).ljust(900_000)})
+        self.node.kill()
+        self.node.start(wrapper=self.wrapper)
