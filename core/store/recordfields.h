@@ -35,6 +35,8 @@ enum class RecordTag : char {
     PersonId = 15,
     UnprovenName = 16,
     NoTurns = 17, ///< An emergency write of an application without a policy.
+    Bypass = 18,
+    Proposal = 19, ///< The id of the proposal that the leader has stored without a rollout.
 };
 
 constexpr qsizetype maxReasonSize = 1000; ///< In bytes.

@@ -120,8 +120,7 @@ std::optional<ProposalWatch::Finding> ProposalWatch::examine(RolloutProposal nex
             return std::nullopt;
     }
     if (!application || application->version() != next.base) {
-        const bool isStored
-            = application && next.options.allowUntested == "true" && hasContentOf(*application, next.candidate);
+        const bool isStored = application && recordFieldIn(application->fields(), RecordTag::Proposal) == next.id;
         return Finding{endedAs(std::move(next), isStored ? ProposalState::Stored : ProposalState::Superseded)};
     }
     if (lacksPolicy) {
@@ -197,6 +196,7 @@ ProposalWatch::prepareStart(RolloutProposal next, const RecordPointer &applicati
              .timeout = chosen->timeout,
              .maxUnavailable = m_policy && m_policy->maxUnavailable ? m_policy->maxUnavailable : chosen->maxUnavailable,
              .waves = chosen->waves});
+    write.fields = withRecordField(write.fields, RecordTag::Proposal, next.id);
     return Finding{endedAs(std::move(next), ProposalState::Stored), {std::move(write)}};
 }
 
