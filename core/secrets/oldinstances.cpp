@@ -37,7 +37,7 @@ std::optional<Problem> checkInstancesWithout(const char *attribute, const Secret
     SomeNames<10> found;
     for (const Instance &instance : instances) {
         const ResourcePath &path = instance.path;
-        if (instance.runs()
+        if (instance.runs() && !instance.isOutOfService
             && (isForAll || std::ranges::any_of(patchNames(instance.use->labels, asStd(path.name())), patchHasSecret)))
             found.add(path.text());
     }
@@ -46,7 +46,7 @@ std::optional<Problem> checkInstancesWithout(const char *attribute, const Secret
     return Problem{409, "old-instances",
                    "Instances of " + application.path.text()
                        + " would get a reference in place of its secret: upgrade nesoi on " + found.toText()
-                       + ", or stop them."};
+                       + ", or stop them. Hosts that are out of service do not count."};
 }
 
 } // namespace

@@ -231,6 +231,11 @@ class Rollouts(PinTest):
         self.register(self.node, "/srv/shop/web2", self.base, nesoi_secrets=None, using={"/app/other": self.base})
         self.assertEqual(self.write("document", CONFIG), {"db": self.new})
 
+    def test_an_old_instance_that_is_out_of_service_blocks_nothing(self):
+        self.register(self.node, "/srv/shop/web2", self.base, nesoi_secrets=None)
+        self.ask("admin", 201, "PUT", "/srv/shop/web2/maintenance", {})
+        self.rotate()
+
     def test_a_host_whose_token_may_not_read_the_application_blocks_nothing(self):
         self.add_token("stranger", {"/srv/other": "write"})
         host = {"name": "one", "endpoints": {}, "using": {"/app/shop": self.base}}
