@@ -155,6 +155,11 @@ int restore(const Options &options)
         "Start this node. Then start the others without data files, and with begin-alone = never.\n"_s.arg(
             options.dataFile, QString::number(report->resources),
             QString::fromLatin1(report->reaches.toUpdatedAt()).section(u'.', 0, 0)));
+    if (report->hasCredentials)
+        say(stdout,
+            u"Warning: Revoked tokens and destroyed secrets may be back. Restored tokens: %1.\n"
+            "Repeat each revocation, rotation and destruction since the backup. Then run nesoi acknowledge /cluster.\n"_s
+                .arg(report->tokens.isEmpty() ? u"none"_s : QString::fromLatin1(report->tokens.toText())));
     if (report->hadVoters)
         say(stdout, u"The list of voters was dropped. Once all nodes are ready, run nesoi voters set.\n"_s);
     return Success;

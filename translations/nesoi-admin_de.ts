@@ -4993,6 +4993,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A restart of these instances interrupts their services: %1.</source>
         <translation>Ein Neustart dieser Instanzen unterbricht ihre Dienste: %1.</translation>
     </message>
+    <message>
+        <source>These instances are out of service, and get the change without trying it: %1.</source>
+        <translation>Diese Instanzen sind außer Betrieb und erhalten die Änderung, ohne sie zu testen: %1.</translation>
+    </message>
+    <message>
+        <source>The change pins values that %1 has stored for these secrets: %2.</source>
+        <translation>Die Änderung legt Werte fest, die %1 für diese Secrets gespeichert hat: %2.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -7188,10 +7196,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Die abgelehnte Version kann nicht automatisch zurückgenommen werden.</translation>
     </message>
     <message>
-        <source>A change was stored untested, because no instance could try it.</source>
-        <translation>Eine Änderung wurde ungetestet gespeichert, weil keine Instanz sie testen konnte.</translation>
-    </message>
-    <message>
         <source>untested</source>
         <translation>ungetestet</translation>
     </message>
@@ -7316,6 +7320,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Check the disk and what else uses it.</source>
         <translation>Prüfen Sie den Datenträger und was ihn sonst noch nutzt.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested for some or all instances.</source>
+        <translation>Eine Änderung wurde für einige oder alle Instanzen ungetestet gespeichert.</translation>
+    </message>
+    <message>
+        <source>The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.</source>
+        <translation>Der Cluster wurde aus einer Sicherung wiederhergestellt. Widerrufene Tokens und vernichtete Secrets können wieder vorhanden sein.</translation>
+    </message>
+    <message>
+        <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
+        <translation>Widerrufen, rotieren oder vernichten Sie sie erneut. Bestätigen Sie dann diese Warnung.</translation>
     </message>
 </context>
 <context>

@@ -4993,6 +4993,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A restart of these instances interrupts their services: %1.</source>
         <translation>A restart of these instances interrupts their services: %1.</translation>
     </message>
+    <message>
+        <source>These instances are out of service, and get the change without trying it: %1.</source>
+        <translation>These instances are out of service, and get the change without trying it: %1.</translation>
+    </message>
+    <message>
+        <source>The change pins values that %1 has stored for these secrets: %2.</source>
+        <translation>The change pins values that %1 has stored for these secrets: %2.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -7188,10 +7196,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>The refused version cannot be reverted automatically.</translation>
     </message>
     <message>
-        <source>A change was stored untested, because no instance could try it.</source>
-        <translation>A change was stored untested, because no instance could try it.</translation>
-    </message>
-    <message>
         <source>untested</source>
         <translation>untested</translation>
     </message>
@@ -7316,6 +7320,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Check the disk and what else uses it.</source>
         <translation>Check the disk and what else uses it.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested for some or all instances.</source>
+        <translation>A change was stored untested for some or all instances.</translation>
+    </message>
+    <message>
+        <source>The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.</source>
+        <translation>The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.</translation>
+    </message>
+    <message>
+        <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
+        <translation>Revoke, rotate or destroy them again. Then acknowledge this warning.</translation>
     </message>
 </context>
 <context>

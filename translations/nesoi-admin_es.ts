@@ -4993,6 +4993,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A restart of these instances interrupts their services: %1.</source>
         <translation>Un reinicio de estas instancias interrumpe sus servicios: %1.</translation>
     </message>
+    <message>
+        <source>These instances are out of service, and get the change without trying it: %1.</source>
+        <translation>Estas instancias están fuera de servicio y reciben el cambio sin probarlo: %1.</translation>
+    </message>
+    <message>
+        <source>The change pins values that %1 has stored for these secrets: %2.</source>
+        <translation>El cambio fija valores que %1 guardó para estos secretos: %2.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -7188,10 +7196,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>La versión rechazada no se puede revertir automáticamente.</translation>
     </message>
     <message>
-        <source>A change was stored untested, because no instance could try it.</source>
-        <translation>Se guardó un cambio sin probar porque ninguna instancia podía probarlo.</translation>
-    </message>
-    <message>
         <source>untested</source>
         <translation>sin probar</translation>
     </message>
@@ -7316,6 +7320,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Check the disk and what else uses it.</source>
         <translation>Compruebe el disco y qué más lo utiliza.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested for some or all instances.</source>
+        <translation>Se guardó un cambio sin probar para algunas instancias o para todas.</translation>
+    </message>
+    <message>
+        <source>The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.</source>
+        <translation>El clúster se restauró desde una copia de seguridad, por lo que pueden haber vuelto tokens revocados y secretos destruidos.</translation>
+    </message>
+    <message>
+        <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
+        <translation>Vuelva a revocarlos, rotarlos o destruirlos. Después, confirme esta advertencia.</translation>
     </message>
 </context>
 <context>

@@ -4993,6 +4993,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A restart of these instances interrupts their services: %1.</source>
         <translation>Un redémarrage de ces instances interrompt leurs services&#xa0;: %1.</translation>
     </message>
+    <message>
+        <source>These instances are out of service, and get the change without trying it: %1.</source>
+        <translation>Ces instances sont hors service et reçoivent la modification sans l’essayer&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>The change pins values that %1 has stored for these secrets: %2.</source>
+        <translation>La modification épingle des valeurs que %1 a enregistrées pour ces secrets&#xa0;: %2.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -7188,10 +7196,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>La version refusée ne peut pas être annulée automatiquement.</translation>
     </message>
     <message>
-        <source>A change was stored untested, because no instance could try it.</source>
-        <translation>Une modification a été enregistrée sans essai, faute d’instance pour l’essayer.</translation>
-    </message>
-    <message>
         <source>untested</source>
         <translation>sans essai</translation>
     </message>
@@ -7316,6 +7320,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Check the disk and what else uses it.</source>
         <translation>Vérifiez le disque et les autres programmes qui l’utilisent.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested for some or all instances.</source>
+        <translation>Une modification a été enregistrée sans test pour tout ou partie des instances.</translation>
+    </message>
+    <message>
+        <source>The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.</source>
+        <translation>Le cluster a été restauré depuis une sauvegarde. Des jetons révoqués et des secrets détruits peuvent être de retour.</translation>
+    </message>
+    <message>
+        <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
+        <translation>Révoquez-les, renouvelez-les ou détruisez-les à nouveau, puis acquittez cet avertissement.</translation>
     </message>
 </context>
 <context>

@@ -4914,6 +4914,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A restart of these instances interrupts their services: %1.</source>
         <translation>次のインスタンスを再起動すると、サービスが中断されます: %1。</translation>
     </message>
+    <message>
+        <source>These instances are out of service, and get the change without trying it: %1.</source>
+        <translation>次のインスタンスはサービス停止中のため、変更を試さずに受け取ります: %1。</translation>
+    </message>
+    <message>
+        <source>The change pins values that %1 has stored for these secrets: %2.</source>
+        <translation>この変更は、%1 が次のシークレットに保存した値を固定します: %2。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -7087,10 +7095,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>拒否されたバージョンを自動で元に戻せません。</translation>
     </message>
     <message>
-        <source>A change was stored untested, because no instance could try it.</source>
-        <translation>試せるインスタンスがなかったため、変更は未検証のまま保存されました。</translation>
-    </message>
-    <message>
         <source>untested</source>
         <translation>未検証</translation>
     </message>
@@ -7215,6 +7219,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Check the disk and what else uses it.</source>
         <translation>ディスクと、それを使用している他のプログラムを確認してください。</translation>
+    </message>
+    <message>
+        <source>A change was stored untested for some or all instances.</source>
+        <translation>一部またはすべてのインスタンスで未テストのまま変更が保存されました。</translation>
+    </message>
+    <message>
+        <source>The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.</source>
+        <translation>クラスターがバックアップから復元されたため、失効したトークンや破棄したシークレットが戻っている可能性があります。</translation>
+    </message>
+    <message>
+        <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
+        <translation>もう一度失効、ローテーション、または破棄してから、この警告を確認済みにしてください。</translation>
     </message>
 </context>
 <context>

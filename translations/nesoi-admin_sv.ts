@@ -4993,6 +4993,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A restart of these instances interrupts their services: %1.</source>
         <translation>En omstart av dessa instanser avbryter deras tjänster: %1.</translation>
     </message>
+    <message>
+        <source>These instances are out of service, and get the change without trying it: %1.</source>
+        <translation>Dessa instanser är ur drift och får ändringen utan att prova den: %1.</translation>
+    </message>
+    <message>
+        <source>The change pins values that %1 has stored for these secrets: %2.</source>
+        <translation>Ändringen låser värden som %1 har sparat för dessa hemligheter: %2.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -7188,10 +7196,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>Den avvisade versionen kan inte återtas automatiskt.</translation>
     </message>
     <message>
-        <source>A change was stored untested, because no instance could try it.</source>
-        <translation>En ändring sparades otestad, eftersom ingen instans kunde prova den.</translation>
-    </message>
-    <message>
         <source>untested</source>
         <translation>otestad</translation>
     </message>
@@ -7316,6 +7320,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Check the disk and what else uses it.</source>
         <translation>Kontrollera disken och vad mer som använder den.</translation>
+    </message>
+    <message>
+        <source>A change was stored untested for some or all instances.</source>
+        <translation>En ändring sparades otestad för vissa eller alla instanser.</translation>
+    </message>
+    <message>
+        <source>The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.</source>
+        <translation>Klustret återställdes från en säkerhetskopia, så återkallade token och förstörda hemligheter kan vara tillbaka.</translation>
+    </message>
+    <message>
+        <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
+        <translation>Återkalla, rotera eller förstör dem igen. Kvittera sedan varningen.</translation>
     </message>
 </context>
 <context>

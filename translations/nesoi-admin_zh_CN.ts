@@ -4914,6 +4914,14 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>A restart of these instances interrupts their services: %1.</source>
         <translation>重启这些实例会中断其服务：%1。</translation>
     </message>
+    <message>
+        <source>These instances are out of service, and get the change without trying it: %1.</source>
+        <translation>以下实例已停用，将不经试用直接获得更改：%1。</translation>
+    </message>
+    <message>
+        <source>The change pins values that %1 has stored for these secrets: %2.</source>
+        <translation>此更改将固定 %1 为以下密钥保存的值：%2。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::ProviderPane</name>
@@ -7087,10 +7095,6 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <translation>无法自动还原被拒绝的版本。</translation>
     </message>
     <message>
-        <source>A change was stored untested, because no instance could try it.</source>
-        <translation>由于没有实例可以试用，更改未经测试即已保存。</translation>
-    </message>
-    <message>
         <source>untested</source>
         <translation>未经测试</translation>
     </message>
@@ -7215,6 +7219,18 @@ nesoid --cluster-key-file FILE --admin-token</translation>
     <message>
         <source>Check the disk and what else uses it.</source>
         <translation>请检查磁盘以及使用它的其他程序。</translation>
+    </message>
+    <message>
+        <source>A change was stored untested for some or all instances.</source>
+        <translation>更改已保存，但对部分或全部实例未经测试。</translation>
+    </message>
+    <message>
+        <source>The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.</source>
+        <translation>集群已从备份恢复，已吊销的令牌和已销毁的密钥可能重新出现。</translation>
+    </message>
+    <message>
+        <source>Revoke, rotate or destroy them again. Then acknowledge this warning.</source>
+        <translation>请重新吊销、轮换或销毁它们，然后确认此警告。</translation>
     </message>
 </context>
 <context>

@@ -68,11 +68,13 @@ Place placeOfEntry(const AttentionEntry &entry)
 {
     using enum StatusType;
     const auto detail = [&entry](QStringView key) { return entry.details[key].toString().toLatin1(); };
-    if (entry.type == ClusterOpen)
+    if (entry.isOneOf({ClusterOpen, BackupRestored}))
         return {pageId::tokens};
     const auto path = ResourcePath::parse(entry.path);
     if (!path || entry.path.startsWith("/cluster"))
         return placeOfMember(entry.member());
+    if (entry.details.contains(u"rollout_state"))
+        return placeOf(path->part(ResourceKind::Rollout));
     if (const auto changedAt = parseTime(detail(u"changed_at")))
         return placeOfChange(entry.blamedPath(), *changedAt);
     if (entry.isOneOf(

@@ -217,8 +217,8 @@ std::optional<StatusTexts::Description> StatusTexts::describeChange(const Attent
                      + obstacleText(details.text(u"obstacle")),
                  tr("Correct the configuration, or undo the change.")}};
     if (entry.type == StatusType::StoredUntested)
-        return {{tr("A change was stored untested, because no instance could try it."),
-                 tr("Review the change in the history."), tr("untested")}};
+        return {{tr("A change was stored untested for some or all instances."), tr("Review the change in the history."),
+                 tr("untested")}};
     if (entry.type == StatusType::ProposalFailed)
         //: %1: English text that says why.
         return {{tr("A proposed change could not start. %1").arg(details.text(u"detail")),
@@ -300,6 +300,9 @@ std::optional<StatusTexts::Description> StatusTexts::describeNodes(const Attenti
         return {{(details.hasExpired() ? tr("The certificate expired on %1.") : tr("The certificate expires on %1."))
                      .arg(details.expiryText()),
                  tr("Renew the certificate.")}};
+    if (entry.type == StatusType::BackupRestored)
+        return {{tr("The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back."),
+                 tr("Revoke, rotate or destroy them again. Then acknowledge this warning.")}};
     if (entry.type == StatusType::MixedReleases)
         return {
             {tr("The nodes run different releases: %1.").arg(details.text(u"releases")), tr("Finish the upgrade.")}};

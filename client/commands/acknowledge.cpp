@@ -57,13 +57,14 @@ Command makeAcknowledgeCommand(CommonOptions &common)
     command.name = "acknowledge";
     command.synonyms = {"ack", "dismiss"};
     command.summary = "Ends the warnings about past changes, such as a rollback";
-    command.options = {pathArgument(*path, "Such as /app/shop", {"/app/*"}), reasonOption(common)};
+    command.options = {pathArgument(*path, "Such as /app/shop, or /cluster after a restore", {"/app/*", "/cluster"}),
+                       reasonOption(common)};
     command.examples = {{"Clear the status after you have reviewed an emergency", "nesoi acknowledge /app/shop"}};
     command.check = [path]() -> std::optional<Error> {
         if (std::optional<Error> problem = normalizeResourcePath("acknowledge", *path))
             return problem;
-        if (!namesApplication(*path))
-            return wrongValue("acknowledge needs an application, such as /app/shop", *path);
+        if (!namesApplication(*path) && *path != "/cluster")
+            return wrongValue("acknowledge needs an application, such as /app/shop, or /cluster", *path);
         return std::nullopt;
     };
     command.run = [path, &common] { return acknowledgeWarnings(common, *path); };

@@ -7,6 +7,7 @@
 #include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/historyfilter.h"
+#include "config/rollout/rolloutstate.h"
 #include "net/clustertime.h"
 #include "net/historypages.h"
 #include "net/nodes.h"
@@ -59,6 +60,7 @@ private:
     std::optional<Texts> fetchTexts(const ConfigValue &entry);
     const ResourceChanges &changesOf(const std::string &path);
     std::string summarize(const ConfigValue &entry);
+    void logUrgentRollouts(const std::string &since);
     int list();
     int search();
     void printAsText(const ConfigValue &entries, const std::string &ifEmpty);
@@ -78,10 +80,12 @@ private:
 std::string remarksOn(const ConfigValue &entry)
 {
     const std::vector<std::string> approvers = elementTexts(entry.at("approved_by"));
+    const std::string &bypass = entry.at("bypass").text; // Some kinds also have a flag with their name.
     return (approvers.empty() ? "" : " (approved by " + listOf(approvers) + ')')
         + (flagMember(entry, "emergency") ? " (emergency)" : "")
         + (flagMember(entry, "urgent") ? " (urgent rollout)" : "")
         + (flagMember(entry, "untested") ? " (untested)" : "")
+        + (bypass.empty() || entry.find(bypass) != nullptr ? "" : " (bypass: " + bypass + ')')
         + (flagMember(entry, "revert") ? " (automatic revert)" : "")
         + (flagMember(entry, "overwritten") ? " (overwritten)" : "")
         + (flagMember(entry, "follows_gap") ? " (after a gap)" : "");
@@ -247,6 +251,23 @@ int HistoryCommand::search()
     return Success;
 }
 
+/// Names the urgent rollouts that have stored no version, because instances may have run their files.
+void HistoryCommand::logUrgentRollouts(const std::string &since)
+{
+    if (!matchesPath(m_options.path, {"/app", "/app/*"}) && m_options.path != "/")
+        return;
+    const ConfigValue entries
+        = parseResponse(get("/history?rollouts=only&path=" + percentEncoded(m_options.path)).body);
+    for (const ConfigValue &entry : entries.children) {
+        const std::string &time = entry.at("updated_at").text;
+        if (flagMember(entry, "urgent") && time >= since
+            && parseRolloutState(entry.at("rollout").at("state").text) != RolloutState::Promoted)
+            log("At " + shortTime(time) + " UTC, " + entry.at("by").text
+                + " started an urgent rollout that has stored no version. See: nesoi rollouts /app/"
+                + nameInPath(entry.at("path").text));
+    }
+}
+
 int HistoryCommand::list()
 {
     const HttpResponse response = get(listPath("limit=" + std::to_string(m_options.limit)));
@@ -259,6 +280,8 @@ int HistoryCommand::list()
         printBody(response.body);
     else
         printAsText(entries, "No change of " + m_options.path + " is known.");
+    if (!m_common.printsJson && !entries.children.empty())
+        logUrgentRollouts(entries.children.back().at("updated_at").text);
     if (response.lacksHistory)
         log("Warning: some versions are missing, because none of the nodes that responded has them.");
     if (std::cmp_equal(entries.children.size(), m_options.limit)) {

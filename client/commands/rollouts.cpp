@@ -52,8 +52,10 @@ void printRolloutEntries(const ConfigValue &entries)
         const ConfigValue &rollout = entry.at("rollout");
         const std::string &path = entry.at("path").text;
         const std::string &state = rollout.at("state").text;
+        const std::string &bypass = entry.at("bypass").text;
         rows.push_back({shortTime(entry.at("updated_at").text), path.substr(0, path.rfind("/rollout")),
-                        parseRolloutState(state) == RolloutState::TakenBack ? "rolled back" : state,
+                        (parseRolloutState(state) == RolloutState::TakenBack ? "rolled back" : state)
+                            + (bypass.empty() ? "" : " (" + bypass + ')'),
                         rollout.find("step") != nullptr ? rollout.at("step").text + '/' + rollout.at("steps").text : "",
                         entry.at("by").text, entry.at("reason").text, causeOfEntry(entry)});
     }

@@ -224,6 +224,8 @@ void logLeftovers(const ConfigValue &leftovers)
     const std::string beginning = "The token " + leftovers.key + " has left ";
     if (const std::string hosts = describeLeftHosts(leftovers); !hosts.empty())
         log(beginning + hosts + " behind.");
+    for (const ConfigValue &path : leftovers.at("maintenance").children)
+        log(beginning + "a host out of service. To put it back: nesoi enable " + path.text);
     for (const ConfigValue &path : leftovers.at("web_hooks").children)
         log(beginning + "a web-hook behind. To remove it: nesoi delete " + path.text);
     for (const ConfigValue &path : leftovers.at("rollouts").children)

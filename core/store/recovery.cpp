@@ -59,6 +59,25 @@ RecordPointer AwaitedHosts::toRecord(HybridTime time, NodeId author) const
     return RecordPointer(Record::create(path(), time, author, Record::Kind::Value, object.print(), {}, "nesoi"));
 }
 
+const ResourcePath &RestoreWarning::path()
+{
+    static const ResourcePath fixed = ResourcePath::restore(ResourceKind::Unknown, "/cluster/acknowledgement");
+    return fixed;
+}
+
+std::optional<RestoreWarning> RestoreWarning::find(const Store &store)
+{
+    const RecordPointer record = store.find(path());
+    const QByteArrayView ticks = record ? topLevelMember(record->body(), "backup_at") : QByteArrayView();
+    return ticks.isNull() ? std::nullopt : std::optional(RestoreWarning{record->time, {ticks.toULongLong()}});
+}
+
+RecordPointer RestoreWarning::toRecord(NodeId author) const
+{
+    const QByteArray body = "{\n  \"backup_at\": " + QByteArray::number(backupAt.ticks) + "\n}\n";
+    return RecordPointer(Record::create(path(), restoredAt, author, Record::Kind::Value, body, {}, "nesoi"));
+}
+
 bool withholdsHosts(const Store &store)
 {
     const std::optional<Recovery> recovery = Recovery::find(store);

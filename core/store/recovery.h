@@ -34,6 +34,17 @@ struct AwaitedHosts {
     [[nodiscard]] RecordPointer toRecord(HybridTime time, NodeId author) const;
 };
 
+/// Says that a Recovery may have brought back revoked tokens and destroyed secrets. An acknowledgement replaces its
+/// record with an empty document.
+struct RestoreWarning {
+    HybridTime restoredAt;
+    HybridTime backupAt;
+
+    [[nodiscard]] static const ResourcePath &path();
+    [[nodiscard]] static std::optional<RestoreWarning> find(const Store &store);
+    [[nodiscard]] RecordPointer toRecord(NodeId author) const;
+};
+
 /// Returns whether nodes withhold the lists of hosts, so that proxies keep theirs while the instances register again.
 [[nodiscard]] bool withholdsHosts(const Store &store);
 

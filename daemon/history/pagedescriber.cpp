@@ -9,6 +9,7 @@
 #include "config/rollout/rolloutrecord.h"
 #include "history/historyaccess.h"
 #include "resource/canonicaljson.h"
+#include "store/bypass.h"
 #include "store/entitytag.h"
 
 #include <QJsonArray>
@@ -140,6 +141,11 @@ std::optional<QJsonObject> PageDescriber::describeRollout(const Version &version
     for (const QString &name : {u"approved_by"_s, u"reason"_s}) {
         if (const QJsonValue value = summary.take(name); value != QJsonValue(QJsonArray()))
             details.insert(name, value);
+    }
+    if (flagMember(record, "urgent")) { // The record of a Version lacks the text with this mark.
+        details[u"bypass"_s] = QString::fromLatin1(bypassNames.at(size_t(Bypass::Urgent)));
+        details[u"emergency"_s] = true;
+        details[u"urgent"_s] = true;
     }
     details[u"rollout"_s] = summary;
     return details;

@@ -97,6 +97,7 @@ constexpr auto routeTable = [] {
         {Get, "/cluster", Access::AnyToken, getCluster},
         {Post, "/cluster/leave", Access::Administrator, postLeave},
         {Delete, "/cluster/members/{id}", Access::Administrator, deleteMember},
+        {Put, "/cluster/acknowledgement", Access::Administrator, putClusterAcknowledgement},
         {Put, "/cluster/voters", Access::Administrator, putVoters},
         {Delete, "/cluster/voters", Access::Administrator, deleteVoters},
         {Post, "/cluster/catch-up", Access::Members, postCatchUp}, // Compat(preview): Wire format 1.

@@ -11,6 +11,7 @@
 #include "rollout/records/proposal.h"
 #include "rollout/records/recordmembers.h"
 #include "secrets/pins.h"
+#include "store/bypass.h"
 #include "store/recordfields.h"
 #include "store/recovery.h"
 
@@ -18,6 +19,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <map>
 
 using namespace Qt::StringLiterals;
@@ -63,6 +65,7 @@ void ResourceChecks::load(qint64 now)
 void ResourceChecks::update(std::span<const RecordPointer> changed, qint64 now)
 {
     m_now = now;
+    m_board.replace("restore", checkRestoreWarning(), now); // The changes lack records of unknown kinds.
     QSet<ResourcePath> subjects = m_services.noteRecovery(now);
     for (const RecordPointer &record : changed) {
         m_services.note(*record, m_instances);
@@ -167,6 +170,11 @@ void ResourceChecks::noteRollout(const ResourcePath &path)
         facts.entry = {StatusType::RolloutRolledBack, application.text(),
                        withAuthor(failure, rollout->client, rollout->reason), facts.endedAt};
     }
+    if (rollout->isUrgent) {
+        const QJsonObject details{{u"rollout_state"_s, QString::fromLatin1(rolloutStateName(rollout->state))}};
+        facts.bypass = {StatusType::EmergencyWrite, application.text(),
+                        withAuthor(details, rollout->client, rollout->reason), facts.startedAt};
+    }
     m_rollouts.insert(application, facts);
 }
 
@@ -252,25 +260,41 @@ ResourceChecks::Entries ResourceChecks::checkApplication(const ResourcePath &app
                                application.text(),
                                {{u"count"_s, hosts.size()}, {u"host"_s, QString::fromLatin1(hosts.first())}}});
     }
-    const qint64 written = record->time.toMicroseconds();
-    if (isUntested(record->fields()) && isNews(written, application))
-        entries.push_back({StatusType::StoredUntested, application.text(),
-                           withAuthor({}, record->client(), reasonOf(*record)), written});
-    if (isEmergency(record->fields()) && isNews(written, application))
-        entries.push_back({StatusType::EmergencyWrite, application.text(),
-                           withAuthor({}, record->client(), reasonOf(*record)), written});
+    std::ranges::move(checkBypasses(*record, rollout), std::back_inserter(entries));
     return entries;
+}
+
+ResourceChecks::Entries ResourceChecks::checkBypasses(const Record &application, const RolloutFacts &rollout)
+{
+    const ResourcePath path = application.path();
+    Entries entries;
+    const auto add = [&](StatusType type) {
+        if (const qint64 written = application.time.toMicroseconds(); isNews(written, path))
+            entries.push_back(
+                {type, path.text(), withAuthor({}, application.client(), reasonOf(application)), written});
+    };
+    const std::optional<Bypass> bypass = bypassOf(application);
+    if (bypass == Bypass::Untested)
+        add(StatusType::StoredUntested);
+    if (rollout.bypass && rollout.base == application.version() && !isAcknowledged(rollout.startedAt, path)
+        && (rollout.endedAt == 0 || !hasCome(rollout.endedAt + recentForUs, path)))
+        entries.push_back(*rollout.bypass);
+    else if (isEmergency(application.fields()) || bypass == Bypass::RestartLimit)
+        add(StatusType::EmergencyWrite);
+    return entries;
+}
+
+bool ResourceChecks::isAcknowledged(qint64 moment, const ResourcePath &application) const
+{
+    const RecordPointer record = m_store.find(application.part(ResourceKind::Acknowledgement));
+    return record && moment <= record->time.toMicroseconds()
+        && moment <= parseMoment(plainStringIn(record->body(), "until").toByteArray()).value_or(moment);
 }
 
 /// Returns whether something that has happened to an application is recent, and not acknowledged.
 bool ResourceChecks::isNews(qint64 moment, const ResourcePath &application)
 {
-    if (const RecordPointer record = m_store.find(application.part(ResourceKind::Acknowledgement))) {
-        const auto until = parseMoment(plainStringIn(record->body(), "until").toByteArray());
-        if (moment <= record->time.toMicroseconds() && moment <= until.value_or(moment))
-            return false;
-    }
-    return !hasCome(moment + recentForUs, application);
+    return !isAcknowledged(moment, application) && !hasCome(moment + recentForUs, application);
 }
 
 ResourceChecks::Entries ResourceChecks::checkInstances(const Record &application, const RolloutFacts &rollout)
@@ -441,6 +465,15 @@ ResourceChecks::Entries ResourceChecks::checkToken(const ResourcePath &path)
         return {};
     const QJsonObject details{{u"expires"_s, QString::fromLatin1(printExpiry(token->expires))}};
     return {{StatusType::TokenExpiring, path.text(), details, start}};
+}
+
+ResourceChecks::Entries ResourceChecks::checkRestoreWarning() const
+{
+    const auto warning = RestoreWarning::find(m_store);
+    if (!warning)
+        return {};
+    const QJsonObject details{{u"backup_at"_s, QString::fromLatin1(warning->backupAt.toUpdatedAt())}};
+    return {{StatusType::BackupRestored, "/cluster", details, warning->restoredAt.toMicroseconds()}};
 }
 
 } // namespace nesoi

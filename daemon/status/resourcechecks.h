@@ -36,6 +36,7 @@ private:
         qint64 endedAt = 0; ///< 0 while it runs.
         RecordVersion base{};
         std::optional<StatusEntry> entry{};
+        std::optional<StatusEntry> bypass{}; ///< Set if it is urgent.
     };
 
     /// How far the turns for the stored version of an application have come.
@@ -57,10 +58,13 @@ private:
     [[nodiscard]] Entries checkInstances(const Record &application, const RolloutFacts &rollout);
     [[nodiscard]] bool areTurnsStuck(const Record &application);
     [[nodiscard]] QJsonObject describeRefusal(const Record &application, const QByteArray &host, qint64 working);
+    [[nodiscard]] Entries checkBypasses(const Record &application, const RolloutFacts &rollout);
+    [[nodiscard]] bool isAcknowledged(qint64 moment, const ResourcePath &application) const;
     [[nodiscard]] bool isNews(qint64 moment, const ResourcePath &application);
     [[nodiscard]] Entries checkPolicy(const ResourcePath &path);
     [[nodiscard]] Entries checkKeptVersions(const ResourcePath &application) const;
     [[nodiscard]] bool isKept(const ResourcePath &application, qint64 version) const;
+    [[nodiscard]] Entries checkRestoreWarning() const;
     [[nodiscard]] Entries checkToken(const ResourcePath &path);
 
     /// Returns whether a moment has come. If not, the subject is checked again then.

@@ -105,12 +105,15 @@ constexpr auto statusTable = [] {
          "See nesoi rollouts {path}. Fix the change and roll it out again, or run nesoi acknowledge {path}."},
         {EmergencyWrite, "An emergency write has bypassed the policy.",
          "Review it with nesoi history {path} --diff, update your own files, and run nesoi acknowledge {path}."},
-        {StoredUntested, "A change was stored untested, because no instance could try it first.",
+        {StoredUntested, "A change was stored untested for some or all instances.",
          "Check the instances, review it with nesoi history {path} --diff, and run nesoi acknowledge {path}."},
         {ProposalFailed, "A proposed change could not start. {detail}",
          "Fix the cause and propose the change again, or run nesoi acknowledge {path}."},
         {PolicyDeleted, "The policy was deleted, so its rules no longer apply.",
          "If this is not intended, an administrator must bring it back with nesoi undo {path}."},
+        {BackupRestored, "The cluster was restored from a backup, so revoked tokens and destroyed secrets may be back.",
+         "An administrator must repeat each revocation, rotation and destruction since {backup_at} UTC, and then run "
+         "nesoi acknowledge /cluster."},
         {NodeSuspect, "The node {address} has been silent for longer than usual.", "Check its load and its network."},
         {NodeBehind, "The node {address} cannot compare its data with the other nodes, and may lack changes.",
          "Read its log. Allow TCP between the nodes, and check its disk."},
@@ -240,6 +243,10 @@ StatusWording wordingOf(const StatusEntry &entry)
         traits.summary = "A change of the voters is stuck, so the majority needs both the old and the new ones.";
         traits.nextStep = "Start the missing voters, and repair their disks. If that is impossible, an administrator "
                           "must make sure that they stay off, and run nesoi voters set --force.";
+    }
+    if (entry.details.contains(u"rollout_state")) {
+        traits.summary = "An urgent rollout has bypassed the policy.";
+        traits.nextStep = "Review it with nesoi rollout {path}, and run nesoi acknowledge {path}.";
     }
     if (entry.type == StatusType::RolloutWaiting && count(u"approved") >= count(u"approvals"))
         traits.nextStep = "It waits for its metric, its instances or a rollback. Follow it with nesoi rollout {path}.";

@@ -59,10 +59,14 @@ void StatusService::stop()
 
 void StatusService::committed(const Commit &commit)
 {
+    const qint64 now = m_setup.liveness.now();
     const std::lock_guard lock(m_mutex);
     for (const Change &change : commit.changes) {
-        if (!isRefresh(change))
-            m_queue.push_back(change.after);
+        if (isRefresh(change))
+            continue;
+        m_queue.push_back(change.after);
+        if (const auto bypass = findNewBypass(change, now))
+            ++m_bypasses.at(size_t(*bypass));
     }
     m_queue.insert(m_queue.end(), commit.expired.begin(), commit.expired.end());
     m_queue.insert(m_queue.end(), commit.relisted.begin(), commit.relisted.end());

@@ -8,6 +8,7 @@
 #include "status/nodechecks.h"
 #include "status/nodereports.h"
 #include "status/resourcechecks.h"
+#include "store/bypass.h"
 
 #include <QThread>
 
@@ -46,6 +47,7 @@ public:
     [[nodiscard]] const StatusBoard &board() const { return m_board; }
     /// Returns StatusBoard::revision() at the last call of `changed`.
     [[nodiscard]] quint64 announcedRevision() const { return m_announced.load(); }
+    [[nodiscard]] quint64 countOf(Bypass bypass) const { return m_bypasses.at(size_t(bypass)); } ///< Since the start.
     /// Calls a function on the thread "status", once the board shows all commits so far.
     void afterUpdate(std::function<void()> done);
     /// NodeReports::respond().
@@ -66,6 +68,7 @@ private:
     NodeReports m_reports;
     std::function<void()> m_changed;
     std::atomic<quint64> m_announced{0};
+    std::array<std::atomic<quint64>, bypassNames.size()> m_bypasses{};
     std::vector<StatusEntry> m_ownEntries;
     std::vector<StatusEntry> m_hookEntries;
     std::future<ShownHookStates> m_hookStates;

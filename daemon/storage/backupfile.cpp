@@ -203,7 +203,7 @@ bool isRestorable(const Record &record)
 {
     return record.pathKind() == ResourceKind::SecretVersion
         || (record.traits().isListed && record.pathText() != Recovery::path().text()
-            && record.pathText() != AwaitedHosts::path().text());
+            && record.pathText() != AwaitedHosts::path().text() && record.pathText() != RestoreWarning::path().text());
 }
 
 std::optional<StorageError> checkRestoredText(const Record &record)

@@ -79,6 +79,8 @@ std::optional<StorageError> BackupCopier::copy(const QString &backup)
     m_report.reaches = m_notes.reaches;
     m_report.hadVoters = m_notes.hasVoters;
     add(m_awaited.toRecord(m_now, m_author)->copy());
+    if (m_report.hasCredentials)
+        add(RestoreWarning{m_now, m_notes.reaches}.toRecord(m_author)->copy());
     add(Recovery{m_now}.toRecord(m_author)->copy());
     error = flush();
     if (!error)
@@ -101,6 +103,10 @@ std::optional<StorageError> BackupCopier::addResource(const RecordPointer &recor
 {
     if (auto error = checkRestoredText(*record))
         return error;
+    if (record->traits().needsClusterKey)
+        m_report.hasCredentials = true;
+    if (record->pathKind() == ResourceKind::Token)
+        m_report.tokens.add(record->name().toByteArray());
     if (record->pathKind() == ResourceKind::SecretVersion && !decryptSecret(m_keys, record))
         m_report.missingKeys.insert(QString::fromLatin1(printableKeyId(SecretVersion::of(record).key)));
     add(record->copy());

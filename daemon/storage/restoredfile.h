@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "resource/somenames.h"
 #include "result.h"
 #include "secrets/secretkeys.h"
 #include "storage/datafile.h"
@@ -20,6 +21,8 @@ struct RestoredFile {
     HybridTime reaches; ///< BackupNotes::reaches.
     qint64 resources = 0;
     bool hadVoters = false; ///< The new file has none, because all nodes get new ids.
+    bool hasCredentials = false; ///< It has tokens or secrets, so the new file has a RestoreWarning.
+    SomeNames<20> tokens{};
     std::set<QString> missingKeys{}; ///< The ids of the keys of secrets that cannot be decrypted.
 };
 

@@ -400,6 +400,22 @@ groups:
           summary: "Changes that were rolled back in {{ $labels.job }}: {{ $value }}."
           description: Run nesoi status. Fix the change, and roll it out again.
 
+      # The second part finds a bypass between the start of a node and its first scrape.
+      - alert: NesoiPolicyBypassed
+        expr: max by (job, cluster, kind) (increase(nesoi_policy_bypasses_total[1h]) > 0 or (nesoi_policy_bypasses_total > 0 and ignoring (kind) nesoi_uptime_seconds < 3600))
+        labels: {severity: warning}
+        annotations:
+          summary: "A policy in {{ $labels.job }} was bypassed in the last hour: {{ $labels.kind }}."
+          description: Review it with nesoi history / and nesoi rollouts.
+
+      - alert: NesoiBackupRestored
+        expr: max by (job, cluster) (nesoi_status_entries{type="backup-restored"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Restores that may have brought back tokens or secrets in {{ $labels.job }}: {{ $value }}."
+          description: Run nesoi status. Revoke or destroy them again, and run nesoi acknowledge /cluster.
+
       - alert: NesoiEmergencyWrite
         expr: max by (job, cluster) (nesoi_status_entries{type="emergency-write"} and ignoring (type, severity) nesoi_cluster_is_leader == 1) > 0
         for: 1m

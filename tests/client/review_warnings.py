@@ -102,6 +102,21 @@ class ApproverWarnings(ReviewTest):
             self.assertCountEqual(*([line for line in text.splitlines() if "Warning" in line]
                                     for text in (seen, result.stderr)))
 
+    def test_an_approver_is_told_who_has_stored_a_new_password(self):
+        self.report("web1")
+        for name in "kept", "changed":
+            self.send("PUT", f"/secrets/{name}", b"old")
+        file = b"a: nesoi-secret(kept)\nb: nesoi-secret(changed)"
+        self.send("PUT", CONFIG, file)
+        self.protect("--approvals", 1)
+        token = self.node.put("/tokens/dba", {"allow": {SHOP: "read", "/secrets": "write"}})["token"]
+        dba = {"Authorization": f"Bearer {token}"}
+        ask(self.node.port, "PUT", "/secrets/changed", b"new", dba)
+        self.send("POST", f"{ROLLOUT}?pin=latest", file)
+        self.assertIn("that dba has stored for these secrets: changed.", self.run_as("bob", 1, "approve", SHOP).stderr)
+        answer = ask(self.node.port, "GET", f"{ROLLOUT}/proposal", fields=dba)
+        self.assertEqual((answer.status, answer.fields["Nesoi-Warning"]), (200, None))
+
     def test_a_warning_about_a_secret_needs_permission_to_read_it(self):
         self.protect("--approvals", 1)
         for name, value in ("env", b"a'b\"$c #d`"), ("ini", b" a'\"\r\n#b "):

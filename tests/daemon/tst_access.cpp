@@ -193,6 +193,9 @@ std::map<QByteArray, Expectation> expectations()
     const Expectation leave = fixed("/cluster/leave", administrators(405), administrators(405), administrators(0));
     Expectation member = fixed("/cluster/members/x", administrators(405), administrators(405), administrators(405));
     member.methods["DELETE"] = administrators(404);
+    Expectation restored
+        = fixed("/cluster/acknowledgement", administrators(405), administrators(405), administrators(405));
+    restored.methods["PUT"] = administrators(200);
     Expectation voters = fixed("/cluster/voters", administrators(405), administrators(405), administrators(405));
     voters.methods["PUT"] = administrators(400);
     voters.methods["DELETE"] = administrators(202);
@@ -256,6 +259,7 @@ std::map<QByteArray, Expectation> expectations()
         {"/restore", fixed("/restore", administrators(405), administrators(405), administrators(400))},
         {"/cluster/leave", leave},
         {"/cluster/members/{id}", member},
+        {"/cluster/acknowledgement", restored},
         {"/cluster/voters", voters},
         {"/cluster/catch-up", fixed("/cluster/catch-up", all(405), all(405), all(400))},
         {"/search", fixed("/search", readers(400), readers(405), readers(405))},
@@ -358,6 +362,7 @@ void TestAccess::prepare() const
 {
     RestClient client = m_node->client();
     client.put("/app/there", applicationBody("there"), bearer(admin));
+    client.put("/cluster/acknowledgement", "{}", bearer(admin));
     client.put("/app/there/acknowledgement", "{}", bearer(admin));
     client.put("/app/there/schema", "true", bearer(admin));
     client.put("/srv/there/host", hostBody("host"), bearer(admin));

@@ -119,6 +119,7 @@ const QByteArrayList harmlessRows{
     "DELETE /v1/{path}",
     "POST /cluster/leave",
     "DELETE /cluster/members/{id}",
+    "PUT /cluster/acknowledgement",
     "PUT /cluster/voters",
     "DELETE /cluster/voters",
     "POST /cluster/catch-up",

@@ -525,13 +525,16 @@ void RolloutsTest::showsAnApproverTheWarningsOfTheAuthor()
     f.rest().put("/app/shop/schema", R"({"properties": {"max": {"maximum": 50}}})");
     f.rest().put("/policies/prod", R"({"name": "prod", "covers": "/app/*", "approvals": 1})", adminField(key));
     QCOMPARE(f.rest().post("/app/shop/rollout?allow_untested=true", "- 010\n", adminField(key)).status, 202);
+    f.putInstance("web1");
+    QCOMPARE(f.rest().put("/srv/shop/web1/maintenance", "{}").status, 201);
     delete f.page;
     f.client.connectTo({f.address()}, {.token = createToken(f.node.port(), key, "ann", R"({"/": "write"})")});
     QVERIFY(f.open());
     f.showRollout();
     QVERIFY(f.clickSoon(u"approve"_s));
     const PlanReview approval(f.window);
-    for (const QString &part : {u"when it was proposed"_s, u"rules for keys did not apply"_s, u"YAML 1.1"_s})
+    for (const QString &part :
+         {u"when it was proposed"_s, u"rules for keys did not apply"_s, u"YAML 1.1"_s, u"without trying it"_s})
         QVERIFY2(approval.text().count(part) == 1, qPrintable(approval.text()));
 }
 

@@ -34,6 +34,7 @@ STATUS_ALERTS = {
     "revert-blocked": ("NesoiRevertBlocked", "Refused changes that cannot be reverted"),
     "proposal-failed": ("NesoiProposalFailed", "Proposals that could not start"),
     "policy-deleted": ("NesoiPolicyDeleted", "Recently deleted policies"),
+    "backup-restored": ("NesoiBackupRestored", "Restores that may have brought back tokens or secrets"),
     "issuer-keys-missing": ("NesoiIssuerKeysMissing", "Nodes without the keys of an issuer"),
     "node-disk-slow": ("NesoiDiskSlow", "Nodes with a slow disk"),
     "name-shared": ("NesoiNameShared", "Services whose instances share a name"),
@@ -89,6 +90,8 @@ HEALTHY = {
     "nesoi_hook_oldest_waiting_seconds": "300",
     "nesoi_hooks_failing": "0",
     "nesoi_hosts_expired": "0",
+    "nesoi_policy_bypasses_total": "7",
+    "nesoi_uptime_seconds": "3600",
 } | {entries(kind): "0" for kind in STATUS_ALERTS}
 
 
@@ -134,6 +137,8 @@ CASES = [
     Case("NesoiHostsExpired", {"nesoi_hosts_expired": "3"}, {"nesoi_hosts_expired": "4"},
          "Expired hosts in nesoid: 3."),
     Case(None, {}, {"nesoi_hosts_expired": "4"}),
+    Case("NesoiPolicyBypassed", {}, {'nesoi_policy_bypasses_total{kind="urgent"}': "0x30 1"},
+         "A policy in nesoid was bypassed in the last hour: urgent."),
     *(Case(alert, {entries(kind): "3"}, {entries(kind): "4"}, f"{subject} in nesoid: 3.")
       for kind, (alert, subject) in STATUS_ALERTS.items()),
     Case(None, {}, {entries(kind): "4" for kind in STATUS_ALERTS}),
@@ -197,6 +202,7 @@ class Rules(SituationTest):
                 labels = {"job": "nesoid", "severity": self.severity(case.alert)}
                 labels |= {} if "by (job" in rule["expr"] else {"instance": "b" if case.follower else "a"}
                 labels |= dict(re.findall(r'(reason)="(\w+)"', rule["expr"]))
+                labels |= dict(re.findall(r'(kind)="(\w+)"', " ".join(case.follower)))
                 test["alert_rule_test"] = [{"alertname": case.alert, "eval_time": f"{MINUTES}m", "exp_alerts": [
                     {"exp_labels": labels,
                      "exp_annotations": {"summary": case.summary, "description": rule["description"]}}]}]
@@ -215,6 +221,14 @@ class Rules(SituationTest):
                   {"series": 'nesoi_http_refused_total{job="nesoid", instance="a", reason="too_many_connections"}',
                    "values": "7 stale _ 0x20"}]
         self.run_tests([{"input_series": series, "promql_expr_test": [expect_alerts(minute) for minute in range(20)]}])
+
+    @needs("prometheus")
+    def test_a_bypass_before_the_first_scrape_fires_for_an_hour(self):
+        series = [{"series": 'up{job="nesoid"}', "values": "1x70"},
+                  {"series": 'nesoi_uptime_seconds{job="nesoid"}', "values": "5+60x70"},
+                  {"series": 'nesoi_policy_bypasses_total{job="nesoid", kind="floor"}', "values": "1x70"}]
+        self.run_tests([{"input_series": series,
+                         "promql_expr_test": [expect_alerts(0, "NesoiPolicyBypassed"), expect_alerts(61)]}])
 
     def test_the_manual_lists_each_rule(self):
         page = (ROOT / "docs/reference/metrics.md").read_text("utf-8")

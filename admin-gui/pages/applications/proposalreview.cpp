@@ -125,6 +125,11 @@ QString ProposalReview::describe(const ApiWarning &warning)
         return tr("No instance can try these patches: %1.").arg(names);
     if (warning.is("last-instances"))
         return tr("A restart of these instances interrupts their services: %1.").arg(names);
+    if (warning.is("disabled-hosts"))
+        return tr("These instances are out of service, and get the change without trying it: %1.").arg(names);
+    if (warning.is("new-pins"))
+        return tr("The change pins values that %1 has stored for these secrets: %2.")
+            .arg(QString::fromStdString(warning.fields.at("by").text), names);
     if (warning.is("no-instances"))
         return tr("No instance could try the change when it was proposed.");
     return warning.is("refused-base") ? PlanEffects::refusedBaseText() : QString::fromStdString(warning.text);

@@ -278,9 +278,10 @@ void RolloutView::judge(bool approves)
                                .path = reading.proposal->candidate.path.text() + "/check",
                                .body = reading.candidate,
                                .isBatchOfReads = true};
-        plan.decide = [decide = plan.decide, check, texts, known = reading.proposal->warnings](const PlanStep &step) {
+        const auto warn = [decide = plan.decide, check, known = reading.proposal->warnings](const PlanStep &step,
+                                                                                            const QStringList &found) {
             step.fetch(check, [=](const ApiResponse &response) {
-                QStringList risks = texts.risks;
+                QStringList risks = found;
                 for (const ApiWarning &warning : withoutKnownWarnings(response.warnings, known)) {
                     if (!warning.is("file")) // Each review has these.
                         risks << ProposalReview::describe(warning);
@@ -288,6 +289,15 @@ void RolloutView::judge(bool approves)
                 if (!risks.isEmpty())
                     step.warn(risks.join(u' ')); // As one warning, because the review shows only the first few.
                 decide(step);
+            });
+        };
+        // The headers of the proposal say what applies now, such as hosts that are out of service.
+        plan.decide = [warn, texts, path = reading.proposal->path().text()](const PlanStep &step) {
+            step.fetch(ApiRequest{.path = path}, [=](const ApiResponse &response) {
+                QStringList risks;
+                for (const ApiWarning &warning : response.warnings)
+                    risks << ProposalReview::describe(warning);
+                warn(step, risks + texts.risks);
             });
         };
     }

@@ -187,7 +187,9 @@ void StatusList::setEntries(const QList<AttentionEntry> &entries)
 QRect StatusList::buttonRect(const QModelIndex &index) const
 {
     const AttentionEntry entry = entries().value(index.row());
-    const auto path = ResourcePath::fromKnownRecordText(entry.path);
+    // As for policies, only administrators may write for the whole cluster.
+    const auto path
+        = entry.path == "/cluster" ? ResourcePath::policies() : ResourcePath::fromKnownRecordText(entry.path);
     if (!entry.canBeAcknowledged() || !path || !m_client.mayWrite(*path))
         return {};
     return QStyle::alignedRect(layoutDirection(), Qt::AlignRight | Qt::AlignVCenter,

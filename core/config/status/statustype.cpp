@@ -46,6 +46,7 @@ constexpr auto statusTypes = [] {
         {"stored-untested", Warning},
         {"proposal-failed", Warning},
         {"policy-deleted", Warning},
+        {"backup-restored", Warning},
         {"node-suspect", Warning},
         {"node-behind", Warning},
         {"node-clock-wrong", Warning},
@@ -91,7 +92,7 @@ bool isAcknowledgeable(std::optional<StatusType> type)
 {
     using enum StatusType;
     return type == RolloutRolledBack || type == VersionReverted || type == EmergencyWrite || type == StoredUntested
-        || type == ProposalFailed;
+        || type == ProposalFailed || type == BackupRestored;
 }
 
 } // namespace nesoi

@@ -47,6 +47,7 @@ enum class StatusType : std::uint8_t {
     StoredUntested,
     ProposalFailed,
     PolicyDeleted,
+    BackupRestored,
     NodeSuspect,
     NodeBehind,
     NodeClockWrong,

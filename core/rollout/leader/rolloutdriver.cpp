@@ -29,7 +29,8 @@ WriteRequest promotionOf(const Store &store, const Rollout &rollout)
                          .isExemptFromLimits = true};
     if (rollout.isUrgent)
         request.fields = withUrgent(request.fields);
-    if (rollout.otherMembers.find(untestedPatchesMember) && store.policyOf(rollout.candidate.path))
+    if ((rollout.otherMembers.find(untestedPatchesMember) || rollout.otherMembers.find(untestedServicesMember))
+        && store.policyOf(rollout.candidate.path))
         request.fields = withUntested(request.fields);
     request.fields = withLatecomerRules(request.fields, rollout);
     request.document.ticks = HybridTime::fromMicroseconds(rollout.endedAt).ticks;

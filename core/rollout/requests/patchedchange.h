@@ -18,6 +18,8 @@ namespace nesoi
 
 /// The member of a rollout that lists PatchedChange::untriedPatches().
 inline constexpr char untestedPatchesMember[] = "untested_patches";
+/// Likewise, the services whose live instances were all out of service.
+inline constexpr char untestedServicesMember[] = "untested_services";
 
 /// Finds out which instances a change of an application reaches after their patches.
 class PatchedChange

@@ -6,6 +6,7 @@
 #include "config/instances/patches.h"
 #include "resource/application.h"
 #include "rollout/instances/instances.h"
+#include "rollout/instances/serviceturns.h"
 #include "rollout/instances/watchedhost.h"
 #include "store/batch.h"
 #include "store/recordfields.h"
@@ -254,6 +255,16 @@ std::optional<Problem> adaptToPolicy(const Policy &policy, const RolloutOptions:
     if (!chosen.maxUnavailable && rollout.maxUnavailable && exceedsUnavailable(policy, rollout))
         rollout.maxUnavailable = policy.maxUnavailable;
     return checkPolicyLimits(policy, rollout);
+}
+
+bool hasRestartLimit(const Store &store, const ResourcePath &application)
+{
+    const auto hasBudget = [&](const RecordPointer &host) {
+        return restartBudgetOf(store, host->path().collection()) && HostReport::parse(*host, application);
+    };
+    const PolicyPointer policy = store.policyOf(application);
+    return (policy && policy->maxUnavailable)
+        || std::ranges::any_of(store.recordsMentioning(application, ResourceKind::Host), hasBudget);
 }
 
 } // namespace nesoi

@@ -42,4 +42,7 @@ inline constexpr char urgentAdvice[] = "If your change cannot wait, roll it out 
 [[nodiscard]] std::optional<Problem> adaptToPolicy(const Policy &policy, const RolloutOptions::Parameters &chosen,
                                                    Rollout &rollout);
 
+/// Returns whether a policy limits how many instances of an application may restart together.
+[[nodiscard]] bool hasRestartLimit(const Store &store, const ResourcePath &application);
+
 } // namespace nesoi

@@ -47,7 +47,7 @@ std::optional<Problem> checkApprover(const RolloutProposal &proposal, const Poli
                               "The policy \"" + policy->name + "\" does not name \"" + client
                                   + "\" as an approver: ask " + policy->approvers.join(" or ") + '.'
                                   + explainUnprovenName(policy->approvers, client));
-    return std::nullopt;
+    return checkIdentity(person);
 }
 
 std::optional<Problem> checkStillWaiting(const Store &store, const RolloutProposal &proposal, const QByteArray &meant)
@@ -72,6 +72,15 @@ bool isAuthorOf(const RolloutProposal &proposal, QByteArrayView client, const Pe
 {
     return identityOf(client) == identityOf(proposal.client)
         || (!person.id.isEmpty() && person.id == proposal.person.id);
+}
+
+std::optional<Problem> checkIdentity(const Person &person)
+{
+    if (!person.id.isEmpty() || !person.hasUnprovenName)
+        return std::nullopt;
+    return Problem{403, "forbidden",
+                   "Authors and approvers need an identity, but this JWT does not prove whose it is: have its issuer "
+                   "add the claim `sub`."};
 }
 
 Result<WriteRequest, Problem> reviewProposal(const Store &store, const ReviewRequest &request,

@@ -17,6 +17,9 @@ namespace nesoi
 /// subject, whatever their tokens, or the same issuer and `sub`.
 [[nodiscard]] bool isAuthorOf(const RolloutProposal &proposal, QByteArrayView client, const Person &person);
 
+/// Refuses a JWT that does not say whose it is. With a second JWT, its holder could be both author and approver.
+[[nodiscard]] std::optional<Problem> checkIdentity(const Person &person);
+
 struct ReviewRequest {
     ResourcePath application;
     QByteArray proposal; ///< The id of the one that the client has seen.

@@ -140,6 +140,22 @@ void noteLastInstances(const Store &store, const IsHostAlive &isAlive, Rollout &
                    printCompactArray(planned, jsonString));
 }
 
+/// Notes the services that cannot try the candidate, because their live instances are out of service.
+void noteUntestedServices(const IsHostAlive &isAlive, Rollout &rollout)
+{
+    std::set<QByteArray> services;
+    for (const RolloutHost &skipped : rollout.skipped) {
+        const auto host = ResourcePath::restore(ResourceKind::Host, toByteArray(skipped.path));
+        if (skipped.cause == HostCause::Maintenance && isAlive(host))
+            services.insert(host.collection().text());
+    }
+    for (const ResourcePath &host : rollout.steps | std::views::join)
+        services.erase(host.collection().text());
+    if (!services.empty())
+        setCompact(rollout.otherMembers, untestedServicesMember, JsonMember::Type::Array,
+                   printCompactArray(services, jsonString));
+}
+
 /// A version stays held back after the instances that have refused it have left.
 bool isRefusedOrHeld(const Store &store, const IsHostAlive &isAlive, const Record &application)
 {
@@ -207,6 +223,7 @@ Result<Rollout, Problem> draftRollout(const Store &store, const IsHostAlive &isA
     noteRestartBudgets(store, rollout);
     noteLastInstances(store, isAlive, rollout);
     rollout.skipped = std::move(plan->skipped);
+    noteUntestedServices(isAlive, rollout);
     rollout.oldClients = std::move(plan->oldClients);
     rollout.unproven = std::move(plan->unproven);
     if (!plan->untestedPatches.empty())

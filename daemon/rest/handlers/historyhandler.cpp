@@ -10,6 +10,7 @@
 #include "rest/handlers/readhandler.h"
 #include "rest/jsontext.h"
 #include "rest/streams/eventfilter.h"
+#include "store/bypass.h"
 #include "store/entitytag.h"
 #include "store/exportdocument.h"
 #include "store/recordfields.h"
@@ -86,6 +87,8 @@ QByteArray printVersion(const Version &version, const QByteArray &baseUrl, const
             names.append(QString::fromLatin1(approver));
         object[u"approved_by"_s] = names;
     }
+    if (const auto bypass = bypassOf(record))
+        object[u"bypass"_s] = QString::fromLatin1(bypassNames.at(size_t(*bypass)));
     if (isUrgent(record.fields()))
         object[u"urgent"_s] = true;
     if (isUntested(record.fields()))

@@ -351,6 +351,13 @@ void addStatus(const StatusBoard::State &status, MetricsText &text)
     text.single("nesoi_status_complete", "gauge", "1 if this node knows all entries.", status.gaps.empty());
 }
 
+void addBypasses(const StatusService &status, MetricsText &text)
+{
+    text.family("nesoi_policy_bypasses_total", "counter", "Bypasses of policies in the whole cluster, by kind.");
+    for (size_t kind = 0; kind < bypassNames.size(); ++kind)
+        text.sample(double(status.countOf(Bypass(kind))), "kind=" + jsonString(bypassNames.at(kind)));
+}
+
 // ---- The cluster
 
 void addTraffic(const GossipNode::Statistics &gossip, MetricsText &text)
@@ -500,6 +507,7 @@ std::optional<Response> getMetrics(const ApiCall &call)
     addHooks(node.hooks.statistics(), text);
     addRollouts(node.rollouts.statistics(), text);
     node.status->board().read([&text](const auto &status) { addStatus(status, text); });
+    addBypasses(*node.status, text);
     addLive(node, text);
     addProcess(node, text);
     return Response{.contentType = "text/plain; version=0.0.4; charset=utf-8", .body = text.take()};

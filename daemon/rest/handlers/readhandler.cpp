@@ -7,12 +7,12 @@
 #include "rest/consul/consulhandler.h"
 #include "rest/handlers/collectionhandler.h"
 #include "rest/handlers/handlers.h"
+#include "rest/handlers/reviewwarnings.h"
 #include "rest/handlers/rolloutparthandler.h"
 #include "rest/handlers/statuslisthandler.h"
 #include "rest/streams/eventstreams.h"
 #include "rest/streams/longpolls.h"
 #include "rollout/requests/reviews.h"
-#include "rollout/requests/rolloutplan.h"
 #include "store/recovery.h"
 
 #include <QStringBuilder>
@@ -48,12 +48,8 @@ Response getApplication(const NodeContext &node, const Read &read)
 Response getProposalWithWarnings(const NodeContext &node, const Read &read)
 {
     Response response = getRecord(node.store, read);
-    if (const RecordPointer record = node.store.find(read.path); record && response.status == 200) {
-        const auto isAlive = [&node](const ResourcePath &host) { return node.liveness.isAlive(host); };
-        ApiWarnings warnings = warnOfAuthor(node.store, *record);
-        std::ranges::move(warnOfLastInstances(node.store, isAlive, *record), std::back_inserter(warnings));
-        response.addWarnings(warnings);
-    }
+    if (const RecordPointer record = node.store.find(read.path); record && response.status == 200)
+        response.addWarnings(warnReviewer(node, read.access, *record));
     return response;
 }
 

@@ -14,8 +14,10 @@
 #include "rest/writes/kindrules.h"
 #include "rest/writes/patchrules.h"
 #include "rest/writes/pinning.h"
+#include "rollout/requests/policyrules.h"
 #include "rollout/requests/reviews.h"
 #include "rollout/requests/startrequest.h"
+#include "store/bypass.h"
 
 #include <QByteArrayList>
 
@@ -198,6 +200,8 @@ std::optional<Response> endRollout(const ApiCall &call, const QByteArrayList &pa
     if (version && version->isEmpty()) // A client that has lost the version must not end another rollout.
         return Response::of(badParameter("version", "the `version` of a rollout"));
     WriteRequest write = makeWrite(call.node.store, *call.resource, version.value_or(QByteArray()), *caller);
+    if (makeWrite == abortRolloutNow && hasRestartLimit(call.node.store, call.resource->subject()))
+        write.fields = withBypass(write.fields, Bypass::RestartLimit);
     return submitRollout(call, {call.node, PendingWrite::Way::Request, call.access, std::move(write)}, status);
 }
 

@@ -3,11 +3,15 @@
 
 #include "rest/handlers/statuslisthandler.h"
 
+#include "resource/statusrecords.h"
 #include "rest/handlers/instanceshandler.h"
 #include "rest/jsontext.h"
 #include "rest/streams/longpolls.h"
+#include "rest/writes/httpwrite.h"
+#include "rest/writes/parsebody.h"
 #include "rollout/records/recordmembers.h"
 #include "status/statusservice.h"
+#include "store/recovery.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -70,6 +74,8 @@ bool maySeeEntry(const Token &token, const StatusEntry &entry)
     case StatusType::RolloutWaiting:
     case StatusType::ProposalFailed:
         return allows("/rollout/proposal");
+    case StatusType::EmergencyWrite:
+        return allows(entry.details.contains(u"rollout_state") ? "/rollout" : "");
     case StatusType::TokenExpiring:
         return allows("") || entry.path == "/tokens/" + token.name;
     default:
@@ -256,6 +262,17 @@ std::optional<Response> getStatus(const ApiCall &call)
         reply.post([&node, asked] { return evaluateStatus(node, asked); });
     });
     return std::nullopt;
+}
+
+std::optional<Response> putClusterAcknowledgement(const ApiCall &call)
+{
+    const ResourcePath &path = RestoreWarning::path();
+    if (const auto sent = parseAcknowledgementDocument(path, call.request.body, documentLimits(call.node), {}); !sent)
+        return Response::of(sent.error());
+    PendingWrite write = beginWrite(call, PendingWrite::Way::Request, path);
+    if (const auto problem = completeWrite(call, write, printDocument(path, {})))
+        return Response::refusal(*problem);
+    return submitWrite(std::move(write), call.request.isAlone);
 }
 
 } // namespace nesoi

@@ -18,4 +18,6 @@ std::optional<Response> getStatus(const ApiCall &call);
 [[nodiscard]] QJsonArray describeGaps(const std::set<StatusGap> &reasons); ///< Returns the field `incomplete`.
 [[nodiscard]] qsizetype statusLimitOf(const Selection &selection);
 
+std::optional<Response> putClusterAcknowledgement(const ApiCall &call);
+
 } // namespace nesoi

@@ -104,6 +104,7 @@ struct Leftovers {
     QJsonArray rollouts;
     QJsonArray hooks;
     QJsonArray proposals;
+    QJsonArray disabledHosts;
     ApiWarnings warnings; ///< Those that its deletion would get.
 };
 
@@ -114,6 +115,8 @@ std::map<QByteArray, Leftovers, std::less<>> findLeftovers(const Store &store)
     const auto of = [&all](QByteArrayView client) -> Leftovers & { return all[tokenNameOf(client).toByteArray()]; };
     for (const RecordPointer &host : store.liveRecords(ResourceKind::Host))
         ++of(host->client()).hosts;
+    for (const RecordPointer &record : store.liveRecords(ResourceKind::Maintenance))
+        of(record->client()).disabledHosts.append(QString::fromLatin1(record->path().collection().text()));
     for (const RecordPointer &hook : store.liveRecords(ResourceKind::Hook))
         of(hook->client()).hooks.append(QString::fromLatin1(hook->pathText()));
     for (const RecordPointer &record : store.liveRecords(ResourceKind::Rollout)) {
@@ -194,6 +197,8 @@ std::optional<Response> getLeftovers(const ApiCall &call)
             QJsonObject one{{u"hosts"_s, left.hosts}, {u"rollouts"_s, left.rollouts}, {u"web_hooks"_s, left.hooks}};
             if (!left.proposals.isEmpty())
                 one[u"proposals"_s] = left.proposals;
+            if (!left.disabledHosts.isEmpty())
+                one[u"maintenance"_s] = left.disabledHosts;
             QJsonArray sentences;
             for (const ApiWarning &warning : left.warnings)
                 sentences.append(QString::fromStdString(warning.text));

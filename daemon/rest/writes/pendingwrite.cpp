@@ -12,6 +12,9 @@
 #include "rest/writes/secretwarnings.h"
 #include "rollout/requests/lostprotection.h"
 #include "rollout/requests/policyrules.h"
+#include "rollout/requests/reviews.h"
+#include "store/bypass.h"
+#include "store/floors.h"
 #include "store/recordfields.h"
 #include "store/version.h"
 
@@ -38,8 +41,10 @@ std::optional<Problem> checkPermission(PendingWrite &write)
 std::optional<Problem> checkAuthor(PendingWrite &write)
 {
     const PolicyPointer policy = write.node.store.policyOf(write.path());
-    if (!policy || policy->approvals == 0 || (write.access && write.access->name != anonymousToken))
+    if (!policy || policy->approvals == 0)
         return std::nullopt;
+    if (write.access && write.access->name != anonymousToken)
+        return checkIdentity(personOf(write.access));
     return Problem{
         403, write.access ? "forbidden" : "open-mode",
         "The policy \"" + policy->name
@@ -98,6 +103,27 @@ std::optional<Problem> warnOfLostProtection(PendingWrite &write)
     return std::nullopt;
 }
 
+/// Marks the ways around a policy that the earlier checks have not marked.
+std::optional<Problem> markBypass(PendingWrite &write)
+{
+    const NodeContext &node = write.node;
+    QByteArray &fields = write.request.fields;
+    if (write.path().kind() == ResourceKind::Policy) {
+        ProtectionChanges changes;
+        changes.add(write.request);
+        if (!changes.describeLosses(node.store, node.liveness.now()).empty())
+            fields = withBypass(fields, Bypass::WeakerPolicy);
+    } else if (write.stores(ResourceKind::Maintenance) && (write.isForced || write.isBulk())) {
+        const ResourcePath host = write.path().collection();
+        if (floorOf(node.store, host.collection()) > 0 && node.store.holds(host)
+            && (node.liveness.isInService(host) || node.liveness.isHeld(host)))
+            fields = withBypass(fields, Bypass::Floor);
+    } else if (!recordFieldIn(fields, RecordTag::NoTurns).isEmpty() && hasRestartLimit(node.store, write.path())) {
+        fields = withBypass(fields, Bypass::RestartLimit);
+    }
+    return std::nullopt;
+}
+
 std::optional<Problem> checkSchema(PendingWrite &write)
 {
     if (write.fitsSchema || write.request.isDeletion())
@@ -141,6 +167,7 @@ constexpr auto writeChecks = [] {
         {Policy, checkUntestedCreation, ~only(Candidate, Leader)},
         {Policy, warnOfLostProtection, only(Request)}, // A restore judges all its writes together.
         {Policy, checkFloorOfMaintenance, only(Request, Batch)},
+        {Policy, markBypass, ~only(Candidate, Leader)},
         {Schema, checkSchema, all}, // For a request, the WriteEntrance does this without blocking.
     });
 }();

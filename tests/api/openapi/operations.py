@@ -519,6 +519,7 @@ class OpenNode(ApiTest):
         for status in 201, 200:
             self.send(status, "PUT", "/srv/shop/web1/health", {"detail": "Timeout", "duration_ms": 1, "ttl": 300})
             self.send(status, "PUT", "/app/shop/acknowledgement", {}, fields=REASON)
+            self.send(status, "PUT", "/cluster/acknowledgement", {}, fields=REASON)
         self.assertEqual(len(self.send(200, "GET", "/status?path=/srv/shop").json()["unhealthy"]), 1)
         for status in 204, 404:
             self.send(status, "DELETE", "/srv/shop/web1/health")

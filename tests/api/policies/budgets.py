@@ -69,7 +69,8 @@ class RestartBudgets(PolicyTest):
                      f"import {export}", f"apply {self.folder}/repository"):
             self.assertTrue(takes_turns(f"put /app/shop/config {file}"))
             self.assertFalse(takes_turns(f"{line} --emergency --reason outage"), line)
-        self.assertNotIn("emergency", json.dumps([self.node.get("/app/shop/history"), self.node.get("/status")]))
+            self.assertEqual(self.node.get("/app/shop/history")[0]["bypass"], "restart-limit", line)
+        self.assertNotIn("emergency", json.dumps(self.node.get("/app/shop/history")))
 
     def test_author_and_approver_learn_of_the_last_serving_instance(self):
         self.protect(approvals=1)
@@ -97,7 +98,7 @@ class RestartBudgets(PolicyTest):
     def test_an_emergency_stores_a_version_again_that_is_held_back(self):
         for line in f"rollout /app/shop {self.write_file()}", "undo /app/shop '{}'":
             self.run_line(line.format(self.hold_back()) + " --emergency --reason outage")
-            eventually("the hold has ended", lambda: not self.entries())
+            eventually("the hold has ended", lambda: [entry["type"] for entry in self.entries()] == ["emergency-write"])
 
     def test_a_hold_outlasts_its_canaries_and_the_advice_works(self):
         self.hold_back()

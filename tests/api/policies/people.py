@@ -55,6 +55,16 @@ class People(PolicyTest):
         self.approve(self.person("u1", "eve@example.org", groups="partners", iss=f"{ISSUER}/other"), proposal)
         self.await_record(PROPOSAL, state="started")
 
+    def test_a_jwt_that_names_no_person_can_neither_propose_nor_approve(self):
+        self.protect(approvals=1)
+        nameless = self.person(None), self.person(None, "eve@example.org", email_verified=False)
+        for client in nameless:
+            self.ask(client, 403, "POST", ROLLOUT, NEW)
+        proposal = self.propose(self.person("u1", "ada@example.org"))
+        for client in nameless:
+            self.assertIn("`sub`", self.approve(client, proposal, 403).json()["detail"])
+        self.approve(self.person(None, "bob@example.org"), proposal)
+
     def test_only_a_proven_name_matches_an_entry_for_a_person(self):
         name = "o'brien@example.org"
         self.protect(approvals=2, approvers=[f"ops/{name}", "dev"], emergency=["ops/o%27brien@example.org"])
