@@ -93,6 +93,7 @@ private Q_SLOTS:
     void aMaskHidesNoChange();
     void aMaskHidesOnlyTheSecret();
     void formsTellSecrets();
+    void signaturesInUrlsAreMasked();
     void aPastedPrivateKeyIsMaskedToItsEnd();
 };
 
@@ -184,6 +185,24 @@ void FileComparisonTest::formsTellSecrets()
     QCOMPARE(maskedText("mysqldump -uroot -pX shop"), "mysqldump -uroot -p*** shop");
     QCOMPARE(maskedText("db:5432:shop:ann:x"), "db:5432:shop:ann:***");
     QCOMPARE(maskedFile(Yaml, "kind: Secret\ndata:\n  a: x\n"), "kind: Secret\ndata:\n  ***\n");
+}
+
+void FileComparisonTest::signaturesInUrlsAreMasked()
+{
+    QCOMPARE(compare(Env, "BLOB=https://b/c?sig=s3cr3t", "BLOB=https://b/d?sig=other"),
+             R"(BLOB: "https://b/c?sig=***" > "https://b/d?sig=***" !)");
+    for (const char *text :
+         {"https://h/?sv=2024&sig=***&sp=r", "https://h/?X-Amz-Credential=***&X-Amz-Date=1&X-Amz-Signature=***",
+          "https://h/?X-Goog-Signature=***#top", "https://h/?Expires=1&Signature=***", "https://h/?temp_url_sig=***",
+          "https://h/?sign=*** https://i/?oauth_signature=***", "https://h/api?code=***", "sig=***&sp=r",
+          "Endpoint=https://h;SharedAccessSignature=***&sig=***;Port=1", "<a>https://h/?a=1&amp;sig=***</a>",
+          "https://h/?a=1\\u0026sig\\u003d***", "https\\://h/?sig\\=***", "https://h/?to=i%3Fa%3D1%26sig%3D***&b=2",
+          "https://h/?to=i%3FX-Amz-Signature%3D***", "curl 'https://h/?sig=***' -o x"})
+        QCOMPARE(maskedText(QByteArray(text).replace("***", "Hide/0123456789%2Babcdefgh+ij~_-=").toStdString()), text);
+    for (const char *text : {"https://h/?design=new&signal=1&SignatureVersion=2&X-Amz-SignedHeaders=host",
+                             "https://h/?code=DE&s=shoes&verify=full&sign=true&sig=", "signature=Regards; Ann",
+                             "https://h/?sig=nesoi-secret(blob)&sp=r"})
+        QCOMPARE(maskedText(text), text);
 }
 
 void FileComparisonTest::aPastedPrivateKeyIsMaskedToItsEnd()

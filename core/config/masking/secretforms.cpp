@@ -6,12 +6,15 @@
 
 #include "config/masking/secretforms.h"
 
+#include "config/masking/secretlines.h"
 #include "config/masking/secrets.h"
+#include "config/text/spelling.h"
 
 #include <algorithm>
 #include <cstddef>
 #include <initializer_list>
 #include <map>
+#include <optional>
 #include <vector>
 
 namespace nesoi
@@ -140,6 +143,57 @@ std::string maskChatAddresses(std::string line)
     return line;
 }
 
+/// Returns a text without the first of these endings that it has, or nothing if it has none.
+std::optional<std::string_view> withoutEnding(std::string_view text, WordList endings)
+{
+    for (const std::string_view ending : endings) {
+        if (text.ends_with(ending))
+            return text.substr(0, text.size() - ending.size());
+    }
+    return std::nullopt;
+}
+
+/// Returns whether the value of a parameter signs a URL. before: the line up to the equals sign, in lower case.
+/// hasNext: an ampersand follows the value, so this may be a query without its URL.
+bool isUrlSignature(std::string_view before, std::string_view value, bool hasNext)
+{
+    constexpr std::size_t minRandomBytes = 27; // SHA-1 in base64
+    const WordList separators = {"?", "&", ";", "%3f", "%26", "\\u0026"};
+    if (const auto start = withoutEnding(before, {"code", "mac", "s", "verify"})) // These can be harmless, too.
+        return value.size() >= minRandomBytes && withoutEnding(*start, separators);
+    const auto start = withoutEnding(before, {"sig", "sign", "signature"});
+    if (!start || isListed(value, {"", "0", "1", "false", "true"}))
+        return false;
+    if (withoutEnding(*start, separators))
+        return true;
+    if (!before.ends_with("signature") && !start->empty() && isLetterOrDigit(start->back())) // As in "design"
+        return false;
+    const std::size_t name = start->find_last_not_of(nameCharacters) + 1; // It may have a prefix such as "x-amz-".
+    return hasNext || withoutEnding(start->substr(0, name), {"?", "&", ";", "%", "\\"});
+}
+
+/// Masks the signatures in queries, also if the URL is escaped for JSON, XML, properties or another URL.
+std::string maskUrlSignatures(std::string line)
+{
+    if (line.find_first_of("?&;%") == std::string::npos)
+        return line;
+    const std::string lower = toLowerCase(line);
+    std::string masked;
+    std::size_t copied = 0;
+    std::size_t end = 0; // Of the value at the current place
+    for (std::size_t at = 1; at < line.size(); at = std::max(at, copied) + 1) {
+        const auto before = withoutEnding(std::string_view(lower).substr(0, at), {"\\=", "=", "%3d", "\\u003d"});
+        if (!before)
+            continue;
+        end = std::min(line.find_first_of("&;#<>\"' \t\r", std::max(at, end)), line.size());
+        if (!isUrlSignature(*before, std::string_view(lower).substr(at, end - at), line[end] == '&'))
+            continue;
+        masked.append(line, copied, at - copied).append(secretMask);
+        copied = line[end - 1] == '\\' ? end - 1 : end; // It continues the line, or escapes a quote.
+    }
+    return masked.append(line, copied);
+}
+
 /// Returns where the password begins in a line of .pgpass, "host:5432:database:user:password", or npos.
 std::size_t passwordOfPgpass(std::string_view line)
 {
@@ -199,7 +253,7 @@ std::string maskSecretForms(std::string_view line)
 {
     if (const std::size_t password = passwordOfPgpass(line); password != std::string_view::npos)
         return std::string(line.substr(0, password)).append(secretMask);
-    return maskChatAddresses(maskKnownTokens(maskPasswordsOfCommands(line)));
+    return maskChatAddresses(maskKnownTokens(maskUrlSignatures(maskPasswordsOfCommands(line))));
 }
 
 } // namespace nesoi

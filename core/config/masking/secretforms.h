@@ -10,7 +10,7 @@ namespace nesoi
 {
 
 /// Masks the secrets of a line that their form tells, whatever their name is: the tokens of known services, hashes of
-/// passwords, the addresses of chat web-hooks, and passwords in some command lines and files.
+/// passwords, the addresses of chat web-hooks, signatures in URLs, and passwords in some command lines and files.
 [[nodiscard]] std::string maskSecretForms(std::string_view line);
 
 } // namespace nesoi
