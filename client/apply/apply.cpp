@@ -149,6 +149,31 @@ void pointOutNewSecrets(const PlannedChange &change)
     }
 }
 
+std::string summaryOf(const Plan &plan)
+{
+    std::string summary = plan.conflicts.empty() ? "" : std::to_string(plan.conflicts.size()) + " in progress, ";
+    for (const PlannedAction action : {PlannedAction::Create, PlannedAction::Replace, PlannedAction::Delete}) {
+        if (const auto count = std::ranges::count(plan.changes, action, &PlannedChange::action); count > 0)
+            summary += std::to_string(count) + " to " + verbOf(action) + ", ";
+    }
+    if (!plan.unreadable.empty())
+        summary += std::to_string(plan.unreadable.size()) + " not compared, ";
+    return summary + std::to_string(plan.unchangedFiles) + " unchanged";
+}
+
+void pointOutPatches(Nodes &nodes, const Plan &plan, const ApplyOptions &options)
+{
+    std::size_t count = 0;
+    for (const PatchLabels &patches : plan.patches) {
+        noteDoubtfulLabels(nodes, patches, patches.all);
+        notePatchesWithoutFile(patches, options.plan.prunes(nameInPath(patches.path)), options.rollout.has_value());
+        count += patches.withoutFile.size();
+    }
+    if (count > 0) // Compat(0.4.0): Scripts read the summary on the standard output, or expect no output there.
+        log("Summary: " + summaryOf(plan) + ", " + std::to_string(count) + (count == 1 ? " patch" : " patches")
+            + " without a file.");
+}
+
 /// Logs what a user should know before the writes. Returns whether the plan has all applications, and no warning that
 /// an option forbids.
 bool reviewPlan(Nodes &nodes, const Plan &plan, const ApplyOptions &options)
@@ -161,6 +186,7 @@ bool reviewPlan(Nodes &nodes, const Plan &plan, const ApplyOptions &options)
         if (canHaveRollout(change))
             pointOutNewSecrets(change);
     }
+    pointOutPatches(nodes, plan, options);
     if (!plan.unreadable.empty())
         log("Not compared, because the token has no read permission: " + listOf(plan.unreadable) + '.');
     const bool breaksStrict = options.isStrict && plan.hasWarnings;
@@ -191,14 +217,7 @@ void printPlan(const Plan &plan)
         for (const std::string &line : change.differences)
             std::printf("  %s\n", line.c_str());
     }
-    std::string summary = plan.conflicts.empty() ? "" : std::to_string(plan.conflicts.size()) + " in progress, ";
-    for (const PlannedAction action : {PlannedAction::Create, PlannedAction::Replace, PlannedAction::Delete}) {
-        if (const auto count = std::ranges::count(plan.changes, action, &PlannedChange::action); count > 0)
-            summary += std::to_string(count) + " to " + verbOf(action) + ", ";
-    }
-    if (!plan.unreadable.empty())
-        summary += std::to_string(plan.unreadable.size()) + " not compared, ";
-    printLines({summary + std::to_string(plan.unchangedFiles) + " unchanged."});
+    printLines({summaryOf(plan) + '.'});
 }
 
 /// Prints the first changes of a plan in the form of the response to an import.

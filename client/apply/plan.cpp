@@ -227,6 +227,8 @@ private:
             && (!hasSameFile(application.stored.value, config) || !application.pins.empty()
                 || !application.hasPatchesOf(application.stored.value)
                 || m_options.retried.contains(application.stored.path));
+        if (config.exists())
+            m_plan.patches.push_back(PatchLabels::of(application.stored.path, application.document, application.files));
         m_plan.unchangedFiles
             += (config.exists() && !changesConfig ? 1U : 0U) + (schema.exists() && !changesSchema ? 1U : 0U);
         if (config.exists() && application.stored.exists() && (!changesConfig || m_options.replacesCandidates))

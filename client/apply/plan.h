@@ -5,6 +5,7 @@
 
 #include "apply/changeinprogress.h"
 #include "apply/folder.h"
+#include "apply/patchnotes.h"
 #include "base/exitcode.h"
 #include "config/values/secretreferences.h"
 #include "net/nodes.h"
@@ -47,6 +48,7 @@ struct Plan {
     std::vector<PlannedChange> changes; ///< In an order in which a node accepts them
     std::vector<ChangeInProgress> conflicts; ///< They would store something else than the folder has.
     bool needsReplace = false; ///< A node refuses one of the changes until the conflicts are stopped.
+    std::vector<PatchLabels> patches; ///< Of each application that has a file
     std::size_t unchangedFiles = 0;
     std::size_t sparedApplications = 0; ///< Those that exist and have the prefix of --prune, but stay
     std::vector<std::string>

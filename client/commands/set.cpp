@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "apply/patchnotes.h"
 #include "base/apipath.h"
 #include "base/configuration.h"
 #include "base/differences.h"
@@ -240,6 +241,8 @@ int setValues(CommonOptions &common, const SetOptions &options)
         if (current.status != 200)
             return reportRefusal(current, common.printsJson);
         const ConfigValue before = parseResponse(current.body);
+        if (attempt == 1 && !options.patchName.empty() && !options.assignments.empty())
+            noteDoubtfulLabels(nodes, PatchLabels::of(options.path, before), {options.patchName});
         if (options.rollsOut)
             return rollOutValues(common, options, before, current.etag);
         Result<SetRequest, Error> set = requestForAssignments(options, before);

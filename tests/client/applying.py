@@ -113,8 +113,10 @@ class Applying(FolderTest):
         self.write({"shop.json": self.node.request("GET", SHOP + "/config")[1]})
         self.expect(0, "diff")
         self.write({"shop.json": {"a": 2}})
-        self.assertEqual(json.loads(self.expect(1, "diff", "--json")), {SHOP: "replaced"})
-        self.assertEqual(json.loads(self.expect(0, "apply", "--json")), {SHOP: "replaced"})
+        for command, code in ("diff", 1), ("apply", 0):
+            result = self.call(self.node, command, self.files, "--json")
+            self.assertEqual((result.returncode, json.loads(result.stdout)), (code, {SHOP: "replaced"}))
+            self.assertIn("keeps its patch for canary", result.stderr)
         shop = self.node.get(SHOP)
         self.assertEqual((shop["config"], shop["for"], shop["owner"]), ({"a": 2}, {"canary": {"a": 5}}, "me"))
         self.write({"shop.schema.json": {"properties": {"a": {"maximum": 4}}}})
