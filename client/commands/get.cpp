@@ -11,10 +11,12 @@
 #include "config/rollout/hostcause.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/status/statustype.h"
+#include "net/clustertime.h"
 #include "net/instancelist.h"
 #include "net/refusal.h"
 
 #include <algorithm>
+#include <ctime>
 #include <functional>
 #include <map>
 #include <memory>
@@ -97,6 +99,21 @@ bool needsAttention(const InstanceList &list)
     };
     return std::ranges::any_of(list.json.at("counts").children, isFailure, &ConfigValue::key)
         || std::ranges::any_of(list.instances(), hasProblem);
+}
+
+/// Returns whether an instance has been waiting or restarting for longer than an ordinary start takes.
+bool hasStuckInstance(Nodes &nodes, const InstanceList &list)
+{
+    constexpr std::time_t maxSeconds = 300;
+    std::vector<std::time_t> beginnings;
+    for (const ConfigValue &instance : list.instances()) {
+        const std::string &state = instance.at("state").text;
+        std::tm since{};
+        if ((state == "waiting" || state == "restarting")
+            && strptime(instance.at("since").text.c_str(), "%Y-%m-%d %H:%M:%S", &since) != nullptr)
+            beginnings.push_back(timegm(&since));
+    }
+    return !beginnings.empty() && requestClusterTime(nodes).value_or(0) > std::ranges::min(beginnings) + maxSeconds;
 }
 
 bool servesOutdatedVersion(const ConfigValue &instance)
@@ -302,7 +319,7 @@ int ResourcePrinter::printHosts(const std::string &path)
     }
     printTable(rows);
     printLines(causes);
-    if (needsAttention(list))
+    if (needsAttention(list) || hasStuckInstance(m_common.nodes, list))
         log("Some instances need attention. To see why: nesoi instances " + withoutQuery(path));
     else if (std::ranges::any_of(list.instances(), servesOutdatedVersion))
         log("Some instances do not run the stored version. To see which: nesoi instances " + withoutQuery(path));

@@ -114,6 +114,13 @@ class Instances(RolloutTest):
         self.assertRegex(self.expect(0, "instances").stdout, "web2 +unhealthy")
         self.assertIn("need attention", note())
 
+    def test_get_points_out_a_start_that_does_not_end(self):
+        self.report("web1")
+        for state, attributes in ("waiting", {"nesoi_waiting": {SHOP: "pending"}}), ("restarting", {}):
+            for minutes in 1, 6:
+                self.report_state("web2", state, "As planned.", duration_ms=minutes * 60_000, **attributes)
+                self.assertEqual("need attention" in self.expect(0, "get", "/srv/shop").stderr, minutes == 6)
+
     def test_differences_have_the_patches_of_each_host_and_are_masked(self):
         self.node.request("PUT", SCHEMA, {"properties": {"hidden": {"writeOnly": True}}})
         old, new = (self.node.put(SHOP, application("yaml", f"a: {n}\nhidden: hunter{n}\n",
