@@ -79,6 +79,8 @@ class OptionsFile(RunTest):
     def test_comments_and_quotes_in_a_value_get_a_warning(self):
         self.assertRegex(self.run_with('app = shop=a # b\nverify = "true"').stderr,
                          "Warning: a.conf:1: .* comment .*\n.*Warning: a.conf:2: The quotes")
+        self.assertIn("a.conf:1: The quotes", self.run_with('app = shop="shop.yaml"').stderr)
+        self.assertNotIn("quotes", self.run_with('app = shop=a\nverify = true --mode="a b"').stderr)
 
 
 class DryRun(SecretTest):

@@ -23,12 +23,20 @@ bool excludeEachOther(const Option &a, const Option &b)
     return std::ranges::count(a.excludes, b.name()) > 0 || std::ranges::count(b.excludes, a.name()) > 0;
 }
 
+bool isInQuotes(std::string_view text)
+{
+    return (text.find_first_of("\"'") == 0 && text.find(text.front(), 1) == text.size() - 1) || text.starts_with("“");
+}
+
 /// Returns a sentence if a value probably has more than its author meant, and otherwise null.
-const char *warningAboutSetting(const std::string &value)
+const char *warningAboutSetting(const Option &option, const std::string &value)
 {
     const auto has = [&value](const char *part) { return value.find(part) != std::string::npos; };
     const std::size_t quote = value.find_first_of("\"'");
-    if ((quote == 0 && value.find(value.front(), 1) == value.size() - 1) || value.starts_with("“"))
+    // Each side of a pair such as NAME=FILE may have quotes. In commands and attributes, they have a meaning.
+    const bool isPair = option.name() == "--app" || option.name() == "--template" || option.name() == "--endpoint";
+    const std::size_t sign = isPair ? value.find('=') : std::string::npos;
+    if (isInQuotes(value) || isInQuotes(value.substr(0, sign)) || isInQuotes(value.substr(sign + 1)))
         return "The quotes are part of the value.";
     if (std::min({value.find(" #"), value.find("\t#"), value.find(" ;")}) < quote)
         return "The value is the whole rest of the line. Put a comment on a line of its own.";
@@ -66,7 +74,7 @@ bool OptionsFile::read(const ValueCheck &checkValue)
         rest.remove_prefix(end + (rest.substr(end, 2) == "\r\n" ? 2 : 1));
     }
     for (auto entry = m_entries.begin(); entry != m_entries.end() && problems.size() < maxProblems; ++entry) {
-        if (const char *warning = warningAboutSetting(entry->value))
+        if (const char *warning = warningAboutSetting(entry->option, entry->value))
             log("Warning: " + placeOf(entry->line) + warning);
         if (const std::optional<Error> problem = checkEntry(*entry, checkValue))
             problems[entry->line] = *problem;
