@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "app/consolewindows.h"
+#include "coredumps.h"
 #include "options.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/language/languageswitch.h"
@@ -78,6 +79,7 @@ Connection firstConnection(const QStringList &addresses, QSettings &settings)
 
 int main(int argc, char *argv[])
 {
+    CoreDumps::forbid();
     runWithoutDisplay(argc, argv);
 
     const bool isMirrored

@@ -4,6 +4,7 @@
 // Starts the command of `nesoi` that the user has named. commands/common/table.cpp lists the commands.
 
 #include "commands/common/commandline.h"
+#include "coredumps.h"
 
 #include <curl/curl.h>
 
@@ -13,6 +14,7 @@
 
 int main(int argc, char **argv)
 {
+    nesoi::CoreDumps::forbid();
     nesoi::CommandLine line;
     if (const std::optional<int> exitCode = line.parse({argv + std::min(argc, 1), argv + argc}))
         return *exitCode;

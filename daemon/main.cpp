@@ -5,11 +5,13 @@
 #include "backup/backupprocess.h"
 #include "buildversion.h"
 #include "clocks.h"
+#include "coredumps.h"
 #include "http/tlsserver.h"
 #include "keyfile.h"
 #include "logging.h"
 #include "node.h"
 #include "options.h"
+#include "publicfile.h"
 #include "rest/access/auditlog.h"
 #include "setup/setup.h"
 #include "stopsignals.h"
@@ -67,6 +69,7 @@ void prepareProcess()
         std::signal(SIGHUP, SIG_IGN); // Until StopSignals handles it.
     std::signal(SIGXFSZ, SIG_IGN); // A limit on file sizes counts as a full disk: writes are answered with 503.
     umask(077); // Other users must not read the data file.
+    CoreDumps::forbid();
 
     rlimit files{};
     getrlimit(RLIMIT_NOFILE, &files);
@@ -98,7 +101,12 @@ int fail(const QString &sentence)
 QStringList collectWarnings(const Options &options)
 {
     const auto advice = options.tlsKey.isEmpty() ? std::nullopt : KeyFile::checkPermissions(options.tlsKey);
-    return advice ? options.warnings + QStringList{*advice} : options.warnings;
+    QStringList warnings = advice ? options.warnings + QStringList{*advice} : options.warnings;
+    for (const QString &file : options.issuerTokenFiles.values() + QStringList{options.prometheus.headersFile}) {
+        if (isPublicFile(file.toStdString()))
+            warnings << u"All users can read the credentials in %1: run \"chmod o= %1\"."_s.arg(file);
+    }
+    return warnings;
 }
 
 int check(const Options &options)

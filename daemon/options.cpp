@@ -142,7 +142,7 @@ QProcessEnvironment withoutServiceLinks(const QProcessEnvironment &environment)
 Result<Source, QString> fromEnvironment(const QProcessEnvironment &environment)
 {
     const QStringList known = names(&Setting::variableName, isVariable);
-    // Those of the program `nesoi`
+    // Those of the program `nesoi`, and the one that CoreDumps reads in all programs
     const QStringList ofClient{u"NESOI_NODE"_s,
                                u"NESOI_TOKEN"_s,
                                u"NESOI_TOKEN_FILE"_s,
@@ -151,7 +151,8 @@ Result<Source, QString> fromEnvironment(const QProcessEnvironment &environment)
                                u"NESOI_TOKEN_NAME"_s,
                                u"NESOI_CA"_s,
                                u"NESOI_CONTEXT"_s,
-                               u"NESOI_CONTEXT_FILE"_s};
+                               u"NESOI_CONTEXT_FILE"_s,
+                               u"NESOI_CORE_DUMPS"_s};
     const QStringList variables = environment.keys();
     for (const QString &variable : variables) {
         if (variable.startsWith("NESOI_"_L1) && !known.contains(variable) && !ofClient.contains(variable))

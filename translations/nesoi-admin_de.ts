@@ -1591,6 +1591,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Dies ersetzt das Token und die CA der Verbindung „%1“.</translation>
     </message>
     <message>
+        <source>All users of this computer can read the token in this file. Delete the file after the import.</source>
+        <translation>Alle Benutzer dieses Computers können das Token in dieser Datei lesen. Löschen Sie die Datei nach dem Import.</translation>
+    </message>
+    <message>
         <source>The file has no token, so you may have to sign in.</source>
         <translation>Die Datei enthält kein Token. Sie müssen sich eventuell anmelden.</translation>
     </message>

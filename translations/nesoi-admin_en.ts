@@ -1591,6 +1591,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>This replaces the token and the CA of the connection “%1”.</translation>
     </message>
     <message>
+        <source>All users of this computer can read the token in this file. Delete the file after the import.</source>
+        <translation>All users of this computer can read the token in this file. Delete the file after the import.</translation>
+    </message>
+    <message>
         <source>The file has no token, so you may have to sign in.</source>
         <translation>The file has no token, so you may have to sign in.</translation>
     </message>

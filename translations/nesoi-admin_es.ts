@@ -1591,6 +1591,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Esto sustituye el token y la CA de la conexión «%1».</translation>
     </message>
     <message>
+        <source>All users of this computer can read the token in this file. Delete the file after the import.</source>
+        <translation>Todos los usuarios de este equipo pueden leer el token de este archivo. Elimine el archivo después de importarlo.</translation>
+    </message>
+    <message>
         <source>The file has no token, so you may have to sign in.</source>
         <translation>El archivo no tiene token, así que quizá deba iniciar sesión.</translation>
     </message>

@@ -1591,6 +1591,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Cela remplace le jeton et l’autorité de certification de la connexion «&#xa0;%1&#xa0;».</translation>
     </message>
     <message>
+        <source>All users of this computer can read the token in this file. Delete the file after the import.</source>
+        <translation>Tous les utilisateurs de cet ordinateur peuvent lire le jeton de ce fichier. Supprimez le fichier après l’importation.</translation>
+    </message>
+    <message>
         <source>The file has no token, so you may have to sign in.</source>
         <translation>Le fichier n’a pas de jeton. Vous devrez peut-être vous identifier.</translation>
     </message>

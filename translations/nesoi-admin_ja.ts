@@ -1577,6 +1577,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>接続「%1」のトークンと CA が置き換えられます。</translation>
     </message>
     <message>
+        <source>All users of this computer can read the token in this file. Delete the file after the import.</source>
+        <translation>このコンピューターのすべてのユーザーが、このファイルのトークンを読み取れます。インポート後にファイルを削除してください。</translation>
+    </message>
+    <message>
         <source>The file has no token, so you may have to sign in.</source>
         <translation>ファイルにトークンがないため、サインインが必要な場合があります。</translation>
     </message>

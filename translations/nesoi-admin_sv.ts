@@ -1591,6 +1591,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>Detta ersätter token och CA för anslutningen ”%1”.</translation>
     </message>
     <message>
+        <source>All users of this computer can read the token in this file. Delete the file after the import.</source>
+        <translation>Alla användare på den här datorn kan läsa token i filen. Ta bort filen efter importen.</translation>
+    </message>
+    <message>
         <source>The file has no token, so you may have to sign in.</source>
         <translation>Filen saknar token, så du kan behöva logga in.</translation>
     </message>

@@ -1577,6 +1577,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <translation>这将替换连接“%1”的令牌和 CA。</translation>
     </message>
     <message>
+        <source>All users of this computer can read the token in this file. Delete the file after the import.</source>
+        <translation>此计算机的所有用户都可以读取此文件中的令牌。请在导入后删除该文件。</translation>
+    </message>
+    <message>
         <source>The file has no token, so you may have to sign in.</source>
         <translation>文件中没有令牌，您可能需要登录。</translation>
     </message>

@@ -6,6 +6,7 @@
 #include "app/credentialstore.h"
 #include "app/signindialog.h"
 #include "config/signin/contextfile.h"
+#include "publicfile.h"
 #include "shell/connection/savedconnections.h"
 #include "shell/look/controls.h"
 #include "shell/look/dialog.h"
@@ -63,6 +64,7 @@ Result<ContextImport, QString> ContextImport::read(const QString &fileName)
     ContextImport result;
     result.m_connection.addresses = *addresses;
     result.m_token = QByteArray::fromStdString(context->token);
+    result.m_isTokenPublic = !context->token.empty() && isPublicFile(file.filesystemFileName());
     result.m_tokenName = QString::fromStdString(context->tokenName);
     // Only certificates go into the settings, even if the text also has a private key.
     for (const QSslCertificate &one : QSslCertificate::fromData(QByteArray::fromStdString(context->certificates)))
@@ -93,6 +95,9 @@ void ContextImport::confirm(QSettings &settings, QWidget &window, const Confirme
     if (const auto same = std::ranges::find(saved, nodes, &Connection::addresses); same != saved.end())
         addText(Label::Rank::Warning,
                 tr("This replaces the token and the CA of the connection “%1”.").arg(same->title()));
+    if (m_isTokenPublic)
+        addText(Label::Rank::Warning,
+                tr("All users of this computer can read the token in this file. Delete the file after the import."));
     auto *name = named("name", new QLineEdit(findSaved(saved, m_connection).name, dialog));
     name->setPlaceholderText(tr("Name of the connection, such as Production"));
     name->setAccessibleName(name->placeholderText());

@@ -35,6 +35,7 @@ private:
     Connection m_connection;
     QByteArray m_token;
     QString m_tokenName;
+    bool m_isTokenPublic = false; ///< All users can read its file.
 };
 
 } // namespace nesoi

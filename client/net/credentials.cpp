@@ -3,12 +3,15 @@
 
 #include "net/credentials.h"
 
+#include "base/output.h"
 #include "config/signin/loginflow.h"
 #include "config/text/encoding.h"
 #include "config/text/names.h"
+#include "publicfile.h"
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 namespace nesoi
 {
@@ -93,6 +96,8 @@ std::string CredentialFile::token() const
 std::optional<std::string> CredentialFile::currentToken()
 {
     refresh();
+    if (isOpen() && !m_isAssigned)
+        warnOfPublicToken(m_path);
     return isOpen() ? std::optional(token()) : std::nullopt;
 }
 
@@ -111,6 +116,17 @@ std::string CredentialFile::tokenHint() const
         return "The token is from " + place + '.';
     return "Correct " + place
         + ": it must contain only the token, which begins with nesoi_ or is a JWT of at most 16 KiB.";
+}
+
+void warnOfPublicToken(const std::string &path)
+{
+    static std::set<std::filesystem::path> warned;
+    if (isNamelessFile(path) || !isPublicFile(path))
+        return;
+    std::error_code error;
+    const bool isNew = warned.insert(std::filesystem::absolute(path, error)).second;
+    if (isNew)
+        log("Warning: all users can read the token in " + path + ". Use chmod o=, or mount it with the mode 0440.");
 }
 
 std::string permissionOn(const ConfigValue &rules, std::string_view path)

@@ -38,6 +38,9 @@ private:
     std::vector<std::string> m_lines; ///< Trimmed. Comments are empty lines.
 };
 
+/// Logs a warning if all users can read this token or context file, but only once for each path.
+void warnOfPublicToken(const std::string &path);
+
 /// Returns "read", "store", "write" or "none" for a path. rules: the field `allow` of a token.
 std::string permissionOn(const ConfigValue &rules, std::string_view path);
 

@@ -24,6 +24,8 @@ Result<ContextFile, Error> parseContextFile(const std::string &path, const std::
     if (!file)
         return Error{(path == "-" ? "The input" : path) + " is no context file: " + file.error()
                      + ". `nesoi token create --as-context` prints one."};
+    if (!file->token.empty())
+        warnOfPublicToken(path);
     return *std::move(file);
 }
 

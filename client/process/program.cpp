@@ -3,6 +3,7 @@
 
 #include "process/program.h"
 #include "base/output.h"
+#include "coredumps.h"
 
 #include <fcntl.h>
 #include <sys/prctl.h>
@@ -100,6 +101,7 @@ int execute(const ProgramStart &start, char *const *arguments, char **environmen
         if (*variable == ownListenVariable)
             *variable = listenVariable.data();
     }
+    CoreDumps::restore();
     execvpe(arguments[0], arguments, environment);
     return errno;
 }

@@ -12,6 +12,7 @@
 #include "needs.h"
 #include "pages/applications/applicationspage.h"
 #include "pages/tokens/tokenspage.h"
+#include "publicfile.h"
 #include "reservedport.h"
 #include "shell/connection/connectiondialog.h"
 #include "shell/connection/savedconnections.h"
@@ -319,7 +320,11 @@ void IdentityTest::importsAContext()
     QVERIFY(fixture.chooseContext(folder.filePath(u"nesoi.join"_s)));
     QVERIFY(waitFor([&] { return showsText(window, u"not a valid context file"_s); }));
     takePicture(window, u"context-refused"_s);
+    QVERIFY(QFile::setPermissions(file, QFile::permissions(file) | QFile::ReadOther));
+    QVERIFY(QFile::setPermissions(folder.path(), QFile::permissions(folder.path()) | QFile::ExeOther));
     QVERIFY(fixture.chooseContext(file));
+    // The system's folder for temporary files may be private.
+    QCOMPARE(showsText(*openDialog<Dialog>(window), u"can read the token"_s), isPublicFile(file.toStdString()));
     openDialog<Dialog>(window)->findChild<QLineEdit *>()->setText(u"Staging"_s);
     QVERIFY(click(*openDialog<Dialog>(window), u"import"_s) && fixture.waitForToken(u"admin"_s));
     QCOMPARE(window.connectionState().title, u"Staging"_s);

@@ -4,6 +4,7 @@
 """Checks that a test reads each recipe of the manual."""
 
 import ast
+import re
 import unittest
 
 from support.recipes import ROOT, Block, find_block, parse_blocks
@@ -33,3 +34,10 @@ class Recipes(unittest.TestCase):
         tested = find_tested_blocks()
         untested = [f"{block.page}, {block.heading}: {block.text[:50]!r}" for block in recipes if block not in tested]
         self.assertFalse(untested, "\n".join(["Run these in tests/recipes, or mark output as text:", *untested]))
+
+    def test_no_page_writes_a_token_that_all_users_can_read(self):
+        for page in ROOT / "README.md", *ROOT.glob("docs/**/*.md"):
+            for section in page.read_text("utf-8").split("\n##"):
+                before_umask = re.split(r"(?m)^[ $]*umask 077$", section)[0]
+                for line in re.findall(r".*> ?\S+\.(?:token|jwt|context)\b.*", before_umask):
+                    self.assertRegex(line, "umask 077|--as-context", page)

@@ -86,7 +86,8 @@ class SitesTest(SecureFleetTest):
     def store_shop(self) -> None:
         (self.folder / "shop.yaml").write_text(shop_yaml("first"))
         for line in recipe("operating/sites.md", "Start a node in each site").splitlines():
-            self.assert_exits(self.start_command("admin", line, "--copies", 3), 0)
+            if line != "umask 077":  # Each line has its own shell, and the folder is private.
+                self.assert_exits(self.start_command("admin", line, "--copies", 3), 0)
 
     def start_instance(self, name: str) -> Client:
         folder, port = self.prepare_nginx(name, "0.0.0.0")
