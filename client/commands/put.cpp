@@ -64,6 +64,25 @@ Result<std::string, Error> strictDocumentText(const std::string &file, const std
     return bytes;
 }
 
+/// Turns the lists of a policy's waves into the strings that nodes need: [eu, us] becomes "eu,us", as in nesoi.toml.
+std::string withJoinedWaves(std::string text)
+{
+    ConfigValue policy = parseResponse(text);
+    for (ConfigValue &field : policy.children) {
+        if ((field.key != "waves" && field.key != "wave_steps") || field.type != ConfigValue::Type::Array)
+            continue;
+        for (const ConfigValue &element : field.children) {
+            if (element.type != ConfigValue::Type::String && element.type != ConfigValue::Type::Number)
+                return text; // The node says what is wrong.
+            field.text += (&element == field.children.data() ? "" : ",") + element.text;
+        }
+        field.type = ConfigValue::Type::String;
+        field.children.clear();
+        text = printCompact(policy);
+    }
+    return text;
+}
+
 /// format: that of a configuration file. If there is none, the name of the file or else the node decides.
 int putFile(CommonOptions &common, const std::string &path, const std::string &file, std::optional<ConfigFormat> format)
 {
@@ -75,6 +94,8 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
         body = strictDocumentText(file, *body);
     if (!body)
         return logError(body.error().text);
+    if (matchesPath(path, {"/policies/*"}))
+        body = withJoinedWaves(*body);
     const bool lacksFormat = isConfigPath(path) && !format && !isNamelessFile(file) && !hasParameter(path, "format");
     ConfigValue current;
     if ((lacksFormat && hasUnknownExtension(file)) || (isConfigPath(path) && isEmptyInput(file, *body))) {

@@ -20,6 +20,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <filesystem>
 #include <list>
 #include <memory>
 #include <set>
@@ -125,6 +126,9 @@ int printSecret(CommonOptions &common, const HttpResponse &response)
         printBody(response.body);
     else if (const std::string secret = stringMember(parseResponse(response.body), "token"); !secret.empty())
         printLines({secret});
+    // Compat(0.4.0): The file of a bare token keeps its mode, because a script may write it for another user.
+    if (std::error_code error; parseResponse(response.body).find("token") != nullptr)
+        warnOfPublicToken(std::filesystem::canonical("/proc/self/fd/1", error));
     const bool isConfirmed = confirmCopies(response, common.nodes);
     if (common.printsContext)
         noteRemovedNodes(common.nodes);
@@ -363,8 +367,9 @@ Command makeTokenCommand(CommonOptions & /*common*/)
     command.name = "token";
     command.summary = "Creates, lists, changes, rotates and revokes tokens";
     command.examples = {
-        {"Create a token for instances", "nesoi token create shop --preset instance --app shop --srv shop >shop.token"},
-        {"Replace its secret without an outage", "nesoi token rotate shop --overlap 1h >new.token"},
+        {"Create a token for instances",
+         "nesoi token create shop --preset instance --app shop --srv shop --as-context >shop.context"},
+        {"Replace its secret without an outage", "nesoi token rotate shop --overlap 1h --as-context >new.context"},
     };
     return command;
 }
@@ -397,9 +402,11 @@ Command makeTokenCreateCommand(CommonOptions &common)
     command.options
         = joinOptions({command.options, {asContextOption(common), reasonOption(common), copiesOption(common)}});
     command.examples = {
-        {"For one instance", "nesoi token create web1 --preset instance --app shop --srv shop/web1 >web1.token"},
-        {"For a CI job", "nesoi token create deploy --preset ci --app shop --srv shop --expires 90d >deploy.token"},
-        {"For a person on call", "nesoi token create alice --preset oncall >alice.token"},
+        {"For one instance",
+         "nesoi token create web1 --preset instance --app shop --srv shop/web1 --as-context >web1.context"},
+        {"For a CI job",
+         "nesoi token create ci --preset ci --app shop --srv shop --expires 90d --as-context >ci.context"},
+        {"For a person on call", "nesoi token create alice --preset oncall --as-context >alice.context"},
         {"For the people of a group, who use nesoi login",
          "nesoi token create ops --allow /=write --issuer https://id.example.org --claim groups=ops"},
     };
@@ -444,13 +451,17 @@ Command makeTokenSetCommand(CommonOptions &common)
     const auto changes = std::make_shared<TokenRuleChanges>();
     Command command;
     command.name = "token set";
-    command.summary = "Adds or removes rules of a token, and keeps its secret";
+    command.summary = "Changes the rules or the expiry of a token, and keeps its secret";
     command.options = {
         tokenNameArgument(changes->name, true),
         allowOption(changes->rules),
         {.synopsis = "--remove PATH",
          .target = &changes->removedPaths,
          .help = "Removes the rule with exactly this path",
+         .refusesEmptyValue = true},
+        {.synopsis = "--expires TIME",
+         .target = &changes->expires,
+         .help = "A duration from now such as 90d, never, or\nYYYY-MM-DD [HH:MM:SS] in UTC",
          .refusesEmptyValue = true},
         reasonOption(common),
         copiesOption(common),
@@ -481,8 +492,8 @@ Command makeTokenRotateCommand(CommonOptions &common)
         copiesOption(common),
     };
     command.examples = {
-        {"Leave a day to deliver the new secret", "nesoi token rotate shop --overlap 1d >new.token"},
-        {"End a leaked secret at once", "nesoi token rotate shop --overlap 0 >new.token"},
+        {"Leave a day to deliver the new secret", "nesoi token rotate shop --overlap 1d --as-context >new.context"},
+        {"End a leaked secret at once", "nesoi token rotate shop --overlap 0 --as-context >new.context"},
     };
     command.run = [name, overlap, &common] { return rotateToken(common, *name, *overlap); };
     return command;

@@ -6,6 +6,7 @@
 #include "commands/common/update.h"
 #include "commands/tokendocument.h"
 #include "config/values/secretreferences.h"
+#include "net/clustertime.h"
 #include "net/refusal.h"
 
 #include <optional>
@@ -68,8 +69,18 @@ int setTokenRules(CommonOptions &common, const TokenRuleChanges &changes)
     PermissionsByPath added;
     if (const std::optional<Error> problem = addRules(added, changes.rules))
         return logError(problem->text, WrongUsage);
-    if (added.empty() && changes.removedPaths.empty())
-        return logError("Name the rules to change, with --allow or --remove.", WrongUsage);
+    if (added.empty() && changes.removedPaths.empty() && changes.expires.empty())
+        return logError("Name the rules to change, with --allow or --remove, or use --expires.", WrongUsage);
+    std::optional<ConfigValue> expiry;
+    if (!changes.expires.empty() && changes.expires != "never") {
+        const std::optional<std::time_t> now = requestClusterTime(common.nodes);
+        if (!now)
+            return NoNode;
+        const Result<ConfigValue, Error> time = makeExpiry(changes.expires, *now);
+        if (!time)
+            return logError(time.error().text, WrongUsage);
+        expiry = *time;
+    }
     bool isRetry = false;
     const auto change = [&](ConfigValue token) -> Result<ConfigValue, Error> {
         if (const std::optional<Error> problem = checkTokenToChange(token, changes, std::exchange(isRetry, true)))
@@ -80,6 +91,10 @@ int setTokenRules(CommonOptions &common, const TokenRuleChanges &changes)
         for (const auto &[path, permission] : added)
             allow.set(path, jsonString(permission));
         token.set("allow", std::move(allow));
+        if (expiry)
+            token.set("expires", *expiry);
+        else if (changes.expires == "never")
+            token.remove("expires");
         return token;
     };
     const Result<ResourceUpdate, Error> update = updateResource(common.nodes, "/tokens/" + changes.name, change);

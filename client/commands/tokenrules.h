@@ -20,9 +20,10 @@ struct TokenRuleChanges {
     std::string name;
     std::vector<std::string> rules; ///< PATH=PERMISSION
     std::vector<std::string> removedPaths;
+    std::string expires; ///< Empty if the expiry stays as it is
 };
 
-/// Changes the rules of a stored token, and keeps its secrets and its other fields.
+/// Changes the rules or the expiry of a stored token, and keeps its secrets and its other fields.
 int setTokenRules(CommonOptions &common, const TokenRuleChanges &changes);
 
 } // namespace nesoi

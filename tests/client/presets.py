@@ -182,6 +182,14 @@ class Presets(RoleTest):
         self.assertEqual(self.stored("/policies"),
                          {"keep": FLOOR, "prod": RULES, "prod-floor": {"covers": "/app/floor"}})
 
+    def test_the_file_of_a_policy_can_have_lists_for_its_waves(self):
+        start = "name: prod\ncovers: /app/shop\n"
+        self.run_as("admin", "put /policies/prod", text=start + "waves: [eu, us]\nwave_steps: [1, 100%]")
+        for wrong in "[]", "[eu, null]", "[eu, [us]]":
+            self.assertIn("waves", self.run_as("admin", "put /policies/prod", 1, f"{start}waves: {wrong}").stderr)
+        policy = self.node.get("/policies/prod")
+        self.assertEqual((policy["waves"], policy["wave_steps"]), ("eu,us", "1,100%"))
+
     def test_a_preset_below_stricter_policies_names_what_is_lost(self):
         self.run_as("admin", "policy set all --preset production --covers /app/* --approvals 2 --floor 80%")
         self.assertRegex(self.run_as("admin", f"{PRODUCTION} --covers /app/shop*").stderr, "(?s)approval.*80%")
@@ -203,6 +211,18 @@ class TokenRules(RoleTest):
         for client in "web", "rotated", "sso/ada":
             self.ask(client, 200, "GET", "/srv/shop")
             self.ask(client, 403, "GET", "/app/shop")
+
+    def test_the_expiry_can_be_changed_and_removed(self):
+        before = self.stored("/tokens")["ci"]
+        self.run_as("admin", "token set ci --expires 90d")
+        self.assertIn("expires", self.node.get("/tokens/ci"))
+        self.run_as("admin", "token set ci --expires 2099-01-01")
+        for wrong in "2001-01-01", "soon", "''":
+            self.run_as("admin", f"token set ci --expires {wrong}", 2)
+        self.assertIn("2099-01-01", self.node.get("/tokens/ci")["expires"])
+        self.run_as("admin", "token set ci --expires never")
+        self.assertEqual(self.stored("/tokens")["ci"], before)
+        self.ask("ci", 200, "GET", "/app/shop")
 
     def test_mistakes_change_nothing(self):
         before = self.node.get("/tokens")
