@@ -1,9 +1,10 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Programs that Debian does not have. They are fetched into the user's cache before the tests, which only read it."""
+"""Programs that apt does not install. They are fetched into the user's cache before the tests, which only read it."""
 
 import os
+import platform
 import shutil
 import subprocess
 import sys
@@ -16,6 +17,9 @@ NPM_PACKAGES = {
     "node-dotenv": "dotenv@18.0.10",
     "oidc-provider": "oidc-provider@8.4.7",  # Version 9 does not run on the Node.js 18 of Debian 12.
 }
+# These are only unpacked. Since Debian 13, VictoriaMetrics treats short ranges as its current releases do.
+DEBIAN_PACKAGES = {"glewlwyd": "bookworm", "victoria-metrics": os.environ.get("VICTORIA_METRICS_FROM", "trixie")}
+SCRIPTS = Path(__file__).resolve().parents[2] / "scripts"
 KUBERNETES = ("etcd", "kube-apiserver", "kubectl")
 KUBERNETES_PATH = f"{os.environ.get('PATH', '')}{os.pathsep}{CACHE}/other-programs/bin"
 
@@ -28,6 +32,15 @@ def has_npm_package(name: str) -> bool:
     return node_modules(name).with_name("installed").exists()
 
 
+def unpacked(package: str) -> Path:
+    return CACHE / f"{DEBIAN_PACKAGES[package]}-{package}"
+
+
+def is_debian_12() -> bool:
+    """Other systems may lack the libraries of DEBIAN_PACKAGES."""
+    return platform.freedesktop_os_release().get("VERSION_CODENAME") == "bookworm"
+
+
 def fetch_missing() -> None:
     """A failure is no error here: the tests that need the program are skipped."""
     for name, package in NPM_PACKAGES.items():
@@ -38,5 +51,9 @@ def fetch_missing() -> None:
             if subprocess.call(["flock", folder, "npm", "install", "--prefix", folder, "--ignore-scripts", "--no-audit",
                                 "--no-fund", "--no-update-notifier", "--fetch-retries=1", package]) == 0:
                 (folder / "installed").touch()
+    for package, release in DEBIAN_PACKAGES.items():
+        if is_debian_12() and not unpacked(package).exists():
+            print(f"Unpacking {package} of {release}", file=sys.stderr)
+            subprocess.call([SCRIPTS / "unpack-package", release, package, unpacked(package)])
     if shutil.which("micromamba") and not all(map(shutil.which, KUBERNETES)):
-        subprocess.call([Path(__file__).resolve().parents[2] / "scripts/other-programs", "true"])
+        subprocess.call([SCRIPTS / "other-programs", "true"])

@@ -51,6 +51,14 @@ def _npm(name: str) -> Need:
     return _provided(lambda: fetched.has_npm_package(name), f"There is no {name} from npm. Run tests/needs --fetch.")
 
 
+def _unpacked(package: str) -> Need:
+    def check() -> str | None:
+        if not fetched.is_debian_12():
+            return "The unpacked packages need Debian 12."
+        return None if fetched.unpacked(package).exists() else f"{package} is not unpacked. Run tests/needs --fetch."
+    return Need("other programs", check)
+
+
 def _permission(command: str, reason: str) -> Need:
     return _provided(lambda: subprocess.run(command, shell=True, capture_output=True).returncode == 0, reason,
                      "namespaces or root")
@@ -99,12 +107,14 @@ NEEDS = PLAIN_NEEDS | {
     "faketime": _commands("faketime", "faketime"),
     "fish": _commands("fish", "fish"),
     "gcc": _file("gcc", "bin/gcc"),
+    "glewlwyd": _unpacked("glewlwyd"),
     "haproxy": _commands("haproxy", "haproxy"),
     "ip": _commands("iproute2", "ip"),
     "java": _commands("default-jdk-headless", "java", "javac"),
     "jsonschema": _module("jsonschema"),
     "kubernetes": Need("other programs", _check_kubernetes),
     "mariadb": _commands("mariadb-client-core", "my_print_defaults"),
+    "new-victoria-metrics": _unpacked("victoria-metrics"),
     "nginx": _commands("nginx-light", "nginx"),
     "nodejs": _commands("nodejs", "node"),
     "php": _commands("php-cli", "php"),
