@@ -71,8 +71,10 @@ void PrometheusClient::correctRanges(const QByteArray &query, QDeadlineTimer dea
         return done(tooShort);
     const auto receive = [this, inRange = *inRange, deadline, first, done](const PrometheusResponse &response) {
         const MetricReading &interval = response.reading;
-        const std::optional<double> seconds = interval.value ? interval.value : interval.highestOfPart;
-        if (interval.lacksSamples || interval.isHopeless) // The ranges have no series, or this is another server.
+        std::optional<double> seconds = interval.value ? interval.value : interval.highestOfPart;
+        if (interval.lacksSamples) // These ranges are empty, but the longer ones of the first reading may not be.
+            seconds = 0;
+        if (interval.isHopeless) // This is another server.
             done(first);
         else if (!seconds)
             done(interval);

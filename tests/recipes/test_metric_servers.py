@@ -10,6 +10,7 @@ import subprocess
 import threading
 import time
 
+from support.fetched import unpacked
 from support.needs import needs
 from support.patience import eventually
 from support.processes import free_port
@@ -82,13 +83,31 @@ class WithPrometheus(MetricTest):
 
 @needs("curl", "victoria-metrics")
 class WithVictoriaMetrics(WithPrometheus):
+    def server_program(self):
+        return program("victoria-metrics")
+
     def start_server(self, port, samples):
-        self.run_beside(program("victoria-metrics"), "-storageDataPath=data", f"-httpListenAddr={LOOPBACK}:{port}")
+        self.run_beside(self.server_program(), "-storageDataPath=data", f"-httpListenAddr={LOOPBACK}:{port}")
         eventually("the server is ready", lambda: fetch(port, "/health")[0] == 200)
         lines = "".join(f'errors_total{{host="web1"}} {value} {moment}000\n' for moment, value in samples)
         (self.folder / "samples").write_text(lines)
         self.shell(f"curl --fail --data-binary @samples {LOOPBACK}:{port}/api/v1/import/prometheus")
         fetch(port, "/internal/force_flush")
+
+    def test_one_sample_is_no_reading_wherever_it_lies_in_the_range(self):
+        self.use_samples({93: 0, 63: 0, 33: 0, 3: 0})
+        # The range has 13 seconds, so the last sample moves across its beginning during the trial.
+        self.assertIn("The bake is too short for the data", self.trial(ERRORS, bake=3, timeout=10))
+
+    def test_a_default_stands_in_for_a_series_that_does_not_exist(self):
+        self.use_samples({0: 0})
+        self.assertEqual(self.trial(ERRORS.replace("errors", "panics") + " or vector(0)", timeout=60), "good 0")
+
+
+@needs("new-victoria-metrics")
+class WithNewVictoriaMetrics(WithVictoriaMetrics):
+    def server_program(self):
+        return unpacked("victoria-metrics") / "usr/bin/victoria-metrics"
 
 
 class StandIn(http.server.BaseHTTPRequestHandler):
