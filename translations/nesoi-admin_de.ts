@@ -3842,6 +3842,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The provider has sent no ID token. The scopes must include “openid”.</source>
         <translation>Der Anbieter hat kein ID-Token gesendet. Die Scopes müssen „openid“ enthalten.</translation>
     </message>
+    <message>
+        <source>The provider does not renew ID tokens.</source>
+        <translation>Der Anbieter erneuert keine ID-Tokens.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>

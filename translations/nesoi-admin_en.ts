@@ -3842,6 +3842,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The provider has sent no ID token. The scopes must include “openid”.</source>
         <translation>The provider has sent no ID token. The scopes must include “openid”.</translation>
     </message>
+    <message>
+        <source>The provider does not renew ID tokens.</source>
+        <translation>The provider does not renew ID tokens.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>

@@ -3842,6 +3842,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The provider has sent no ID token. The scopes must include “openid”.</source>
         <translation>El proveedor no ha enviado un token de ID. Los ámbitos deben incluir «openid».</translation>
     </message>
+    <message>
+        <source>The provider does not renew ID tokens.</source>
+        <translation>El proveedor no renueva los tokens de ID.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>

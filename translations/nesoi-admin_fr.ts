@@ -3842,6 +3842,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The provider has sent no ID token. The scopes must include “openid”.</source>
         <translation>Le fournisseur n’a pas envoyé de jeton d’identité. Les portées doivent inclure « openid ».</translation>
     </message>
+    <message>
+        <source>The provider does not renew ID tokens.</source>
+        <translation>Le fournisseur ne renouvelle pas les jetons d’identité.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>

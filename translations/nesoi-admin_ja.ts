@@ -3796,6 +3796,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The provider has sent no ID token. The scopes must include “openid”.</source>
         <translation>プロバイダーが ID トークンを送信しませんでした。スコープに「openid」を含めてください。</translation>
     </message>
+    <message>
+        <source>The provider does not renew ID tokens.</source>
+        <translation>プロバイダーは ID トークンを更新しません。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>

@@ -3842,6 +3842,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The provider has sent no ID token. The scopes must include “openid”.</source>
         <translation>Leverantören skickade ingen ID-token. Omfången måste innehålla ”openid”.</translation>
     </message>
+    <message>
+        <source>The provider does not renew ID tokens.</source>
+        <translation>Leverantören förnyar inte ID-token.</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>

@@ -3796,6 +3796,10 @@ openssl x509 -noout -fingerprint -sha256 -in FILE</translation>
         <source>The provider has sent no ID token. The scopes must include “openid”.</source>
         <translation>提供方未发送 ID 令牌。作用域必须包含“openid”。</translation>
     </message>
+    <message>
+        <source>The provider does not renew ID tokens.</source>
+        <translation>提供方不续订 ID 令牌。</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::OverviewPage</name>

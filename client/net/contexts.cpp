@@ -37,11 +37,15 @@ constexpr std::array contextTexts{std::pair("ca", &Context::certificates),
                                   std::pair("token", &Context::token),
                                   std::pair("token_command", &Context::tokenCommand),
                                   std::pair("token_name", &Context::tokenName)};
-constexpr std::array loginTexts{
-    std::pair("issuer", &Login::issuer),      std::pair("issuer_ca", &Login::certificates),
-    std::pair("client_id", &Login::clientId), std::pair("client_secret", &Login::clientSecret),
-    std::pair("scope", &Login::scope),        std::pair("token_endpoint", &Login::tokenEndpoint),
-    std::pair("id_token", &Login::idToken),   std::pair("refresh_token", &Login::refreshToken)};
+constexpr std::array loginTexts{std::pair("issuer", &Login::issuer),
+                                std::pair("issuer_ca", &Login::certificates),
+                                std::pair("client_id", &Login::clientId),
+                                std::pair("client_secret", &Login::clientSecret),
+                                std::pair("scope", &Login::scope),
+                                std::pair("token_endpoint", &Login::tokenEndpoint),
+                                std::pair("id_token", &Login::idToken),
+                                std::pair("refresh_token", &Login::refreshToken),
+                                std::pair("secret_method", &Login::secretMethod)};
 
 /// Returns an empty path if no variable names a folder.
 std::filesystem::path settingsPath()

@@ -3,6 +3,7 @@
 
 #include "net/login.h"
 #include "base/output.h"
+#include "config/text/webencoding.h"
 #include "net/credentials.h"
 
 #include <openssl/evp.h>
@@ -51,17 +52,20 @@ std::string describeLoginProblem(const LoginProblem &problem, const std::string 
         return "The code has expired. Run nesoi login again.";
     case Kind::NoIdToken:
         return "The issuer has sent no ID token that is a JWT of at most 16 KiB. --scope must include openid.";
+    case Kind::NoRenewal:
+        return "The issuer does not renew ID tokens.";
     }
     return {};
 }
 
-std::string loginAdvice(const LoginProblem &problem, LoginFlow::Phase phase)
+std::string loginAdvice(const LoginProblem &problem, LoginFlow::Phase phase, const Login &login)
 {
     if (phase == LoginFlow::Phase::Discovery)
         return " Check --issuer.";
-    if (problem.detail == "invalid_client" || problem.detail == "unauthorized_client"
-        || (phase == LoginFlow::Phase::Confirmation && problem.detail == "invalid_request"))
-        return " Check --client-id, and whether the client needs --client-secret-file.";
+    if (problem.refusesClient() || (phase == LoginFlow::Phase::Confirmation && problem.detail == "invalid_request"))
+        return login.clientSecret.empty() ? " Check --client-id, and whether the client needs --client-secret-file."
+                                          : " Check --client-id and the secret in --client-secret-file, and whether "
+                                            "the client may use the device flow.";
     if (phase == LoginFlow::Phase::Code && problem.kind == LoginProblem::Kind::Refused)
         return " Check --client-id and --scope.";
     return phase == LoginFlow::Phase::Confirmation ? " You are not signed in." : "";
@@ -75,6 +79,8 @@ std::pair<long, std::string> sendToIssuer(const Login &login, const IssuerReques
     request.timeout = IssuerRequest::timeout;
     request.maxResponse = IssuerRequest::maxResponseBytes;
     request.fields = {"Accept: application/json"};
+    if (!wanted.authorization.empty())
+        request.fields.push_back("Authorization: " + wanted.authorization);
     request.purpose = HttpRequest::Purpose::Issuer;
     if (!wanted.form.empty()) {
         request.method = "POST";
@@ -102,9 +108,8 @@ using ProofBytes = std::array<unsigned char, SHA256_DIGEST_LENGTH>;
 
 std::string printProofBytes(const ProofBytes &bytes)
 {
-    std::array<unsigned char, 2 * sizeof bytes> base64{};
-    EVP_EncodeBlock(base64.data(), bytes.data(), sizeof bytes);
-    std::string text(base64.begin(), std::ranges::find(base64, '='));
+    std::string text = encodeBase64(std::string(bytes.begin(), bytes.end()));
+    std::erase(text, '=');
     std::ranges::replace(text, '+', '-');
     std::ranges::replace(text, '/', '_');
     return text;
@@ -137,7 +142,7 @@ std::optional<Error> runLoginFlow(Login &login, const std::function<LoginStep(Lo
             log(describeLoginProblem(*step.outage, url, " Trying again."));
     }
     if (step.problem)
-        return Error{describeLoginProblem(*step.problem, url, loginAdvice(*step.problem, flow.phase()))};
+        return Error{describeLoginProblem(*step.problem, url, loginAdvice(*step.problem, flow.phase(), login))};
     return std::nullopt;
 }
 
@@ -172,9 +177,13 @@ std::string LoginSession::currentToken()
 
 std::string LoginSession::hint() const
 {
-    const bool isOverdue = m_problem && std::time(nullptr) >= m_login.renewAt;
-    return (isOverdue ? "The login cannot be renewed: " + m_problem->text + ' ' : "")
-        + "To sign in again, run `nesoi login --context " + m_context + "`.";
+    const bool isOverdue = std::time(nullptr) >= m_login.renewAt;
+    std::string reason;
+    if (isOverdue && m_problem)
+        reason = "The login cannot be renewed: " + m_problem->text + ' ';
+    else if (isOverdue && m_login.refreshToken.empty())
+        reason = "The issuer does not renew this login. ";
+    return reason + "To sign in again, run `nesoi login --context " + m_context + "`.";
 }
 
 /// Returns null if the context is no longer signed in, or now stands for other nodes.

@@ -20,6 +20,8 @@ private Q_SLOTS:
     void pollsMoreSlowlyUntilTheCodeExpires();
     void renewsInTimeEvenWithAWrongClock();
     void onlyARefusalEndsTheSession();
+    void triesEachWayToSendTheSecretOnce();
+    void aRenewalWithoutAnIdTokenIsTheLast();
     void encodingsAgreeWithQt();
 };
 
@@ -67,10 +69,41 @@ void LoginFlowTest::onlyARefusalEndsTheSession()
     QVERIFY(flow.renew().request && flow.receive(400, ofDex, 0).problem && !login.needsRenewal(0));
 }
 
+void LoginFlowTest::triesEachWayToSendTheSecretOnce()
+{
+    Login login{.issuer = "https://id", .clientId = "n", .clientSecret = "a+", .secretMethod = "basic"};
+    LoginFlow flow(login);
+    QCOMPARE(flow.signIn({}).request.value().authorization, "");
+    const char *response = R"({"issuer": "https://id", "token_endpoint": "https://id/t", "expires_in": 100,
+        "device_authorization_endpoint": "https://id/d", "user_code": "C", "verification_uri": "https://id/v"})";
+    QCOMPARE(flow.receive(200, response, 0).request.value().form, "scope=&client_id=n&client_secret=a%2B");
+    QCOMPARE(flow.receive(200, response, 0).code, "C"); // This issuer checks the secret only at its token endpoint.
+    const char *refusal = R"({"error": "invalid_client"})";
+    for (const char *credentials : {"n:a%2B", "n:a+"}) {
+        for (const char *body : {refusal, R"({"error": "authorization_pending"})"}) {
+            const IssuerRequest request = flow.receive(400, body, 0).request.value();
+            QCOMPARE(request.authorization, "Basic " + encodeBase64(credentials));
+            QVERIFY(request.form.ends_with("&client_id=n"));
+        }
+    }
+    QVERIFY(flow.receive(400, refusal, 0).problem);
+}
+
+void LoginFlowTest::aRenewalWithoutAnIdTokenIsTheLast()
+{
+    Login login{.tokenEndpoint = "https://id/t", .idToken = "old", .refreshToken = "r"};
+    LoginFlow flow(login);
+    QVERIFY(flow.renew().request);
+    const LoginStep step = flow.receive(200, R"({"access_token": "a", "refresh_token": "s"})", 0);
+    QVERIFY(step.problem.value().kind == LoginProblem::Kind::NoRenewal);
+    QVERIFY(!login.needsRenewal(0) && login.idToken == "old");
+}
+
 void LoginFlowTest::encodingsAgreeWithQt()
 {
     for (QByteArray bytes; bytes.size() <= 256; bytes += static_cast<char>(bytes.size())) {
         QVERIFY(decodeBase64(bytes.toBase64().toStdString()) == bytes.toStdString());
+        QCOMPARE(encodeBase64(bytes.toStdString()), bytes.toBase64().toStdString());
         QCOMPARE(percentEncoded(bytes.toStdString()), bytes.toPercentEncoding().toStdString());
     }
     for (const char *invalid : {"YQ", "Y===", "====", "Y=Q=", "YQ==YQ==", "YWI\n", "YW-_"})

@@ -60,6 +60,7 @@ QByteArray OpenIdLogin::save() const
 {
     const QJsonObject saved{{u"provider"_s, QJsonArray::fromStringList(m_provider.toList())},
                             {u"client_secret"_s, m_provider.clientSecret},
+                            {u"secret_method"_s, QString::fromStdString(m_login.secretMethod)},
                             {u"token_endpoint"_s, QString::fromStdString(m_login.tokenEndpoint)},
                             {u"id_token"_s, QString::fromStdString(m_login.idToken)},
                             {u"refresh_token"_s, QString::fromStdString(m_login.refreshToken)},
@@ -75,6 +76,7 @@ std::shared_ptr<OpenIdLogin> OpenIdLogin::restore(const QByteArray &saved)
     OpenIdProvider provider = OpenIdProvider::fromList(json[u"provider"].toVariant().toStringList());
     provider.clientSecret = json[u"client_secret"].toString();
     auto login = std::make_shared<OpenIdLogin>(std::move(provider));
+    login->m_login.secretMethod = json[u"secret_method"].toString().toStdString();
     login->m_login.tokenEndpoint = json[u"token_endpoint"].toString().toStdString();
     login->m_login.idToken = json[u"id_token"].toString().toStdString();
     login->m_login.refreshToken = json[u"refresh_token"].toString().toStdString();
@@ -86,8 +88,6 @@ std::shared_ptr<OpenIdLogin> OpenIdLogin::restore(const QByteArray &saved)
 void OpenIdLogin::perform(const LoginStep &step)
 {
     if (step.problem) {
-        if (step.problem->kind == LoginProblem::Kind::NoIdToken) // Otherwise the timer would renew without end.
-            m_login.refreshToken.clear();
         fail(describe(step.outage.value_or(*step.problem)));
     } else if (!step.request) {
         m_problem.clear();
@@ -110,6 +110,8 @@ void OpenIdLogin::send(const IssuerRequest &wanted)
     request.setRawHeader("Accept", "application/json");
     request.setRawHeader("Accept-Encoding", "identity");
     request.setRawHeader("Content-Type", "application/x-www-form-urlencoded");
+    if (!wanted.authorization.empty())
+        request.setRawHeader("Authorization", QByteArray::fromStdString(wanted.authorization));
     if (QFile file(m_provider.caFile); !m_provider.caFile.isEmpty()) {
         QSslConfiguration tls = request.sslConfiguration();
         tls.setCaCertificates(parseTrustAnchors(file.open(QFile::ReadOnly) ? file.read(1 << 20) : QByteArray()));
@@ -165,6 +167,8 @@ QString OpenIdLogin::describe(const LoginProblem &problem)
         return tr("The code has expired. Sign in again.");
     case Kind::NoIdToken:
         return tr("The provider has sent no ID token. The scopes must include “openid”.");
+    case Kind::NoRenewal:
+        return tr("The provider does not renew ID tokens.");
     }
     return detail;
 }

@@ -56,7 +56,28 @@ LoginStep failedLogin(LoginProblem::Kind kind, const std::string &detail = {})
     return {.problem = LoginProblem{kind, detail.substr(0, 200)}};
 }
 
+/// Returns the pair for HTTP Basic. RFC 6749 wants its parts encoded, but some issuers do not decode them.
+std::string basicCredentials(const Login &login, bool isEncoded)
+{
+    return isEncoded ? percentEncoded(login.clientId) + ':' + percentEncoded(login.clientSecret)
+                     : login.clientId + ':' + login.clientSecret;
+}
+
+/// Returns the next way to send the secret, or null. An issuer does not announce which one it wants of this client.
+const char *nextSecretMethod(const Login &login)
+{
+    if (login.secretMethod.empty())
+        return login.clientSecret.empty() ? nullptr : "basic";
+    const bool encodingMatters = basicCredentials(login, true) != basicCredentials(login, false);
+    return login.secretMethod == "basic" && encodingMatters ? "basic-unencoded" : nullptr;
+}
+
 } // namespace
+
+bool LoginProblem::refusesClient() const
+{
+    return detail == "invalid_client" || detail == "unauthorized_client" || detail == "401";
+}
 
 bool isJwt(std::string_view text)
 {
@@ -81,6 +102,7 @@ LoginStep LoginFlow::signIn(ProofKey key)
 {
     m_proofKey = std::move(key);
     m_login.refreshToken.clear();
+    m_login.secretMethod.clear();
     const std::string base = m_login.issuer.substr(0, m_login.issuer.find_last_not_of('/') + 1);
     return enter(Phase::Discovery, base + "/.well-known/openid-configuration", {});
 }
@@ -97,15 +119,31 @@ LoginStep LoginFlow::enter(Phase phase, const std::string &url, const std::strin
     if (!url.starts_with("https://"))
         return failedLogin(LoginProblem::Kind::InsecureUrl, url);
     m_request = {url, form.empty() ? form : form + "&client_id=" + percentEncoded(m_login.clientId), delay};
-    if (!form.empty() && !m_login.clientSecret.empty())
-        m_request.form += "&client_secret=" + percentEncoded(m_login.clientSecret);
-    return {.request = m_request};
+    return authenticateRequest();
+}
+
+/// Returns the last request with the client's secret.
+LoginStep LoginFlow::authenticateRequest() const
+{
+    IssuerRequest request = m_request;
+    if (request.form.empty() || m_login.clientSecret.empty())
+        return {.request = request};
+    if (m_login.secretMethod.empty())
+        request.form += "&client_secret=" + percentEncoded(m_login.clientSecret);
+    else
+        request.authorization = "Basic " + encodeBase64(basicCredentials(m_login, m_login.secretMethod == "basic"));
+    return {.request = request};
 }
 
 LoginStep LoginFlow::receive(long status, std::string_view body, std::int64_t now)
 {
     const ConfigValue json = parseJsonOrNull(body);
     if (const std::optional<LoginProblem> problem = checkIssuerResponse(status, body, json)) {
+        const char *method = nextSecretMethod(m_login);
+        if (method && problem->refusesClient() && (m_phase == Phase::Code || m_phase == Phase::Confirmation)) {
+            m_login.secretMethod = method;
+            return authenticateRequest();
+        }
         if (m_phase == Phase::Confirmation)
             return pollAgain(*problem, status == 0 || status >= 500, now);
         if (m_phase == Phase::Code && problem->detail == "invalid_scope" && m_login.scope == Login::defaultScope) {
@@ -168,7 +206,7 @@ LoginStep LoginFlow::pollAgain(const LoginProblem &problem, bool isOutage, std::
         m_request.delay = std::min(m_request.delay + defaultDeviceInterval, maxDeviceInterval);
     else if (problem.detail != "authorization_pending")
         return {.problem = problem};
-    LoginStep step = now < m_codeExpiry ? LoginStep{m_request} : failedLogin(LoginProblem::Kind::CodeExpired);
+    LoginStep step = now < m_codeExpiry ? authenticateRequest() : failedLogin(LoginProblem::Kind::CodeExpired);
     if (isOutage)
         step.outage = problem;
     return step;
@@ -180,8 +218,11 @@ LoginStep LoginFlow::acceptTokens(const ConfigValue &tokens, std::int64_t now)
         m_login.refreshToken = std::move(refreshToken);
     std::string idToken = stringMember(tokens, "id_token");
     const std::optional<std::int64_t> renewal = renewalTimeOf(idToken, now);
-    if (!renewal)
-        return failedLogin(LoginProblem::Kind::NoIdToken);
+    if (!renewal) {
+        m_login.refreshToken.clear(); // Another renewal would have the same result.
+        return failedLogin(m_phase == Phase::Renewal && idToken.empty() ? LoginProblem::Kind::NoRenewal
+                                                                        : LoginProblem::Kind::NoIdToken);
+    }
     m_login.renewAt = *renewal;
     m_login.idToken = std::move(idToken);
     return {};

@@ -30,6 +30,8 @@ struct Login {
     std::string certificates{}; ///< The path of the issuer's CA; empty if the system's CAs are trusted
     std::string clientId{};
     std::string clientSecret{}; ///< Empty for a public client
+    /// How the issuer has accepted the secret: in the body (empty), or with HTTP Basic ("basic", "basic-unencoded")
+    std::string secretMethod{};
     std::string scope{};
     std::string tokenEndpoint{};
     std::string idToken{}; ///< Empty if the user is not signed in
@@ -53,6 +55,7 @@ struct IssuerRequest {
     std::string url{};
     std::string form{}; ///< The body of a POST; empty for a GET
     std::chrono::seconds delay{}; ///< How long to wait before sending it
+    std::string authorization{}; ///< The value of that header; may be empty
 };
 
 struct LoginProblem {
@@ -67,11 +70,14 @@ struct LoginProblem {
         NoCode,
         CodeExpired,
         NoIdToken,
+        NoRenewal, ///< The issuer renews only access tokens.
     };
 
     Kind kind;
     std::string detail{};
     std::string description{}; ///< The issuer's words for a refusal
+
+    [[nodiscard]] bool refusesClient() const;
 };
 
 /// What a program does next. Without a request the flow has ended, successfully unless there is a problem.
@@ -103,6 +109,7 @@ public:
 
 private:
     LoginStep enter(Phase phase, const std::string &url, const std::string &form, std::chrono::seconds delay = {});
+    [[nodiscard]] LoginStep authenticateRequest() const;
     LoginStep requestCode(const ConfigValue &discovery);
     LoginStep requestScope(const std::string &endpoint);
     LoginStep startPolling(const ConfigValue &device, std::int64_t now);
@@ -112,7 +119,7 @@ private:
     Login &m_login;
     Phase m_phase = Phase::Discovery;
     ProofKey m_proofKey; ///< Empty if the issuer does not offer PKCE
-    IssuerRequest m_request; ///< The last one
+    IssuerRequest m_request; ///< The last one, without the client's secret
     std::int64_t m_codeExpiry = 0;
 };
 

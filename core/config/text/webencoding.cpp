@@ -8,16 +8,17 @@
 namespace nesoi
 {
 
+constexpr std::string_view base64Digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+
 std::optional<std::string> decodeBase64(std::string_view text)
 {
-    constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     const std::size_t digits = text.find_last_not_of('=') + 1;
     if (text.size() % 4 != 0 || text.size() - digits > 2)
         return std::nullopt;
     std::string bytes;
     std::size_t bits = 0;
     for (std::size_t i = 0; i < digits; ++i) {
-        const std::size_t digit = alphabet.find(text[i]);
+        const std::size_t digit = base64Digits.find(text[i]);
         if (digit == std::string_view::npos)
             return std::nullopt;
         bits = (bits << 6U) | digit;
@@ -25,6 +26,20 @@ std::optional<std::string> decodeBase64(std::string_view text)
             bytes += static_cast<char>(bits >> (6 - i % 4 * 2));
     }
     return bytes;
+}
+
+std::string encodeBase64(std::string_view bytes)
+{
+    std::string text;
+    for (std::size_t start = 0; start < bytes.size(); start += 3) {
+        const std::string_view group = bytes.substr(start, 3);
+        std::size_t bits = 0;
+        for (std::size_t i = 0; i < 3; ++i)
+            bits = (bits << 8U) | (i < group.size() ? static_cast<unsigned char>(group[i]) : 0U);
+        for (std::size_t i = 0; i < 4; ++i)
+            text += i <= group.size() ? base64Digits[(bits >> (6 * (3 - i))) % 64] : '=';
+    }
+    return text;
 }
 
 std::string percentEncoded(std::string_view text)
