@@ -16,6 +16,22 @@ HOST = "/srv/shop/web1"
 class Registration(ClientTest):
     parent_folder = MEMORY
 
+    def test_an_ipv6_address_of_the_machine_gets_its_brackets(self):
+        try:
+            socket.create_server(("::1", 0), family=socket.AF_INET6).close()
+        except OSError:
+            self.skipTest("This machine has no IPv6.")
+        corrected = {"port": "http://[::1]:8080/a:b", "long": "tcp://me:x@[0::1]:50000", "bare": "http://[::1]/"}
+        kept = {"right": "http://[::1]:80/", "list": "mongodb://a:1,b:2/", "other": "http://2001:db8::5:8080/"}
+        given = {name: url.replace("[", "").replace("]", "") for name, url in corrected.items()} | kept
+        node = self.start_node()
+        client = self.start_client(node, "run", "--srv", "shop/web1",
+                                   *(f"--endpoint={name}={url}" for name, url in given.items()), *self.program())
+        eventually("the host is registered", node.alive_hosts, LIMIT)
+        self.assertEqual(node.get(HOST)["endpoints"], corrected | kept)
+        self.assertEqual(client.output().count("into brackets"), 1)
+        self.assertIn("ignore the endpoint other", client.output())
+
     def test_the_host_has_the_attributes_of_the_command_line(self):
         node = self.start_node()
         self.start_client(node, "run", "--srv", "shop/web1", "--ttl", 20, "--endpoint", "http=http://:8080/",

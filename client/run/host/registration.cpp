@@ -63,6 +63,32 @@ std::string addressOfFirstInterface()
     return ipv4.empty() ? ipv6 : ipv4;
 }
 
+bool isOwnAddress(const in6_addr &address)
+{
+    ifaddrs *interfaces = nullptr;
+    if (getifaddrs(&interfaces) != 0)
+        return false;
+    bool isFound = false;
+    for (const ifaddrs *interface = interfaces; interface != nullptr && !isFound; interface = interface->ifa_next) {
+        const auto *own = reinterpret_cast<const sockaddr_in6 *>(interface->ifa_addr);
+        isFound = own != nullptr && own->sin6_family == AF_INET6
+            && std::ranges::equal(own->sin6_addr.s6_addr, address.s6_addr);
+    }
+    freeifaddrs(interfaces);
+    return isFound;
+}
+
+/// Returns where the host of an endpoint begins, and where its port ends.
+std::pair<std::size_t, std::size_t> findHostAndPort(const std::string &endpoint)
+{
+    const std::size_t scheme = endpoint.find("://");
+    std::size_t host = scheme == std::string::npos ? 0 : scheme + 3;
+    const std::size_t end = std::min(endpoint.find_first_of("/?#", host), endpoint.size());
+    if (const std::size_t user = endpoint.substr(0, end).rfind('@'); user != std::string::npos && user >= host)
+        host = user + 1;
+    return {host, end};
+}
+
 /// Returns the host in a response, or null.
 ConfigValue entryOf(const HttpResponse &response)
 {
@@ -118,15 +144,29 @@ ConfigValue refusalEntry(const RefusedVersion &refusal)
 
 std::string withAddress(const std::string &endpoint, const std::string &address)
 {
-    const std::size_t scheme = endpoint.find("://");
-    std::size_t host = scheme == std::string::npos ? 0 : scheme + 3;
-    const std::size_t end = std::min(endpoint.find_first_of("/?#", host), endpoint.size());
-    if (const std::size_t user = endpoint.substr(0, end).rfind('@'); user != std::string::npos && user >= host)
-        host = user + 1;
+    const auto [host, end] = findHostAndPort(endpoint);
     if (host != end && endpoint[host] != ':')
         return endpoint;
     const bool isIpv6 = address.find(':') != std::string::npos;
     return endpoint.substr(0, host) + (isIpv6 ? '[' + address + ']' : address) + endpoint.substr(host);
+}
+
+std::optional<std::string> addMissingBrackets(const std::string &endpoint)
+{
+    if (endpoint.find("://") == std::string::npos)
+        return endpoint;
+    const auto [begin, end] = findHostAndPort(endpoint);
+    const std::string hostAndPort = endpoint.substr(begin, end - begin);
+    bool isIpv6 = false;
+    for (const std::string &host : {hostAndPort.substr(0, hostAndPort.rfind(':')), hostAndPort}) {
+        in6_addr address{};
+        if (inet_pton(AF_INET6, host.c_str(), &address) != 1)
+            continue;
+        if (isOwnAddress(address))
+            return std::string(endpoint).insert(begin + host.size(), "]").insert(begin, "[");
+        isIpv6 = true;
+    }
+    return isIpv6 ? std::nullopt : std::optional(endpoint);
 }
 
 ConfigValue parseAttributeValue(const std::string &text)

@@ -63,6 +63,9 @@ using CheckObserver = std::function<Clock::duration(bool isHealthy)>;
 
 /// Returns an endpoint with the address if it has no host, such as "http://:8080/" or ":9100".
 std::string withAddress(const std::string &endpoint, const std::string &address);
+/// Puts an IPv6 address of this machine into brackets if a URL lacks them. Returns nothing if another address lacks
+/// them, because the end of "fd00::5:8080" need not be a port.
+std::optional<std::string> addMissingBrackets(const std::string &endpoint);
 
 /// Returns the value of `--attribute KEY=VALUE`. It is a string unless the text is JSON. A number with a fraction stays
 /// a string, because the version 1.10 must not become 1.1.

@@ -124,7 +124,11 @@ std::optional<Error> readEndpoints(const std::vector<std::string> &texts, std::m
         const auto endpoint = splitPair(text);
         if (!endpoint)
             return Error{"--endpoint must be NAME=URI, such as http=http://:8080/, not \"" + text + "\"."};
-        endpoints[endpoint->first] = endpoint->second;
+        const std::optional<std::string> url = addMissingBrackets(endpoint->second);
+        if (!url)
+            log("Warning: DNS and templates ignore the endpoint " + endpoint->first
+                + ". Put its IPv6 address into brackets, as in http://[fd00::5]:8080/.");
+        endpoints[endpoint->first] = url.value_or(endpoint->second);
     }
     return std::nullopt;
 }
