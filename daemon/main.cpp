@@ -216,8 +216,8 @@ int createKey(KeyFile::Kind kind, const QString &file)
 
 int setUp(const Options &options)
 {
-    const auto error = setUpNode(
-        {options.firstNodes, options.joinFile, options.setupFolder, options.address, options.port, options.advertise});
+    const auto error = setUpNode({options.firstNodes, options.joinFile, options.setupFolder, options.address,
+                                  options.port, options.advertise, options.hasShortCertificate});
     return error ? fail(*error) : Success;
 }
 

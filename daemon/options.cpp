@@ -300,14 +300,16 @@ Result<Options, QString> readSetup(const Source &commandLine)
 {
     const QString action = commandLine.contains("init"_L1) ? u"init"_s : u"join"_s;
     if (!commandLine.contains(action))
-        return u"--dir needs --init or --join."_s;
+        return u"--%1 needs --init or --join."_s.arg(commandLine.contains("dir"_L1) ? "dir"_L1
+                                                                                    : "short-certificate"_L1);
     if (commandLine[action].constFirst().texts.size() > 1)
         return u"--%1 can be given only once."_s.arg(action);
-    const QStringList allowed{action, u"dir"_s, u"address"_s, u"port"_s, u"advertise"_s};
+    const QStringList allowed{action, u"dir"_s, u"short-certificate"_s, u"address"_s, u"port"_s, u"advertise"_s};
     for (const Setting &setting : settings()) {
         if (commandLine.contains(setting.name) && !allowed.contains(setting.name))
-            return u"--%1 cannot be combined with %2. It takes only --dir, --address, --port and --advertise; add "
-                   "other settings to the file that it writes."_s.arg(action, setting.optionName());
+            return u"--%1 cannot be combined with %2. It takes only --dir, --short-certificate, --address, --port "
+                   "and --advertise; add other settings to the file that it writes."_s.arg(action,
+                                                                                           setting.optionName());
     }
     return read(commandLine);
 }
@@ -365,7 +367,8 @@ Result<Options, QString> Options::parse(const QStringList &arguments, const QPro
         }
     }
 
-    if (commandLine.contains("init"_L1) || commandLine.contains("join"_L1) || commandLine.contains("dir"_L1))
+    if (commandLine.contains("init"_L1) || commandLine.contains("join"_L1) || commandLine.contains("dir"_L1)
+        || commandLine.contains("short-certificate"_L1))
         return readSetup(commandLine);
 
     const Result<Source, QString> variables = fromEnvironment(withoutServiceLinks(environment));

@@ -59,9 +59,10 @@ struct Options {
     int gossipMtu = 1400; ///< Maximum size of a datagram in bytes. 512…65,000.
     QString clusterKeyFile; ///< Empty: open mode.
     QString secretsKeyFile; ///< Empty: this node cannot store or read the values of secrets.
-    NodeList firstNodes; ///< These three are of Action::SetUp.
+    NodeList firstNodes; ///< These four are of Action::SetUp.
     QString joinFile;
     QString setupFolder;
+    bool hasShortCertificate = false;
     QString backupToRestore; ///< Of Action::Restore.
     QString newKeyFile; ///< Of Action::CreateClusterKey and Action::CreateSecretsKey.
     bool isOpen = false; ///< Accept a data file that was used with a cluster key.

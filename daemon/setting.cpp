@@ -400,6 +400,14 @@ Setting::Value firstNodes()
             }};
 }
 
+Setting::Value plainSwitch(bool Options::*member)
+{
+    return {{}, [member](Options &options, const QString &) {
+                options.*member = true;
+                return true;
+            }};
+}
+
 Setting::Value setupFolder()
 {
     return {u"the path of a folder"_s, [](Options &options, const QString &text) {
@@ -457,6 +465,9 @@ const std::vector<Setting> &settings()
          u"With --init or --join, write only below this folder. Otherwise they set up and restart the node of the "
          "Debian package."_s,
          setupFolder(), Optional, Scope::CommandLine},
+        {"Setup"_L1, "short-certificate"_L1, ""_L1,
+         u"With --init or --join, issue a certificate for 27 months instead of ten years, as macOS and iOS require."_s,
+         plainSwitch(&Options::hasShortCertificate), Optional, Scope::CommandLine},
 
         {"Cluster"_L1, "seed"_L1, "HOST:PORT"_L1,
          u"A node through which this one finds the cluster. May be given several times. Most clusters need nothing"
@@ -479,17 +490,9 @@ const std::vector<Setting> &settings()
         {"Cluster"_L1, "secrets-key-file"_L1, "FILE"_L1,
          u"Encrypt and decrypt secrets with the keys in this file. It needs a cluster key."_s,
          filePath(&Options::secretsKeyFile)},
-        {"Cluster"_L1,
-         "open"_L1,
-         ""_L1,
+        {"Cluster"_L1, "open"_L1, ""_L1,
          u"Run without a cluster key, although the node with this data file had one. Needed only once."_s,
-         {{},
-          [](Options &options, const QString &) {
-              options.isOpen = true;
-              return true;
-          }},
-         Optional,
-         Scope::CommandLine},
+         plainSwitch(&Options::isOpen), Optional, Scope::CommandLine},
         {"Cluster"_L1, "priority"_L1, "N"_L1,
          u"The live node with the highest priority becomes the leader. A node with -1000 never does."_s,
          number(-1000, 1000, of(&Options::priority))},

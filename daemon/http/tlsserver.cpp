@@ -136,6 +136,13 @@ bool TlsServer::isFromSetup(const X509 *certificate)
     return QByteArrayView(ASN1_STRING_get0_data(name), ASN1_STRING_length(name)) == QByteArrayView(nameFromSetup);
 }
 
+int TlsServer::lifetimeDays(const X509 *certificate)
+{
+    int days = 0;
+    ASN1_TIME_diff(&days, nullptr, X509_get0_notBefore(certificate), X509_get0_notAfter(certificate));
+    return days;
+}
+
 bool TlsServer::isLoaded() const
 {
     const std::lock_guard lock(m_mutex);
@@ -153,7 +160,7 @@ std::optional<TlsServer::Validity> TlsServer::validity() const
         return ASN1_TIME_to_tm(time, &parts) == 1 ? qint64(timegm(&parts)) * 1'000'000 : 0;
     };
     return Validity{toMicroseconds(X509_get0_notBefore(certificate)), toMicroseconds(X509_get0_notAfter(certificate)),
-                    isFromSetup(certificate)};
+                    isFromSetup(certificate) && lifetimeDays(certificate) != shortLifetimeDays};
 }
 
 TlsSession TlsServer::accept(int descriptor) const

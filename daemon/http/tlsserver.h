@@ -28,7 +28,10 @@ class TlsServer
 public:
     /// The common name of the certificates that --init and --join issue.
     static constexpr const char *nameFromSetup = "Node of a Nesoi CA";
+    /// The lifetime with --short-certificate, unless the CA ends earlier. Apple's systems accept up to 825 days.
+    static constexpr int shortLifetimeDays = 824;
     [[nodiscard]] static bool isFromSetup(const x509_st *certificate);
+    [[nodiscard]] static int lifetimeDays(const x509_st *certificate);
 
     /// Reads the certificate with its chain and the private key, both PEM. New connections use them from now on. If
     /// something is wrong, nothing changes. The error is one sentence that says what to do.

@@ -140,13 +140,22 @@ Result<Authority, QString> Authority::parse(const QByteArray &text)
     return Authority{printPemBlock(PEM_write_bio_X509, own.get()), printPemKey(ownKey), expiry};
 }
 
-std::optional<QByteArray> Authority::issue(const QByteArray &nodeKey, const QStringList &hosts) const
+std::optional<Authority::Issued> Authority::issue(const QByteArray &nodeKey, const QStringList &hosts,
+                                                  bool isShort) const
 {
     const OwnedCertificate issuer = readPemCertificate(certificate);
     const OwnedCertificate draft = draftCertificate(readPemKey(nodeKey), TlsServer::nameFromSetup);
     if (!draft || X509_set1_notBefore(draft.get(), X509_get0_notBefore(issuer.get())) != 1
         || X509_set1_notAfter(draft.get(), X509_get0_notAfter(issuer.get())) != 1)
         return std::nullopt;
+    QDateTime end = expires;
+    if (isShort) {
+        const QDateTime start = QDateTime::currentDateTimeUtc().addDays(-1);
+        end = std::min(end, start.addDays(TlsServer::shortLifetimeDays));
+        if (!ASN1_TIME_set(X509_getm_notBefore(draft.get()), start.toSecsSinceEpoch())
+            || !ASN1_TIME_set(X509_getm_notAfter(draft.get()), end.toSecsSinceEpoch()))
+            return std::nullopt;
+    }
     QStringList names;
     for (const QString &host : hosts)
         names << (parseAddress(host).isNull() ? u"DNS:"_s : u"IP:"_s) + host;
@@ -155,7 +164,7 @@ std::optional<QByteArray> Authority::issue(const QByteArray &nodeKey, const QStr
                                              {NID_key_usage, "critical,digitalSignature"},
                                              {NID_ext_key_usage, "serverAuth"},
                                              {NID_subject_alt_name, names.join(u',').toLatin1()}});
-    return text.isEmpty() ? std::nullopt : std::optional(text);
+    return text.isEmpty() ? std::nullopt : std::optional(Issued{text, end});
 }
 
 QByteArray newPrivateKey()
@@ -167,6 +176,12 @@ bool isCertificateFromSetup(const QByteArray &certificate)
 {
     const OwnedCertificate parsed = readPemCertificate(certificate);
     return parsed && TlsServer::isFromSetup(parsed.get());
+}
+
+bool isShortCertificate(const QByteArray &certificate)
+{
+    const OwnedCertificate parsed = readPemCertificate(certificate);
+    return parsed && TlsServer::lifetimeDays(parsed.get()) <= TlsServer::shortLifetimeDays;
 }
 
 QStringList hostsOfCertificate(const QByteArray &certificate)

@@ -144,7 +144,7 @@ private:
     QStringList m_keptHosts; ///< Those among them that come only from the previous certificate
     QByteArray m_settings; ///< Empty: the file stays.
     QByteArray m_nodeKey;
-    QByteArray m_certificate;
+    Authority::Issued m_issued;
 };
 
 std::optional<QString> NodeSetup::run()
@@ -176,8 +176,8 @@ std::optional<QString> NodeSetup::run()
     tellUser(
         (needsStop ? u"The keys and the settings are in %1."_s : u"The keys and the settings in %1 stay as they are."_s)
             .arg(m_place.settingsFolder));
-    tellUser(u"The new certificate is valid until %1, for %2."_s.arg(
-        m_cluster.authority.expires.date().toString(Qt::ISODate), m_hosts.join(", "_L1)));
+    tellUser(u"The new certificate is valid until %1, for %2."_s.arg(m_issued.expires.date().toString(Qt::ISODate),
+                                                                     m_hosts.join(", "_L1)));
     if (!m_keptHosts.isEmpty())
         tellUser(u"It keeps %1 from the previous one. If no client needs that, delete %2 and repeat the command."_s.arg(
             m_keptHosts.join(", "_L1), m_place.file(u"cert.pem")));
@@ -280,10 +280,11 @@ std::optional<QString> NodeSetup::prepareCertificate()
     m_hosts.removeDuplicates();
 
     m_nodeKey = isPathTaken(keyFile) ? contentOrEmpty(keyFile) : newPrivateKey();
-    const auto certificate = m_cluster.authority.issue(m_nodeKey, m_hosts);
+    const bool isShort = m_request.hasShortCertificate || isShortCertificate(contentOrEmpty(certificateFile));
+    const auto certificate = m_cluster.authority.issue(m_nodeKey, m_hosts, isShort);
     if (!certificate)
         return u"No certificate can be issued for the key in %1. Move that file away to get a new key."_s.arg(keyFile);
-    m_certificate = *certificate;
+    m_issued = *certificate;
     return std::nullopt;
 }
 
@@ -321,7 +322,7 @@ std::optional<QString> NodeSetup::writeFiles() const
             files.create(path, key, m_place.ofKeys);
     }
     files.replace(m_place.file(u"ca.pem"), m_cluster.authority.certificate, readableByAll);
-    files.replace(m_place.file(u"cert.pem"), m_certificate, readableByAll);
+    files.replace(m_place.file(u"cert.pem"), m_issued.certificate, readableByAll);
     if (!m_settings.isEmpty())
         files.replace(m_settingsFile, m_settings, readableByAll);
     if (!m_request.isInit() || files.error())

@@ -21,6 +21,7 @@ struct SetupRequest {
     QHostAddress address; ///< Null: it follows from the nodes.
     quint16 port = 0; ///< 0: the same
     std::optional<Endpoint> advertise;
+    bool hasShortCertificate = false;
 
     [[nodiscard]] bool isInit() const { return joinFile.isEmpty(); }
 };

@@ -148,7 +148,8 @@ std::vector<StatusEntry> checkOwnNode(const OwnParts &parts, const ClusterView &
         StatusEntry entry
             = entryAbout(*self, hasExpired ? StatusType::CertificateExpired : StatusType::CertificateExpiring);
         entry.details[u"expires"] = QString::fromLatin1(printExpiry(valid->until));
-        const qint64 warnsAt = valid->endsWithAuthority ? startOfExpiryWarning(valid->from, valid->until, 365)
+        // A new CA needs a whole year, however young the certificate is.
+        const qint64 warnsAt = valid->endsWithAuthority ? startOfExpiryWarning(0, valid->until, 365)
                                                         : startOfExpiryWarning(valid->from, valid->until);
         entry.since = hasExpired ? valid->until : warnsAt;
         if (entry.since <= now)

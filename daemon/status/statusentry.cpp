@@ -67,7 +67,8 @@ constexpr auto statusTable = [] {
         {NodeFileDamaged, "The data file of the node {address} is damaged, so the node may not start again.",
          "Read its log before you stop it."},
         {CertificateExpired, "The certificate of the node {address} expired at {expires} UTC.",
-         "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA."},
+         "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA. With "
+         "--short-certificate, first try to repeat --join."},
         {SecretDestroyed, "Its version of the secret {secret} was destroyed, so no new instance can start.",
          "Give it another version with nesoi secret rotate {secret}. If no instance runs, add --emergency --reason "
          "TEXT."},
@@ -135,7 +136,8 @@ constexpr auto statusTable = [] {
         {MixedReleases, "The nodes run different releases: {releases}.",
          "Find the older nodes with nesoi members, and finish the upgrade."},
         {CertificateExpiring, "The certificate of the node {address} expires at {expires} UTC.",
-         "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA."},
+         "Replace the files of --tls-cert and --tls-key. If they are from --init or --join, replace the CA. With "
+         "--short-certificate, first try to repeat --join."},
         {BackupOld, "The backups of the node {address} fail or hang.",
          "Read its log. Check the space and the permissions of --backup-dir."},
         {TokenExpiring, "The expiry of the token is {expires} UTC.",

@@ -7,37 +7,17 @@ import json
 import os
 import re
 import shutil
-import signal
-import ssl
 import subprocess
 from pathlib import Path
 
 from support.needs import needs
 from support.patience import eventually
-from support.processes import LIMIT, ClientTest, Node, clean_environment, free_port
+from support.processes import LIMIT, ClientTest, clean_environment, free_port
 from support.recipes import recipe
+from support.setups import FolderNode
 from support.situations import parse_session
 
 PACKAGED_SETTINGS = Path(__file__).resolve().parents[2] / "packaging/nesoid.conf"
-
-
-class FolderNode(Node):
-    """Has no settings but those in its folder."""
-
-    def __init__(self, program: Path, folder: Path):
-        super().__init__(program, folder.parent, [])
-        self.folder = folder
-        self.certificate = folder / "ca.pem"
-        self.address = f"127.0.0.1:{self.port}"
-        self._command = [program, "--config", folder / "nesoid.conf", "--gossip-interval", "100"]
-
-    def files(self) -> dict[str, bytes]:
-        return {file.name: file.read_bytes() for file in self.folder.iterdir() if file.is_file()}
-
-    def await_certificate(self) -> None:
-        self.send_signal(signal.SIGHUP)
-        eventually("the node uses its certificate", lambda: ssl.get_server_certificate(("127.0.0.1", self.port))
-                   == (self.folder / "cert.pem").read_text())
 
 
 class SetupTest(ClientTest):
@@ -225,6 +205,28 @@ class SettingUp(SetupTest):
             self.assertIn("unknown key", self.daemon(2, "--config", "settings"))
         self.daemon(0, "--init", f"127.0.0.1:{free_port()},{self.second.address}", "--dir", "first")
         self.assertIn("--port", self.daemon(1, "--join", self.join_file, "--dir", "second"))
+
+    @needs("faketime", "openssl")
+    def test_a_short_certificate_stays_short_and_is_renewed_without_a_new_authority(self):
+        def days_ago(days: int) -> dict:
+            return {"wrapper": ["faketime", f"-{days} days"], "ASAN_OPTIONS": "verify_asan_link_order=0"}
+
+        def warns() -> bool:
+            return "certificate-expiring" in str(self.first.get("/status"))
+
+        self.assertIn("--short-certificate needs --init", self.daemon(2, "--short-certificate"))
+        self.init(**days_ago(3653 - 300))
+        join = ["--join", self.join_file, "--dir", self.first.folder]
+        self.daemon(0, *join, "--short-certificate", **days_ago(815))
+        self.first.start()
+        eventually("the status warns", warns)
+        self.daemon(0, *join, **days_ago(700))
+        self.shell(f"! openssl x509 -in first/cert.pem -checkend {(825 - 701) * 86400}")
+        self.first.await_certificate()
+        eventually("the warning ends", lambda: not warns())
+        self.daemon(0, *join)
+        self.first.await_certificate()
+        eventually("the status warns of the last year of the CA", warns)
 
     @needs("faketime", "jq")
     def test_the_status_warns_a_year_ahead_and_the_guide_replaces_the_authority(self):
