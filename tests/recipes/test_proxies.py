@@ -1,18 +1,23 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Runs nginx and HAProxy with the configurations of docs/operating/proxies.md in front of three nodes."""
+"""Runs nginx and HAProxy with the configurations of docs/operating/proxies.md in front of three nodes from --init."""
 
 import contextlib
 import gzip
 import http.client
 import json
+import shutil
 import ssl
+import time
+from pathlib import Path
 
+from support.clocks import clock_ahead
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, Node, free_port
-from support.recipes import LOOPBACK, listens, program, recipe
+from support.recipes import LOOPBACK, ROOT, listens, program, recipe
+from support.setups import FolderNode
 from support.situations import NGINX, SituationTest, addresses
 
 
@@ -21,19 +26,38 @@ class ProxyTests:
 
     def setUp(self):
         super().setUp()
-        self.nodes = self.start_cluster()
-        self.port = free_port()
-        self.url = f"https://{LOOPBACK}:{self.port}/config"
+        self.nodes = self.start_production_cluster()
         self.certificate = self.make_certificate("nesoi.example.pem", "nesoi.example.key")
         self.context = ssl.create_default_context(cafile=self.certificate)
-        self.environment |= {"NESOI_NODE": self.url, "NESOI_CA": str(self.certificate)}
-        self.start_proxy(self.nodes)
-        eventually("the proxy listens", lambda: listens(self.port))
+        self.use_new_proxy(self.nodes[0].certificate)
         eventually("the proxy has a node", lambda: self.request("GET", "/config/readyz").status == 200)
+
+    def start_production_cluster(self) -> list[FolderNode]:
+        nodes = [FolderNode(self.nesoid, self.folder / f"node{number}") for number in (1, 2, 3)]
+        self.shell(f"nesoid --init {','.join(node.address for node in nodes)} --dir node1")
+        self.token = json.loads((self.folder / "node1/admin.context").read_text())["token"]
+        for node in nodes[1:]:
+            self.shell(f"nesoid --join node1/nesoi.join --port {node.port} --dir {node.folder.name}")
+        for node in nodes:
+            node.token = self.token
+            self.addCleanup(node.kill)
+            node.start("/livez")
+        eventually("the nodes are ready", lambda: all(node.request("GET", "/readyz")[0] == 200 for node in nodes))
+        self.await_members(nodes)
+        return nodes
+
+    def use_new_proxy(self, authority: Path, **environment: str) -> None:
+        shutil.copyfile(authority, self.folder / "nesoi-ca.pem")
+        self.port = free_port()
+        self.url = f"https://{LOOPBACK}:{self.port}/config"
+        self.environment |= {"NESOI_NODE": self.url, "NESOI_CA": str(self.certificate), "NESOI_TOKEN": self.token}
+        self.start_proxy(self.nodes, **environment)
+        eventually("the proxy listens", lambda: listens(self.port))
 
     def send(self, method: str, path: str, document: object = None, **fields: str) -> http.client.HTTPSConnection:
         connection = http.client.HTTPSConnection(LOOPBACK, self.port, timeout=LIMIT, context=self.context)
         self.enterContext(contextlib.closing(connection))
+        fields.setdefault("Authorization", f"Bearer {self.token}")
         connection.request(method, path, None if document is None else json.dumps(document),
                            {name.replace("_", "-"): value for name, value in fields.items()})
         return connection
@@ -56,6 +80,28 @@ class ProxyTests:
         for _, hosts in self.situations(sorted(self.nodes, key=lambda node: node != chosen)):
             self.assertIn(self.put_shop(len(hosts)).status, (200, 201))
             self.assertEqual(sorted(json.loads(self.request("GET", "/config/srv/shop?alive=true").body)), hosts)
+
+    def test_each_request_needs_its_own_token(self):
+        self.assertEqual(self.put_shop(1).status, 201)
+        self.assertEqual(self.put_shop(2, Authorization="").status, 401)
+
+    def test_nodes_of_another_ca_get_no_request(self):
+        self.shell("nesoid --init localhost --dir other")
+        self.use_new_proxy(self.folder / "other/ca.pem")
+        self.assertIn(self.put_shop(1).status, (502, 503))
+        self.assertEqual([node.get("/app") for node in self.nodes], [{}] * 3)
+
+    @needs("faketime")
+    def test_the_certificates_of_release_0_4_0_are_accepted(self):
+        released = ROOT / "tests/daemon/released/0.4.0/init"
+        for node in self.nodes:
+            for name in "key.pem", "cert.pem":
+                shutil.copyfile(released / name, node.folder / name)
+            node.await_certificate()
+        start = self.shell("openssl x509 -in node1/cert.pem -noout -startdate").strip().partition("=")[2]
+        offset = ssl.cert_time_to_seconds(start) + 86400 - int(time.time())  # They are valid at that time.
+        self.use_new_proxy(released / "ca.pem", **clock_ahead(0) | {"FAKETIME": f"{offset:+}"})
+        self.assertEqual(self.put_shop(1).status, 201)
 
     def test_links_lead_through_the_proxy(self):
         for fields in ({}, {"X-Forwarded-Proto": "http", "X-Forwarded-Host": "other", "X-Forwarded-Prefix": "/other"}):
@@ -103,18 +149,18 @@ class ProxyTests:
 
 @needs("nginx", "openssl")
 class Nginx(ProxyTests, SituationTest):
-    def start_proxy(self, nodes: list[Node]) -> None:
+    def start_proxy(self, nodes: list[Node], **environment: str) -> None:
         text = recipe("operating/proxies.md", "nginx", replace=addresses(nodes) | {
             "listen 443": f"listen {LOOPBACK}:{self.port}", "/etc/ssl": self.folder})
         (self.folder / "nginx.conf").write_text(NGINX % text)
         self.run_beside(program("nginx"), "-e", "stderr", "-p", self.folder, "-c", "nginx.conf",
-                        "-g", "daemon off; master_process off;")
+                        "-g", "daemon off; master_process off;", environment=environment)
 
 
 @needs("haproxy", "openssl")
 class HAProxy(ProxyTests, SituationTest):
-    def start_proxy(self, nodes: list[Node]) -> None:
-        self.shell("mkdir haproxy; cat nesoi.example.pem nesoi.example.key >haproxy/nesoi.example.pem")
+    def start_proxy(self, nodes: list[Node], **environment: str) -> None:
+        self.shell("mkdir -p haproxy; cat nesoi.example.pem nesoi.example.key >haproxy/nesoi.example.pem")
         (self.folder / "haproxy.cfg").write_text(recipe("operating/proxies.md", "HAProxy", replace=addresses(nodes) | {
-            ":443": f"{LOOPBACK}:{self.port}", "/etc": self.folder}))
-        self.run_beside(program("haproxy"), "-db", "-f", "haproxy.cfg")
+            ":443": f"{LOOPBACK}:{self.port}", "/etc/ssl": self.folder, "/etc": self.folder}))
+        self.run_beside(program("haproxy"), "-db", "-f", "haproxy.cfg", environment=environment)
