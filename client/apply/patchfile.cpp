@@ -3,12 +3,12 @@
 
 #include "apply/patchfile.h"
 
-#include "config/differences/respellings.h"
 #include "config/editing/excerpts.h"
 #include "config/editing/spelling.h"
 #include "config/formats/outline.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
+#include "config/instances/writtenvalues.h"
 #include "config/values/memberindex.h"
 
 #include <algorithm>

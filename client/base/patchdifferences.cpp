@@ -4,10 +4,10 @@
 #include "base/patchdifferences.h"
 
 #include "base/output.h"
-#include "config/differences/respellings.h"
 #include "config/editing/excerpts.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
+#include "config/instances/writtenvalues.h"
 
 #include <algorithm>
 #include <map>

@@ -7,7 +7,7 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "config/differences/filecomparison.h"
-#include "config/instances/patches.h"
+#include "config/formats/configfile.h"
 #include "net/instancelist.h"
 
 #include <algorithm>

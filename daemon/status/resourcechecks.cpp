@@ -3,7 +3,7 @@
 
 #include "status/resourcechecks.h"
 
-#include "config/differences/respellings.h"
+#include "config/instances/writtenvalues.h"
 #include "resource/application.h"
 #include "resource/policy.h"
 #include "resource/token.h"

@@ -19,8 +19,9 @@ import yaml
 
 from support.fetched import node_modules
 from support.needs import needs
-from support.processes import LIMIT, MEMORY, naming
+from support.processes import LIMIT, MEMORY
 
+from .node_choice import naming
 from .patches import PatchTest
 
 CASES = 150

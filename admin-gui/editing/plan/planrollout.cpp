@@ -4,7 +4,7 @@
 #include "editing/plan/planrollout.h"
 
 #include "client/jobs/applicationfile.h"
-#include "config/instances/patches.h"
+#include "config/formats/configfile.h"
 #include "config/values/secretreferences.h"
 #include "editing/plan/planeffects.h"
 #include "resource/application.h"

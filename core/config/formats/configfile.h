@@ -14,6 +14,9 @@
 namespace nesoi
 {
 
+/// The member beside `for` with the spelling of the patches that need one (config/editing/spelling.h).
+inline constexpr char spellingMember[] = "nesoi_spelling";
+
 /// The file from which the `config` of an application was parsed. It is stored as the member `config_file`.
 struct ConfigFile {
     ConfigFormat format = ConfigFormat::Json;

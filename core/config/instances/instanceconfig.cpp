@@ -3,10 +3,10 @@
 
 #include "config/instances/instanceconfig.h"
 
-#include "config/differences/respellings.h"
 #include "config/editing/editing.h"
 #include "config/editing/spelling.h"
 #include "config/instances/patches.h"
+#include "config/instances/writtenvalues.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/text/names.h"
 #include "config/values/memberindex.h"

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "config/formats/format.h"
+#include "config/formats/configfile.h"
 #include "config/values/value.h"
 
 #include <set>
@@ -18,8 +18,6 @@ namespace nesoi
 /// Compat(0.3.0): This flag in `config_file` says that `for` applies to a file that is not JSON. That release could
 /// store such patches, but ignored them, and an upgrade must not change what programs get.
 inline constexpr char patchedFlag[] = "patched";
-/// The member beside `for` with the spelling of the patches that need one (config/editing/spelling.h).
-inline constexpr char spellingMember[] = "nesoi_spelling";
 
 /// The limit for the size of a file that is not JSON times the number of its patches.
 inline constexpr std::size_t maxPatchedBytes = std::size_t{16} << 20U;

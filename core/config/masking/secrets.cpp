@@ -5,7 +5,6 @@
 
 #include "config/formats/outline.h"
 #include "config/formats/parsers.h"
-#include "config/instances/patches.h"
 #include "config/masking/secretlines.h"
 #include "config/schemas/writeonly.h"
 #include "config/values/memberindex.h"

@@ -5,7 +5,6 @@
 
 #include "config/formats/configfile.h"
 #include "config/formats/format.h"
-#include "config/instances/patches.h"
 #include "config/values/secretreferences.h"
 #include "rollout/records/recordmembers.h"
 #include "store/recordfields.h"

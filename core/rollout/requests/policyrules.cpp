@@ -3,7 +3,7 @@
 
 #include "rollout/requests/policyrules.h"
 
-#include "config/instances/patches.h"
+#include "config/formats/configfile.h"
 #include "resource/application.h"
 #include "rollout/instances/instances.h"
 #include "rollout/instances/serviceturns.h"

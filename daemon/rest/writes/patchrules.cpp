@@ -3,10 +3,10 @@
 
 #include "rest/writes/patchrules.h"
 
-#include "config/differences/respellings.h"
 #include "config/editing/excerpts.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
+#include "config/instances/writtenvalues.h"
 #include "config/values/memberindex.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Nesoi authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "config/differences/respellings.h"
+#include "config/instances/writtenvalues.h"
 
 #include "config/differences/difference.h"
 #include "config/editing/spelling.h"
@@ -43,10 +43,11 @@ void collectWrittenValues(WrittenValues &all, const std::string &key, const Conf
     }
 }
 
-/// Returns whether some reader of YAML takes a spelling for a boolean, a null, a number or a time.
+/// Returns whether some reader of YAML takes a spelling for something else than a string.
 bool hasTypeInYaml(std::string_view spelling)
 {
-    static const std::set<std::string_view> words{"y", "n", "yes", "no", "on", "off", "true", "false", "null", "~"};
+    static const std::set<std::string_view> words{"y",    "n",     "yes",  "no", "on", "off",
+                                                  "true", "false", "null", "~",  "=",  "<<"};
     std::string lower(spelling);
     std::ranges::transform(lower, lower.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
     const std::string number = lower.substr(hasAnyOf(lower.substr(0, 1), "+-") ? 1 : 0);
