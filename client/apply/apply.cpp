@@ -166,7 +166,11 @@ void pointOutPatches(Nodes &nodes, const Plan &plan, const ApplyOptions &options
     std::size_t count = 0;
     for (const PatchLabels &patches : plan.patches) {
         noteDoubtfulLabels(nodes, patches, patches.all);
-        notePatchesWithoutFile(patches, options.plan.prunes(nameInPath(patches.path)), options.rollout.has_value());
+        if (patches.withoutFile.empty())
+            continue;
+        const bool needsRollout
+            = options.rollout || sendAndWait(nodes, commandRequest("GET", patches.path + "/policy")).status == 200;
+        notePatchesWithoutFile(patches, options.plan.prunes(nameInPath(patches.path)), needsRollout);
         count += patches.withoutFile.size();
     }
     if (count > 0) // Compat(0.4.0): Scripts read the summary on the standard output, or expect no output there.

@@ -45,6 +45,33 @@ struct DifferingKeys {
     }
 };
 
+/// Returns phrases for what changes in the way that a value is written. plain: as it would be without a spelling.
+std::vector<std::string> describeRespelling(const WrittenValue &before, const WrittenValue &plain,
+                                            const WrittenValue &after, bool showsSecrets)
+{
+    const auto show = [showsSecrets](const std::string &text) {
+        return text.empty() ? "nothing" : shownPart(showsSecrets ? text : maskSecretsInText(text));
+    };
+    const auto hasQuotes = [](const std::string &text) { return text.starts_with('"') || text.starts_with('\''); };
+    std::vector<std::string> phrases;
+    const std::string &oldKey = before.key.empty() ? plain.key : before.key;
+    if (!oldKey.empty() && !after.key.empty() && oldKey != after.key)
+        phrases.push_back("has the key " + show(after.key) + " instead of " + show(oldKey));
+    if (before.text == after.text && !before.spelling.empty()) {
+        if (before.spelling != after.spelling)
+            phrases.push_back("is written as " + show(after.spelling) + " instead of " + show(before.spelling));
+    } else if ((after.spelling != plain.spelling && after.spelling != "null" && after.spelling != before.spelling)
+               || (!before.spelling.empty() && hasQuotes(before.spelling) != hasQuotes(after.spelling))) {
+        phrases.push_back("is written as " + show(after.spelling)); // The new value has a line of its own.
+    }
+    if (before.usedTooEarly != after.usedTooEarly) {
+        const std::set<std::string> &names = after.usedTooEarly.empty() ? before.usedTooEarly : after.usedTooEarly;
+        phrases.push_back((after.usedTooEarly.empty() ? "no longer uses " : "uses ")
+                          + show(listOf({names.begin(), names.end()})) + " before the definition");
+    }
+    return phrases;
+}
+
 /// Describes what the instances with each patch, and with each live combination, get. The documents must outlive it.
 class PatchDifferences
 {
@@ -219,25 +246,19 @@ private:
         WrittenValues plain = m_after.writtenValues(group, false);
         const WrittenValues shown = shownValues(group);
         for (const auto &[key, value] : m_after.writtenValues(group)) {
-            // Another value has its own line, so it needs a second one only if it is written in an unusual way.
-            const bool isSame = before.contains(key) && before[key].text == value.text;
-            const WrittenValue &old = isSame ? before[key] : plain[key];
-            const bool changesKey = old.key != value.key && !old.key.empty() && !value.key.empty();
-            if ((old.spelling == value.spelling && !changesKey) || (!isSame && value.spelling == "null"))
+            const auto phrases = describeRespelling(before[key], plain[key], value, m_options.showsSecrets);
+            if (phrases.empty())
                 continue;
             reached.keys.insert(key);
-            const auto print = [&](const WrittenValue &written) {
-                const std::string text = changesKey ? written.key + ": " + written.spelling : written.spelling;
-                return text.empty() ? "nothing" : shownPart(m_options.showsSecrets ? text : maskSecretsInText(text));
-            };
-            if (!shown.contains(key))
-                lines.emplace_back("the spelling of a secret changes");
-            else if (shown.at(key).text != value.text)
-                lines.push_back(shownPart(key) + ": the spelling of a secret changes");
-            else
-                lines.push_back(shownPart(key) + " is written as " + print(value)
-                                + (isSame ? " instead of " + print(old) : ""));
+            if (!shown.contains(key) || shown.at(key).text != value.text) {
+                lines.push_back((shown.contains(key) ? shownPart(key) + ": " : "")
+                                + "the spelling of a secret changes");
+                continue;
+            }
+            for (const std::string &phrase : phrases)
+                lines.push_back(shownPart(key) + ' ' + phrase);
         }
+        lines.erase(std::unique(lines.begin(), lines.end()), lines.end());
     }
 
     [[nodiscard]] std::vector<std::string> describe(const PatchCombination &group, bool isChanged) const

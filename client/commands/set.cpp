@@ -13,6 +13,7 @@
 #include "commands/assignment.h"
 #include "commands/common/options.h"
 #include "config/editing/editing.h"
+#include "config/editing/spelling.h"
 #include "config/formats/configfile.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
@@ -120,6 +121,9 @@ Result<ConfigValue, Error> withAssignedPatch(const SetOptions &options, ConfigVa
     const Result<AssignmentPatch, Error> change = patchOfAssignments(values, options.assignments, format);
     if (!change)
         return change.error();
+    ConfigValue remaining = patch; // In the spelling, a null is a flag. So what is removed must leave it.
+    applyMergePatch(remaining, change->patch);
+    patch.spelling = updatedSpelling(format, remaining);
     combinePatches(patch, change->patch);
     applyMergePatch(values, change->patch);
     completeRemovals(patch, ofFile, values);

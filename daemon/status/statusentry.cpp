@@ -93,7 +93,7 @@ constexpr auto statusTable = [] {
          "See nesoi instances {path}. Bring that host back, or make another one the master."},
         {ApplicationDeleted, "The application was deleted, but live instances still use it: {instances}.",
          "Bring it back with nesoi undo {path}{emergency}, or stop these instances. No new one can start."},
-        {PatchIgnored, "Instances with an older nesoi cannot apply their patches: {count}, such as {host}.",
+        {PatchIgnored, "Instances with an older nesoi ignore their patches or their spelling: {count}, such as {host}.",
          "Upgrade nesoi on these hosts, or stop the instances."},
         {VersionRefused, "The current version was refused by {count} of {instances} instances.",
          "Fix it, return to a good version from nesoi history {path}, or try again with nesoi rollout {path} FILE "

@@ -87,3 +87,23 @@ class PatchSpelling(PatchTest):
         self.expect(0, "apply", self.files("yaml", "a: 1\nb: 1\n", eu='a: "${A}"', big='b: "007"', web1="a: x\nb: $B"))
         result = self.expect(0, "get", SHOP, "--label", "eu", "--label", "big", "--label", "web1")
         self.assertEqual(result.stdout, "a: x\nb: $B\n")
+
+    def test_diff_shows_what_the_values_do_not(self):
+        self.expect(0, "apply", self.files("env", "", eu="A=~/a\nB=$A/b"))
+        self.assertIn("for eu: B uses A before the definition",
+                      self.expect(1, "diff", self.files("env", "", eu="B=$A/b\nA=~/a")).stdout)
+        self.assertIn("A is written as '~/c'", self.expect(0, "set", SHOP, "--for", "eu", "A=~/c").stdout)
+        self.assertIn('500 has the key 500 instead of "500"',
+                      self.expect(1, "diff", self.files("yaml", "a: 1", eu="500: x")).stdout)
+
+    def test_a_flag_can_be_removed(self):
+        self.expect(0, "apply", self.files("ini", "[s]\n", eu="[s]\none\ntwo"))
+        self.expect(0, "set", SHOP, "--for", "eu", "s.one=null")
+        self.assertEqual(self.file_for("eu"), "[s]\ntwo\n")
+
+    def test_a_password_stays_masked_if_only_the_file_names_it(self):
+        self.expect(0, "apply", self.files("yaml", "e: {name: DB_PASSWORD, value: x}", eu='e: {value: "hunter$x"}'))
+        self.node.request("DELETE", SHOP)
+        history = self.expect(0, "history", SHOP, "--diff").stdout
+        self.assertIn("nesoi_spelling: removed", history)
+        self.assertNotIn("hunter", history)

@@ -94,6 +94,10 @@ class PatchedFormats(PatchTest):
         self.expect(0, "secret", "rotate", "db", "--bake", 0, text="hunter3", **token)
         self.assertIn("hunter3", file.read_text())
 
+        folder = self.write("git", {"mail.env": "", "mail@eu.env": "A=$USER:nesoi-secret(db)"})
+        self.assertIn("cannot be written into the patch for eu", self.expect(1, "apply", folder, **token).stderr)
+        self.expect(0, "apply", self.write("git", {"mail@eu.env": "A=${USER}:nesoi-secret(db)"}), **token)
+
     def test_only_the_patched_instance_restarts_and_it_refuses_a_bad_combination(self):
         self.node.put(SHOP, application("yaml", "max: 20 # c\n"))
         for host in "eu1", "us1":
@@ -166,6 +170,9 @@ class PatchRollouts(PolicyTest):
             approval = self.run_as("bob", 0, "approve", SHOP, "--yes", "--proposal", self.proposal()["id"])
             self.assertIn(f"for eu: pool.max is written as {line}", approval.stdout)
             self.assertEqual(self.finish(), ["eu1"])
+
+        (folder / "shop@eu.yaml").unlink()
+        self.assertIn("--for eu --reset --rollout", self.run_as("ci", 0, "diff", folder).stderr)
 
     def test_only_an_equal_change_joins_and_an_emergency_promotes_all_of_it(self):
         self.protect()

@@ -199,7 +199,7 @@ private:
             return ChangeSet::tr("The whole resource");
         if (member == "name" && !m_versions.version(Before).exists)
             return ChangeSet::tr("Create the resource");
-        if (!m_isApplication || member == "config" || member == "for")
+        if (!m_isApplication || member == "config" || member == "for" || member == spellingMember)
             return key;
         if (member != "config_file" || !m_versions.hasFile())
             //: A key that is in the document of an application, but not in its configuration.

@@ -8,6 +8,7 @@
 #include "config/formats/parsers.h"
 #include "config/formats/readers.h"
 #include "config/instances/patches.h"
+#include "config/values/memberindex.h"
 #include "config/values/secretreferences.h"
 
 #include <algorithm>
@@ -40,6 +41,17 @@ void collectWrittenValues(WrittenValues &all, const std::string &key, const Conf
         else
             collectWrittenValues(all, key + '[' + std::to_string(i) + ']', child,
                                  i < entry.children.size() ? entry.children[i] : none, yaml);
+    }
+}
+
+void noteEarlyUses(WrittenValues &all, const ConfigValue &variables)
+{
+    const MemberIndex definitions(variables);
+    for (const ConfigValue &variable : variables.children) {
+        for (const std::string_view used : variablesUsedIn(variable.spelling)) {
+            if (definitions.at(used).line > variable.line)
+                all[keyOfMember({}, variable.key, false)].usedTooEarly.emplace(used);
+        }
     }
 }
 
@@ -117,6 +129,8 @@ WrittenValues writtenValuesOf(const ConfigFile &file)
         : source->outline.children.at(std::size_t(&target - source->values.children.data()));
     WrittenValues all;
     collectWrittenValues(all, {}, target, entry, file.format == ConfigFormat::Yaml ? text : "");
+    if (file.format == ConfigFormat::Env)
+        noteEarlyUses(all, target);
     return all;
 }
 

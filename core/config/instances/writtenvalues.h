@@ -8,6 +8,7 @@
 #include "config/values/value.h"
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,7 @@ struct WrittenValue {
     std::string text{};
     std::string spelling{};
     std::string key{}; ///< The last part, with its quotes. Only YAML has it, because only there do they matter.
+    std::set<std::string> usedTooEarly{}; ///< The variables of env that it uses above their definition
 
     bool operator==(const WrittenValue &) const = default;
 };

@@ -299,6 +299,31 @@ bool isPinsMember(const ConfigValue &object, const ConfigValue &member)
         && secretPinsOf(object).size() + secretMarksOf(object).size() == member.children.size();
 }
 
+bool isValueOfPair(const ConfigValue &member)
+{
+    return isListed(member.key, {"value", "Value", "values", "ParameterValue"});
+}
+
+/// Adds the values of patches that only their places in the configuration show to be secrets.
+void findByPlace(Secrets &secrets, const ConfigValue &config, const std::vector<const ConfigValue *> &patches)
+{
+    std::map<std::string_view, std::vector<const ConfigValue *>> members;
+    const bool isPair = namesSecret(config);
+    for (const ConfigValue *patch : patches) {
+        for (const ConfigValue &member : patch->children) {
+            members[member.key].push_back(&member);
+            if (isPair && isValueOfPair(member))
+                secrets.add(member);
+        }
+        if (secrets.contains(config))
+            secrets.add(*patch);
+    }
+    for (const ConfigValue &member : config.children) {
+        if (config.type == ConfigValue::Type::Object && members.contains(member.key))
+            findByPlace(secrets, member, members[member.key]);
+    }
+}
+
 } // namespace
 
 bool hasOnlyReferences(const ConfigValue &value)
@@ -347,9 +372,10 @@ void Secrets::findInApplication(const ConfigValue &document, std::span<const Con
     findByName(document);
     if (const ConfigValue *config = document.find("config"))
         findInConfig(*config, schemas, document.at("name").text);
-    const ConfigValue *patches = document.find("for");
-    for (std::size_t i = 0; patches && i < patches->children.size(); ++i)
-        findInConfig(patches->children[i], schemas);
+    std::vector<const ConfigValue *> patches;
+    for (const ConfigValue &patch : document.at("for").children)
+        findInConfig(*patches.emplace_back(&patch), schemas);
+    findByPlace(*this, document.at("config"), patches);
     const MemberIndex patchesByName(document.at("for"));
     for (const ConfigValue &spelling : document.at(spellingMember).children) { // It repeats the values of its patch.
         const ConfigValue *patch = patchesByName.find(spelling.key);
@@ -372,8 +398,7 @@ void Secrets::findByName(const ConfigValue &value)
             continue;
         const bool isText = child.type == ConfigValue::Type::String;
         if (isAnnounced || (isText ? isSecretNameOfText(child.key) : isSecretName(child.key))
-            || (isOfKubernetes && isListed(child.key, {"data", "stringData"}))
-            || (isPair && isListed(child.key, {"value", "Value", "values", "ParameterValue"})))
+            || (isOfKubernetes && isListed(child.key, {"data", "stringData"})) || (isPair && isValueOfPair(child)))
             add(child);
         else
             findByName(child);

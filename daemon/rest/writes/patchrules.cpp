@@ -4,6 +4,7 @@
 #include "rest/writes/patchrules.h"
 
 #include "config/editing/excerpts.h"
+#include "config/editing/secretvalues.h"
 #include "config/instances/instanceconfig.h"
 #include "config/instances/patches.h"
 #include "config/instances/writtenvalues.h"
@@ -41,11 +42,30 @@ QByteArray oldInstancesWith(const NodeContext &node, const ResourcePath &applica
     return found.toText();
 }
 
+std::optional<Problem> tryPatch(const ConfigFile &file, const ConfigValue &patch, const SecretPins &pins)
+{
+    const QByteArray pointer = "/for" + pointerStep(toByteArray(patch.key));
+    InstanceConfig patched = InstanceConfig::ofFile(file);
+    if (const auto cause = patched.applyPatches({patch}))
+        return Problem{400, "bad-patch", toByteArray(*cause), pointer};
+    // Without a spelling, a reference gets the quotes that its secret needs.
+    SecretNames keys = patch.spelling.empty() ? SecretNames() : referenceKeysIn(patch);
+    std::erase_if(keys, [&pins](const std::string &key) { return !pins.contains(secretOfKey(key)); });
+    const std::string_view cause = keys.empty() ? "" : whyReferencesAreUnusable(patched.file, keys);
+    if (cause.empty())
+        return std::nullopt;
+    return Problem{400, "bad-reference",
+                   "A secret cannot be written into the patch for " + toByteArray(abbreviate(patch.key)) + ". "
+                       + toByteArray(cause),
+                   pointer};
+}
+
 /// Tries each patch alone, because a node does not know which labels an instance will have.
 std::optional<Problem> tryPatches(QByteArrayView text, QByteArrayView base, std::vector<ConfigValue> patches,
                                   const PatchNames &changed)
 {
-    const ConfigFile file = storedFile(text).value_or(EffectiveFile()).file;
+    const InstanceConfig config = InstanceConfig::of(parseJsonOrNull(asStd(text)));
+    const ConfigFile &file = config.file;
     if (patches.size() * file.text.size() > maxPatchedBytes)
         return Problem{413, "body-too-large", tooManyPatches};
     const ConfigFile before = storedFile(base).value_or(EffectiveFile()).file;
@@ -53,10 +73,8 @@ std::optional<Problem> tryPatches(QByteArrayView text, QByteArrayView base, std:
         std::erase_if(patches, [&changed](const ConfigValue &patch) { return !changed.contains(patch.key); });
     std::optional<Problem> problem;
     forEachExcerpt(file, patches, [&](const ConfigValue &patch, const ConfigFile &excerpt) {
-        if (problem || !InstanceConfig::ofFile(excerpt).applyPatches({patch}))
-            return;
-        if (const auto cause = InstanceConfig::ofFile(file).applyPatches({patch}))
-            problem = Problem{400, "bad-patch", toByteArray(*cause), "/for" + pointerStep(toByteArray(patch.key))};
+        if (!problem && tryPatch(excerpt, patch, config.pins))
+            problem = tryPatch(file, patch, config.pins);
     });
     return problem;
 }
