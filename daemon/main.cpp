@@ -9,6 +9,7 @@
 #include "http/tlsserver.h"
 #include "keyfile.h"
 #include "logging.h"
+#include "memorywatch.h"
 #include "node.h"
 #include "options.h"
 #include "publicfile.h"
@@ -316,6 +317,7 @@ int main(int argc, char *argv[])
 {
     prepareEnvironment();
     prepareProcess();
+    reserveLessIfLimited();
     if (const auto code = BackupProcess::runIfChild(argc, argv))
         return *code;
     const NodeApplication application(argc, argv);

@@ -11,6 +11,8 @@
 #include <cstdlib>
 #include <limits>
 
+#include <dlfcn.h>
+#include <pthread.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -50,11 +52,26 @@ qint64 softLimitOf(int resource)
     return limit.rlim_cur == RLIM_INFINITY ? none : qint64(std::min<quint64>(limit.rlim_cur, none));
 }
 
+bool isLimited(int resource)
+{
+    return softLimitOf(resource) < std::numeric_limits<qint64>::max();
+}
+
+/// By default, each thread of mimalloc 2 makes 32 MiB writable at once, and `ulimit -d` counts all of them. A few such
+/// steps can pass the limit between two measurements.
+void commitMemoryOnDemand()
+{
+    constexpr int eagerCommit = 3; // mi_option_eager_commit, which mimalloc 3 ignores
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): dlsym() knows no types.
+    static const auto disable = reinterpret_cast<void (*)(int)>(dlsym(RTLD_DEFAULT, "mi_option_disable"));
+    if (disable)
+        disable(eagerCommit);
+}
+
 } // namespace
 
 qint64 MemoryWatch::UnusableAddresses::update(qint64 mapped, qint64 peak, qint64 threads)
 {
-    constexpr qint64 forEachThread = 48 << 20; // A stack and a heap segment. More is an arena for later use.
     const qint64 measured = std::clamp<qint64>(mapped - peak, 0, threads * forEachThread);
     // A new segment looks unusable until it fills. If it counted at once, the node would skip steps of its refusal.
     const qint64 rise = std::max<qint64>(std::min(measured - bytes, peak - lastPeak), 0);
@@ -62,7 +79,21 @@ qint64 MemoryWatch::UnusableAddresses::update(qint64 mapped, qint64 peak, qint64
     bytes = std::clamp(bytes + rise, std::min(withNewThreads, measured - forEachThread), measured + forEachThread);
     maxThreads = std::max(maxThreads, threads);
     lastPeak = std::max(lastPeak, peak);
-    return bytes;
+    constexpr qint64 forLaterThreads = 28 << 20; // Pools start them only when they need them.
+    return bytes + forLaterThreads;
+}
+
+void reserveLessIfLimited()
+{
+    if (!isLimited(RLIMIT_DATA) && !isLimited(RLIMIT_AS))
+        return;
+    commitMemoryOnDemand();
+    constexpr size_t stackBytes = 4 << 20; // Twice what glibc gives a thread if the stack has no limit
+    pthread_attr_t attributes{};
+    pthread_attr_init(&attributes);
+    pthread_attr_setstacksize(&attributes, stackBytes);
+    pthread_setattr_default_np(&attributes);
+    pthread_attr_destroy(&attributes);
 }
 
 qint64 usableMemory()
@@ -86,6 +117,8 @@ MemoryUse MemoryWatch::measure()
         return m_use;
     m_nextMeasurement.setRemainingTime(std::chrono::milliseconds(10));
 
+    if (isLimited(RLIMIT_DATA)) // The limit may be new.
+        commitMemoryOnDemand();
     const ProcessStatus status(m_status);
     const qint64 used = status.bytes("RssAnon:"); // The kernel can drop the pages of files, so they do not count.
     const qint64 peak = used + status.bytes("VmHWM:") - status.bytes("VmRSS:");

@@ -15,6 +15,9 @@
 namespace nesoi
 {
 
+/// Under `ulimit -d` or `ulimit -v`, lets each thread reserve less memory in advance. Call it before the first starts.
+void reserveLessIfLimited();
+
 /// Returns the memory of the machine or of this process's control group.
 [[nodiscard]] qint64 usableMemory();
 
@@ -37,6 +40,7 @@ private:
         /// Returns the new estimate. mapped: all that the limit counts. peak: the most resident memory so far.
         [[nodiscard]] qint64 update(qint64 mapped, qint64 peak, qint64 threads);
 
+        qint64 forEachThread; ///< The most for its stack and its heap segment. More is an arena for later use.
         qint64 bytes = 0;
         qint64 lastPeak = 0;
         qint64 maxThreads = 0;
@@ -49,8 +53,8 @@ private:
 
     std::mutex m_mutex; ///< Guards what follows.
     MemoryUse m_use;
-    UnusableAddresses m_unusableData;
-    UnusableAddresses m_unusableAll;
+    UnusableAddresses m_unusableData{14 << 20};
+    UnusableAddresses m_unusableAll{48 << 20};
     QDeadlineTimer m_nextMeasurement;
     QDeadlineTimer m_nextWarning;
 };

@@ -18,7 +18,7 @@ from support.recipes import program
 from support.transfers import TransferTest, export_of
 
 MIB = 1 << 20
-DATA_LIMIT = ["prlimit", f"--data={512 * MIB}:"]
+DATA_LIMIT = ["prlimit", f"--data={256 * MIB}:"]
 Write = tuple[str, str, str | bytes]  # The method, the path and the body
 
 
@@ -59,7 +59,7 @@ class MemoryTest(TransferTest):
 
     def start_limited(self, wrapper: list[str], *options: object) -> Node:
         key = "--cluster-key-file", self.folder / "cluster"
-        node = self.new_node(*key, "--secrets-key-file", self.folder / "secrets", "--threads", 2, "--max-storage", "1G",
+        node = self.new_node(*key, "--secrets-key-file", self.folder / "secrets", "--threads", 4, "--max-storage", "1G",
                              *options)
         node.token = self._run_nesoid(*key, "--admin-token")
         node.start(wrapper=wrapper)
@@ -150,8 +150,16 @@ class ResourceLimits(MemoryTest):
     def test_many_patches(self) -> None:
         self.check_limit(DATA_LIMIT, patches)
 
+    def test_the_deepest_values_fit_into_the_stacks(self) -> None:
+        node = self.start_limited(DATA_LIMIT, "--max-depth", 1000)
+        self.send(201, node, "PUT", "/app/json/schema", '{"type": ["object", "number"]}')
+        for name in "json", "yaml":
+            self.send(201, node, "PUT", f"/app/{name}/config?format={name}", '{"a": ' * 990 + "1" + "}" * 990)
+            self.send(200, node, "PATCH", f"/app/{name}", '{"config": ' + '{"a": ' * 990 + "2" + "}" * 991)
+            self.send(200, node, "GET", f"/app/{name}/history")
+
     def test_many_secret_versions(self) -> None:
-        self.check_limit(["prlimit", f"--as={768 * MIB}"], secret_versions)
+        self.check_limit(["prlimit", f"--as={1024 * MIB}"], secret_versions)
 
 
 @needs("long", "namespaces", cores=1)
