@@ -17,7 +17,7 @@ namespace
 
 /// Keeps the members for which a function, which may change them, returns true.
 template <typename Keeps>
-void keepMembers(ConfigValue &object, Keeps keeps)
+void keepMembers(ConfigValue &object, const Keeps &keeps)
 {
     std::vector<ConfigValue> kept;
     for (ConfigValue &member : object.children) {
