@@ -165,6 +165,8 @@ private:
             const auto entry = old.extract(member.key);
             if (entry && std::exchange(previous, entry.mapped()) > entry.mapped())
                 m_changesOrder = true;
+            if (entry && member.children.empty() && areIdentical(*entry.mapped(), member))
+                continue; // Masking its key would take most of the time.
             compare(keyOf(key, member), entry ? entry.mapped() : nullptr, &member);
         }
         for (const ConfigValue &member : before.children) {
