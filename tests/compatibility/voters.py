@@ -32,7 +32,7 @@ class Voters(ReleaseTest):
             self.restart(self.present, old)
             self._declare(cluster)
             if release.has_client:
-                self.assertEqual(self.nesoi(release, old, "members").count("alive"), 4)
+                self.await_equal("the live members", lambda: self.nesoi(release, old, "members").count("alive"), 4)
 
     @for_each_release(lambda release: release.can_join_present_nodes and release.level == 0)
     def test_the_last_node_of_a_release_without_a_roster_can_go_on_alone(self, release: Build):
