@@ -221,6 +221,12 @@ void Notifier::hookChanged(const Change &change, MonotonicMs now)
     if (hook.isTombstone()) {
         m_sent.erase(path);
         m_queue.remove(path); // Its checkpoint stays as long as the tombstone: see forgetDeleted().
+        const auto isOfHook = [&path](const HookDelivery &delivery) { return delivery.hook == path; };
+        for (const HookDelivery &delivery : m_waiting) {
+            if (isOfHook(delivery))
+                m_queue.ended(delivery.attempt, {}, now);
+        }
+        std::erase_if(m_waiting, isOfHook);
     } else if (m_isLeading) {
         const ParsedHook parsed(hook);
         if (parsed.registration.refreshes)
