@@ -4,6 +4,7 @@
 #include "config/formats/sourcedetails.h"
 
 #include "config/formats/parsers.h"
+#include "config/text/spelling.h"
 
 #include <algorithm>
 #include <functional>
@@ -60,8 +61,7 @@ bool isOrdinaryYamlString(std::string_view text, bool isInFlow)
         return true;
     if (hasAnyOf(text, "\t") || hasAnyOf(text.substr(0, 1), "!&*?:[{") || (isInFlow && hasAnyOf(text, ":?")))
         return false;
-    std::string word(text.substr(0, 6));
-    std::ranges::transform(word, word.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
+    const std::string word = toLowerCase(text.substr(0, 6));
     const std::initializer_list<std::string_view> special = {
         "y", "n", "yes", "no", "on", "off", "true", "false", "null", "~", "=", "<<", ".inf", "+.inf", "-.inf", ".nan"};
     const bool mayBeNumberOrTime = hasAnyOf(text.substr(0, 1), "0123456789+-.")

@@ -146,9 +146,12 @@ void patchValues(ConfigValue &config, ConfigValue patch, ConfigFormat format)
     if (hasOnlyStringValues(format))
         turnScalarsIntoStrings(patch);
     ConfigValue &target = patchTarget(config, format);
-    const FilePatch spelled = patch.spelling.empty() ? FilePatch::ofJson({}) : spelledPatch(format, patch);
-    if (!hasKeyWithoutValue(spelled.values) || applyFilePatch({format, target, {}}, spelled).has_value())
-        applyMergePatch(target, patch);
+    if (!patch.spelling.empty()) { // Only a spelling can add a key without a value.
+        const FilePatch spelled = spelledPatch(format, patch);
+        if (hasKeyWithoutValue(spelled.values) && !applyFilePatch({format, target, {}}, spelled).has_value())
+            return;
+    }
+    applyMergePatch(target, patch);
 }
 
 } // namespace nesoi

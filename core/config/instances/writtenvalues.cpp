@@ -8,6 +8,7 @@
 #include "config/formats/parsers.h"
 #include "config/formats/readers.h"
 #include "config/instances/patches.h"
+#include "config/text/spelling.h"
 #include "config/values/memberindex.h"
 #include "config/values/secretreferences.h"
 
@@ -60,8 +61,7 @@ bool hasTypeInYaml(std::string_view spelling)
 {
     static const std::set<std::string_view> words{"y",    "n",     "yes",  "no", "on", "off",
                                                   "true", "false", "null", "~",  "=",  "<<"};
-    std::string lower(spelling);
-    std::ranges::transform(lower, lower.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
+    const std::string lower = toLowerCase(spelling);
     const std::string number = lower.substr(hasAnyOf(lower.substr(0, 1), "+-") ? 1 : 0);
     const bool hasBase = number.starts_with("0x") || number.starts_with("0o") || number.starts_with("0b");
     return words.contains(lower) || number == ".inf" || number == ".nan"
