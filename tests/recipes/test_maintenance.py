@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""docs/guides/maintenance.md: hosts that are out of service."""
+"""docs/guides/discovery.md#take-a-host-out-of-service: hosts that are out of service."""
 
 import json
 import re
@@ -26,8 +26,8 @@ class Maintenance(SituationTest):
     def test_the_commands_of_the_manual(self):
         nodes = self.start_cluster()
         nodes[0].kill()
-        commands = recipe("guides/maintenance.md", HEADING, "nesoi disable")
-        commands += recipe("guides/maintenance.md", HEADING, "curl", {"http://127.0.0.1:6553": nodes[1].url})
+        commands = recipe("guides/discovery.md", HEADING, "nesoi disable")
+        commands += recipe("guides/discovery.md", HEADING, "curl", {"http://127.0.0.1:6553": nodes[1].url})
         steps = parse_session(commands)
         self.environment["NESOI_NODE"] = ",".join(node.url for node in nodes)
         for count in (*HOST_COUNTS, 2):
