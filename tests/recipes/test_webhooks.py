@@ -1,8 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""docs/guides/web-hooks.md: the receivers that check signatures."""
+"""docs/guides/web-hooks.md: the commands for web-hooks, and the receivers that check signatures."""
 
+import http.server
 import json
 import shlex
 import subprocess
@@ -12,8 +13,36 @@ from support.needs import needs
 from support.patience import eventually
 from support.processes import clean_environment, free_port
 from support.recipes import HOST_COUNTS, RecipeTest, listens, recipe
+from support.situations import SituationTest
 
 HOOK = "/srv/shop/web-hooks/mine"
+
+
+class Commands(SituationTest):
+    def test_nesoi_adds_tests_lists_and_deletes_a_web_hook(self):
+        events = []
+
+        class Receiver(http.server.BaseHTTPRequestHandler):
+            def do_POST(self):
+                events.append(json.loads(self.rfile.read(int(self.headers["Content-Length"])))["event"])
+                self.send_response(204)
+                self.end_headers()
+
+            def log_message(self, *_):
+                pass
+
+        port, = self.start_http_servers(Receiver, 1)
+        address = {"10.0.0.7:4322": f"127.0.0.1:{port}"}
+        node = self.start_node("--hook-timeout", 30)
+        node.put("/app/shop", {"config": {"pool": {"max": 20}}})
+        self.environment["NESOI_NODE"] = node.url
+        self.session(recipe("guides/web-hooks.md", "Add a web-hook", "hook add", address))
+        eventually("the notification is delivered",
+                   lambda: "replaced" in events and node.get("/app/shop/web-hooks/mine").get("last_status") == 204)
+        self.assertIn("test", events)
+        columns = {"URL" + " " * 25: "URL…"}  # The width depends on the port.
+        self.session(recipe("guides/web-hooks.md", "Add a web-hook", "hook list", address | columns))
+        self.assertEqual(node.request("GET", "/app/shop/web-hooks/mine")[0], 404)
 
 
 @needs("curl", "openssl")
@@ -23,7 +52,7 @@ class Receivers(RecipeTest):
         self.port = free_port()
         down, *self.nodes = self.start_cluster("--hook-timeout", 30)
         down.kill()
-        script = recipe("guides/web-hooks.md", "Register a web-hook", replace={
+        script = recipe("guides/web-hooks.md", "Register with curl", replace={
             "10.0.0.7:4322": f"127.0.0.1:{self.port}", "http://127.0.0.1:6553/app": f"{self.nodes[0].url}/srv"})
         self.secret = subprocess.run(["sh", "-e", "-c", script + 'echo "$SECRET"'], check=True, capture_output=True,
                                      text=True, env=clean_environment()).stdout.split()[-1]
@@ -61,7 +90,7 @@ class Receivers(RecipeTest):
 
 class AllowedReceivers(RecipeTest):
     def test_only_the_allowed_network_can_be_registered(self):
-        line = recipe("reference/web-hooks.md", "Allowed receivers", replace={"10.0.0.0": "127.0.0.0"})
+        line = recipe("guides/web-hooks.md", "Allowed receivers", replace={"10.0.0.0": "127.0.0.0"})
         node = self.start_node(*shlex.split(line, comments=True)[2:])
         for address, status in (("127.0.1.7", 201), ("127.0.0.7", 400), ("[::1]", 400)):
             self.assertEqual(node.request("PUT", HOOK, {"name": "mine", "endpoint": f"http://{address}/"})[0], status)
