@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The habits of real providers, which the test's issuer imitates, and the commands of docs/operating/providers.md."""
+"""The habits of real providers, which the test's issuer imitates, and the commands of docs/operating/sign-in.md."""
 
 import hashlib
 import json
@@ -92,14 +92,14 @@ class Guide(IssuerTest):
 
         self.issuer.faults = {"/device": authorize, "/token": grant}
         self.issuer.discovery["code_challenge_methods_supported"] = ["plain", "S256"]
-        self.session(recipe("operating/providers.md", "Keycloak",
+        self.session(recipe("operating/sign-in.md", "Keycloak",
                             replace={"https://id.example.org/realms/acme": self.own_issuer}))
         self.assertRegex(started["code_verifier"], r"^[\w-]{43}$")
         self.assertEqual((started["code_challenge_method"], started["code_challenge"]),
                          ("S256", encode(hashlib.sha256(started["code_verifier"].encode()).digest())))
 
     def test_dex(self):
-        self.session(recipe("operating/providers.md", "Dex", replace={"https://dex.example.org": self.own_issuer}))
+        self.session(recipe("operating/sign-in.md", "Dex", replace={"https://dex.example.org": self.own_issuer}))
 
     def test_google_has_its_own_spelling_a_secret_and_no_offline_access(self):
         def authorize(handler: Handler) -> None:
@@ -114,32 +114,32 @@ class Guide(IssuerTest):
         self.issuer.faults = {"/device": authorize, "/token": grant}
         self.environment["CLIENT"] = "1.apps"
         (self.folder / "client.secret").write_text("s3cret\n")
-        self.session(recipe("operating/providers.md", "Google",
+        self.session(recipe("operating/sign-in.md", "Google",
                             replace={"https://accounts.google.com": self.own_issuer}))
 
     def test_entra_id(self):
         self.environment["CLIENT"] = "4711"
         self.issuer.person = {"aud": "4711", "roles": ["ops"], "preferred_username": "alice@example.org"}
-        self.session(recipe("operating/providers.md", "Entra ID",
+        self.session(recipe("operating/sign-in.md", "Entra ID",
                             replace={"https://login.microsoftonline.com/$TENANT/v2.0": self.own_issuer}))
 
     @needs("curl", "jq", "yaml")
     def test_github_actions(self):
-        self.session(recipe("operating/providers.md", "GitHub Actions", "token create",
+        self.session(recipe("operating/sign-in.md", "GitHub Actions", "token create",
                             {"https://token.actions.githubusercontent.com": self.own_issuer}))
         jwt = self.issuer.jwt(repository_id="4711", ref="refs/heads/main")
         self.issuer.faults["/id?v=2&audience=nesoi"] = lambda handler: send_json(
             handler, value=jwt if handler.headers["Authorization"] == "Bearer job" else None)
-        self.environment |= yaml.safe_load(recipe("operating/providers.md", "GitHub Actions", "id-token"))["env"]
+        self.environment |= yaml.safe_load(recipe("operating/sign-in.md", "GitHub Actions", "id-token"))["env"]
         self.environment |= {"ACTIONS_ID_TOKEN_REQUEST_URL": f"{self.issuer.url}/id?v=2",
                              "ACTIONS_ID_TOKEN_REQUEST_TOKEN": "job"}
         self.assertIn("shop-ci", self.shell("nesoi whoami"))
 
     @needs("yaml")
     def test_gitlab_tells_a_branch_from_a_tag(self):
-        self.session(recipe("operating/providers.md", "GitLab", "token create",
+        self.session(recipe("operating/sign-in.md", "GitLab", "token create",
                             {"https://gitlab.com": self.own_issuer}))
-        job = yaml.safe_load(recipe("operating/providers.md", "GitLab", "id_tokens"))["deploy"]
+        job = yaml.safe_load(recipe("operating/sign-in.md", "GitLab", "id_tokens"))["deploy"]
         claims = job["id_tokens"]["NESOI_TOKEN"] | {"project_id": "4711", "ref": "main", "ref_protected": "true"}
         self.assert_accepted(self.issuer.jwt(ref_type="branch", **claims))
         self.assert_refused(self.issuer.jwt(ref_type="tag", **claims), "ref_type")
