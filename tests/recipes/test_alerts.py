@@ -246,13 +246,15 @@ class Rules(SituationTest):
 
 @needs("prometheus")
 class Prometheus(SituationTest):
-    def start_prometheus(self, nodes: list[Node], more: str = "") -> None:
-        # The recipe has no global part. This one and the shorter interval only save time.
-        text = "global: {evaluation_interval: 200ms}\n" + recipe(
-            "reference/metrics.md", "Recommended alerts", "rule_files",
-            addresses(nodes) | {"/etc/prometheus": self.folder, "15s": "1s"})
+    def start_prometheus(self, nodes: list[Node], is_secure: bool = False) -> None:
+        jobs = recipe("operating/production.md", "Set up Prometheus", "rule_files",
+                      addresses(nodes) | {"/etc/prometheus/nesoi": self.folder, "15s": "1s"})
+        text = jobs.partition("  - job_name: nesoi\n")[0]  # The second job discovers the instances.
+        if not is_secure:  # As metrics.md says.
+            text = re.sub(r"(?m)^ +(scheme|tls_config|authorization): .*\n", "", text)
         shutil.copy(RULES, self.folder)
-        (self.folder / "prometheus.yml").write_text(text + more)
+        # The recipe has no global part. This one and the shorter interval only save time.
+        (self.folder / "prometheus.yml").write_text("global: {evaluation_interval: 200ms}\n" + text)
         self.port = free_port()
         self.run_beside(program("prometheus"), "--config.file=prometheus.yml", "--storage.tsdb.path=data",
                         f"--web.listen-address={LOOPBACK}:{self.port}")
@@ -300,10 +302,9 @@ class Prometheus(SituationTest):
 
     @needs("openssl")
     def test_a_token_and_https_work(self):
-        node, *down = nodes = [self.start_secure_node("nesoi.pem"), self.new_node(), self.new_node()]
+        node, *down = nodes = [self.start_secure_node("ca.pem"), self.new_node(), self.new_node()]
         token = node.put("/tokens/prometheus", {"allow": {"/metrics": "read"}})["token"]
         (self.folder / "nesoi.token").write_text(token)
-        more = recipe("reference/metrics.md", "Recommended alerts", "scheme", {"/etc/prometheus": self.folder})
-        self.start_prometheus(nodes, more)
+        self.start_prometheus(nodes, is_secure=True)
         self.await_nodes(3, "up")
         self.await_alerts(("NesoiNoBackups", None), *[("NesoiNodeDown", f"{LOOPBACK}:{one.port}") for one in down])
