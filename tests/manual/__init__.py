@@ -1,4 +1,4 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The quick start of the README, and the links, pictures and messages of the manual."""
+"""The quick start of the README, the pages of "Start here", and the links, pictures and messages of the manual."""

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The web server of the tutorial and of scripts/demo. It knows nothing about Nesoi. Usage: server.py FILE PORT"""
+"""The web server of "Start here" and of scripts/demo. It knows nothing about Nesoi. Usage: server.py FILE PORT"""
 
 import sys
 import tomllib
@@ -12,7 +12,6 @@ from pathlib import Path
 # We pretend that the database refuses more connections, and that every second order reads from one of its replicas.
 DATABASE_LIMIT = 100
 REPLICAS = ("db1", "db2")
-PASSWORD = "swordfish"  # It is checked if the file has one.
 
 settings = tomllib.loads(Path(sys.argv[1]).read_text("utf-8"))
 connections, replica = settings["database"]["connections"], settings["database"]["replica"]
@@ -25,8 +24,6 @@ class Page(BaseHTTPRequestHandler):
             self.send_text("\n".join(f'http_requests_total{{code="{code}"}} {orders[code]}' for code in orders))
         elif connections > DATABASE_LIMIT:
             self.send_error(500, "The database refuses this many connections")
-        elif settings["database"].get("password", PASSWORD) != PASSWORD:
-            self.send_error(500, "The database refuses this password")
         elif self.path == "/health":
             self.send_text("ok")
         elif replica not in REPLICAS and sum(orders.values()) % 2:
