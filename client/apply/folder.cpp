@@ -10,6 +10,7 @@
 #include "config/editing/editing.h"
 #include "config/text/encoding.h"
 #include "config/text/names.h"
+#include "config/text/spelling.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -28,14 +29,6 @@ namespace
 
 using FilePath = std::filesystem::path;
 
-std::string lowerCaseName(const FilePath &name)
-{
-    std::string lower = name.string();
-    for (char &c : lower)
-        c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-    return lower;
-}
-
 /// Returns nothing if the name is not that of a configuration file.
 std::optional<ConfigFormat> formatOfFolderEntry(const FilePath &name)
 {
@@ -45,10 +38,10 @@ std::optional<ConfigFormat> formatOfFolderEntry(const FilePath &name)
     if (name.string().starts_with('.'))
         return std::nullopt;
     const ConfigFormat format = formatOfFileName(name.string());
-    const std::string extension = lowerCaseName(name.extension());
+    const std::string extension = toLowerCase(name.extension().string());
     if (format == ConfigFormat::Text
         && (!textExtensions.contains(extension)
-            || (extension == ".txt" && documents.contains(lowerCaseName(name.stem())))))
+            || (extension == ".txt" && documents.contains(toLowerCase(name.stem().string())))))
         return std::nullopt;
     return format;
 }
@@ -75,7 +68,7 @@ void parseFolderFile(Folder &folder, FolderFile &file, const std::optional<Error
 void addFolderFile(Folder &folder, std::map<std::string, FolderApplication> &applications, const FilePath &path,
                    ConfigFormat format, const FilePath &workingTree)
 {
-    const bool isSchema = lowerCaseName(path.stem().extension()) == ".schema";
+    const bool isSchema = toLowerCase(path.stem().extension().string()) == ".schema";
     const std::string stem = (isSchema ? path.stem().stem() : path.stem()).string();
     const std::size_t at = stem.find('@', 1);
     const std::string name = folder.prefix + stem.substr(0, at);

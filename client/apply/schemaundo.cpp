@@ -9,6 +9,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "base/pins.h"
+#include "base/versions.h"
 #include "net/copies.h"
 #include "net/refusal.h"
 
@@ -103,7 +104,8 @@ bool SchemaUndo::findEarlierSchema(const std::string &since)
 
 std::string SchemaUndo::command() const
 {
-    return m_version.empty() ? "nesoi delete " + m_path : "nesoi undo " + m_path + ' ' + m_version;
+    return m_version.empty() ? "nesoi delete " + m_path
+                             : "nesoi undo " + m_path + ' ' + shownVersionOfTag(m_version).value_or(m_version);
 }
 
 std::string SchemaUndo::advice() const

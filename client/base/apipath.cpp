@@ -38,6 +38,13 @@ bool hasOwnHistory(std::string_view path)
         && !matchesPath(path, {"/srv/*/web-hooks"}) && path.find_first_of("?#") == std::string_view::npos;
 }
 
+std::string resourceOfPath(std::string_view path)
+{
+    path = path.substr(0, path.find('?'));
+    path.remove_suffix(path.size() > 1 && path.ends_with('/') ? 1 : 0);
+    return std::string(matchesPath(path, {"/app/*/config"}) ? path.substr(0, path.rfind('/')) : path);
+}
+
 std::string nameInPath(std::string_view path)
 {
     path.remove_prefix(path.find('/', 1) + 1);

@@ -25,6 +25,9 @@ bool isSchemaPath(std::string_view path);
 /// Returns whether the path names one resource that a user writes, and that has versions. It has no query.
 bool hasOwnHistory(std::string_view path);
 
+/// Returns a path without its query and a slash at its end. A configuration file stands for its application.
+std::string resourceOfPath(std::string_view path);
+
 /// Returns NAME of a path that begins with /app/NAME or /srv/NAME.
 std::string nameInPath(std::string_view path);
 

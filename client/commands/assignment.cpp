@@ -4,6 +4,7 @@
 #include "commands/assignment.h"
 #include "config/differences/difference.h"
 #include "config/text/encoding.h"
+#include "config/text/spelling.h"
 
 #include <algorithm>
 #include <functional>
@@ -292,6 +293,34 @@ Result<Assignment, Error> Assignment::parse(const std::string &argument)
         return Error{"The value after " + whole + ":= must be JSON. For a string, use " + whole + "=VALUE."};
     }
     return assignment;
+}
+
+Result<std::vector<KeyPart>, Error> parseKey(const std::string &key)
+{
+    if (key == ".")
+        return std::vector<KeyPart>();
+    const Result<Assignment, Error> parsed = Assignment::parse(key + '=');
+    if (!parsed || !parsed->value.empty())
+        return Error{"Write a KEY such as server.port or hosts[0]. To change a value, use nesoi set."};
+    return parsed->key;
+}
+
+Result<const ConfigValue *, Error> findValue(const ConfigValue &values, const std::vector<KeyPart> &key)
+{
+    KeyMatch match = longestKeyMatch(values, key);
+    const ConfigValue *value = valueAtPath(values, match.path);
+    if (match.parts == key.size())
+        return value;
+    const std::string missing = "There is no key " + joinKeyParts(key) + '.';
+    if (value->type != ValueType::Object)
+        return Error{missing};
+    std::vector<std::string> names(value->children.size());
+    std::ranges::transform(value->children, names.begin(), &ConfigValue::key);
+    const std::vector<std::string> similar = similarNames(joinKeyParts(KeyParts(key).subspan(match.parts)), names);
+    if (similar.empty())
+        return Error{missing};
+    match.path.emplace_back(similar.front());
+    return Error{missing + " Did you mean " + keyOfPath(match.path) + '?'};
 }
 
 Result<std::vector<ValuePath>, Error> assignValues(ConfigValue &values, const std::vector<Assignment> &assignments,

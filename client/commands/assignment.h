@@ -31,6 +31,12 @@ struct Assignment {
     static Result<Assignment, Error> parse(const std::string &argument);
 };
 
+/// Parses a KEY that stands alone. "." has no parts, and names all values.
+Result<std::vector<KeyPart>, Error> parseKey(const std::string &key);
+
+/// Returns the value that `nesoi set` would change for a key, or says which one the user may have meant.
+Result<const ConfigValue *, Error> findValue(const ConfigValue &values, const std::vector<KeyPart> &key);
+
 /// The indexes and the names of the members that lead to a value.
 using ValuePath = std::vector<std::variant<std::size_t, std::string>>;
 

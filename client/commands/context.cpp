@@ -45,6 +45,7 @@ std::optional<Error> readContextOptions(CommonOptions &common)
     if (common.contextFile)
         return Error{"For a context file, use `nesoi context import NAME FILE`."};
     std::optional<Error> problem = normalizeNodeUrls(common.nodes.urls);
+    addMissingSchemes(common, true); // The context may get a token later.
     if (!problem)
         problem = checkTokenName(common.nodes);
     if (!problem && common.certificates)

@@ -139,8 +139,8 @@ Command makeDeleteCommand(CommonOptions &common)
     const auto onlyExpired = std::make_shared<bool>(false);
     Command command;
     command.name = "delete";
-    command.synonyms = {"del", "remove", "rm"};
-    command.summary = "Deletes a resource";
+    command.synonyms = {"del", "deregister", "remove", "rm"};
+    command.summary = "Deletes an application, a host or another resource";
     command.options
         = {pathArgument(*path, "Such as /app/shop", resourcePatterns()),
            {"--expired", onlyExpired.get(), "Deletes all expired hosts of the service PATH, including held ones"},

@@ -2,15 +2,128 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "apply/apply.h"
+#include "base/apipath.h"
+#include "base/newfile.h"
+#include "base/output.h"
 #include "commands/common/options.h"
 #include "commands/common/projectfile.h"
+#include "commands/common/requester.h"
+#include "config/advice/guessformat.h"
+#include "net/instancelist.h"
 
+#include <algorithm>
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
 
 namespace nesoi
 {
+
+namespace
+{
+
+bool isFolderOperand(const std::string &operand)
+{
+    std::error_code error;
+    return std::filesystem::is_directory(operand, error);
+}
+
+bool isFileOperand(const std::string &operand)
+{
+    std::error_code error;
+    return operand == "-" || std::filesystem::exists(operand, error);
+}
+
+/// In a container, /app/shop.yaml is often a file, and /app/shop the program.
+bool isApplicationOperand(const std::string &operand)
+{
+    return operand.find('?') == std::string::npos && namesApplication(resourceOfPath(operand))
+        && (!namesFormat(operand) || !isFileOperand(operand));
+}
+
+/// Returns whether the operands are not folders, but applications or a file.
+bool namesPair(const std::vector<std::string> &operands)
+{
+    return std::ranges::none_of(operands, isFolderOperand)
+        && (std::ranges::any_of(operands, isApplicationOperand) || std::ranges::any_of(operands, isFileOperand));
+}
+
+/// Completes the operands of a pair. A file alone is compared with the application of its name.
+std::optional<Error> checkPair(const CommonOptions &common, ApplyOptions &options, bool printsFile)
+{
+    std::vector<std::string> &operands = options.folders;
+    if (printsFile || options.isStrict || options.plan.prunedPrefix || !options.prefix.empty())
+        return Error{"--prefix, --print, --prune and --strict need a folder, and " + operands.front() + " is none."};
+    if (const std::string name = operands.front();
+        operands.size() == 1 && !isApplicationOperand(name) && !isNamelessFile(name))
+        operands.insert(operands.begin(), "/app/" + std::filesystem::path(name).stem().string());
+    if (operands.size() != 2 || std::ranges::none_of(operands, isApplicationOperand))
+        return Error{"Name an existing folder, an application and a file, or two applications, as in: nesoi diff "
+                     "/app/shop shop.yaml"};
+    return checkInput(common, operands[isApplicationOperand(operands[0]) ? 1 : 0], "FILE");
+}
+
+/// One side of a comparison.
+struct DiffOperand {
+    ConfigValue document;
+    ConfigValue schema; ///< Null if there is none
+};
+
+std::optional<DiffOperand> readApplicationOperand(Requester &requester, const std::string &path)
+{
+    const std::optional<ConfigValue> document = requester.readDocument(path);
+    const auto schema = document ? requester.readDocument(path + "/schema", true) : std::nullopt;
+    if (!document || !schema)
+        return std::nullopt;
+    return DiffOperand{*document, *schema};
+}
+
+/// Returns an application as it would be with this file, or logs why it cannot have it.
+std::optional<DiffOperand> readFileOperand(const std::string &file, const DiffOperand &application)
+{
+    const Result<std::string, Error> bytes = readFile(file, maxBodyBytes);
+    if (!bytes) {
+        log(bytes.error().text);
+        return std::nullopt;
+    }
+    const ConfigFormat format = formatOfNewFile(file, *bytes, application.document).format;
+    const Result<ConfigValue, Error> document = withConfigFile(application.document, *bytes, format);
+    if (document)
+        return DiffOperand{*document, application.schema};
+    log(file + " is not valid " + std::string(formatName(format)) + ": " + document.error().text);
+    return std::nullopt;
+}
+
+/// Prints the differences from the first operand to the second. The exit codes are those of diffFolder().
+int diffPair(CommonOptions &common, const std::vector<std::string> &operands, bool showsSecrets)
+{
+    Requester requester(common);
+    const bool beginsWithFile = !isApplicationOperand(operands[0]);
+    const std::string path = resourceOfPath(operands[beginsWithFile ? 1 : 0]);
+    const std::string &other = operands[beginsWithFile ? 0 : 1];
+    std::optional<DiffOperand> from = readApplicationOperand(requester, path);
+    std::optional<DiffOperand> to;
+    if (from)
+        to = isApplicationOperand(other) ? readApplicationOperand(requester, resourceOfPath(other))
+                                         : readFileOperand(other, *from);
+    if (!from || !to)
+        return requester.exitCode() == NoNode ? NoNode : WrongUsage;
+    if (beginsWithFile)
+        std::swap(*from, *to);
+
+    std::vector<std::string> lines = describeLiveDifferences(common.nodes, path, from->document, to->document,
+                                                             {showsSecrets, {from->schema, to->schema}});
+    for (const std::string &line : describeSchemaDifferences(from->schema, to->schema, showsSecrets))
+        lines.push_back("(schema) " + line);
+    if (common.printsJson)
+        printBody(printIndented(jsonObject({{"differences", jsonArray(lines)}})));
+    else
+        printLines(lines);
+    return lines.empty() ? 0 : 1;
+}
+
+} // namespace
 
 Command makeDiffCommand(CommonOptions &common)
 {
@@ -23,16 +136,28 @@ Command makeDiffCommand(CommonOptions &common)
         .excludes = {"--prune", "--strict"}};
     Command command;
     command.name = "diff";
-    command.summary = "Checks the files of a folder, and shows what apply would change";
+    command.synonyms = {"compare", "plan"};
+    command.summary = "Compares an application with a file or another one, or checks a folder";
     command.options = joinOptions({folderOptions(*options), {print, showSecretsOption(options->plan.showsSecrets)}});
+    Option &operands = command.options.front();
+    operands.help
+        += ".\nInstead of folders: an application and a file, two\napplications, or shop.yaml alone for /app/shop";
+    operands.completion = {Completion::Kind::Files};
     command.examples = {
-        {"Compare a folder with the cluster", "nesoi diff config"},
+        {"Compare an application with a file", "nesoi diff /app/shop shop.yaml"},
+        {"Compare two applications", "nesoi diff /app/staging-shop /app/prod-shop"},
+        {"Check a folder, and show what apply would change", "nesoi diff config"},
         {"Also show the applications that have no file", "nesoi diff config --prune /app/"},
         {"Check an environment, and fail on warnings", "nesoi diff --environment prod --strict"},
         {"Show the file that results from two folders", "nesoi diff base production --print shop"},
     };
     command.outputFailure = WrongUsage; // 1 means that something differs.
     command.run = [options, printed, &common]() -> int {
+        if (namesPair(options->folders)) {
+            const std::optional<Error> problem = checkPair(common, *options, printed->has_value());
+            return problem ? logError(problem->text, WrongUsage)
+                           : diffPair(common, options->folders, options->plan.showsSecrets);
+        }
         if (!options->environment.empty() && !loadEnvironment(common, *options, options->rollout.emplace()))
             return WrongUsage;
         return *printed ? printFolderFile(*options, **printed) : diffFolder(common.nodes, *options, common.printsJson);

@@ -27,6 +27,7 @@ Command makeExportCommand(CommonOptions &common)
     const auto paths = std::make_shared<std::vector<std::string>>();
     Command command;
     command.name = "export";
+    command.synonyms = {"backup", "dump", "snapshot"};
     command.summary = "Prints resources as a file for import";
     command.options = {pathsArgument(*paths)};
     command.examples = {

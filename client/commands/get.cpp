@@ -5,13 +5,18 @@
 #include "base/configuration.h"
 #include "base/membersplitter.h"
 #include "base/output.h"
+#include "base/versions.h"
+#include "commands/assignment.h"
+#include "commands/common/clusterpaths.h"
 #include "commands/common/options.h"
 #include "commands/common/requester.h"
 #include "config/instances/instanceconfig.h"
 #include "config/rollout/hostcause.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/status/statustype.h"
+#include "config/text/versionname.h"
 #include "net/clustertime.h"
+#include "net/historypages.h"
 #include "net/instancelist.h"
 #include "net/refusal.h"
 
@@ -34,6 +39,8 @@ namespace
 struct GetOptions {
     std::string path;
     Instance instance;
+    std::optional<std::string> keyText;
+    std::vector<KeyPart> key; ///< Parsed from keyText
 };
 
 /// Returns what is left of a path without its query.
@@ -61,6 +68,11 @@ std::string joinedArray(const ConfigValue &array)
     return text;
 }
 
+std::string versionOfApplication(const std::string &application, const std::string &version)
+{
+    return application + ' ' + shownVersion(version, "of " + shortTime(version));
+}
+
 /// Returns the versions that `nesoi run` has refused, with the reasons. A member `refused` of another form is the
 /// user's.
 std::string describeRefusedVersions(const ConfigValue &host)
@@ -72,7 +84,7 @@ std::string describeRefusedVersions(const ConfigValue &host)
     for (const ConfigValue &entry : entries) {
         if (const RefusedVersion refusal = RefusedVersion::parse(entry);
             isVersionOfApplication(entry.key, refusal.version))
-            text += (text.empty() ? "" : " ") + entry.key + " of " + shortTime(refusal.version) + ": "
+            text += (text.empty() ? "" : " ") + versionOfApplication(entry.key, refusal.version) + ": "
                 + refusal.detail.substr(0, maxDetail);
     }
     return text;
@@ -123,6 +135,31 @@ bool servesOutdatedVersion(const ConfigValue &instance)
         && std::ranges::any_of(instance.at("applications").children, isOutdated);
 }
 
+void logEmptyService(Nodes &nodes, const std::string &path)
+{
+    const std::string suggestion = suggestSimilarPath(nodes, path);
+    log("Found no host in " + path + ". " + (suggestion.empty() ? "To list all services: nesoi get /srv" : suggestion));
+}
+
+/// Replaces the short name in a path such as /app/shop/config/history/3f9c2ab. Returns the exit code.
+int resolveVersionInPath(Nodes &nodes, std::string &path)
+{
+    constexpr std::string_view history = "/history/";
+    const std::size_t end = path.rfind(history);
+    if (end == std::string::npos)
+        return Success;
+    const std::string resource = resourceOfPath(path.substr(0, end));
+    const std::size_t begin = end + history.size();
+    const std::string name = path.substr(begin, path.find('?', begin) - begin);
+    if (!hasOwnHistory(resource) || !isShortVersionName(name))
+        return Success;
+    const Result<std::string, int> version = resolveShortVersion(nodes, resource, name);
+    if (!version)
+        return version.error();
+    path.replace(begin, name.size(), *version);
+    return Success;
+}
+
 /// Prints resources, and collections as tables. Functions that return an int return an exit code.
 class ResourcePrinter
 {
@@ -134,8 +171,8 @@ public:
     }
 
     int print(const std::string &path);
-    /// Prints the configuration of an application for one instance.
-    int printConfiguration(const std::string &path, const Instance &instance);
+    /// Prints the configuration of an application for one instance, or one value of any resource.
+    int printPart(const GetOptions &options);
 
 private:
     std::optional<int> forEachMember(const std::string &path, std::function<void(const ConfigValue &)> function);
@@ -145,6 +182,7 @@ private:
     std::vector<std::string> markUnhealthyHosts(const std::string &path, const InstanceList &list,
                                                 std::vector<std::vector<std::string>> &rows);
     int printHosts(const std::string &path);
+    [[nodiscard]] int printValue(const ConfigValue &values, const std::vector<KeyPart> &key) const;
 
     CommonOptions &m_common;
     Requester m_requester;
@@ -188,6 +226,8 @@ int ResourcePrinter::print(const std::string &path)
         return printHosts(path);
     if (!m_common.printsJson && (resource == "/app" || resource == "/srv"))
         return printCollection(path);
+    if (!m_common.printsJson && matchesPath(path, {"/app", "/srv", "/srv/*"}))
+        log("For a table, leave out the last slash: nesoi get " + resourceOfPath(path));
     return m_requester.printResponse(path, HttpRequest().maxResponse, !m_common.printsJson);
 }
 
@@ -297,7 +337,7 @@ int ResourcePrinter::printHosts(const std::string &path)
     const bool hasMarks = isatty(STDOUT_FILENO) != 0; // Compat(0.2.0): Scripts read this column.
     for (std::size_t i = 1; i < rows.size(); ++i) {
         for (const auto &[application, version] : used[i])
-            rows[i][4] += (rows[i][4].empty() ? "" : ", ") + application + " of " + shortTime(version)
+            rows[i][4] += (rows[i][4].empty() ? "" : ", ") + versionOfApplication(application, version)
                 + (hasMarks ? markOfVersion(application, version) : "");
     }
     std::map<std::string, const char *> listed;
@@ -323,25 +363,46 @@ int ResourcePrinter::printHosts(const std::string &path)
         log("Some instances need attention. To see why: nesoi instances " + withoutQuery(path));
     else if (std::ranges::any_of(list.instances(), servesOutdatedVersion))
         log("Some instances do not run the stored version. To see which: nesoi instances " + withoutQuery(path));
+    else if (rows.size() == 1 && path == withoutQuery(path))
+        logEmptyService(m_common.nodes, path);
     return Success;
 }
 
-int ResourcePrinter::printConfiguration(const std::string &path, const Instance &instance)
+int ResourcePrinter::printValue(const ConfigValue &values, const std::vector<KeyPart> &key) const
 {
+    using enum ConfigValue::Type;
+    const Result<const ConfigValue *, Error> found = findValue(values, key);
+    if (!found)
+        return logError(found.error().text);
+    const ConfigValue &value = **found;
+    const bool isBare = !m_common.printsJson && value.type != Object && value.type != Array && value.type != Null;
+    printBody(isBare ? variableValue(value) + '\n' : printIndented(value));
+    return Success;
+}
+
+int ResourcePrinter::printPart(const GetOptions &options)
+{
+    const std::string &path = options.path;
+    const Instance &instance = options.instance;
     std::string document = path; // Only the document has the patches.
     if (isConfigPath(path))
         document.erase(("/app/" + nameInPath(path)).size(), std::string_view("/config").size());
-    if (!matchesPath(document, {"/app/*", "/app/*/history/*"}))
+    const bool isApplication = matchesPath(document, {"/app/*", "/app/*/history/*"});
+    if (!isApplication && (!instance.labels.empty() || !instance.host.empty()))
         return logError("--label and --host need an application, such as /app/shop.");
     const std::optional<std::string> text = m_requester.read(document);
     if (!text)
         return m_requester.exitCode();
+    if (!isApplication)
+        return printValue(parseResponse(*text), options.key);
     const Result<Configuration, Error> configuration
         = configurationFor(withRegisteredLabels(m_common.nodes, instance, "/app/" + nameInPath(path)), *text);
     if (!configuration)
         return logError(configuration.error().text);
     if (!configuration->warning.empty())
         log("Warning: " + configuration->warning);
+    if (options.keyText)
+        return printValue(configuration->values, options.key);
     printBody(configuration->bytes);
     return Success;
 }
@@ -353,23 +414,37 @@ Command makeGetCommand(CommonOptions &common)
     const auto options = std::make_shared<GetOptions>();
     Command command;
     command.name = "get";
-    command.synonyms = {"cat", "list", "ls", "show"};
-    command.summary = "Shows a resource or a collection";
+    command.synonyms = {"cat", "describe", "inspect", "list", "ls", "read", "show"};
+    command.summary = "Shows applications, services, a file, or a single value";
     command.options = {
-        pathArgument(options->path, "Such as /app/shop, /app/shop/config or /srv/shop", readablePatterns()),
+        pathArgument(options->path, "Such as /app, /app/shop, /app/shop/config, /srv\nor /srv/shop",
+                     readablePatterns()),
+        {"[KEY]", &options->keyText,
+         "Prints only this value, such as server.port.\nA dot alone prints all values as JSON"},
         labelsOption(options->instance.labels, "Shows the configuration for instances with this label"),
         {"--host HOST", &options->instance.host, "Shows the configuration for the instance on this host"},
     };
     command.examples = {
+        {"List all applications", "nesoi get /app"},
+        {"Print one value", "nesoi get /app/shop server.port"},
         {"List the hosts of a service", "nesoi get /srv/shop"},
         {"Save a configuration file", "nesoi get /app/shop/config >application.yml"},
+        {"Show the file of an earlier version", "nesoi get /app/shop/config/history/3f9c2ab"},
         {"Show what instances with a label get", "nesoi get /app/shop --label canary"},
     };
+    command.check = [options]() -> std::optional<Error> {
+        Result<std::vector<KeyPart>, Error> key = parseKey(options->keyText.value_or("."));
+        if (!key)
+            return key.error();
+        options->key = *std::move(key);
+        return std::nullopt;
+    };
     command.run = [options, &common] {
-        const auto &[path, instance] = *options;
+        if (const int code = resolveVersionInPath(common.nodes, options->path); code != Success)
+            return code;
+        const bool isWhole = !options->keyText && options->instance.labels.empty() && options->instance.host.empty();
         ResourcePrinter printer(common);
-        return instance.labels.empty() && instance.host.empty() ? printer.print(path)
-                                                                : printer.printConfiguration(path, instance);
+        return isWhole ? printer.print(options->path) : printer.printPart(*options);
     };
     return command;
 }

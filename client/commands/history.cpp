@@ -5,6 +5,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "base/versions.h"
 #include "commands/common/options.h"
 #include "commands/historyfilter.h"
 #include "config/rollout/rolloutstate.h"
@@ -95,7 +96,8 @@ std::string remarksOn(const ConfigValue &entry)
 std::vector<std::string> originOf(const ConfigValue &entry)
 {
     const std::string &client = entry.at("by").text;
-    return {shortTime(entry.at("updated_at").text), versionName(entry.at("etag").text).value_or("?"),
+    const std::string &time = entry.at("updated_at").text;
+    return {shortTime(time), shownVersion(time, versionName(entry.at("etag").text).value_or("?")),
             client.empty() ? "unknown" : client};
 }
 
@@ -285,7 +287,7 @@ int HistoryCommand::list()
     if (response.lacksHistory)
         log("Warning: some versions are missing, because none of the nodes that responded has them.");
     if (std::cmp_equal(entries.children.size(), m_options.limit)) {
-        const std::string oldest = originOf(entries.children.back())[1];
+        const std::string oldest = versionName(entries.children.back().at("etag").text).value_or("?");
         if (!parseResponse(get(listPath("limit=1&before=" + oldest)).body).children.empty())
             log("There are older versions. --limit shows up to 1000.");
     }
@@ -305,7 +307,7 @@ Command makeHistoryCommand(CommonOptions &common)
     const auto options = std::make_shared<HistoryOptions>();
     Command command;
     command.name = "history";
-    command.synonyms = {"log"};
+    command.synonyms = {"audit", "blame", "log", "logs", "versions"};
     command.summary = "Shows who has changed what, when and why";
     command.options = {
         pathArgument(options->path, "Such as /app/shop, or /app for all applications", resourcePatterns({"/srv/*"})),

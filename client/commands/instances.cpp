@@ -4,6 +4,7 @@
 #include "commands/instances.h"
 #include "base/apipath.h"
 #include "base/output.h"
+#include "base/versions.h"
 #include "commands/common/options.h"
 #include "config/instances/instanceconfig.h"
 #include "net/historypages.h"
@@ -54,11 +55,11 @@ void appendInstanceNotes(std::vector<std::string> &lines, const ConfigValue &ins
         if (const ConfigValue *cause = use.find("waiting"); cause != nullptr && !hasEnded)
             note("It waits for " + use.key + ", " + explainWaitCause(cause->text) + '.');
         if (const ConfigValue *refused = use.find("refused"))
-            note("It has refused " + use.key + " of " + refused->at("version").text + ": "
+            note("It has refused " + use.key + ' ' + shortVersionOf(refused->at("version").text) + ": "
                  + refused->at("detail").text);
         if (const ConfigValue *confirmed = use.find("confirmed_version"))
-            note("Nothing has told the program of its new file, so it may still use " + use.key + " of "
-                 + confirmed->text + '.');
+            note("Nothing has told the program of its new file, so it may still use " + use.key + ' '
+                 + shortVersionOf(confirmed->text) + '.');
         if (!flagMember(use, "trusted"))
             note("It does not count for " + use.key + ", because its token may not read that application.");
     }
@@ -73,7 +74,7 @@ void printInstanceList(const InstanceList &list)
         for (const ConfigValue &use : instance.at("applications").children) {
             const std::string &version = use.at("version").text;
             const std::string &status = use.at("status").text;
-            versions.push_back(use.key + (version.empty() ? "" : " of " + version) + " ("
+            versions.push_back(use.key + (version.empty() ? "" : ' ' + shortVersionOf(version)) + " ("
                                + (status == "refused" ? "has refused the stored version" : status) + ')');
         }
         rows.push_back({instance.at("host").text, instance.at("state").text, shortTime(instance.at("since").text),
@@ -117,12 +118,12 @@ void printRunningDifferences(Nodes &nodes, const InstanceList &list, const std::
              {std::pair("version", " on "), std::pair("confirmed_version", " perhaps on ")}) {
             if (const std::string &version = use.at(key).text;
                 !version.empty() && version != use.at("stored_version").text)
-                groups[{version + place, describe(version, patchNamesOf(instance))}].push_back(
+                groups[{shortVersionOf(version) + place, describe(version, patchNamesOf(instance))}].push_back(
                     instance.at("host").text);
         }
     }
     for (const auto &[group, hosts] : groups) {
-        printLines({"", path + " of " + group.first + listOf(hosts, hosts.size()) + " → the stored version:"});
+        printLines({"", path + ' ' + group.first + listOf(hosts, hosts.size()) + " → the stored version:"});
         for (const std::string &line : group.second)
             printLines({"  " + line});
     }
@@ -200,6 +201,7 @@ Command makeInstancesCommand(CommonOptions &common)
     const auto options = std::make_shared<InstancesOptions>();
     Command command;
     command.name = "instances";
+    command.synonyms = {"hosts", "ps"};
     command.summary = "Shows the state and the version of each instance";
     Option argument = pathArgument(options->path, "An application, a service or a host. Default: all",
                                    {"/app/*", "/srv/*", "/srv/*/*"});

@@ -103,6 +103,7 @@ Command makeDisableCommand(CommonOptions &common)
     const auto arguments = std::make_shared<MaintenanceArguments>();
     Command command;
     command.name = "disable";
+    command.synonyms = {"cordon", "drain", "maint", "maintenance"};
     command.summary = "Takes a host out of service, regardless of its heartbeats";
     command.options = {pathArgument(arguments->path, "Such as /srv/shop/web1", {"/srv/*/*"}),
                        {"--force", &arguments->isForced, "Do it even if the service falls below its floor"},
@@ -124,6 +125,7 @@ Command makeEnableCommand(CommonOptions &common)
     const auto path = std::make_shared<std::string>();
     Command command;
     command.name = "enable";
+    command.synonyms = {"uncordon", "undrain"};
     command.summary = "Puts a host back in service, or all hosts of a service";
     command.options = {pathArgument(*path, "Such as /srv/shop/web1 or /srv/shop", {"/srv/*", "/srv/*/*"}),
                        reasonOption(common), copiesOption(common)};

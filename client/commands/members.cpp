@@ -80,7 +80,7 @@ Command makeMembersCommand(CommonOptions &common)
     const auto options = std::make_shared<MembersOptions>();
     Command command;
     command.name = "members";
-    command.synonyms = {"nodes"};
+    command.synonyms = {"cluster", "leader", "nodes", "peers"};
     command.summary = "Shows the nodes of the cluster, or removes a dead one";
     command.options = {
         {.synopsis = "--ids",

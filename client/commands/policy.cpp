@@ -217,6 +217,7 @@ Command makePolicyCommand(CommonOptions & /*common*/)
 {
     Command command;
     command.name = "policy";
+    command.synonyms = {"lock", "policies", "protect"};
     command.summary = "Protects applications from direct changes, and services from losing their hosts";
     command.examples = {
         {"Require a rollout and one approval", "nesoi policy set prod --covers \"/app/prod-*\" --approvals 1"},

@@ -9,6 +9,7 @@
 #include "config/formats/configfile.h"
 #include "config/text/encoding.h"
 #include "net/affectedinstances.h"
+#include "net/dryrun.h"
 
 #include <cstdio>
 #include <memory>
@@ -24,7 +25,9 @@ namespace
 struct PutOptions {
     std::string path;
     std::string file = "-";
-    std::string format;
+    std::string format; ///< Of a configuration file. If it is empty, the name of the file or else the node decides.
+    bool isDryRun = false;
+    bool showsSecrets = false;
 };
 
 std::optional<Error> checkPut(const CommonOptions &common, const PutOptions &options)
@@ -33,14 +36,38 @@ std::optional<Error> checkPut(const CommonOptions &common, const PutOptions &opt
         return problem;
     if (!options.format.empty() && (!isConfigPath(options.path) || hasParameter(options.path, "format")))
         return wrongValue("--format needs a path such as /app/shop/config", options.path);
+    if (options.isDryRun && !hasOwnHistory(resourceOfPath(options.path)))
+        return wrongValue("--dry-run needs one application, schema, host, web-hook, token or policy", options.path);
     return checkInput(common, options.file, "FILE");
 }
 
-/// Returns whether a body is JSON with the members of an application.
-bool isApplicationDocument(std::string_view body, const std::string &name)
+/// Returns the name of an application if this is its document as `nesoi get` prints it, and otherwise an empty text.
+std::string sourceOfDocument(const ConfigValue &json)
+{
+    const bool isDocument = hasFileMarker(json.at("config_file")) || (json.find("config") && json.find("updated_at"));
+    return isDocument && isName(json.at("name").text) ? json.at("name").text : "";
+}
+
+/// Logs what a user may have meant by a body that a node has refused as the document of an application.
+void suggestOtherWrite(const PutOptions &options, std::string_view body)
 {
     const ConfigValue json = parseResponse(normalizeUnicode(body));
-    return json.at("name").text == name && (json.find("config") != nullptr || hasFileMarker(json.at("config_file")));
+    const std::string name = nameInPath(options.path);
+    const std::string source = json.at("name").text == name && json.find("config") ? name : sourceOfDocument(json);
+    if (source.empty())
+        log("If this is the configuration file of your program, use: nesoi put /app/" + name + "/config "
+            + (isNamelessFile(options.file) ? "--format FORMAT" : options.file));
+    else if (source != name)
+        log("To copy an application, use: nesoi copy /app/" + source + " /app/" + name);
+}
+
+/// Warns if a configuration file is really the whole document of an application.
+void warnOfDocumentAsFile(std::string_view body)
+{
+    if (const std::string source = sourceOfDocument(parseResponse(body)); !source.empty())
+        log("Warning: this is the whole document of /app/" + source
+            + ", and not its configuration. Use nesoi copy, or take the output of: nesoi get /app/" + source
+            + "/config");
 }
 
 /// Returns a schema, a policy or a token as the strict JSON that nodes need. Its file may have comments or be YAML.
@@ -83,9 +110,11 @@ std::string withJoinedWaves(std::string text)
     return text;
 }
 
-/// format: that of a configuration file. If there is none, the name of the file or else the node decides.
-int putFile(CommonOptions &common, const std::string &path, const std::string &file, std::optional<ConfigFormat> format)
+int putFile(CommonOptions &common, const PutOptions &options)
 {
+    const std::string &path = options.path;
+    const std::string &file = options.file;
+    std::optional<ConfigFormat> format = parseFormat(options.format);
     Requester requester(common);
     Result<std::string, Error> body = readFile(file, maxBodyBytes);
     if (!body)
@@ -111,13 +140,17 @@ int putFile(CommonOptions &common, const std::string &path, const std::string &f
     if (lacksFormat)
         format = chosen.format;
     const std::string target = format ? withParameter(path, "format=" + std::string(formatName(*format))) : path;
+    if (isConfigPath(path))
+        warnOfDocumentAsFile(*body);
+    if (options.isDryRun) {
+        logWarnings(chosen.warning);
+        return runDry(common.nodes, commandRequest("PUT", target, *body), {options.showsSecrets, common.printsJson});
+    }
     AffectedInstances affected(common.nodes, {path});
     const std::optional<std::string> text = requester.write("PUT", target, *body);
     if (!text) {
-        if (requester.status() == 400 && matchesPath(path, {"/app/*"})
-            && !isApplicationDocument(*body, nameInPath(path)))
-            log("If this is the configuration file of your program, use: nesoi put /app/" + nameInPath(path)
-                + "/config " + (isNamelessFile(file) ? "--format FORMAT" : file));
+        if (requester.status() == 400 && matchesPath(path, {"/app/*"}))
+            suggestOtherWrite(options, *body);
         return requester.exitCode();
     }
     logWarnings(chosen.warning);
@@ -146,24 +179,29 @@ Command makePutCommand(CommonOptions &common)
     const auto options = std::make_shared<PutOptions>();
     Command command;
     command.name = "put";
-    command.summary = "Creates or replaces a resource";
+    command.synonyms = {"add", "create", "new", "upload", "write"};
+    command.summary = "Stores a configuration file, a schema or a host";
     command.options = {
         pathArgument(options->path,
                      "Such as /app/shop for a JSON document, or\n/app/shop/config for a configuration file",
                      resourcePatterns()),
         {"[FILE]", &options->file, "The new text. Default: the standard input", {Completion::Kind::Files}},
         formatOption(options->format, "by the extension of FILE, or else\nthe current format"),
+        dryRunOption(options->isDryRun),
+        showSecretsOption(options->showsSecrets),
         reasonOption(common),
         emergencyOption(common),
         copiesOption(common),
     };
     command.examples = {
         {"Store a configuration file", "nesoi put /app/shop/config application.yml"},
+        {"Only check it, and show what would change", "nesoi put /app/shop/config application.yml --dry-run"},
+        {"Register a host",
+         R"(echo '{"name": "db1", "endpoints": {"sql": "tcp://db1:5432"}}' | nesoi put /srv/db/db1)"},
         {"Store a schema on a majority of the nodes", "nesoi put /app/shop/schema shop.schema.json --copies majority"},
     };
     command.check = [options, &common] { return checkPut(common, *options); };
-    command.run
-        = [options, &common] { return putFile(common, options->path, options->file, parseFormat(options->format)); };
+    command.run = [options, &common] { return putFile(common, *options); };
     return command;
 }
 

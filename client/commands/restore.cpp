@@ -28,7 +28,7 @@ Command makeRestoreCommand(CommonOptions &common)
         {"--prune", &options->prunes, "Also deletes what is not in the backup"},
         {"--ignore-lost-secrets", &options->ignoresLostSecrets,
          "Restores even if a secrets key is lost, or if an\napplication needs a destroyed version"},
-        {"--yes", &options->isConfirmed, "Restores without a preview and without asking"},
+        {"--yes", &options->isConfirmed, "Restores without a dry run and without asking"},
     };
     command.options = joinOptions({own, changeOptions(common, *options)});
     command.examples = {

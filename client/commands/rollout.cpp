@@ -59,8 +59,12 @@ Command makeRolloutCommand(CommonOptions &common)
         emergency.excludes.push_back(option.name());
     Option copies = copiesOption(common);
     copies.needs = "--emergency"; // Otherwise the leader writes the application, and not this client.
+    Option dryRun = dryRunOption(options->rollout.isDryRun);
+    dryRun.needs = "FILE";
+
     Command command;
     command.name = "rollout";
+    command.synonyms = {"canary", "deploy"};
     command.summary = "Changes a configuration in steps, and rolls back if an instance fails";
     command.options = joinOptions({
         {
@@ -71,6 +75,7 @@ Command makeRolloutCommand(CommonOptions &common)
              .completion = {Completion::Kind::Files},
              .refusesEmptyValue = true},
             formatOption(options->format, "as for put", "FILE"),
+            dryRun,
         },
         stepOptions,
         {
@@ -95,6 +100,7 @@ Command makeRolloutCommand(CommonOptions &common)
     });
     command.examples = {
         {"Roll out a file", "nesoi rollout /app/shop application.yml --reason \"larger pool\""},
+        {"Only show the differences and the steps", "nesoi rollout /app/shop application.yml --dry-run"},
         {"Try it on the canaries for five minutes", "nesoi rollout /app/shop application.yml --label canary --bake 5m"},
         {"Also let Prometheus decide",
          "nesoi rollout /app/shop application.yml --metric 'rate(errors_total[{{elapsed}}])' --metric-limit 1"},

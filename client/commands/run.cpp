@@ -159,6 +159,7 @@ Command makeRunCommand(CommonOptions &common)
     const auto isDryRun = std::make_shared<bool>();
     Command command;
     command.name = "run";
+    command.synonyms = {"exec", "start"};
     command.summary = "Configures and registers a program, and can also start it";
     command.options = joinOptions({configurationOptions(*options), registrationOptions(*options),
                                    electionOptions(*options), settingsFileOptions(common, *isDryRun)});

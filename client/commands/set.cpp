@@ -11,6 +11,7 @@
 #include "base/output.h"
 #include "base/pins.h"
 #include "commands/assignment.h"
+#include "commands/common/clusterpaths.h"
 #include "commands/common/options.h"
 #include "config/editing/editing.h"
 #include "config/editing/spelling.h"
@@ -21,6 +22,7 @@
 #include "config/values/memberindex.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/dryrun.h"
 #include "net/refusal.h"
 #include "net/resourcechanges.h"
 #include "rollout/rolloutstart.h"
@@ -243,7 +245,7 @@ int setValues(CommonOptions &common, const SetOptions &options)
     for (int attempt = 1;; ++attempt) {
         const HttpResponse current = sendAndWait(loop, nodes, comparisonRequest(options.path));
         if (current.status != 200)
-            return reportRefusal(current, common.printsJson);
+            return reportRefusal(current, common.printsJson, adviceForPath(nodes, options.path, current));
         const ConfigValue before = parseResponse(current.body);
         if (attempt == 1 && !options.patchName.empty() && !options.assignments.empty())
             noteDoubtfulLabels(nodes, PatchLabels::of(options.path, before), {options.patchName});
@@ -252,8 +254,10 @@ int setValues(CommonOptions &common, const SetOptions &options)
         Result<SetRequest, Error> set = requestForAssignments(options, before);
         if (!set)
             return logError(set.error().text);
+        if (options.isDryRun)
+            return runDry(nodes, set->request, {options.showsSecrets, options.printsJson, options.patchName});
         if (!affected)
-            affected.emplace(nodes, std::vector{options.path});
+            affected.emplace(nodes, std::vector{options.path}, options.patchName);
         set->request.url = withCopies(set->request.url, nodes);
         if (set->fitsOneVersion)
             set->request.fields.push_back("If-Match: " + current.etag);
@@ -278,6 +282,7 @@ Command makeSetCommand(CommonOptions &common)
     const auto options = std::make_shared<SetOptions>();
     Command command;
     command.name = "set";
+    command.synonyms = {"patch", "update"};
     command.summary = "Changes single values of a configuration, or attributes of a host";
     const std::vector<Option> own{
         pathArgument(options->path, "Such as /app/shop or /srv/shop/web1", {"/app/*", "/srv/*/*"}),
@@ -291,6 +296,7 @@ Command makeSetCommand(CommonOptions &common)
          .help = "Changes the patch for this label or host",
          .refusesEmptyValue = true},
         {.synopsis = "--reset", .target = &options->resetsPatch, .help = "Removes that patch first", .needs = "--for"},
+        dryRunOption(options->isDryRun),
     };
     command.options = joinOptions({own, changeOptions(common, *options)});
     command.examples = {

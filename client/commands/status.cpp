@@ -143,6 +143,7 @@ Command makeStatusCommand(CommonOptions &common)
     const auto path = std::make_shared<std::string>("/");
     Command command;
     command.name = "status";
+    command.synonyms = {"health", "info"};
     command.summary = "Shows what needs attention, and exits with 1 if something is wrong";
     Option argument = pathArgument(*path, "Only this part, such as /app/shop, /srv or /cluster",
                                    {"/app", "/app/*", "/srv", "/srv/*", "/policies", "/tokens", "/cluster"});

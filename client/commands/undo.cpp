@@ -7,12 +7,15 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "base/pins.h"
+#include "base/versions.h"
 #include "commands/common/options.h"
 #include "config/formats/configfile.h"
 #include "config/instances/patches.h"
 #include "config/rollout/rolloutrecord.h"
+#include "config/text/versionname.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/dryrun.h"
 #include "net/historypages.h"
 #include "net/refusal.h"
 #include "net/refusedapplications.h"
@@ -32,8 +35,7 @@ namespace
 
 struct UndoOptions : ChangeOptions {
     std::string path; ///< Of a resource, which may have been deleted
-    std::string version; ///< A versionName() or a timestamp; empty for the last text that differs
-    bool isDryRun = false;
+    std::string version; ///< A short name, a versionName() or a timestamp; empty for the last text that differs
 };
 
 std::optional<Error> checkUndo(UndoOptions &options)
@@ -116,7 +118,7 @@ int UndoCommand::run()
         return m_options.isDryRun ? Success : confirmUnchangedCopies(m_common.nodes, m_common.nodes.current);
     }
     if (m_common.nodes.reason.empty()) {
-        const std::optional<std::string> version = versionName(m_earlier.etag);
+        const std::optional<std::string> version = shownVersionOfTag(m_earlier.etag);
         m_common.nodes.reason = version ? "Undo: back to " + *version : "Undo";
     }
     if (m_options.rollsOut && !canBeRolledOut(parseResponse(current.body), parseResponse(m_earlier.body)))
@@ -142,7 +144,7 @@ bool UndoCommand::checkLastRevert()
         return true;
     log("The last change of " + m_path
         + " has already been reverted, because most instances had refused it. To store it again: nesoi undo " + m_path
-        + ' ' + versionName(last.front().at("replaces").text).value_or("VERSION"));
+        + ' ' + shownVersionOfTag(last.front().at("replaces").text).value_or("VERSION"));
     return false;
 }
 
@@ -166,7 +168,7 @@ int UndoCommand::undo(const HttpResponse &current)
             return code;
     }
     if (m_options.isDryRun) {
-        printBody(m_common.printsJson ? m_earlier.body : "Nothing is written, because this is a dry run.\n");
+        printBody(m_common.printsJson ? m_earlier.body : endOfDryRun + std::string("\n"));
         return Success;
     }
     if (!ofSchema.empty() && m_options.returnsAtOnce)
@@ -220,13 +222,13 @@ bool UndoCommand::checkLastRollout(const HttpResponse &current)
     if (!state || state->baseTag != current.etag)
         return true;
     if (state->isRolledBack())
-        log("Warning: the last rollout was rolled back, so its change was never stored. This undo reverts the change "
+        log("Warning: the last rollout was rolled back, so its change was never stored. This undoes the change "
             "before it.");
     // With --rollout, the running rollout may be that of this undo. Any other one prevents the start.
     if (state->hasEnded() || m_options.rollsOut)
         return true;
     log("A rollout of " + m_path
-        + " is running. Its change is not stored yet, so an undo would revert the change before it. "
+        + " is running. Its change is not stored yet, so this would undo the change before it. "
           "To roll back the rollout: nesoi rollout "
         + m_path + " --abort. To return to an earlier version, name it: nesoi undo " + m_path + " VERSION");
     return false;
@@ -295,12 +297,12 @@ Command makeUndoCommand(CommonOptions &common)
     Command command;
     command.name = "undo";
     command.synonyms = {"revert", "rollback"};
-    command.summary = "Rolls a resource back to an earlier version, even after its deletion";
+    command.summary = "Stores an earlier version again, even after a deletion";
     const std::vector<Option> own{
         pathArgument(options->path, "Such as /app/shop", resourcePatterns()),
         {.synopsis = "[VERSION]",
          .target = &options->version,
-         .help = "A version from the history, or its exact timestamp.\nDefault: the previous one",
+         .help = "Its name in the history, such as 3f9c2ab, or its exact\ntimestamp. Default: the previous one",
          .refusesEmptyValue = true},
         dryRunOption(options->isDryRun),
     };
@@ -308,10 +310,17 @@ Command makeUndoCommand(CommonOptions &common)
     command.examples = {
         {"Show what an undo would change", "nesoi undo /app/shop --dry-run"},
         {"Try the previous version in steps", "nesoi undo /app/shop --rollout"},
+        {"Return to a version from the history", "nesoi undo /app/shop 3f9c2ab"},
         {"Undo the last change", "nesoi undo /app/shop --reason \"pool too large\""},
     };
     command.check = [options] { return checkUndo(*options); };
     command.run = [options, &common] {
+        if (isShortVersionName(options->version)) {
+            const Result<std::string, int> version = resolveShortVersion(common.nodes, options->path, options->version);
+            if (!version)
+                return version.error();
+            options->version = *version;
+        }
         options->printsJson = common.printsJson;
         return UndoCommand(common, *options).run();
     };

@@ -184,6 +184,7 @@ Command makeWatchCommand(CommonOptions &common)
     const auto path = std::make_shared<std::string>();
     Command command;
     command.name = "watch";
+    command.synonyms = {"events", "follow", "tail"};
     command.summary = "Prints a resource or passes it to a command, now and after each change";
     command.options = {pathArgument(*path, "Such as /srv/shop?alive=true", readablePatterns())};
     command.program = "[-- COMMAND [ARGUMENT]...]";

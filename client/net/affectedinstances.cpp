@@ -87,7 +87,8 @@ private:
     bool m_hasFailed = false;
 };
 
-AffectedInstances::AffectedInstances(Nodes &nodes, const std::vector<std::string> &paths)
+AffectedInstances::AffectedInstances(Nodes &nodes, const std::vector<std::string> &paths, std::string patchName)
+    : m_patchName(std::move(patchName))
 {
     std::set<std::string> applications;
     for (const std::string &path : paths)
@@ -137,6 +138,9 @@ void AffectedInstances::readService(Reader &reader, const std::string &service)
     ConfigValue hosts = reader.read(path + "?alive=true").value_or(ConfigValue());
     std::erase_if(hosts.children, isHeldHost);
     for (const ConfigValue &host : hosts.children) {
+        if (!m_patchName.empty() && host.key != m_patchName
+            && std::ranges::count(host.at("labels").children, m_patchName, &ConfigValue::text) == 0)
+            continue;
         for (const auto &[application, version] : usedApplications(host)) {
             Users &users = m_users[application];
             ++users.count;
@@ -148,24 +152,30 @@ void AffectedInstances::readService(Reader &reader, const std::string &service)
 
 void AffectedInstances::logChange(const std::string &path)
 {
-    logCount(path, "The write of ", " without a rollout.");
+    logCount(path, "The write of ", " reaches ", " without a rollout.");
+}
+
+void AffectedInstances::logPlannedChange(const std::string &path)
+{
+    logCount(path, "The write of ", " would reach ", " without a rollout.");
 }
 
 void AffectedInstances::logDeletion(const std::string &path)
 {
-    logCount(path, "The deletion of ",
+    logCount(path, "The deletion of ", " reaches ",
              ". Instances keep running, but may not start again. To bring it back: nesoi undo "
                  + applicationOfPath(path));
 }
 
-void AffectedInstances::logCount(const std::string &path, const std::string &subject, const std::string &consequence)
+void AffectedInstances::logCount(const std::string &path, const std::string &subject, const char *verb,
+                                 const std::string &consequence)
 {
     const std::string application = applicationOfPath(path);
     if (application.empty())
         return;
     const auto users = m_users.find(application);
     if (const std::size_t count = users == m_users.end() ? 0 : users->second.count; count > 0)
-        log(subject + application + " reaches " + (m_doubt.empty() ? "" : "at least ") + std::to_string(count)
+        log(subject + application + verb + (m_doubt.empty() ? "" : "at least ") + std::to_string(count)
             + (count == 1 ? " live instance" : " live instances") + consequence);
     if (!m_doubt.empty() && !std::exchange(m_hasLoggedDoubt, true))
         log("The number of affected instances is unknown, because " + m_doubt + '.');

@@ -22,9 +22,11 @@ class AffectedInstances
 {
 public:
     /// paths: what the command may write. Only applications and their files count, and "/app" stands for all of them.
-    AffectedInstances(Nodes &nodes, const std::vector<std::string> &paths);
+    /// patchName: if the write changes only this patch, just the instances count that get it.
+    AffectedInstances(Nodes &nodes, const std::vector<std::string> &paths, std::string patchName = {});
 
     void logChange(const std::string &path);
+    void logPlannedChange(const std::string &path); ///< For a dry run
     void logDeletion(const std::string &path);
     /// Compat(0.1.0): Names the instances whose `nesoi run` cannot deliver files.
     void warnOfOldHosts(const std::string &path);
@@ -38,8 +40,10 @@ private:
 
     void search(Reader &reader, const std::set<std::string> &applications);
     void readService(Reader &reader, const std::string &service);
-    void logCount(const std::string &path, const std::string &subject, const std::string &consequence);
+    void logCount(const std::string &path, const std::string &subject, const char *verb,
+                  const std::string &consequence);
 
+    std::string m_patchName;
     std::map<std::string, Users> m_users; ///< By the paths of the applications
     std::string m_doubt; ///< Why instances may be missing; empty if all were found
     bool m_hasLoggedDoubt = false;

@@ -370,6 +370,9 @@ void HttpTransfer::finish(CURLcode result)
         response.error += adviceOnCertificate(response.error, isIssuer);
     } else if (result != CURLE_OK) {
         response.error = curl_easy_strerror(result); // Without times, so that repeated errors are equal.
+        if (result == CURLE_SSL_CONNECT_ERROR
+            && std::string_view(m_errorDetails.data()).ends_with("wrong version number"))
+            response.error += "; if the server has no TLS, begin its URL with http://";
     }
     const std::shared_ptr<CURLSH> connections = m_connections; // The function may continue with this node.
     cancel();

@@ -6,6 +6,7 @@
 #include "base/document.h"
 #include "base/exitcode.h"
 #include "base/output.h"
+#include "base/versions.h"
 #include "net/refusal.h"
 #include "net/watchposition.h"
 
@@ -57,6 +58,25 @@ int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string
         position = std::move(next);
     }
     return logUnexpectedResponse("is not a history");
+}
+
+Result<std::string, int> resolveShortVersion(Nodes &nodes, const std::string &path, const std::string &name)
+{
+    std::vector<std::string> found;
+    const int code = forEachHistoryEntry(nodes, path, {}, {}, [&](const ConfigValue &entry) {
+        if (entry.at("path").text == path && shortVersionOf(entry.at("updated_at").text) == name)
+            found.push_back(versionName(entry.at("etag").text).value_or("?"));
+        return true;
+    });
+    if (code != Success)
+        return code;
+    if (found.empty())
+        return logError("The history of " + path + " has no version " + name + ". To list the versions: nesoi history "
+                        + path);
+    if (found.size() > 1)
+        return logError("Several versions of " + path + " have the name " + name
+                        + ". Use one of these instead: " + listOf(found));
+    return found.front();
 }
 
 std::string historyTargetAt(const std::string &path, const std::string &time)

@@ -22,6 +22,9 @@ namespace nesoi
 int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string &parameters,
                         const std::string &attribute, const std::function<bool(const ConfigValue &)> &function);
 
+/// Returns the versionName() of the version with this short name, or logs why there is none and returns the exit code.
+Result<std::string, int> resolveShortVersion(Nodes &nodes, const std::string &path, const std::string &name);
+
 /// Return the two requests of readVersionAt(), or an empty string. list: the response to the first one.
 std::string historyTargetAt(const std::string &path, const std::string &time);
 std::string versionTargetIn(const HttpResponse &list, const std::string &path, const std::string &time);

@@ -4,6 +4,7 @@
 #include "net/watchposition.h"
 #include "base/apipath.h"
 #include "base/document.h"
+#include "base/versions.h"
 #include "config/text/names.h"
 
 #include <algorithm>
@@ -75,13 +76,8 @@ std::string versionOfTag(const std::string &etag)
 
 std::string versionOfTime(const std::string &updatedAt)
 {
-    std::tm time{};
-    const char *rest = strptime(updatedAt.c_str(), "%Y-%m-%d %H:%M:%S.", &time);
-    const std::string fraction = rest != nullptr ? rest : "";
-    const std::time_t seconds = timegm(&time);
-    if (fraction.size() != 6 || fraction.find_first_not_of("0123456789") != std::string::npos || seconds < 0)
-        return {};
-    return versionAt(seconds, std::stoul(fraction));
+    const std::optional<std::int64_t> time = parseUpdatedAt(updatedAt);
+    return time ? versionAt(*time / 1'000'000, static_cast<std::uint64_t>(*time % 1'000'000)) : std::string();
 }
 
 MemberVersions latestVersion(const std::string &name, const std::string &updatedAt)

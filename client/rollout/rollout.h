@@ -27,6 +27,7 @@ struct RolloutOptions {
     bool isUrgent = false;
     bool allowsUntested = false; ///< Stores a change that no instance can try.
     bool retries = false; ///< Also rolls out the stored file, if instances have refused it.
+    bool isDryRun = false; ///< Only shows and checks the change.
     bool returnsAtOnce = false; ///< Does not wait for the end.
     bool showsSecrets = false; ///< In differences
     bool printsJson = false; ///< Prints only the last state of the rollout, as the node sends it.

@@ -175,6 +175,14 @@ std::string RolloutReport::stepLine(std::size_t step, const Recovery &recovery) 
         + (step < m_state.step ? "done." : outcomeOfLastStep(recovery));
 }
 
+std::vector<std::string> RolloutReport::planLines() const
+{
+    std::vector<std::string> lines = skippedLines(m_state.skipped);
+    for (std::size_t step = 1; step <= m_state.steps.size(); ++step)
+        lines.push_back("Step " + stepName(step) + ": " + namesOf(hostsOfStep(step)));
+    return lines;
+}
+
 std::string RolloutReport::outcomeOfLastStep(const Recovery &recovery) const
 {
     using enum RolloutState;

@@ -44,6 +44,8 @@ public:
     [[nodiscard]] std::string lossLine(const RolloutTurns &turns) const;
     /// Returns the line of a step that has begun. It counts from 1.
     [[nodiscard]] std::string stepLine(std::size_t step, const Recovery &recovery = {}) const;
+    /// Returns the steps of a rollout that has not started, and the hosts that it would skip.
+    [[nodiscard]] std::vector<std::string> planLines() const;
     /// Returns the last line of a rollout that has ended.
     [[nodiscard]] std::string endLine(const Recovery &recovery) const;
 

@@ -14,6 +14,7 @@
 #include "config/instances/patches.h"
 #include "net/affectedinstances.h"
 #include "net/copies.h"
+#include "net/dryrun.h"
 #include "net/refusal.h"
 #include "net/refusedapplications.h"
 #include "net/resourcechanges.h"
@@ -63,6 +64,8 @@ public:
 private:
     [[nodiscard]] HttpRequest conditionalRequest(bool startsRollout) const;
     void preview();
+    int runDry();
+    int showPlan();
     HttpResponse sendStart(bool isDryRun);
     [[nodiscard]] bool triesCandidate(const std::string &record) const;
     [[nodiscard]] bool isPending(const RolloutRecord &state) const;
@@ -87,6 +90,8 @@ private:
 
 RolloutResult RolloutStarter::run()
 {
+    if (m_options.isDryRun)
+        return {runDry()};
     if (m_nodes.isEmergency)
         return store();
     const HttpResponse earlier = m_follower.fetch();
@@ -128,6 +133,53 @@ int RolloutStarter::check(bool replaces)
     if (hasProblemType(m_preview, "no-instances"))
         return refuseUntested(m_preview).value_or(RolloutResult()).exitCode;
     return report(m_preview).exitCode;
+}
+
+/// Prints what run() would do, or why a node would refuse it. Returns the exit code.
+int RolloutStarter::runDry()
+{
+    const std::optional<RolloutRecord> last = RolloutRecord::parse(m_follower.fetch().body);
+    const bool isRunning
+        = last && isPending(*last) && triesCandidate(last->text) && (last->isUrgent || !m_options.isUrgent);
+    const std::optional<ProposalRecord> proposal = findSameProposal();
+    if (!m_nodes.isEmergency && (isRunning || proposal)) {
+        m_follower.printLine("The same change is already in progress, so the command would only follow it.");
+        if (m_options.printsJson)
+            printBody(isRunning ? last->text : proposal->text);
+    } else if (const int code = showPlan(); code != Success) {
+        return code;
+    }
+    m_follower.printLine(endOfDryRun);
+    return Success;
+}
+
+int RolloutStarter::showPlan()
+{
+    const HttpResponse content = checkContent(m_nodes, conditionalRequest(false)); // The preview ignores the schema.
+    if (content.status != 200)
+        return report(content).exitCode;
+    if (const int code = m_nodes.isEmergency ? Success : check(false); code != Success)
+        return code;
+    logWarnings(m_preview.status == 200 ? m_preview.warnings : content.warnings);
+    if (const std::optional<RolloutRecord> plan = RolloutRecord::parse(m_preview.body)) {
+        m_follower.warn(*plan);
+        for (const std::string &line : RolloutReport(*plan).planLines())
+            m_follower.printLine(line);
+    } else if (m_nodes.isEmergency || hasProblemType(m_preview, "no-instances")) {
+        const JsonMembers written{{m_path, parseResponse(content.body)}};
+        if (const HttpResponse write = m_proposesUntested ? content : checkWrites(m_nodes, written);
+            write.status != 200)
+            return report(write).exitCode;
+        m_follower.printLine("The change would be stored without a rollout.");
+    }
+    const ConfigValue policy = parseResponse(m_follower.send(commandRequest("GET", m_path + "/policy")).body);
+    const std::string approvals = numberMember(policy, "approvals");
+    if (!approvals.empty() && approvals != "0" && !m_nodes.isEmergency && !m_options.isUrgent)
+        m_follower.printLine("It would first wait for " + approvals
+                             + (approvals == "1" ? " approval." : " approvals."));
+    if (m_options.printsJson)
+        printBody(m_preview.status == 200 ? m_preview.body : content.body);
+    return Success;
 }
 
 void RolloutStarter::preview()
@@ -410,7 +462,7 @@ RolloutResult rollOutChange(Nodes &nodes, const ConfigValue &current, Candidate 
     if (!options.printsJson)
         printLines(ResourceChanges(nodes, path, options.showsSecrets).describe(current, *after));
     if (!hasFileMarker(current.at("config_file")))
-        log("A rollout distributes a file, so " + path + " will have one.");
+        log("Note: a rollout needs a file, so " + path + " will keep its values as a JSON file.");
     return startRollout(nodes, candidate, options);
 }
 

@@ -15,7 +15,6 @@ namespace nesoi
 struct RestoreOptions : ChangeOptions {
     std::string backup; ///< A file, a folder with scheduled backups, or "-"
     std::vector<std::string> paths; ///< Empty: everything. A rollout has one application.
-    bool isDryRun = false;
     bool prunes = false; ///< Also deletes what is not in the backup
     bool ignoresLostSecrets = false;
     bool isConfirmed = false; ///< Does not ask on a terminal

@@ -13,7 +13,7 @@
 #include <optional>
 #include <string>
 
-// Applies schemas to applications, and words the results for clients (docs/reference/schemas.md).
+// Applies schemas to applications, and words the results for clients (docs/guides/schemas.md).
 
 namespace nesoi
 {

@@ -55,7 +55,7 @@ class Offers(CompletionTest):
 
     def test_commands_options_and_values_come_from_the_table(self):
         for words, expected in [
-            (["re"], ["words", "reject", "render", "restore"]),
+            (["re"], ["words", "render", "reject", "restore"]),
             (["_"], ["words"]),
             (["--node", "get", "he"], ["words", "help"]),
             (["help", "ro"], ["words", "rollout", "rollouts"]),

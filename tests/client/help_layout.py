@@ -3,6 +3,9 @@
 
 """The layout of the help, which help2man and scripts/reference read. It must not depend on the release of CLI11."""
 
+import re
+import subprocess
+
 from support.processes import ClientTest
 
 
@@ -29,3 +32,20 @@ Examples:
             self.assertRegex(self.call(None, *group, "--help-all").stdout,
                              r"\n\nnesoi token set \[OPTION\]\.\.\. NAME:\n  \S.+\n\n"
                              r"  NAME {23}\S.+\n  --allow PATH=PERMISSION {4}\S.+\n {29}\S")
+
+    def test_the_basic_commands_come_first(self):
+        text = self.call(None, "--help").stdout
+        self.assertEqual(re.findall(r"^(\S.*):\n  (\S+)", text, re.MULTILINE)[:3],
+                         [("Read and write", "get"), ("Run programs and services", "run"),
+                          ("Change safely", "rollout")])
+
+    def test_the_options_of_a_rollout_have_a_heading(self):
+        for command in "set", "edit", "undo", "apply", "restore", "rollout", "secret rotate":
+            own, _, rest = self.call(None, *command.split(), "--help").stdout.partition("\nOptions of the rollout:\n")
+            self.assertIn("  --reason TEXT", own)
+            self.assertIn("  --bake SECONDS", rest)
+
+    def test_the_help_of_the_node_begins_with_a_first_cluster(self):
+        first = subprocess.check_output([self.nesoid, "--help"], text=True).split("\n\n")[1]
+        self.assertEqual(re.findall(r"^  (--\S+)", first, re.MULTILINE),
+                         ["--address", "--port", "--data-file", "--seed"])

@@ -9,6 +9,7 @@ import re
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT
+from support.versions import short_name
 
 from .changes import SCHEMA, SHOP, ChangeTest
 from .node_choice import Proxy, naming
@@ -162,5 +163,5 @@ class RolloutList(PolicyTest):
         self.report("web3", version="2020-01-01 00:00:00.000000")
         screen = Screen(self, self.nesoi, "get", "/srv/shop", *naming(self.node), *self.token("ci"))
         self.assertEqual(screen.exit_code(), 0)
-        self.assertRegex(screen.text(), r"web1 .*\(candidate\)\nweb2 .*\d\nweb3 .*\(outdated\)\n")
+        self.assertRegex(screen.text(), rf"web1 .*\(candidate\)\nweb2 .* {short_name(self.base)}\nweb3 .*\(outdated\)\n")
         self.assertNotIn("(", self.run_as("ci", 0, "get", "/srv/shop").stdout)

@@ -7,6 +7,7 @@ import json
 
 from support.needs import needs
 from support.processes import free_port
+from support.versions import short_name
 
 from .changes import SCHEMA, SHOP
 from .node_choice import Proxy, naming
@@ -48,9 +49,10 @@ class Instances(RolloutTest):
         self.report_state("web3", "crashed", CRASH, using={SHOP: new})
         self.report_state("web4", "waiting", "It waits.", nesoi_waiting={"/app/mail": "missing"})
         output = self.expect(0, "instances").stdout
-        for line in (rf"web1 +serving +20\S+ \S+ +{SHOP} of {new} \(current\)", r"web1: It was.* \(file-edited\)",
-                     rf"web2 .*{self.base} \(has refused the stored version\)",
-                     f"web2: It has refused {SHOP} of {new}: No",
+        for line in (rf"web1 +serving +20\S+ \S+ +{SHOP} {short_name(new)} \(current\)",
+                     r"web1: It was.* \(file-edited\)",
+                     rf"web2 .*{short_name(self.base)} \(has refused the stored version\)",
+                     f"web2: It has refused {SHOP} {short_name(new)}: No",
                      f"web3 +crashed .*{CRASH}", "web4: It waits for /app/mail, which does not exist", "2 serving"):
             self.assertRegex(output, line)
         self.assertNotRegex(output, "[\x1b\u202e]")
@@ -131,7 +133,8 @@ class Instances(RolloutTest):
         self.report("web3", version=new, nesoi_unconfirmed={SHOP: old})
         self.report("web4", version=UNKNOWN)
         output = self.expect(0, "instances", SHOP, "--diff").stdout
-        for lines in (f"{old} on /srv/shop/web1.*web2 → .*\n  a: 1 → 2\n", "on /srv/shop/eu1 → .*\n  a: 10 → 20\n",
+        for lines in (f"{short_name(old)} on /srv/shop/web1.*web2 → .*\n  a: 1 → 2\n",
+                      "on /srv/shop/eu1 → .*\n  a: 10 → 20\n",
                       "perhaps on /srv/shop/web3 → .*\n  a: 1 → 2\n", "web4 → .*\n.*history does not have"):
             self.assertRegex(output, lines)
         self.assertNotRegex(output, "hunter|sesame")

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "commands/common/clusterpaths.h"
+#include "base/apipath.h"
 #include "base/membersplitter.h"
 #include "config/text/names.h"
+#include "config/text/spelling.h"
 
 #include <algorithm>
 #include <map>
@@ -117,6 +119,38 @@ std::vector<std::string> completePath(Nodes *nodes, const std::vector<std::strin
         }
     }
     return paths;
+}
+
+std::string suggestSimilarPath(Nodes &nodes, const std::string &path)
+{
+    const std::string collection = path.substr(0, path.rfind('/'));
+    const std::string name = path.substr(collection.size() + 1);
+    if (!isName(name))
+        return {};
+    FoundNames found = fetchNames(nodes, collection, {});
+    if (!found.isComplete)
+        found = fetchNames(nodes, collection, name.substr(0, name.size() * 2 / 3));
+    const std::vector<std::string> similar = similarNames(name, found.names);
+    return similar.empty() || similar.front() == name ? "" : "Did you mean " + collection + '/' + similar.front() + '?';
+}
+
+std::string adviceForPath(Nodes &nodes, const std::string &path, const HttpResponse &refusal)
+{
+    const std::string resource = resourceOfPath(path);
+    if (refusal.status == 405 && matchesPath(resource, {"/srv/*"}))
+        return "A service exists as long as it has hosts. Name one, as in " + resource
+            + "/HOST, or remove all expired ones: nesoi delete " + resource + " --expired";
+    if (isUnknownRoute(refusal) && matchesPath(resource, {"/app/*/history/*/config"})) {
+        const std::string version = resource.substr(0, resource.rfind('/'));
+        return "Did you mean /app/" + nameInPath(version) + "/config/history" + version.substr(version.rfind('/'))
+            + '?';
+    }
+    if (isUnknownRoute(refusal) && matchesPath(resource, {"/app/*/*", "/app/*/*/*"})) {
+        const std::string application = "/app/" + nameInPath(resource);
+        return "For a single value, use: nesoi get " + application + " KEY, or nesoi set " + application + " KEY=VALUE";
+    }
+    const bool isMissing = refusal.status == 404 && isProblemOfNode(refusal);
+    return isMissing && matchesPath(resource, {"/app/*", "/srv/*/*"}) ? suggestSimilarPath(nodes, resource) : "";
 }
 
 } // namespace nesoi

@@ -21,4 +21,10 @@ inline constexpr std::chrono::milliseconds completionTimeout{1500}; ///< For all
 /// time is up, it has the first ones and the typed path itself. So the shell inserts nothing that only these share.
 std::vector<std::string> completePath(Nodes *nodes, const std::vector<std::string> &patterns, const std::string &typed);
 
+/// Returns "Did you mean /app/shop?" for an application, a service or a host that does not exist, or an empty text.
+std::string suggestSimilarPath(Nodes &nodes, const std::string &path);
+
+/// Returns a sentence if a refusal suggests that the user has meant another path or command, or else an empty text.
+std::string adviceForPath(Nodes &nodes, const std::string &path, const HttpResponse &refusal);
+
 } // namespace nesoi

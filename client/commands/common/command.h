@@ -52,6 +52,7 @@ struct Option {
     bool refusesEmptyValue = false; ///< An unset variable of a script must not select the default.
     bool hasCommas = false; ///< Commas separate several values.
     bool canBeInFile = true; ///< False: it is an error in the file of --config.
+    bool isOfRollout = false; ///< The help lists it below a heading of its own.
     /// Optional; returns what is wrong with a value as a phrase, or an empty text. The parser calls it.
     std::function<std::string(const std::string &)> checkValue{};
     /// Optional; checks the target before Command::check, also if the option is missing.
@@ -97,6 +98,7 @@ struct Command {
     std::string name; ///< "get", or "token list" for a command of the group "token", which comes earlier in the table
     std::vector<std::string> synonyms; ///< What other tools call it. They only lead to a suggestion.
     std::string summary; ///< Empty for a command that the help and the completion do not show
+    std::string task; ///< Its heading in the help of the program. makeCommands() sets it.
     std::vector<Option> options; ///< With the arguments
     std::string program; ///< The usage of the words after "--"; empty if the command takes none
     /// Optional; replaces the parser's message about unexpected words, which quotes them. They may be a secret.

@@ -6,6 +6,8 @@
 #include "commands/common/commandline.h"
 #include "base/output.h"
 #include "buildversion.h"
+#include "commands/common/helptext.h"
+#include "commands/common/hints.h"
 #include "commands/common/nodeoptions.h"
 #include "commands/common/options.h"
 #include "commands/common/optionsfile.h"
@@ -28,30 +30,6 @@ namespace nesoi
 namespace
 {
 
-constexpr const char *secondsHelp = "SECONDS is a number, or a duration such as 90s, 5m or 1h30m.\n";
-
-/// Returns what follows the name of a command in its usage.
-std::string usageOf(const Command &command)
-{
-    std::string usage = command.isGroup() ? "COMMAND [OPTION]... [ARGUMENT]..." : "[OPTION]...";
-    for (const Option &option : command.options) {
-        if (option.isArgument())
-            usage += ' ' + option.synopsis + (option.isList() ? "..." : "");
-    }
-    return command.program.empty() ? usage : usage + ' ' + command.program;
-}
-
-std::string footerOf(const Command &command)
-{
-    std::string footer = std::ranges::any_of(command.options, &Option::takesSeconds) ? secondsHelp : "";
-    if (command.usesNodes)
-        footer += "All commands also have --node, --token-file, --ca, --context and --json: nesoi --help\n";
-    footer += footer.empty() ? "Examples:" : "\nExamples:";
-    for (const auto &[purpose, line] : command.examples)
-        footer.append("\n  # ").append(purpose).append("\n  $ ").append(line);
-    return footer;
-}
-
 /// Returns Command::name, or an empty text for the program itself.
 std::string commandNameOf(const CLI::App *app)
 {
@@ -65,67 +43,6 @@ std::string commandNameOf(const CLI::App *app)
 std::string selectedName(const CLI::App *app)
 {
     return app->get_subcommands().empty() ? commandNameOf(app) : selectedName(app->get_subcommands().front());
-}
-
-/// Returns a name with its description in a second column.
-std::string formatHelpRow(const std::string &name, const std::string &description)
-{
-    const std::string indent(29, ' ');
-    std::string row = "  " + name;
-    row += row.size() < indent.size() ? indent.substr(row.size()) : '\n' + indent;
-    return row + CLI::detail::find_and_replace(description, "\n", '\n' + indent) + '\n';
-}
-
-std::string formatArgumentRows(const std::vector<Option> &options)
-{
-    std::string rows;
-    for (const Option &option : options)
-        rows += option.isArgument() ? formatHelpRow(option.name(), option.help) : "";
-    return rows;
-}
-
-std::string formatOptionRows(const std::vector<Option> &options)
-{
-    std::string rows;
-    for (const Option &option : options)
-        rows += option.isArgument() ? "" : formatHelpRow(option.synopsis, option.help);
-    return rows;
-}
-
-/// Returns the part of --help-all for a command, or for a group with its commands.
-std::string formatExpandedHelp(const CommandLine &line, const Command &command)
-{
-    std::string text = formatArgumentRows(command.options) + formatOptionRows(command.options);
-    for (const Command *member : line.listedCommands(command.name))
-        text += formatExpandedHelp(line, *member);
-    return "\nnesoi " + command.name + ' ' + usageOf(command) + ":\n  " + command.summary + '\n'
-        + (text.empty() ? "" : '\n' + text);
-}
-
-/// Returns help in the style of GNU programs, from which help2man makes a manual page. CLI11's own formatter has
-/// another layout in each of its releases.
-std::string formatHelp(const CommandLine &line, const std::vector<Option> &general, const CLI::App *app,
-                       CLI::AppFormatMode mode)
-{
-    const std::string name = commandNameOf(app);
-    const Command *command = line.find(name);
-    const std::vector<Option> &options = command != nullptr ? command->options : general;
-    std::string flags = formatHelpRow("-h, --help", "Shows this help; after a command, that of the command")
-        + formatHelpRow("--help-all", "Shows the help of all commands");
-    if (command == nullptr)
-        flags += formatHelpRow("--version", "Shows the version");
-    std::string commands;
-    for (const Command *member : line.listedCommands(name)) {
-        commands += mode == CLI::AppFormatMode::All ? formatExpandedHelp(line, *member) + '\n'
-                                                    : formatHelpRow(member->word(), member->summary);
-    }
-    const auto section = [](const std::string &heading, const std::string &rows) {
-        return rows.empty() ? "" : '\n' + heading + ":\n" + rows;
-    };
-    return app->get_description() + "\nUsage: nesoi "
-        + (command != nullptr ? name + ' ' + usageOf(*command) : "[OPTION]... COMMAND [ARGUMENT]...") + '\n'
-        + section("Arguments", formatArgumentRows(options)) + section("Options", flags + formatOptionRows(options))
-        + section("Commands", commands) + '\n' + app->get_footer() + '\n';
 }
 
 /// Replaces a duration by its number of seconds, such as "90" or "0.5". Keeps all other texts.
@@ -203,20 +120,8 @@ void addCommands(CLI::App &app, const std::vector<Command> &commands)
     for (const Command &command : commands) {
         CLI::App *group = command.group().empty() ? &app : app.get_subcommand(command.group());
         CLI::App *added = group->add_subcommand(command.word(), command.summary);
-        added->footer(footerOf(command));
         addOptions(*added, command.options);
     }
-    app.footer("Instead of --node, --token-file, --ca and --context, you can set the variables NESOI_NODE\n"
-               "(with commas between several URLs), NESOI_TOKEN_FILE, NESOI_CA and NESOI_CONTEXT.\n"
-               "NESOI_TOKEN can hold the token itself. There are also NESOI_CONTEXT_FILE,\n"
-               "NESOI_TOKEN_COMMAND and NESOI_TOKEN_NAME.\n"
-               + std::string(secondsHelp)
-               + "`nesoi help COMMAND` shows the options of a command, and more examples.\n\n"
-                 "Examples:\n"
-                 "  $ nesoi put /app/shop/config application.yml\n"
-                 "  $ nesoi get /app/shop\n"
-                 "  $ nesoi rollout /app/shop application.yml --reason \"larger pool\"\n"
-                 "  $ nesoi run --app shop=/etc/shop.yml --on-change HUP -- ./shop-server");
 }
 
 void parseWords(CLI::App &app, std::vector<std::string> words)
@@ -257,6 +162,27 @@ std::string listNames(const std::vector<std::string> &names, const char *last)
     return text;
 }
 
+/// Returns what to do after an error of the parser. command: null if the words name none.
+std::string adviceForUsage(const Command *command, const std::vector<Option> &general,
+                           const std::vector<std::string> &unexpected)
+{
+    const std::string hint
+        = hintForOption(unexpected, command != nullptr ? joinOptions({command->options, general}) : general);
+    return (hint.empty() ? "" : hint + ' ')
+        + (command != nullptr ? "`nesoi " + command->name + " --help` lists the arguments and options."
+                              : "`nesoi --help` lists the commands and options.");
+}
+
+/// Logs a hint if the word after the command belongs to another tool. command: may be null.
+void logHintForArgument(const Command *command, const std::vector<std::string> &words)
+{
+    const auto name = command != nullptr ? std::ranges::find(words, command->name) : words.end();
+    if (words.end() - name < 2)
+        return;
+    if (const std::string hint = hintForPhrase(name[0] + ' ' + name[1]); !hint.empty())
+        log(hint);
+}
+
 } // namespace
 
 std::string convertValue(const Option &option, std::string &value)
@@ -287,9 +213,9 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
         words.erase(dashes, words.end());
     }
     const std::vector<Option> general = generalOptions(m_common);
-    CLI::App app("Client of Nesoi, the configuration and service discovery server", "nesoi");
+    CLI::App app("", "nesoi");
     app.formatter_fn([&](const CLI::App *shown, const std::string & /*name*/, CLI::AppFormatMode mode) {
-        return formatHelp(*this, general, shown, mode);
+        return formatHelp(*this, general, commandNameOf(shown), mode == CLI::AppFormatMode::All);
     });
     app.set_help_all_flag("--help-all");
     app.set_version_flag("--version", std::string("nesoi ") + buildVersion());
@@ -318,16 +244,19 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
         else if (selected != nullptr && !selected->unexpectedWordsMessage.empty() && app.remaining_size(true) > 0)
             log(selected->unexpectedWordsMessage);
         else
-            log(std::string(error.what())
-                + ". `nesoi --help` and `nesoi COMMAND --help` list the commands and options.");
+            log(error.what() + (". " + adviceForUsage(selected, general, app.remaining(true))));
+        logHintForArgument(selected, words);
         return WrongUsage;
     }
     if (app.get_subcommands().empty())
         return logError("Name a command, such as `nesoi members`. `nesoi --help` lists all of them.", WrongUsage);
     m_chosen = find(selectedName(&app));
-    if (const std::optional<Error> problem = check())
-        return logError(file ? file->withPlace(problem->text) : problem->text, WrongUsage);
-    return std::nullopt;
+    const std::optional<Error> problem = check();
+    if (!problem)
+        return std::nullopt;
+    log(file ? file->withPlace(problem->text) : problem->text);
+    logHintForArgument(m_chosen, words);
+    return WrongUsage;
 }
 
 std::string CommandLine::describeGroup(const Command &group) const
@@ -349,6 +278,7 @@ std::optional<Error> CommandLine::check()
             if (!command->program.empty())
                 names.push_back(command->name);
         }
+        std::ranges::sort(names);
         return Error{"Only " + listNames(names, " and ") + " accept \"--\" followed by a command."};
     }
     std::optional<Error> problem = m_chosen->usesNodes ? chooseNodes(m_common) : std::nullopt;
@@ -387,16 +317,19 @@ std::vector<const Command *> CommandLine::listedCommands(const std::string &grou
 
 std::string CommandLine::describeUnknownCommand(const std::string &name) const
 {
-    std::vector<std::string> names;
+    const std::string cause = "There is no command \"" + name + "\". ";
     std::string word = toLowerCase(name);
+    if (const std::string hint = hintForPhrase(word); !hint.empty())
+        return cause + hint;
+    std::vector<std::string> names;
     for (const Command *command : listedCommands()) {
         names.push_back(command->name);
         if (std::ranges::count(command->synonyms, word) > 0)
             word = command->name;
     }
+    std::ranges::sort(names);
     const std::string similar = word.empty() ? "" : listNames(similarNames(word, names), " or ");
-    return "There is no command \"" + name + "\". " + (similar.empty() ? "" : "Did you mean " + similar + "? ")
-        + "`nesoi help` lists all commands.";
+    return cause + (similar.empty() ? "" : "Did you mean " + similar + "? ") + "`nesoi help` lists all commands.";
 }
 
 } // namespace nesoi

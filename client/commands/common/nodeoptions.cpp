@@ -8,6 +8,8 @@
 #include "net/contexts.h"
 #include "process/tokencommand.h"
 
+#include <algorithm>
+#include <cctype>
 #include <cstdlib>
 #include <filesystem>
 #include <functional>
@@ -66,6 +68,35 @@ bool hasTokenSource(const CommonOptions &common)
     return common.tokenFile || common.tokenCommand || common.nodes.tokenFile.isOpen();
 }
 
+bool isHostAndPort(const std::string &node)
+{
+    const std::size_t colon = node.find_last_not_of("0123456789");
+    const auto isAllowed = [](char c) {
+        return std::isalnum(static_cast<unsigned char>(c)) != 0
+            || std::string_view(".-_:[]").find(c) != std::string_view::npos;
+    };
+    return colon != std::string::npos && colon > 0 && colon + 1 < node.size() && node[colon] == ':'
+        && std::ranges::all_of(node, isAllowed);
+}
+
+bool isOnThisMachine(const std::string &hostAndPort)
+{
+    const std::string host = hostAndPort.substr(0, hostAndPort.rfind(':'));
+    return host == "localhost" || host == "[::1]"
+        || (host.starts_with("127.") && host.find_first_not_of("0123456789.") == std::string::npos);
+}
+
+/// Replaces each HOST:PORT by its URL in a context.
+void takeUrlsOfContext(std::vector<std::string> &urls, const Context &context)
+{
+    for (std::string &url : urls) {
+        for (const char *scheme : {"https://", "http://"}) {
+            if (context.hasNodes({scheme + url}))
+                url.insert(0, scheme);
+        }
+    }
+}
+
 /// origin: names the context in messages.
 void applyContext(CommonOptions &common, const Context &context, const std::string &origin)
 {
@@ -102,6 +133,7 @@ std::optional<Error> applyContextFile(CommonOptions &common, const std::string &
     if (!file)
         return Error{"--context-file: " + file.error().text};
     const Context context = Context::of(*file);
+    takeUrlsOfContext(common.nodes.urls, context);
     if (!context.hasNodes(common.nodes.urls))
         return yields ? std::nullopt : std::optional(foreignNode(path));
     if (std::error_code error; canBeReadAgain(path)) {
@@ -131,6 +163,7 @@ std::optional<Error> selectContext(CommonOptions &common, bool yields)
         return unknownContext(common.context);
     if (found->second.nodes.empty())
         return Error{"The context " + common.context + " has no nodes. Add them with `nesoi context set`."};
+    takeUrlsOfContext(common.nodes.urls, found->second);
     if (found->second.hasNodes(common.nodes.urls))
         applyContext(common, found->second, "the context " + common.context);
     else if (yields)
@@ -145,13 +178,25 @@ std::optional<Error> selectContext(CommonOptions &common, bool yields)
 std::optional<Error> normalizeNodeUrls(std::vector<std::string> &urls)
 {
     for (std::string &url : urls) {
+        if (isHostAndPort(url))
+            continue;
         const std::size_t scheme = url.starts_with("https://") ? 8 : 7;
         if ((!url.starts_with("http://") && scheme == 7) || url.size() == scheme
             || url.find_first_of("?# ") != std::string::npos)
-            return Error{"--node must be a URL such as http://127.0.0.1:6553, not \"" + withoutPassword(url) + "\"."};
+            return Error{"--node must be HOST:PORT or a URL such as http://127.0.0.1:6553, not \""
+                         + withoutPassword(url) + "\"."};
         url.erase(url.find_last_not_of('/') + 1);
     }
     return std::nullopt;
+}
+
+void addMissingSchemes(CommonOptions &common, bool hasToken)
+{
+    const bool hasCertificates = !common.certificates.value_or("").empty();
+    for (std::string &url : common.nodes.urls) {
+        if (isHostAndPort(url))
+            url.insert(0, hasCertificates || (hasToken && !isOnThisMachine(url)) ? "https://" : "http://");
+    }
 }
 
 std::optional<Error> chooseNodes(CommonOptions &common)
@@ -167,6 +212,7 @@ std::optional<Error> chooseNodes(CommonOptions &common)
         problem = applyContextFile(common, *common.contextFile, yields);
     else if (!problem && (urls.empty() || !common.context.empty()))
         problem = selectContext(common, yields);
+    addMissingSchemes(common, hasTokenSource(common));
     if (urls.empty())
         urls = {"http://127.0.0.1:6553"};
     return problem ? problem : checkTokenName(common.nodes);

@@ -13,8 +13,11 @@
 namespace nesoi
 {
 
-/// Checks the URLs of nodes, and removes the slashes at their ends.
+/// Checks the URLs of nodes, and removes the slashes at their ends. HOST:PORT stays as it is.
 std::optional<Error> normalizeNodeUrls(std::vector<std::string> &urls);
+
+/// Makes a URL of each HOST:PORT. A token leaves this machine without TLS only if the user has written http://.
+void addMissingSchemes(CommonOptions &common, bool hasToken);
 
 /// Completes the options for the nodes: first from the variables, and then from a context. A context is used only for
 /// its own nodes.

@@ -101,7 +101,7 @@ std::vector<Option> generalOptions(CommonOptions &common)
     return {
         {.synopsis = "--node URL",
          .target = &common.nodes.urls,
-         .help = "A node of the cluster. If there are several, they\nare tried in turn. Default: http://127.0.0.1:6553",
+         .help = "A node, as a URL or HOST:PORT. Several ones are\ntried in turn. Default: http://127.0.0.1:6553",
          .hasCommas = true},
         {.synopsis = "--token-file FILE",
          .target = &common.tokenFile,
@@ -309,6 +309,7 @@ std::vector<Option> rolloutOptions(CommonOptions &common, RolloutOptions &option
         if (option.needs.empty())
             option.needs = needs;
         option.refusesEmptyValue = !option.isFlag();
+        option.isOfRollout = true;
     }
     return all;
 }
@@ -318,12 +319,17 @@ Option retryOption(RolloutOptions &options, const std::string &needs)
     return {.synopsis = "--retry",
             .target = &options.retries,
             .help = "Also rolls out a file that is stored already, if\ninstances have refused it",
-            .needs = needs};
+            .needs = needs,
+            .isOfRollout = true};
 }
 
 Option noWaitOption(RolloutOptions &options, const std::string &needs)
 {
-    return {"--no-wait", &options.returnsAtOnce, "Does not wait for approvals or the end of the rollout", {}, needs};
+    return {.synopsis = "--no-wait",
+            .target = &options.returnsAtOnce,
+            .help = "Does not wait for approvals or the end of the rollout",
+            .needs = needs,
+            .isOfRollout = true};
 }
 
 std::vector<Option> changeOptions(CommonOptions &common, ChangeOptions &options, bool hasShowSecrets)
@@ -406,10 +412,7 @@ std::optional<Error> normalizeResourcePath(const std::string &command, std::stri
 {
     if (path.find_first_of("?#") != std::string::npos)
         return Error{command + " needs a path without parameters, such as /app/shop."};
-    if (path.size() > 1 && path.ends_with('/'))
-        path.pop_back();
-    if (matchesPath(path, {"/app/*/config"}))
-        path.erase(path.rfind('/'));
+    path = resourceOfPath(path);
     return std::nullopt;
 }
 

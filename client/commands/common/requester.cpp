@@ -5,6 +5,7 @@
 #include "base/apipath.h"
 #include "base/document.h"
 #include "base/output.h"
+#include "commands/common/clusterpaths.h"
 #include "config/text/encoding.h"
 #include "net/copies.h"
 #include "net/refusal.h"
@@ -32,6 +33,7 @@ std::size_t characterBegin(std::string_view text, std::size_t offset)
 std::optional<std::string> Requester::send(HttpRequest request, bool accepts404)
 {
     const std::string method = request.method;
+    const std::string path = request.url;
     HttpResponse response = sendAndWait(m_loop, m_common.nodes, std::move(request));
     m_status = response.status;
     m_isRepeated = response.isRepeated;
@@ -50,7 +52,22 @@ std::optional<std::string> Requester::send(HttpRequest request, bool accepts404)
     }
     if (m_common.printsJson && response.status != 0)
         printBody(response.body);
-    logRefusal(response, response.isFinal ? "Do not use the output; repeat the command." : "");
+    logRefusal(response,
+               response.isFinal ? "Do not use the output; repeat the command."
+                                : adviceForPath(m_common.nodes, path, response));
+    return std::nullopt;
+}
+
+std::optional<ConfigValue> Requester::readDocument(const std::string &path, bool accepts404)
+{
+    const std::optional<std::string> text = send(comparisonRequest(path), accepts404);
+    if (!text)
+        return std::nullopt;
+    if (m_status == 404)
+        return ConfigValue();
+    if (ConfigValue document = parseResponse(*text); document.type != ConfigValue::Type::Null)
+        return document;
+    m_exitCode = ExitCode(logUnexpectedResponse("is not JSON"));
     return std::nullopt;
 }
 
@@ -87,6 +104,8 @@ int Requester::printResponse(const std::string &path, std::size_t maxHeld, bool 
     isIndentedObject |= !hasPrinted && rest->starts_with("{\n  \"");
     if (isIndentedObject && !isConfigPath(path) && !rest->ends_with(objectEnd))
         return logError("The response was interrupted. Do not use the output; repeat the command.", NoNode);
+    if (m_common.printsJson && matchesPath(path, {"/app/*/config"}) && !parseStrictJson(*rest))
+        log("--json does not convert a file. For its values as JSON, use: nesoi get " + resourceOfPath(path) + " .");
     const ConfigValue json = indents && !hasPrinted ? parseResponse(*rest) : ConfigValue();
     printBody(json.type == ConfigValue::Type::Object ? printIndented(json) : *rest);
     return Success;

@@ -28,6 +28,8 @@ public:
     /// Returns the body of the response, or prints why there is none. accepts404: that status is a success, too.
     std::optional<std::string> send(HttpRequest request, bool accepts404 = false);
     std::optional<std::string> read(const std::string &path) { return send(commandRequest("GET", path)); }
+    /// Returns the current version of a resource, or a JSON null if it does not exist and that is accepted.
+    std::optional<ConfigValue> readDocument(const std::string &path, bool accepts404 = false);
     /// Like send(), and asks for --copies.
     std::optional<std::string> write(const std::string &method, const std::string &path, std::string body = {});
 

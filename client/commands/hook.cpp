@@ -1,0 +1,325 @@
+// SPDX-FileCopyrightText: 2026 The Nesoi authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "base/apipath.h"
+#include "base/differences.h"
+#include "base/output.h"
+#include "base/progress.h"
+#include "commands/common/options.h"
+#include "commands/common/requester.h"
+#include "config/text/encoding.h"
+#include "net/copies.h"
+#include "net/refusal.h"
+
+#include <memory>
+#include <utility>
+
+namespace nesoi
+{
+
+namespace
+{
+
+struct HookOptions {
+    std::string owner; ///< The path of an application or a service. For `hook list`, also /, /app or /srv.
+    std::string name;
+    std::string url;
+    std::string secretFile;
+    bool reportsHeartbeats = false;
+
+    [[nodiscard]] std::string path() const { return owner + "/web-hooks/" + name; }
+};
+
+Option hookOwnerArgument(HookOptions &options)
+{
+    return pathArgument(options.owner, "An application or a service, such as /app/shop", {"/app/*", "/srv/*"});
+}
+
+/// Returns the arguments that name an existing web-hook.
+std::vector<Option> existingHookArguments(HookOptions &options)
+{
+    return {hookOwnerArgument(options), {"[NAME]", &options.name, "The web-hook, unless PATH is its whole path"}};
+}
+
+/// Also accepts the paths of the REST API: /app/shop/web-hooks and /app/shop/web-hooks/NAME.
+std::optional<Error> normalizeHookOwner(HookOptions &options)
+{
+    std::string &path = options.owner;
+    if (std::optional<Error> problem = normalizeResourcePath("hook", path))
+        return problem;
+    if (matchesPath(path, {"/*/*/web-hooks/*"}) && options.name.empty()) {
+        options.name = path.substr(path.rfind('/') + 1);
+        path.erase(path.rfind('/'));
+    }
+    if (matchesPath(path, {"/*/*/web-hooks"}))
+        path.erase(path.rfind('/'));
+    if (!matchesPath(path, {"/app/*", "/srv/*"}))
+        return wrongValue("A web-hook belongs to an application or a service, such as /app/shop or /srv/shop", path);
+    return std::nullopt;
+}
+
+std::optional<Error> checkHookPath(HookOptions &options)
+{
+    if (std::optional<Error> problem = normalizeHookOwner(options))
+        return problem;
+    if (!isName(options.name)) // It is not quoted, because it may be the URL of a chat.
+        return Error{
+            "The web-hook needs a NAME such as team, after the path. To see those that exist: nesoi hook list"};
+    return std::nullopt;
+}
+
+/// Reads a secret or a URL, without what editors and shells add to it.
+Result<std::string, Error> readHookLine(const std::string &file)
+{
+    constexpr std::size_t maxBytes = 16384;
+    constexpr std::string_view whiteSpace = " \t\r\n";
+    const Result<std::string, Error> bytes = readFile(file, maxBytes);
+    if (!bytes)
+        return bytes.error();
+    std::string line = normalizeUnicode(*bytes);
+    line.erase(line.find_last_not_of(whiteSpace) + 1).erase(0, line.find_first_not_of(whiteSpace));
+    if (line.empty() || hasControlCharacter(line))
+        return Error{(file == "-" ? "The standard input" : file) + " must have exactly one line of text."};
+    return line;
+}
+
+std::optional<Error> checkHookAdd(const CommonOptions &common, HookOptions &options)
+{
+    if (options.url == "-" && options.secretFile == "-")
+        return Error{"Only one of URL and --secret-file can come from the standard input."};
+    std::optional<Error> problem = checkHookPath(options);
+    if (!problem)
+        problem = checkInput(common, options.url, "URL");
+    return problem ? problem : checkInput(common, options.secretFile, "--secret-file");
+}
+
+int addHook(CommonOptions &common, const HookOptions &options)
+{
+    const Result<std::string, Error> url = options.url == "-" ? readHookLine("-") : options.url;
+    if (!url)
+        return logError(url.error().text, WrongUsage);
+    JsonMembers hook{{"name", jsonString(options.name)}, {"endpoint", jsonString(*url)}};
+    if (!options.secretFile.empty()) {
+        const Result<std::string, Error> secret = readHookLine(options.secretFile);
+        if (!secret)
+            return logError(secret.error().text, WrongUsage);
+        hook["secret"] = jsonString(*secret);
+    }
+    if (options.reportsHeartbeats)
+        hook["refreshes"] = jsonBoolean(true);
+
+    HttpRequest request
+        = commandRequest("PUT", withCopies(options.path(), common.nodes), printCompact(jsonObject(hook)));
+    request.fields = {"If-None-Match: *"};
+    const HttpResponse response = sendAndWait(common.nodes, std::move(request));
+    const std::string arguments = options.owner + ' ' + options.name;
+    if (response.status == 412 && !common.printsJson)
+        return logError(options.path() + " exists already. To replace it, first run: nesoi hook delete " + arguments);
+    if (response.status / 100 != 2)
+        return reportRefusal(response, common.printsJson);
+    printBody(common.printsJson ? response.body : "created " + options.path() + '\n');
+    logWarnings(response.warnings);
+    if (sendAndWait(common.nodes, commandRequest("GET", options.owner)).status == 404)
+        log("Note: " + options.owner + " does not exist yet. The web-hook is notified when it is created.");
+    return confirmCopies(response, common.nodes) ? Success : Failure;
+}
+
+/// Returns why an attempt has failed, and what the receiver has said.
+std::string describeFailedDelivery(const ConfigValue &attempt)
+{
+    std::string said = maskSecretsInText(attempt.at("response").text);
+    said.erase(said.find_last_not_of(" \r\n") + 1);
+    return attempt.at("reason").text + (said.empty() ? "" : " Its response: " + shownPart(said));
+}
+
+int runHookTest(CommonOptions &common, const HookOptions &options)
+{
+    Requester requester(common);
+    const std::optional<std::string> text = requester.send(commandRequest("POST", options.path() + "/test"));
+    if (!text)
+        return requester.exitCode();
+    const ConfigValue attempt = parseResponse(*text);
+    if (common.printsJson)
+        printBody(*text);
+    if (attempt.at("outcome").text != "received")
+        return logError("The test has failed. " + describeFailedDelivery(attempt));
+    if (!common.printsJson)
+        printLines({"The receiver accepted the test with status " + attempt.at("status").text + '.'});
+    return Success;
+}
+
+std::string stateOfHook(const ConfigValue &hook)
+{
+    const std::string &status = hook.at("last_status").text;
+    if (flagMember(hook, "failing"))
+        return "failing";
+    if (countMember(hook, "failures") > 0 || status == "storage")
+        return "retrying";
+    if (status.empty()) // The leader has not notified it yet, or has not responded.
+        return "unknown";
+    return status.starts_with('2') ? "ok" : "unconfirmed"; // A chat gets no message twice.
+}
+
+/// Returns why the last notification has not arrived. Only the list of deliveries has the details.
+std::string explainHookFailure(Requester &requester, Nodes &nodes, const ConfigValue &hook)
+{
+    const std::string &status = hook.at("last_status").text;
+    if (status == "storage")
+        return "The leader's disk refuses writes. See: nesoi status";
+    const HttpResponse list = sendAndWait(requester.loop(), nodes, commandRequest("GET", hook.key + "/deliveries"));
+    for (const ConfigValue &attempt : parseResponse(list.body).children) {
+        if (!flagMember(attempt, "test") && attempt.find("reason") != nullptr)
+            return describeFailedDelivery(attempt);
+    }
+    return "The last attempt ended with: " + status;
+}
+
+/// Returns the web-hooks whose paths have this beginning, or logs why it cannot.
+std::optional<ConfigValue> readHooksBelow(Requester &requester, const std::string &prefix)
+{
+    constexpr std::size_t pageSize = 1000;
+    ConfigValue hooks{ConfigValue::Type::Object};
+    const std::string target = "/web-hooks?limit=" + std::to_string(pageSize) + "&prefix=" + percentEncoded(prefix);
+    std::string position;
+    while (const std::optional<ConfigValue> page = requester.readDocument(target + position)) {
+        hooks.children.insert(hooks.children.end(), page->children.begin(), page->children.end());
+        if (page->children.size() < pageSize)
+            return hooks;
+        position = "&after=" + percentEncoded(page->children.back().key);
+    }
+    return std::nullopt;
+}
+
+int listHooks(CommonOptions &common, const HookOptions &options)
+{
+    Requester requester(common);
+    const bool isAll = options.owner == "/";
+    std::optional<ConfigValue> hooks = readHooksBelow(requester, isAll ? "/" : options.owner + '/');
+    // That list leaves out what the token may not read. The one of the owner tells a refusal from an empty list.
+    const bool mayBeHidden = hooks && hooks->children.empty() && matchesPath(options.owner, {"/*/*"});
+    if (!hooks || (mayBeHidden && !requester.read(options.owner + "/web-hooks")))
+        return requester.exitCode();
+    if (!options.name.empty())
+        std::erase_if(hooks->children, [&](const ConfigValue &hook) { return hook.key != options.path(); });
+    std::vector<std::vector<std::string>> rows{{"PATH", "NAME", "URL", "STATE", "LAST ATTEMPT (UTC)", "REASON"}};
+    Progress progress;
+    for (ConfigValue &hook : hooks->children) {
+        progress.show("web-hook " + std::to_string(rows.size()) + " of " + std::to_string(hooks->children.size()));
+        const std::string state = stateOfHook(hook);
+        const bool hasFailed = state != "ok" && state != "unknown";
+        const std::string reason = hasFailed ? explainHookFailure(requester, common.nodes, hook) : "";
+        const std::string &last = hook.at("last_delivery").text;
+        rows.push_back({hook.key.substr(0, hook.key.rfind("/web-hooks/")), hook.at("name").text,
+                        maskSecretsInText(hook.at("endpoint").text), state, last.empty() ? "-" : shortTime(last),
+                        reason});
+        if (hasFailed)
+            hook.set("last_failure", jsonString(reason));
+    }
+    progress.clear();
+    if (common.printsJson)
+        printBody(printIndented(*hooks));
+    else if (rows.size() > 1)
+        printTable(rows);
+    else
+        log("Found no web-hook" + (isAll ? "" : " of " + options.owner)
+            + " that you can read. To add one: nesoi hook add PATH NAME URL");
+    return Success;
+}
+
+} // namespace
+
+Command makeHookCommand(CommonOptions & /*common*/)
+{
+    Command command;
+    command.name = "hook";
+    command.synonyms = {"hooks", "notify", "web-hook", "web-hooks", "webhook", "webhooks"};
+    command.summary = "Manages web-hooks, which tell your server or chat of changes";
+    command.examples = {
+        {"Notify a server of each change", "nesoi hook add /app/shop mine http://10.0.0.7:4322/nesoi"},
+        {"See whether notifications arrive", "nesoi hook list"},
+    };
+    return command;
+}
+
+Command makeHookAddCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<HookOptions>();
+    Command command;
+    command.name = "hook add";
+    command.summary = "Registers a web-hook";
+    command.options = {
+        hookOwnerArgument(*options),
+        {"NAME", &options->name, "A name for the web-hook"},
+        {"URL", &options->url,
+         "The receiver, or - for the standard input. For a chat,\nbegin with slack+, mattermost+ or discord+"},
+        {.synopsis = "--secret-file FILE",
+         .target = &options->secretFile,
+         .help = "Signs notifications with the secret in this file",
+         .completion = {Completion::Kind::Files},
+         .refusesEmptyValue = true},
+        {"--refreshes", &options->reportsHeartbeats, "Also notifies it of the heartbeats of hosts"},
+        reasonOption(common),
+        copiesOption(common),
+    };
+    command.examples = {
+        {"Notify a server of each change", "nesoi hook add /app/shop mine http://10.0.0.7:4322/nesoi"},
+        {"Tell a chat when hosts come and go", "echo \"slack+$SLACK_URL\" | nesoi hook add /srv/shop team -"},
+    };
+    command.unexpectedWordsMessage = "Use: nesoi hook add PATH NAME URL. `nesoi hook add --help` lists the options.";
+    command.check = [options, &common] { return checkHookAdd(common, *options); };
+    command.run = [options, &common] { return addHook(common, *options); };
+    return command;
+}
+
+Command makeHookListCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<HookOptions>();
+    options->owner = "/";
+    Command command;
+    command.name = "hook list";
+    command.summary = "Shows the web-hooks, and why one fails";
+    command.options = {hookOwnerArgument(*options)};
+    command.options.front().synopsis = "[PATH]";
+    command.options.front().help = "An application or a service. Default: all";
+    command.examples = {{"Show the web-hooks of an application", "nesoi hook list /app/shop"}};
+    command.check = [options]() -> std::optional<Error> {
+        if (options->owner != "/" && !matchesPath(options->owner, {"/app", "/srv"}))
+            return normalizeHookOwner(*options);
+        return normalizeResourcePath("hook", options->owner);
+    };
+    command.run = [options, &common] { return listHooks(common, *options); };
+    return command;
+}
+
+Command makeHookTestCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<HookOptions>();
+    Command command;
+    command.name = "hook test";
+    command.summary = "Sends a test notification, and shows the result";
+    command.options = existingHookArguments(*options);
+    command.examples = {{"Check a receiver", "nesoi hook test /app/shop mine"}};
+    command.check = [options] { return checkHookPath(*options); };
+    command.run = [options, &common] { return runHookTest(common, *options); };
+    return command;
+}
+
+Command makeHookDeleteCommand(CommonOptions &common)
+{
+    const auto options = std::make_shared<HookOptions>();
+    Command command;
+    command.name = "hook delete";
+    command.summary = "Deletes a web-hook";
+    command.options = joinOptions({existingHookArguments(*options), {reasonOption(common), copiesOption(common)}});
+    command.examples = {{"Stop the notifications", "nesoi hook delete /app/shop mine"}};
+    command.check = [options] { return checkHookPath(*options); };
+    command.run = [options, &common] {
+        Requester requester(common);
+        if (requester.write("DELETE", options->path()) && !common.printsJson)
+            printLines({"deleted " + options->path()});
+        return requester.exitCode();
+    };
+    return command;
+}
+
+} // namespace nesoi
