@@ -409,7 +409,9 @@ file, such as data-file. The command line overrides the environment, which
 overrides the file. A SIZE is a number of bytes, or of K, M or G of them.
 
 Examples:
-  $ nesoid --address 127.0.0.1 --port 6553 --data-file nesoi.db
+  $ nesoid --address 127.0.0.1 --port 6553 --data-file a.db
+  $ nesoid --address 127.0.0.1 --port 6554 --data-file b.db \
+        --seed 127.0.0.1:6553
   $ curl -X PUT http://127.0.0.1:6553/app/dm -d '{"name": "dm", "config": {}}'
 )"_s;
 }

@@ -445,14 +445,18 @@ const std::vector<Setting> &settings()
     using Level = LogLevel;
     using enum Setting::Occurrence;
     static const std::vector<Setting> table{
-        {"Required"_L1, "address"_L1, "IP"_L1,
+        {"A first cluster"_L1, "address"_L1, "IP"_L1,
          u"Listen on this address (0.0.0.0 for all IPv4 addresses of this host, :: for all IPv6 ones)."_s,
          listeningAddress(), Required},
-        {"Required"_L1, "port"_L1, "PORT"_L1,
+        {"A first cluster"_L1, "port"_L1, "PORT"_L1,
          u"Listen on this port, usually 6553. With 0 the system chooses a free one, which is logged."_s,
          number(0, 65535, of(&Options::port)), Required},
-        {"Required"_L1, "data-file"_L1, "FILE"_L1,
+        {"A first cluster"_L1, "data-file"_L1, "FILE"_L1,
          u"Store all data in this file. It is created if it does not exist."_s, filePath(&Options::dataFile), Required},
+        {"A first cluster"_L1, "seed"_L1, "HOST:PORT"_L1,
+         u"A node through which this one finds the cluster. May be given several times. Most clusters need nothing"
+         " but this."_s,
+         seedAddress(), Repeatable},
 
         {"Setup"_L1, "init"_L1, "ADDRESS,..."_L1,
          u"Set up the first node of a production cluster with these nodes: keys, certificate and settings. Writes "
@@ -469,10 +473,6 @@ const std::vector<Setting> &settings()
          u"With --init or --join, issue a certificate for 27 months instead of ten years, as macOS and iOS require."_s,
          plainSwitch(&Options::hasShortCertificate), Optional, Scope::CommandLine},
 
-        {"Cluster"_L1, "seed"_L1, "HOST:PORT"_L1,
-         u"A node through which this one finds the cluster. May be given several times. Most clusters need nothing"
-         " but this."_s,
-         seedAddress(), Repeatable},
         {"Cluster"_L1, "begin-alone"_L1, "WHEN"_L1,
          u"Whether a node without the cluster's data may bootstrap a cluster if it finds no other node with data: "
          "never, if-empty, or always (even with only a part of the data)."_s,

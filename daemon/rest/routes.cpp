@@ -211,6 +211,8 @@ std::optional<ResourcePath> resourceIn(QByteArrayView path)
 /// Returns why a path stands for nothing: 400 if it is that of a resource or a file with an invalid name, else 404.
 Problem whyUnknown(const QByteArray &path)
 {
+    if (path.startsWith("/health") || path == "/live" || path == "/ping" || path == "/ready")
+        return unknownPath("to check a node, use /readyz or /livez.");
     const QByteArrayView file(path.endsWith('/') ? "/config/" : "/config");
     if (path.endsWith(file)) {
         const auto owner = ResourcePath::parse(path.chopped(file.size() - 1));

@@ -4,6 +4,7 @@
 #include "status/statusentry.h"
 
 #include "config/instances/instancestate.h"
+#include "config/text/versionname.h"
 #include "config/values/jsonsyntax.h"
 #include "resource/canonicaljson.h"
 #include "resource/resourcepath.h"
@@ -206,7 +207,7 @@ void leadToWorkingVersion(StatusWording &wording, const QJsonObject &details)
 {
     if (wording.type == StatusType::VersionRefused) {
         wording.nextStep = "See nesoi instances {path} --diff. Return to the version that works with nesoi undo {path} "
-                           "'{working_version}'{rollout}, or try again with nesoi rollout {path} FILE --retry.";
+                           "{working_name}{rollout}, or try again with nesoi rollout {path} FILE --retry.";
         return;
     }
     wording.summary = wording.type == StatusType::ServiceGone
@@ -214,9 +215,9 @@ void leadToWorkingVersion(StatusWording &wording, const QJsonObject &details)
         : "{healthy} of {instances} healthy: {detail}. Just before, {application} was changed.";
     wording.nextStep = details[u"state"] == "crashed"_L1
         ? "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
-          "'{working_version}'{emergency}, and start the instances again."
+          "{working_name}{emergency}, and start the instances again."
         : "See nesoi history {application} --diff. If that change is the cause, run nesoi undo {application} "
-          "'{working_version}'{emergency}.";
+          "{working_name}{emergency}.";
 }
 
 /// Returns the row of an entry, with other sentences if its details call for them.
@@ -284,6 +285,8 @@ QString fillSentence(const char *sentence, const StatusEntry &entry)
     QJsonObject values = entry.details;
     values[u"path"] = QString::fromLatin1(entry.path);
     values[u"name"] = QString::fromLatin1(entry.path).section(u'/', -1);
+    if (const auto working = parseMoment(entry.details[u"working_version"].toString().toLatin1()))
+        values[u"working_name"] = QString::fromStdString(shortVersionName(*working));
     if (entry.details.contains(u"policy")) {
         values[u"emergency"] = u" --emergency --reason TEXT"_s;
         values[u"rollout"] = u" --rollout"_s;

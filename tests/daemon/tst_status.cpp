@@ -92,6 +92,8 @@ void TestStatus::theRootTellsWhatThereIs()
     QCOMPARE(root.status, 200);
     QCOMPARE(root.field("Content-Type"), QByteArray("application/json"));
     QCOMPARE(jsonOf(root)["name"_L1].toString(), u"nesoi"_s);
+    QVERIFY(!root.body.contains("nesoi-admin"));
+    QVERIFY(m_client->get("/", "Accept: text/html\r\n").body.contains("nesoi-admin"));
     const QJsonArray resources = jsonOf(root)["resources"_L1].toArray();
     QVERIFY(resources.size() >= 6);
     for (const QJsonValue &resource : resources) { // GET /events would not end.

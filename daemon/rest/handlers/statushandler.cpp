@@ -27,6 +27,10 @@ std::optional<Response> getIndex(const ApiCall &call)
             resources.append(path);
     }
     QJsonObject index{{u"name"_s, u"nesoi"_s}, {u"version"_s, u"" NESOI_VERSION ""_s}, {u"resources"_s, resources}};
+    if (call.request.field("Accept").value_or(QByteArray()).contains("text/html"))
+        index[u"help"_s] = u"This is the REST API, which /openapi.json describes. Nesoi has no web interface: use the "
+                           "desktop console nesoi-admin, or the client nesoi. The manual begins at docs/README.md, in "
+                           "the source or below /usr/share/doc/nesoid."_s;
     if (call.access) {
         const Token &token = *call.access;
         QJsonObject shown{{u"allow"_s, QJsonDocument::fromJson(token.rules.print()).object()},

@@ -3,6 +3,7 @@
 
 #include "rest/writes/httpwrite.h"
 
+#include "config/text/versionname.h"
 #include "gossip/gossipservice.h"
 #include "gossip/level.h"
 #include "resource/application.h"
@@ -54,7 +55,8 @@ std::optional<ApiWarning> warnOfRefusedBase(const NodeContext &node, const Docum
     if (counts->workingVersion == 0)
         text += "To find the version that works: nesoi history " + application.path.text();
     else
-        text += "To return to the version that works: nesoi undo " + application.path.text() + " '" + working + '\''
+        text += "To return to the version that works: nesoi undo " + application.path.text() + ' '
+            + QByteArray::fromStdString(shortVersionName(counts->workingVersion))
             + (node.store.policyOf(application.path) ? " --rollout" : "");
     const ApiWarning warning = warningOf("refused-base", text)
                                    .with("count", jsonNumber(counts->refused))
@@ -130,7 +132,7 @@ ApiWarnings takeWriteWarnings(const ApiCall &call, Document &document, QByteArra
     if (hasMalformedReference(document.text) && hasSecrets(call.node))
         warnings.push_back(warningOf("text-reference",
                                      "A program will get the text nesoi-secret( as it is. A reference must stand in a "
-                                     "value, as nesoi-secret(NAME) without quotes, blanks or slashes. Its encoding can "
+                                     "value, as nesoi-secret(NAME) without quotes, blanks or slashes. Its filter can "
                                      "be url, json, xml or base64-decode."));
     if (const auto skipped = warnOfSkippedRules(schema, document.text))
         warnings.push_back(ApiWarning::of("skipped-rules", *skipped));

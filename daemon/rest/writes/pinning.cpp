@@ -27,7 +27,7 @@ std::optional<Problem> checkLevelOfMarks(const NodeContext &node, const Document
     constexpr int encodingLevel = 3;
     if (std::ranges::includes(secretMarksIn(base ? base->body() : QByteArrayView()), secretMarksIn(application.text)))
         return std::nullopt;
-    return checkLevel(node.gossip.view()->members, encodingLevel, "A reference with an encoding");
+    return checkLevel(node.gossip.view()->members, encodingLevel, "A reference with a filter");
 }
 
 Result<Document, Problem> pinApplication(const NodeContext &node, Document application, const RecordPointer &base,
@@ -88,8 +88,8 @@ Result<PinChoice, Problem> parsePinChoice(const QByteArrayList &values)
             || !choice.given.emplace(asStd(parts[0]), isText ? "" : id).second)
             return Problem{400, "bad-pin",
                            "?pin must be the name of a secret and one of its versions, such as db:5f0c2a9e41d7b386, "
-                           "with each name only once. A write also takes NAME:none, NAME|ENCODING:resolved, "
-                           "NAME|ENCODING:none and latest."};
+                           "with each name only once. A write also takes NAME:none, NAME|FILTER:resolved, "
+                           "NAME|FILTER:none and latest."};
     }
     return choice;
 }

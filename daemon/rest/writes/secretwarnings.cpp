@@ -79,7 +79,7 @@ ApiWarnings warnOfPinnedSecrets(const NodeContext &node, const TokenPointer &acc
         = [&marks](const std::string &key) { return !encodingOfKey(key).empty() && !marks.contains(key); };
     if (!isCheck && std::ranges::any_of(referenceKeysOf(document), isText))
         warnings.push_back(warningOf("text-reference",
-                                     "A reference with an encoding stays ordinary text, which a program will get as it "
+                                     "A reference with a filter stays ordinary text, which a program will get as it "
                                      "is. To resolve it, store its secret, and use nesoi apply or ?pin=latest."));
     return warnings;
 }

@@ -11,6 +11,7 @@ from support.needs import needs
 from support.patience import eventually
 from support.policies import POLICY, PolicyTest
 from support.rollouts import NEW, ROLLOUT
+from support.versions import short_name
 
 BUDGET = "policy set keep --covers /srv/shop --restart-budget 25%"
 LAST = "No other instance serves besides "
@@ -102,7 +103,7 @@ class RestartBudgets(PolicyTest):
 
     def test_a_hold_outlasts_its_canaries_and_the_advice_works(self):
         self.hold_back()
-        undo = f"undo /app/shop '{self.base}'"
+        undo = f"undo /app/shop {short_name(self.base)}"
         self.assertIn(undo, self.entries()[0]["next_step"])
         self.run_line(f"rollout /app/shop {self.write_file()} --retry --no-wait")
         self.await_record(ROLLOUT, state="running", restart_budgets={"/srv/shop": "25%"})

@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from support.clocks import clock_ahead
 from support.needs import needs
 from support.patience import eventually
+from support.versions import short_name
 
 from .statussetup import StatusTest, by_type
 
@@ -178,7 +179,7 @@ class Blame(InstanceTest):
         self.assertEqual(self.blamed("service-unhealthy"), (bad, good))
         self.report("mail/m2", "crashed", using={"/app/mail": self.change(3)})
         self.assertEqual(self.blamed("service-unhealthy"), (bad, good))
-        self.assertIn(f"nesoi undo /app/mail '{good}'", self.run_status(0, "/app/mail").stdout)
+        self.assertIn(f"nesoi undo /app/mail {short_name(good)}", self.run_status(0, "/app/mail").stdout)
 
         good = self.change(4)
         self.serve("mail/m3", using={"/app/mail": good})
