@@ -7920,6 +7920,11 @@ nesoid --cluster-key-file FILE --admin-token</translation>
         <source>urgent rollout</source>
         <translation>despliegue urgente</translation>
     </message>
+    <message>
+        <source>Version</source>
+        <extracomment>Title of a column: the short name of a version of a resource, such as 3f9c2ab.</extracomment>
+        <translation>Versión</translation>
+    </message>
 </context>
 <context>
     <name>nesoi::WelcomePage</name>

@@ -3,6 +3,8 @@
 
 #include "models/agetext.h"
 
+#include "config/text/versionname.h"
+
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QLocale>
@@ -62,6 +64,11 @@ QString shortTimeText(qint64 time)
 QString timeText(qint64 time)
 {
     return time <= 0 ? QString() : QLocale().toString(dateTime(time), QLocale::LongFormat);
+}
+
+QString versionNameText(qint64 time)
+{
+    return time == 0 ? QString() : QString::fromStdString(shortVersionName(time));
 }
 
 QString durationText(double seconds)

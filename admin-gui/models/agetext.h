@@ -20,6 +20,9 @@ namespace nesoi
 [[nodiscard]] QString timeText(qint64 time);
 [[nodiscard]] QString shortTimeText(qint64 time); ///< For a column of a list.
 
+/// Returns the short name of the version with this timestamp, as `nesoi` shows it. Returns an empty text for 0.
+[[nodiscard]] QString versionNameText(qint64 time);
+
 /// Returns the text for a `ttl`, such as "2.5 s", "3 min" or "2 h".
 [[nodiscard]] QString durationText(double seconds);
 

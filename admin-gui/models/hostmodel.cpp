@@ -33,15 +33,16 @@ QStringList endpointTexts(const QByteArray &endpoints)
 
 QString usedVersionsToolTip(const QList<ApplicationUse> &uses)
 {
+    const auto origin = [](qint64 version) { return u"%1 (%2)"_s.arg(timeText(version), versionNameText(version)); };
     QStringList lines;
     for (const ApplicationUse &use : uses) {
         const QString name = QString::fromLatin1(use.application);
         if (use.version != 0)
             //: About a host. %1: name of an application; %2: date and time.
-            lines << HostModel::tr("It uses the version of %1 from %2.").arg(name, timeText(use.version));
+            lines << HostModel::tr("It uses the version of %1 from %2.").arg(name, origin(use.version));
         if (use.refusedVersion != 0)
             //: About a host. %1: name of an application; %2: date and time.
-            lines << HostModel::tr("It has refused the version of %1 from %2.").arg(name, timeText(use.refusedVersion))
+            lines << HostModel::tr("It has refused the version of %1 from %2.").arg(name, origin(use.refusedVersion))
                   << instanceFailureText(use.refusal);
     }
     return lines.join(u'\n');

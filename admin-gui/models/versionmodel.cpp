@@ -131,6 +131,8 @@ VersionModel::VersionModel(QObject *parent)
     addColumn({QT_TR_NOOP("Changed keys"), versionKeysText});
     //: Title of a column: why a change was made.
     addColumn({QT_TR_NOOP("Reason"), &ShownVersion::reason});
+    //: Title of a column: the short name of a version of a resource, such as 3f9c2ab.
+    addColumn({QT_TR_NOOP("Version"), [](const ShownVersion &row) { return versionNameText(row.updatedAt); }});
     setRole(PathRole, [](const ShownVersion &row) { return row.path.text(); });
 }
 
@@ -199,7 +201,7 @@ bool VersionModel::matches(int row, QByteArrayView folded) const
 {
     const ShownVersion &version = m_rows.at(row);
     return containsFolded(version.path.text(), folded) || containsFolded(version.by.toUtf8(), folded)
-        || version.reason.toLower().toUtf8().contains(folded)
+        || version.reason.toLower().toUtf8().contains(folded) || versionNameText(version.updatedAt).toLatin1() == folded
         || version.keys.join(u' ').toLower().toUtf8().contains(folded);
 }
 

@@ -72,7 +72,7 @@ public:
     /// If more versions than these are new at once, all older ones are removed instead of reading what is between.
     static constexpr int maxNewRows = 10'000;
 
-    enum Column : quint8 { Time, Resource, What, By, Keys, Reason, ColumnCount };
+    enum Column : quint8 { Time, Resource, What, By, Keys, Reason, Version, ColumnCount };
 
     explicit VersionModel(QObject *parent = nullptr);
 
@@ -86,7 +86,7 @@ public:
     /// Returns the ETag of the newest version of this resource; empty if there is none.
     [[nodiscard]] QByteArray newestOf(const ResourcePath &path) const;
 
-    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override; ///< By path, author, key and reason.
+    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override; ///< By all texts but the time.
     /// Returns why a rollout has failed or was rejected; otherwise an empty text.
     [[nodiscard]] static QString causeText(const ShownVersion &version);
 

@@ -5,6 +5,7 @@
 
 #include "app/console.h"
 #include "applicationfiles.h"
+#include "config/text/versionname.h"
 #include "consolefixture.h"
 #include "editing/places.h"
 #include "editor/diffview.h"
@@ -473,6 +474,11 @@ void ChangesPageTest::aKeyIsFoundByAuthorAndTime()
     fixture.reopen();
     fixture.type(u"filter"_s, u"ttl"_s);
     QVERIFY(fixture.waitForRows(3));
+    const QString name = QString::fromStdString(shortVersionName(fixture.page->versions().version(1).updatedAt));
+    QCOMPARE(fixture.cell(1, VersionModel::Version), name);
+    fixture.type(u"filter"_s, name);
+    QVERIFY(fixture.waitForRows(1));
+    fixture.type(u"filter"_s, u"ttl"_s);
     fixture.type(u"key"_s, u"vat"_s);
     QVERIFY(fixture.waitForRows(2));
     QCOMPARE(fixture.cell(0, VersionModel::Keys), u"billing.vat, ttl"_s);

@@ -114,7 +114,7 @@ void takePictureOfDialog(const QString &name)
 
 } // namespace
 
-/// Does the tasks of docs/guides/console.md and console-editing.md with the whole console and real nodes.
+/// Does the tasks of docs/guides/console.md with the whole console and real nodes.
 class TasksTest : public QObject
 {
     Q_OBJECT

@@ -192,11 +192,12 @@ QString InstanceModel::stateText(const InstanceRow &row)
 QString InstanceModel::versionText(const ApplicationUse &use) const
 {
     const qint64 stored = storedVersion();
+    QString name = versionNameText(use.version);
     if (use.version == 0 || stored == 0)
-        return use.version == 0 ? QString() : shortTimeText(use.version);
+        return name;
     if (use.version < stored)
-        return u"%1 (%2)"_s.arg(HostModel::tr("old"), shortTimeText(use.version));
-    return use.version == stored ? HostModel::tr("current") : HostModel::tr("trying");
+        return u"%1 (%2)"_s.arg(HostModel::tr("old"), name);
+    return u"%1 (%2)"_s.arg(use.version == stored ? HostModel::tr("current") : HostModel::tr("trying"), name);
 }
 
 QString InstanceModel::patchesText(const InstanceRow &row) const
