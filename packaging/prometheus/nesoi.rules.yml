@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 
 # Alerts for the nodes of Nesoi. Scrape each cluster in a job whose name begins with "nesoid". If several clusters share
-# a job, give their targets the label "cluster". docs/reference/metrics.md has an example.
+# a job, give their targets the label "cluster". docs/operating/production.md has an example.
 
 groups:
   - name: nesoi-cluster

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Changes to twelve instances under steady load. See docs/guides/rollouts.md#what-the-tests-show."""
+"""Changes to twelve instances under steady load. See docs/internals/rollouts.md#what-the-tests-show."""
 
 import os
 import re

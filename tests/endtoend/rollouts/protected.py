@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Nesoi authors
 # SPDX-License-Identifier: Apache-2.0
 
-"""Changes to a protected application, which Prometheus judges. See docs/guides/rollouts.md#what-the-tests-show."""
+"""Changes to a protected application, which Prometheus judges. See docs/internals/rollouts.md#what-the-tests-show."""
 
 from datetime import datetime
 
