@@ -63,7 +63,7 @@ install(CODE "
 " COMPONENT nesoid)
 
 nesoi_command(nesoi nesoi-client 1 "client of Nesoi, the configuration and service discovery server" --help-option=--help-all)
-nesoi_manual(nesoi-client reference/client.md reference/apply.md guides/run.md guides/files.md guides/apply.md)
+nesoi_manual(nesoi-client reference/client.md guides/run.md guides/files.md guides/apply.md)
 file(CREATE_LINK packaging/run ${CMAKE_CURRENT_BINARY_DIR}/examples SYMBOLIC)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/examples DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/nesoi-client
     COMPONENT nesoi-client)
