@@ -79,7 +79,8 @@ Result<std::string, Error> readHookLine(const std::string &file)
     std::string line = normalizeUnicode(*bytes);
     line.erase(line.find_last_not_of(whiteSpace) + 1).erase(0, line.find_first_not_of(whiteSpace));
     if (line.empty() || hasControlCharacter(line))
-        return Error{(file == "-" ? "The standard input" : file) + " must have exactly one line of text."};
+        return Error{(file == "-" ? "The standard input" : file)
+                     + " must have one line of text, without control characters."};
     return line;
 }
 

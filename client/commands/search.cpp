@@ -235,11 +235,13 @@ int runSearch(CommonOptions &common, const SearchOptions &options)
             return failure();
         const ConfigValue document = withoutAddedMembers(path, *stored);
         ResourceSearch search(options, path, hits);
-        if (namesApplication(path))
-            search.searchApplication(document,
-                                     ResourceChanges(common.nodes, path, options.showsSecrets).options().schemas);
-        else
+        if (namesApplication(path)) {
+            const ResourceChanges masks(common.nodes, path, options.showsSecrets, ResourceChanges::Schemas::Current,
+                                        &requester.loop());
+            search.searchApplication(document, masks.options().schemas);
+        } else {
             search.searchDocument(document);
+        }
     }
     progress.clear();
     if (common.printsJson)

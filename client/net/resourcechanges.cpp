@@ -50,10 +50,9 @@ void collectChangedKeys(const std::string &key, const ConfigValue *before, const
 }
 
 /// Adds the schemas of an application. Returns the response that has failed, if there is one.
-std::optional<HttpResponse> readSchemas(Nodes &nodes, const std::string &application, ResourceChanges::Schemas which,
-                                        std::vector<ConfigValue> &schemas)
+std::optional<HttpResponse> readSchemas(EventLoop &loop, Nodes &nodes, const std::string &application,
+                                        ResourceChanges::Schemas which, std::vector<ConfigValue> &schemas)
 {
-    EventLoop loop;
     std::optional<HttpResponse> failure;
     const auto get = [&](const std::string &rest) {
         if (failure)
@@ -77,14 +76,16 @@ std::optional<HttpResponse> readSchemas(Nodes &nodes, const std::string &applica
 
 } // namespace
 
-ResourceChanges::ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets, Schemas schemas)
+ResourceChanges::ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets, Schemas schemas, EventLoop *loop)
     : m_nodes(nodes)
     , m_path(std::move(path))
     , m_options{.showsSecrets = showsSecrets}
 {
     if (showsSecrets || !matchesPath(m_path, {"/app/*"}))
         return;
-    if (const std::optional<HttpResponse> failure = readSchemas(nodes, m_path, schemas, m_options.schemas)) {
+    std::optional<EventLoop> ownLoop;
+    if (const auto failure
+        = readSchemas(loop != nullptr ? *loop : ownLoop.emplace(), nodes, m_path, schemas, m_options.schemas)) {
         addSchema(parseResponse(unknownSchema));
         m_warning = "Warning: all values of " + m_path
             + " are masked, because its schema may mark secrets and cannot be read. To see them, use --show-secrets. "

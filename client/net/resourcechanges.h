@@ -21,8 +21,9 @@ public:
     /// Which schemas of an application mark its secrets. Earlier versions of the application need the earlier ones.
     enum class Schemas : std::uint8_t { Current, WithHistory };
 
-    /// Reads the schemas. If it cannot, it masks all values.
-    ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets, Schemas schemas = Schemas::Current);
+    /// Reads the schemas. If it cannot, it masks all values. loop: optional; its connections are used for that.
+    ResourceChanges(Nodes &nodes, std::string path, bool showsSecrets, Schemas schemas = Schemas::Current,
+                    EventLoop *loop = nullptr);
 
     void addSchema(ConfigValue schema) { m_options.schemas.push_back(std::move(schema)); }
 
