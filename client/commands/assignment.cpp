@@ -270,7 +270,8 @@ Result<Assignment, Error> Assignment::parse(const std::string &argument)
     if (!isUtf8(argument))
         return Error{"KEY=VALUE must be UTF-8."};
     const std::string key = argument.substr(0, argument.find('='));
-    const Error malformed{"Write KEY=VALUE, such as pool.max=30, not \"" + key + (key == argument ? "\"." : "=…\".")};
+    const Error malformed{"Write KEY=VALUE, such as pool.max=30, not \"" + key
+                          + (key == argument ? "\". To remove a key, write KEY=null." : "=…\".")};
     Assignment assignment;
     std::string_view rest = argument;
     do {

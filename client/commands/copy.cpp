@@ -33,7 +33,8 @@ std::optional<Error> checkCopy(CopyOptions &options)
         if (std::optional<Error> problem = normalizeResourcePath("copy", *path))
             return problem;
         if (!namesApplication(*path))
-            return wrongValue("copy needs two applications, such as /app/shop /app/store", *path);
+            return wrongValue(
+                "copy needs two applications such as /app/shop, with names of letters, digits and \"._-\"", *path);
     }
     return std::nullopt;
 }

@@ -9,7 +9,9 @@
 #include "commands/common/projectfile.h"
 #include "commands/common/requester.h"
 #include "config/advice/guessformat.h"
+#include "net/historypages.h"
 #include "net/instancelist.h"
+#include "net/resourcechanges.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -35,10 +37,16 @@ bool isFileOperand(const std::string &operand)
     return operand == "-" || std::filesystem::exists(operand, error);
 }
 
+bool isVersionOperand(const std::string &operand)
+{
+    return matchesPath(operand, {"/app/*/history/*", "/app/*/config/history/*"});
+}
+
 /// In a container, /app/shop.yaml is often a file, and /app/shop the program.
 bool isApplicationOperand(const std::string &operand)
 {
-    return operand.find('?') == std::string::npos && namesApplication(resourceOfPath(operand))
+    return operand.find('?') == std::string::npos
+        && (namesApplication(resourceOfPath(operand)) || isVersionOperand(operand))
         && (!namesFormat(operand) || !isFileOperand(operand));
 }
 
@@ -67,53 +75,63 @@ std::optional<Error> checkPair(const CommonOptions &common, ApplyOptions &option
 /// One side of a comparison.
 struct DiffOperand {
     ConfigValue document;
-    ConfigValue schema; ///< Null if there is none
+    ConfigValue schema; ///< The present one; null if there is none
+    std::vector<ConfigValue> earlierSchemas{}; ///< They may mark the secrets of an earlier version.
 };
 
-std::optional<DiffOperand> readApplicationOperand(Requester &requester, const std::string &path)
+/// Reads an application or one of its versions, or logs why it cannot and returns the exit code.
+Result<DiffOperand, int> readApplicationOperand(CommonOptions &common, const std::string &operand)
 {
-    const std::optional<ConfigValue> document = requester.readDocument(path);
+    Requester requester(common);
+    const std::string path = "/app/" + nameInPath(operand);
+    std::string target = path + (isVersionOperand(operand) ? operand.substr(operand.rfind("/history/")) : "");
+    if (const int code = resolveVersionInPath(common.nodes, target); code != Success)
+        return code;
+    const std::optional<ConfigValue> document = requester.readDocument(target);
     const auto schema = document ? requester.readDocument(path + "/schema", true) : std::nullopt;
     if (!document || !schema)
-        return std::nullopt;
-    return DiffOperand{*document, *schema};
+        return requester.exitCode();
+    if (target == path)
+        return DiffOperand{*document, *schema};
+    return DiffOperand{
+        *document, *schema,
+        ResourceChanges(common.nodes, path, false, ResourceChanges::Schemas::WithHistory).options().schemas};
 }
 
-/// Returns an application as it would be with this file, or logs why it cannot have it.
-std::optional<DiffOperand> readFileOperand(const std::string &file, const DiffOperand &application)
+/// Returns an application as it would be with this file, or logs why it cannot have it and returns the exit code.
+Result<DiffOperand, int> readFileOperand(const std::string &file, const DiffOperand &application)
 {
     const Result<std::string, Error> bytes = readFile(file, maxBodyBytes);
-    if (!bytes) {
-        log(bytes.error().text);
-        return std::nullopt;
-    }
+    if (!bytes)
+        return logError(bytes.error().text);
     const ConfigFormat format = formatOfNewFile(file, *bytes, application.document).format;
     const Result<ConfigValue, Error> document = withConfigFile(application.document, *bytes, format);
-    if (document)
-        return DiffOperand{*document, application.schema};
-    log(file + " is not valid " + std::string(formatName(format)) + ": " + document.error().text);
-    return std::nullopt;
+    if (!document)
+        return logError(file + " is not valid " + std::string(formatName(format)) + ": " + document.error().text);
+    return DiffOperand{*document, application.schema};
 }
 
 /// Prints the differences from the first operand to the second. The exit codes are those of diffFolder().
 int diffPair(CommonOptions &common, const std::vector<std::string> &operands, bool showsSecrets)
 {
-    Requester requester(common);
     const bool beginsWithFile = !isApplicationOperand(operands[0]);
-    const std::string path = resourceOfPath(operands[beginsWithFile ? 1 : 0]);
+    const std::string &application = operands[beginsWithFile ? 1 : 0];
     const std::string &other = operands[beginsWithFile ? 0 : 1];
-    std::optional<DiffOperand> from = readApplicationOperand(requester, path);
-    std::optional<DiffOperand> to;
-    if (from)
-        to = isApplicationOperand(other) ? readApplicationOperand(requester, resourceOfPath(other))
-                                         : readFileOperand(other, *from);
-    if (!from || !to)
-        return requester.exitCode() == NoNode ? NoNode : WrongUsage;
+    Result<DiffOperand, int> from = readApplicationOperand(common, application);
+    if (!from)
+        return from.error() == NoNode ? NoNode : WrongUsage;
+    Result<DiffOperand, int> to
+        = isApplicationOperand(other) ? readApplicationOperand(common, other) : readFileOperand(other, *from);
+    if (!to)
+        return to.error() == NoNode ? NoNode : WrongUsage;
     if (beginsWithFile)
         std::swap(*from, *to);
 
-    std::vector<std::string> lines = describeLiveDifferences(common.nodes, path, from->document, to->document,
-                                                             {showsSecrets, {from->schema, to->schema}});
+    DifferenceOptions options{showsSecrets, {from->schema, to->schema}};
+    for (const DiffOperand *side : {&*from, &*to})
+        options.schemas.insert(options.schemas.end(), side->earlierSchemas.begin(), side->earlierSchemas.end());
+    std::vector<std::string> lines = describeLiveDifferences(common.nodes, "/app/" + nameInPath(application),
+                                                             from->document, to->document, options);
     for (const std::string &line : describeSchemaDifferences(from->schema, to->schema, showsSecrets))
         lines.push_back("(schema) " + line);
     if (common.printsJson)
@@ -146,6 +164,7 @@ Command makeDiffCommand(CommonOptions &common)
     command.examples = {
         {"Compare an application with a file", "nesoi diff /app/shop shop.yaml"},
         {"Compare two applications", "nesoi diff /app/staging-shop /app/prod-shop"},
+        {"Show all changes since a version", "nesoi diff /app/shop/history/3f9c2ab /app/shop"},
         {"Check a folder, and show what apply would change", "nesoi diff config"},
         {"Also show the applications that have no file", "nesoi diff config --prune /app/"},
         {"Check an environment, and fail on warnings", "nesoi diff --environment prod --strict"},

@@ -14,7 +14,6 @@
 #include "config/rollout/hostcause.h"
 #include "config/rollout/rolloutstate.h"
 #include "config/status/statustype.h"
-#include "config/text/versionname.h"
 #include "net/clustertime.h"
 #include "net/historypages.h"
 #include "net/instancelist.h"
@@ -139,25 +138,6 @@ void logEmptyService(Nodes &nodes, const std::string &path)
 {
     const std::string suggestion = suggestSimilarPath(nodes, path);
     log("Found no host in " + path + ". " + (suggestion.empty() ? "To list all services: nesoi get /srv" : suggestion));
-}
-
-/// Replaces the short name in a path such as /app/shop/config/history/3f9c2ab. Returns the exit code.
-int resolveVersionInPath(Nodes &nodes, std::string &path)
-{
-    constexpr std::string_view history = "/history/";
-    const std::size_t end = path.rfind(history);
-    if (end == std::string::npos)
-        return Success;
-    const std::string resource = resourceOfPath(path.substr(0, end));
-    const std::size_t begin = end + history.size();
-    const std::string name = path.substr(begin, path.find('?', begin) - begin);
-    if (!hasOwnHistory(resource) || !isShortVersionName(name))
-        return Success;
-    const Result<std::string, int> version = resolveShortVersion(nodes, resource, name);
-    if (!version)
-        return version.error();
-    path.replace(begin, name.size(), *version);
-    return Success;
 }
 
 /// Prints resources, and collections as tables. Functions that return an int return an exit code.

@@ -63,8 +63,8 @@ std::optional<Error> checkHookPath(HookOptions &options)
     if (std::optional<Error> problem = normalizeHookOwner(options))
         return problem;
     if (!isName(options.name)) // It is not quoted, because it may be the URL of a chat.
-        return Error{
-            "The web-hook needs a NAME such as team, after the path. To see those that exist: nesoi hook list"};
+        return Error{"After the path, name the web-hook, with letters, digits and \"._-\". To see those that exist: "
+                     "nesoi hook list"};
     return std::nullopt;
 }
 
@@ -182,7 +182,7 @@ std::optional<ConfigValue> readHooksBelow(Requester &requester, const std::strin
     ConfigValue hooks{ConfigValue::Type::Object};
     const std::string target = "/web-hooks?limit=" + std::to_string(pageSize) + "&prefix=" + percentEncoded(prefix);
     std::string position;
-    while (const std::optional<ConfigValue> page = requester.readDocument(target + position)) {
+    while (const std::optional<ConfigValue> page = requester.readJson(target + position)) {
         hooks.children.insert(hooks.children.end(), page->children.begin(), page->children.end());
         if (page->children.size() < pageSize)
             return hooks;
@@ -250,7 +250,13 @@ Command makeHookAddCommand(CommonOptions &common)
     command.summary = "Registers a web-hook";
     command.options = {
         hookOwnerArgument(*options),
-        {"NAME", &options->name, "A name for the web-hook"},
+        {.synopsis = "NAME",
+         .target = &options->name,
+         .help = "A name for the web-hook",
+         .checkValue =
+             [](const std::string &name) {
+                 return isName(name) ? "" : "Write a name of letters, digits and \"._-\" before the URL";
+             }},
         {"URL", &options->url,
          "The receiver, or - for the standard input. For a chat,\nbegin with slack+, mattermost+ or discord+"},
         {.synopsis = "--secret-file FILE",

@@ -29,7 +29,8 @@ std::vector<Option> configurationOptions(RunArguments &arguments)
         {"--in-place", &arguments.writesInPlace,
          "Overwrites files instead of replacing them, for a\ncontainer that mounts a file without its folder"},
         {"--env PREFIX_", &arguments.run.environmentPrefix,
-         "Also passes strings, numbers and booleans of the\nconfiguration as variables, such as PREFIX_COLOR"},
+         "Also passes strings, numbers and booleans of the\nconfiguration as variables, such as PREFIX_COLOR.\nWith "
+         "\"\", they have no prefix"},
         {"--on-change ACTION",
          &arguments.onChange,
          "What happens to the program after a change: HUP,\nUSR1 or USR2 sends a signal, restart restarts it",

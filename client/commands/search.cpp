@@ -175,7 +175,7 @@ std::optional<std::set<std::string>> findSearchCandidates(Requester &requester, 
             + "&path=" + percentEncoded(options.path) + (options.isCaseSensitive ? "&case=true" : "");
         std::string next;
         do {
-            const auto page = requester.readDocument(target + (next.empty() ? "" : "&after=" + percentEncoded(next)));
+            const auto page = requester.readJson(target + (next.empty() ? "" : "&after=" + percentEncoded(next)));
             if (!page)
                 return std::nullopt;
             for (const ConfigValue &resource : page->at("resources").children)
@@ -230,7 +230,7 @@ int runSearch(CommonOptions &common, const SearchOptions &options)
     std::size_t done = 0;
     for (const std::string &path : *paths) {
         progress.show("reading " + std::to_string(++done) + " of " + std::to_string(paths->size()) + " resources");
-        const std::optional<ConfigValue> stored = requester.readDocument(path, true); // It may be deleted by now.
+        const std::optional<ConfigValue> stored = requester.readJson(path, true); // It may be deleted by now.
         if (!stored)
             return failure();
         const ConfigValue document = withoutAddedMembers(path, *stored);

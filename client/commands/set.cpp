@@ -62,6 +62,9 @@ std::optional<Error> checkSet(SetOptions &options)
         Result<Assignment, Error> assignment = Assignment::parse(text);
         if (!assignment)
             return assignment.error();
+        if (text.substr(0, text.find('=')).ends_with('+'))
+            log("Warning: there is no +=, so the + is a part of the key. To append to a list, use its length as the "
+                "index, as in hosts[2]=web3.");
         options.assignments.push_back(*std::move(assignment));
     }
     return std::nullopt;

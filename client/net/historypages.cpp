@@ -7,6 +7,7 @@
 #include "base/exitcode.h"
 #include "base/output.h"
 #include "base/versions.h"
+#include "config/text/versionname.h"
 #include "net/refusal.h"
 #include "net/watchposition.h"
 
@@ -77,6 +78,24 @@ Result<std::string, int> resolveShortVersion(Nodes &nodes, const std::string &pa
         return logError("Several versions of " + path + " have the name " + name
                         + ". Use one of these instead: " + listOf(found));
     return found.front();
+}
+
+int resolveVersionInPath(Nodes &nodes, std::string &path)
+{
+    constexpr std::string_view history = "/history/";
+    const std::size_t end = path.rfind(history);
+    if (end == std::string::npos)
+        return Success;
+    const std::string resource = resourceOfPath(path.substr(0, end));
+    const std::size_t begin = end + history.size();
+    const std::string name = path.substr(begin, path.find('?', begin) - begin);
+    if (!hasOwnHistory(resource) || !isShortVersionName(name))
+        return Success;
+    const Result<std::string, int> version = resolveShortVersion(nodes, resource, name);
+    if (!version)
+        return version.error();
+    path.replace(begin, name.size(), *version);
+    return Success;
 }
 
 std::string historyTargetAt(const std::string &path, const std::string &time)

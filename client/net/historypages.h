@@ -24,6 +24,8 @@ int forEachHistoryEntry(Nodes &nodes, const std::string &path, const std::string
 
 /// Returns the versionName() of the version with this short name, or logs why there is none and returns the exit code.
 Result<std::string, int> resolveShortVersion(Nodes &nodes, const std::string &path, const std::string &name);
+/// Replaces the short name in a path such as /app/shop/config/history/3f9c2ab. Returns the exit code.
+int resolveVersionInPath(Nodes &nodes, std::string &path);
 
 /// Return the two requests of readVersionAt(), or an empty string. list: the response to the first one.
 std::string historyTargetAt(const std::string &path, const std::string &time);

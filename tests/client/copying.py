@@ -6,6 +6,8 @@
 import contextlib
 import json
 
+from support.versions import short_name
+
 from .changes import CONFIG, SCHEMA, SHOP, ChangeTest
 from .secret_commands import FILE, SecretTest
 
@@ -89,6 +91,15 @@ class Comparing(ChangeTest):
             self.assertRegex(output, r"(?s)pin: .*a secret differs.*for eu.*pool.*\(schema\) ")
             self.assertNotRegex(output, "one|two")
         self.assertIn('pin: "one" → "two"', self.expect(1, "diff", SHOP, COPY, "--show-secrets").stdout)
+
+    def test_an_earlier_version_is_masked_by_the_schema_of_its_time(self):
+        self.expect(0, "put", SCHEMA, text=json.dumps(RULES))
+        name = short_name(self.node.get(SHOP)["updated_at"])
+        self.expect(0, "set", SHOP, "pool=6", "pin=null")
+        self.expect(0, "delete", SCHEMA)
+        for version in f"{SHOP}/history/{name}", f"{CONFIG}/history/{name}":
+            self.assertRegex(self.expect(1, "diff", version, SHOP).stdout, r'\Apool: 5 → 6\npin: removed "?\*\*\*')
+        self.assertIn("has no version", self.expect(2, "diff", f"{SHOP}/history/0000000", SHOP).stderr)
 
     def test_an_existing_folder_wins(self):
         folder = self.folder / "git/shop.yaml"

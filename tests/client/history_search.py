@@ -163,5 +163,6 @@ class RolloutList(PolicyTest):
         self.report("web3", version="2020-01-01 00:00:00.000000")
         screen = Screen(self, self.nesoi, "get", "/srv/shop", *naming(self.node), *self.token("ci"))
         self.assertEqual(screen.exit_code(), 0)
-        self.assertRegex(screen.text(), rf"web1 .*\(candidate\)\nweb2 .* {short_name(self.base)}\nweb3 .*\(outdated\)\n")
+        self.assertRegex(screen.text(),
+                         rf"web1 .*\(candidate\)\nweb2 .* {short_name(self.base)}\nweb3 .*\(outdated\)\n")
         self.assertNotIn("(", self.run_as("ci", 0, "get", "/srv/shop").stdout)

@@ -97,6 +97,7 @@ class HookCommands(ChangeTest):
                    self.expect(0, "hook", "list"), self.expect(2, "hook", "add", SHOP, address, "team"),
                    self.expect(2, "hook", "add", SHOP, "a", "b", address), self.expect(2, "hook", "add", SHOP, address)]
         self.assertNotIn("hunter2", "".join(result.stdout + result.stderr for result in results))
+        self.assertIn("before the URL", results[-1].stderr)
         self.expect(0, "hook", "test", SHOP, "team")
 
     def test_bad_input_changes_nothing(self):
@@ -114,7 +115,8 @@ class HookCommands(ChangeTest):
         many = {f"/srv/s{n}/web-hooks/a": {"name": "a", "endpoint": self.url} for n in range(1100)}
         self.expect(0, "import", "-", text=json.dumps({"nesoi_export": 1, "resources": many}))
         self.expect(0, "hook", "add", SHOP, "mine", self.url)
-        for path, wanted in ("/", {HOOK, *many}), ("/app", {HOOK}), (HOOK, {HOOK}), ("/srv/s1", {"/srv/s1/web-hooks/a"}):
+        for path, wanted in {"/": {HOOK, *many}, "/app": {HOOK}, HOOK: {HOOK},
+                             "/srv/s1": {"/srv/s1/web-hooks/a"}}.items():
             self.assertEqual(set(json.loads(self.expect(0, "hook", "list", path, "--json").stdout)), wanted)
 
 

@@ -64,7 +64,8 @@ class Searching(ChangeTest):
         for options in [], ["--json"]:
             self.assertNotIn("hunter", self.expect(0, "search", "hunter", *options).stdout)
         self.assertEqual(len(self.search("hunter")), 9)
-        self.assertEqual(len(set(re.findall(r"hunter\d", self.expect(0, "search", "hunter", "--show-secrets").stdout))), 9)
+        shown = self.expect(0, "search", "hunter", "--show-secrets").stdout
+        self.assertEqual(len(set(re.findall(r"hunter\d", shown))), 9)
 
     def test_all_pages_are_read(self):
         resources = {f"/srv/many/h{n}": {"name": f"h{n}", "endpoints": {}, "rack": "r17"} for n in range(1200)}

@@ -164,6 +164,11 @@ class StaleNodes(StaleTest):
         self.expect(0, *commands[2], *both)
         self.assertEqual(self.good.get(SHOP)["config"], 1)
 
+    def test_commands_that_only_look_use_a_stale_node_with_a_warning(self):
+        self.fill_disk()
+        for command in ["search", "10.0.0.1"], ["hook", "list"], ["get", SHOP, "."]:
+            self.assertIn("Warning", self.expect(0, *command, *naming(self.full)).stderr)
+
     def test_commands_wait_for_a_node_that_is_catching_up(self):
         commands = self.comparing_commands()
         new = self.folder / "new.json"

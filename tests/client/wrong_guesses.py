@@ -30,6 +30,13 @@ class WrongGuesses(RolloutTest):
             "set /app/shop a=1 --dryrun": "mean --dry-run?", "history /app/shop -n 5": "mean --limit?",
             "token create a --alow=/app=read": "mean --allow?", "get": "`nesoi get --help`"})
 
+    def test_a_wrong_way_to_a_key_or_a_version_leads_to_the_right_one(self):
+        self.assert_hints(2, {
+            "delete /app/shop pool": "KEY=null", "set /app/shop pool-": "KEY=null",
+            "get /app/shop --revision 1": "/config/history/VERSION"})
+        self.assertIn("PREFIX_", self.call(None, "run", "--app", "shop", "--env", "--", "true").stderr)
+        self.assert_hints(0, {"get /app/shop --version 1": "/config/history/VERSION", "set /app/shop a+=1": "no +="})
+
     def test_a_wrong_path_leads_to_the_right_one(self):
         self.report("web1")
         self.assert_hints(1, {

@@ -104,6 +104,8 @@ void addOptions(CLI::App &app, const std::vector<Option> &options)
             added->required(!option.isOptionalArgument());
         else if (option.isList())
             added->allow_extra_args(false);
+        if (!option.isArgument() && !option.isFlag()) // The message about a missing value names it.
+            added->type_name(option.synopsis.substr(option.name().size() + 1));
         if (option.hasCommas)
             added->delimiter(',');
         if (!option.needs.empty())
@@ -166,21 +168,27 @@ std::string listNames(const std::vector<std::string> &names, const char *last)
 std::string adviceForUsage(const Command *command, const std::vector<Option> &general,
                            const std::vector<std::string> &unexpected)
 {
-    const std::string hint
+    std::string hint
         = hintForOption(unexpected, command != nullptr ? joinOptions({command->options, general}) : general);
+    if (command != nullptr && unexpected.size() == 1 && !unexpected.front().starts_with('-'))
+        hint = hintForPhrase(command->name + " PATH KEY");
     return (hint.empty() ? "" : hint + ' ')
         + (command != nullptr ? "`nesoi " + command->name + " --help` lists the arguments and options."
                               : "`nesoi --help` lists the commands and options.");
 }
 
-/// Logs a hint if the word after the command belongs to another tool. command: may be null.
+/// Logs a hint if the word after the command, or one of its options, belongs to another tool. command: may be null.
 void logHintForArgument(const Command *command, const std::vector<std::string> &words)
 {
     const auto name = command != nullptr ? std::ranges::find(words, command->name) : words.end();
-    if (words.end() - name < 2)
+    if (name == words.end())
         return;
-    if (const std::string hint = hintForPhrase(name[0] + ' ' + name[1]); !hint.empty())
-        log(hint);
+    for (auto word = name + 1; word != words.end(); ++word) {
+        if (word != name + 1 && !word->starts_with("--"))
+            continue;
+        if (const std::string hint = hintForPhrase(*name + ' ' + word->substr(0, word->find('='))); !hint.empty())
+            return log(hint);
+    }
 }
 
 } // namespace
@@ -233,6 +241,8 @@ std::optional<int> CommandLine::parse(std::vector<std::string> words)
             parseWords(app, words);
         }
     } catch (const CLI::Success &request) { // --help and --version
+        if (request.get_name() == "CallForVersion")
+            logHintForArgument(find(selectedName(&app)), words);
         return app.exit(request);
     } catch (const CLI::ParseError &error) {
         const std::vector<std::string> unknown = app.remaining();

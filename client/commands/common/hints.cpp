@@ -27,14 +27,18 @@ struct Habit {
 
 constexpr auto commandHabits = std::to_array<Habit>({
     {"version", "Did you mean --version?"},
-    {"move,mv,rename", "To rename an application, use nesoi copy and then nesoi delete."},
+    {"move,mv,rename",
+     "To rename an application, use nesoi copy and then nesoi delete. Its history and web-hooks stay with the old "
+     "name."},
     {"check,lint,validate", "To check a file: nesoi put /app/NAME/config FILE --dry-run"},
-    {"unset", "To remove a key: nesoi set /app/NAME KEY=null"},
+    {"unset,delete PATH KEY", "To remove a key: nesoi set /app/NAME KEY=null"},
     {"register", "To register a host, use nesoi run --srv NAME, or nesoi put /srv/NAME/HOST."},
     {"schema", "To store a schema: nesoi put /app/NAME/schema FILE"},
     {"app,apps,applications,get app,get apps,get applications", "To list the applications: nesoi get /app"},
     {"catalog,service,services,srv,get services,get srv,get svc", "To list the services: nesoi get /srv"},
     {"get hosts,get instances,get pods", "To list the instances: nesoi instances"},
+    {"get --at,get --rev,get --revision,get --version",
+     "For an earlier version: nesoi get /app/NAME/config/history/VERSION"},
     {"get members,get nodes", "To list the nodes: nesoi members"},
     {"rollout show,rollout status,rollout watch", "To see or follow a rollout: nesoi rollout /app/NAME"},
     {"rollout history,rollout list", "To list the rollouts: nesoi rollouts"},

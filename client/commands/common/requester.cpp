@@ -60,7 +60,17 @@ std::optional<std::string> Requester::send(HttpRequest request, bool accepts404)
 
 std::optional<ConfigValue> Requester::readDocument(const std::string &path, bool accepts404)
 {
-    const std::optional<std::string> text = send(comparisonRequest(path), accepts404);
+    return parse(send(comparisonRequest(path), accepts404));
+}
+
+std::optional<ConfigValue> Requester::readJson(const std::string &path, bool accepts404)
+{
+    return parse(send(commandRequest("GET", path), accepts404));
+}
+
+/// text: the result of send().
+std::optional<ConfigValue> Requester::parse(const std::optional<std::string> &text)
+{
     if (!text)
         return std::nullopt;
     if (m_status == 404)

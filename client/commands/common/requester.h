@@ -30,6 +30,8 @@ public:
     std::optional<std::string> read(const std::string &path) { return send(commandRequest("GET", path)); }
     /// Returns the current version of a resource, or a JSON null if it does not exist and that is accepted.
     std::optional<ConfigValue> readDocument(const std::string &path, bool accepts404 = false);
+    /// Like readDocument(), but it also accepts a stale node, because no write depends on the result.
+    std::optional<ConfigValue> readJson(const std::string &path, bool accepts404 = false);
     /// Like send(), and asks for --copies.
     std::optional<std::string> write(const std::string &method, const std::string &path, std::string body = {});
 
@@ -47,6 +49,8 @@ public:
     EventLoop &loop() { return m_loop; }
 
 private:
+    std::optional<ConfigValue> parse(const std::optional<std::string> &text);
+
     CommonOptions &m_common;
     EventLoop m_loop;
     ExitCode m_exitCode = Success;

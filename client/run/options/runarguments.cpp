@@ -233,7 +233,7 @@ std::optional<Error> readApplications(const std::vector<std::string> &texts, Run
     const std::string prefix = run.environmentPrefix.value_or("");
     const bool lacksSource = run.onChange != RunOptions::OnChange::Nothing && run.renderings.empty();
     if (run.applications.empty() && (!prefix.empty() || lacksSource))
-        return Error{std::string("--env and --on-change need an application: add --app NAME=FILE.")
+        return Error{std::string("--env and --on-change need an application: add --app NAME, or --app NAME=FILE.")
                      + (run.elects ? " For a change of the role, use --on-role." : "")};
     if (!prefix.empty() && (!isName(prefix) || prefix.find_first_of(".-") != std::string::npos || prefix[0] <= '9'))
         return Error{"--env must be a prefix for variable names, such as SHOP_, not \"" + prefix + "\"."};
