@@ -270,7 +270,7 @@ Command makeHookAddCommand(CommonOptions &common)
     };
     command.examples = {
         {"Notify a server of each change", "nesoi hook add /app/shop mine http://10.0.0.7:4322/nesoi"},
-        {"Tell a chat when hosts come and go", "echo \"slack+$SLACK_URL\" | nesoi hook add /srv/shop team -"},
+        {"Tell a chat when hosts come and go", "nesoi hook add /srv/shop team - <chat-url.txt"},
     };
     command.unexpectedWordsMessage = "Use: nesoi hook add PATH NAME URL. `nesoi hook add --help` lists the options.";
     command.check = [options, &common] { return checkHookAdd(common, *options); };

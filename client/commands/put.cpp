@@ -196,8 +196,7 @@ Command makePutCommand(CommonOptions &common)
     command.examples = {
         {"Store a configuration file", "nesoi put /app/shop/config application.yml"},
         {"Only check it, and show what would change", "nesoi put /app/shop/config application.yml --dry-run"},
-        {"Register a host",
-         R"(echo '{"name": "db1", "endpoints": {"sql": "tcp://db1:5432"}}' | nesoi put /srv/db/db1)"},
+        {"Register a host", R"(nesoi put /srv/db/db1 <<<'{"name": "db1", "endpoints": {"sql": "tcp://db1:5432"}}')"},
         {"Store a schema on a majority of the nodes", "nesoi put /app/shop/schema shop.schema.json --copies majority"},
     };
     command.check = [options, &common] { return checkPut(common, *options); };

@@ -57,8 +57,10 @@ class BareFiles(ClientTest):
                 (self.folder / name).write_bytes(data)
                 self.output("put", CONFIG, self.folder / name)
                 self.assertEqual(self.format(), expected)
-                for arguments in ([CONFIG], [CONFIG, "--json"], [CONFIG, "--label", "a"], [SHOP, "--label", "a"]):
+                for arguments in ([CONFIG], [CONFIG, "--label", "a"], [SHOP, "--label", "a"]):
                     self.assertEqual(self.output("get", *arguments), data)
+                hint = b"" if name == "package.json" else b"--json does not convert a file"
+                self.assertEqual(self.output("get", CONFIG, "--json", warning=hint), data)
 
     def test_the_standard_input_keeps_the_format(self):
         self.output("put", CONFIG, data=b'{"a":1}')

@@ -23,7 +23,7 @@ until [ -e "$0/crash" ]; do sleep 0.2; done
 exit 7
 """
 ADVISED_COMMAND = r"nesoi (?:instances|history|undo|put|delete|enable|acknowledge|token list)" \
-                  r"(?: (?:/[\w/-]+|--\w+|'.*?'|FILE|TEXT))*"
+                  r"(?: (?:/[\w/-]+|--\w+|'.*?'|[0-9a-f]{7}\b|FILE|TEXT))*"
 
 
 class States(SecureFleetTest):
