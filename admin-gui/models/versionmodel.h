@@ -86,7 +86,8 @@ public:
     /// Returns the ETag of the newest version of this resource; empty if there is none.
     [[nodiscard]] QByteArray newestOf(const ResourcePath &path) const;
 
-    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override; ///< By all texts but the time.
+    /// Searches the path, the author, the keys, the reason and the name of the version.
+    [[nodiscard]] bool matches(int row, QByteArrayView folded) const override;
     /// Returns why a rollout has failed or was rejected; otherwise an empty text.
     [[nodiscard]] static QString causeText(const ShownVersion &version);
 

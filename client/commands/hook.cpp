@@ -112,7 +112,8 @@ int addHook(CommonOptions &common, const HookOptions &options)
     HttpRequest request
         = commandRequest("PUT", withCopies(options.path(), common.nodes), printCompact(jsonObject(hook)));
     request.fields = {"If-None-Match: *"};
-    const HttpResponse response = sendAndWait(common.nodes, std::move(request));
+    EventLoop loop;
+    const HttpResponse response = sendAndWait(loop, common.nodes, std::move(request));
     const std::string arguments = options.owner + ' ' + options.name;
     if (response.status == 412 && !common.printsJson)
         return logError(options.path() + " exists already. To replace it, first run: nesoi hook delete " + arguments);
@@ -120,7 +121,9 @@ int addHook(CommonOptions &common, const HookOptions &options)
         return reportRefusal(response, common.printsJson);
     printBody(common.printsJson ? response.body : "created " + options.path() + '\n');
     logWarnings(response.warnings);
-    if (sendAndWait(common.nodes, commandRequest("GET", options.owner)).status == 404)
+    // A service without hosts is an empty list, and never gets 404.
+    if (namesApplication(options.owner)
+        && sendAndWait(loop, common.nodes, commandRequest("GET", options.owner)).status == 404)
         log("Note: " + options.owner + " does not exist yet. The web-hook is notified when it is created.");
     return confirmCopies(response, common.nodes) ? Success : Failure;
 }
