@@ -54,7 +54,9 @@ class HookCommands(ChangeTest):
         self.assertRegex(self.expect(0, "hook", "list").stdout, f"\n{SHOP} +mine +{self.url} +unknown")
         self.node.put(SHOP, {"config": 1})
         self.await_listed(" ok ")
-        self.assertEqual(json.loads(self.receiver.requests[0][1])["event"], "created")
+        notification = json.loads(self.receiver.requests[0][1])
+        self.assertEqual((notification["name"], notification["uri"]), ("mine", self.node.url + SHOP))
+        self.assertIn(notification["event"], ("created", "replaced"))  # A new leader may report either.
         for name in [SHOP, "mine"], [HOOK]:
             self.assertIn("status 200", self.expect(0, "hook", "test", *name).stdout)
         self.assertEqual(self.expect(0, "hook", "delete", SHOP, "mine").stdout, f"deleted {HOOK}\n")
