@@ -9,6 +9,7 @@
 #include "clocks.h"
 #include "discovery/dnsserver.h"
 #include "discovery/hosttable.h"
+#include "discovery/missingservices.h"
 #include "gossip/changecounter.h"
 #include "gossip/clusterlogger.h"
 #include "gossip/gossipservice.h"
@@ -349,11 +350,13 @@ struct HostParts {
         : liveness(data.store, livenessClocks(data.clock, gossip, arrivals), hostReaper(*data.writer, gossip),
                    data.writer->savedRoster().expiredUntil(data.writer->notedTime()))
         , services(data.store, liveness)
+        , missing(data.store, [&clock = data.clock] { return clock.now(); })
     {
     }
 
     Liveness liveness;
     ServiceIndex services;
+    MissingServices missing;
 };
 
 std::unique_ptr<BackupService> makeBackupService(const Options &options, Writer &writer)
@@ -414,7 +417,7 @@ struct BackgroundParts {
 /// Publishes commits and the deaths of hosts in their order.
 struct FeedParts {
     FeedParts(HostParts &hosts, BackgroundParts &background)
-        : changes(hosts.liveness, {&hosts.services, &background.hooks, &background.status, &events})
+        : changes(hosts.liveness, {&hosts.services, &hosts.missing, &background.hooks, &background.status, &events})
         , expiry(changes, hosts.liveness)
     {
     }
@@ -436,8 +439,8 @@ struct ViewParts {
         });
         unusedCheck.start(unusedViewInterval);
     }
-    [[nodiscard]] std::optional<QString> listenForDns(const Options &options, const Store &store,
-                                                      const ServiceIndex &services, const GossipService &gossip);
+    [[nodiscard]] std::optional<QString> listenForDns(const Options &options, const Store &store, HostParts &hosts,
+                                                      const GossipService &gossip);
 
     RepresentationCache representations{steadyMicroseconds};
     ConsulCache consul;
@@ -446,7 +449,7 @@ struct ViewParts {
     std::unique_ptr<DnsServer> dns; ///< Null without --dns-port.
 };
 
-std::optional<QString> ViewParts::listenForDns(const Options &options, const Store &store, const ServiceIndex &services,
+std::optional<QString> ViewParts::listenForDns(const Options &options, const Store &store, HostParts &hosts,
                                                const GossipService &gossip)
 {
     if (options.dnsPort == 0)
@@ -458,8 +461,11 @@ std::optional<QString> ViewParts::listenForDns(const Options &options, const Sto
             return dns::Code::Refused;
         return view->hasData && !withholdsHosts(store) ? dns::Code::NoError : dns::Code::ServerFailure;
     };
-    dns = std::make_unique<DnsServer>(affordableDnsConnections(),
-                                      std::make_unique<DnsZone>(store, services, options.dnsDomain, refusal));
+    const auto isWithheld
+        = [&hosts](const QByteArray &name) { return hosts.missing.isWithheld(name, Qt::CaseInsensitive); };
+    dns = std::make_unique<DnsServer>(
+        affordableDnsConnections(),
+        std::make_unique<DnsZone>(store, hosts.services, options.dnsDomain, refusal, isWithheld));
     const auto port = static_cast<quint16>(options.dnsPort);
     const QString endpoint = Endpoint{options.address, port}.toString();
     if (const auto error = dns->listen(options.address, port))
@@ -542,7 +548,7 @@ Result<quint16, QString> Node::start()
         return *error;
     d->join();
     const GossipService &gossip = d->cluster->gossip;
-    if (const auto error = d->views->listenForDns(d->options, d->data.store, d->hosts->services, gossip))
+    if (const auto error = d->views->listenForDns(d->options, d->data.store, *d->hosts, gossip))
         return *error;
     connect(&gossip, &GossipService::ready, this, &Node::ready);
     // For requests that wait for the data, or for changes.
@@ -635,6 +641,7 @@ void Node::Private::makeContext(std::function<void()> leave)
                                                         .rollouts = background->rollouts,
                                                         .liveness = hosts->liveness,
                                                         .services = hosts->services,
+                                                        .missingServices = hosts->missing,
                                                         .events = feed->events,
                                                         .hookPolicy = background->hookPolicy,
                                                         .tokens = *data.tokens,

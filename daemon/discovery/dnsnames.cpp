@@ -4,7 +4,10 @@
 #include "discovery/dnsnames.h"
 
 #include "discovery/consulservice.h"
+#include "resource/canonicaljson.h"
+#include "resource/policy.h"
 #include "resource/serviceendpoint.h"
+#include "rollout/instances/instances.h"
 
 #include <QHostAddress>
 #include <QSet>
@@ -24,6 +27,21 @@ namespace
 
 /// The type of a record that only says that its name has others below it.
 constexpr Type hasNamesBelowType = Type::Any;
+
+/// Returns whether clients should keep using a master that is not in service. That needs a floor, and a fixed master of
+/// which only the heartbeats are missing. An elected one would have stepped down.
+bool mayStillBeMaster(const Store &store, const Record &master)
+{
+    const PolicyPointer policy = store.policyOf(master.path().collection());
+    if (!policy || policy->floor == 0 || !topLevelMember(master.body(), "election").isNull())
+        return false;
+    using enum InstanceState;
+    const auto instance = instanceAt(
+        store, [](const ResourcePath &) { return false; }, master.path());
+    // A stopped instance leaves its host behind only if it ran beside the service.
+    return instance && instance->host && !instance->isOutOfService
+        && (instance->state == Silent || instance->state == TokenRefused || instance->state == Stopped);
+}
 
 DnsRecord addressRecord(const QHostAddress &address)
 {
@@ -69,9 +87,10 @@ QByteArray keyWithLabel(const QByteArray &hostLabel, const QByteArray &key)
 
 } // namespace
 
-DnsNames::DnsNames(const Store &store, const ServiceIndex &index, const QByteArray &domain)
+DnsNames::DnsNames(const Store &store, const ServiceIndex &index, const QByteArray &domain, IsWithheld isWithheld)
     : m_store(store)
     , m_index(index)
+    , m_isWithheld(std::move(isWithheld))
     , m_domainLabels(domain.split('.'))
     , m_domain(*encodeDnsName(domain))
     , m_addresses(*encodeDnsName("addr." + domain))
@@ -129,7 +148,7 @@ void DnsNames::dropUnused()
 std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &labels, const Choice &choice,
                                                        Lookup &lookup)
 {
-    const auto [service, hasNamesBelow] = match(labels);
+    const auto [service, hasNamesBelow] = match(labels, lookup);
     const auto [machines, key] = chooseSets(service, choice, {}, lookup);
     Records records;
     for (const Type type : {Type::A, Type::Aaaa})
@@ -138,13 +157,14 @@ std::optional<DnsNames::Records> DnsNames::findService(const QByteArrayList &lab
     if (records.empty() && machines.count(key, Type::Cname) == 1)
         pick(machines, key, Type::Cname, lookup, alias);
     if (labels.size() >= 3 && isProtocolLabel(labels[1])) {
-        const auto [ports, portKey] = chooseSets(match(labels.mid(2)).service, choice, labels[0] + labels[1], lookup);
+        const auto [ports, portKey]
+            = chooseSets(match(labels.mid(2), lookup).service, choice, labels[0] + labels[1], lookup);
         pick(ports, portKey, Type::Srv, lookup, records);
     }
     if (records.empty())
         records = std::move(alias);
     const bool exists = !records.empty() || !service.isEmpty() || hasNamesBelow
-        || (isProtocolLabel(labels[0]) && !match(labels.mid(1)).service.isEmpty());
+        || (isProtocolLabel(labels[0]) && !match(labels.mid(1), lookup).service.isEmpty());
     return exists ? std::optional(std::move(records)) : std::nullopt;
 }
 
@@ -179,12 +199,12 @@ std::optional<DnsNames::Records> DnsNames::findConsulName(QByteArrayList labels,
         return Records();
     if (labels.size() == 2 && labels[0].startsWith('_') && labels[1].startsWith('_')) {
         const QByteArray tag = labels[1] == "_tcp" ? QByteArray() : labels[1].sliced(1);
-        return findInstances(match({labels[0].sliced(1)}).service, tag, lookup);
+        return findInstances(match({labels[0].sliced(1)}, lookup).service, tag, lookup);
     }
     bool hasNamesBelow = labels.size() == 1 && labels[0].startsWith('_');
     // In Consul, the last label is the service. If there is no such service, it may be the end of a name with dots.
     for (qsizetype tagLabels = isBelowService ? labels.size() - 1 : -1; tagLabels >= 0; --tagLabels) {
-        const ServiceNames::Match found = match(labels.mid(tagLabels));
+        const ServiceNames::Match found = match(labels.mid(tagLabels), lookup);
         if (!found.service.isEmpty()) {
             auto records = findInstances(found.service, labels.first(tagLabels).join('.'), lookup);
             if (records)
@@ -212,9 +232,15 @@ std::optional<DnsNames::Records> DnsNames::findInstances(const QByteArray &servi
     return exists ? std::optional(std::move(records)) : std::nullopt;
 }
 
-ServiceNames::Match DnsNames::match(const QByteArrayList &labels) const
+ServiceNames::Match DnsNames::match(const QByteArrayList &labels, Lookup &lookup) const
 {
-    return hasDotInLabel(labels) ? ServiceNames::Match() : m_store.matchService(labels.join('.'));
+    if (hasDotInLabel(labels))
+        return {};
+    const QByteArray name = labels.join('.');
+    ServiceNames::Match found = m_store.matchService(name);
+    if (found.service.isEmpty() && m_isWithheld && m_isWithheld(name))
+        lookup.isWithheld = true;
+    return found;
 }
 
 void DnsNames::pick(const DnsRecordSets &sets, const QByteArray &key, Type type, const Lookup &lookup, Records &records)
@@ -236,6 +262,9 @@ const DnsRecordSets &DnsNames::recordsOf(const QByteArray &name, View view, Look
     service.isUsed = true;
     if (view == View::Master) {
         const RecordPointer host = m_index.masterOf(name, ServiceIndex::Scope::InService);
+        const RecordPointer lost = host ? RecordPointer() : m_index.masterOf(name, ServiceIndex::Scope::All);
+        if (lost && mayStillBeMaster(m_store, *lost))
+            lookup.isWithheld = true;
         const QByteArray master = host
             ? host->name().toByteArray() + ' ' + QByteArray::number(host->changedAt.toMicroseconds())
             : QByteArray();

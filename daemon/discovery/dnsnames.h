@@ -14,6 +14,7 @@
 #include <QHostAddress>
 #include <QSet>
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <random>
@@ -55,10 +56,13 @@ public:
         /// Set if the result is void, because the records of a service are not up to date yet. Each look-up continues
         /// that work for a moment.
         bool isUnfinished = false;
+        bool isWithheld = false; ///< Set if an empty result would make clients drop hosts that may still serve.
     };
+    /// Takes the name of a service that has no hosts, in lower case.
+    using IsWithheld = std::function<bool(const QByteArray &service)>;
 
-    /// domain: in lower case.
-    DnsNames(const Store &store, const ServiceIndex &index, const QByteArray &domain);
+    /// domain: in lower case. isWithheld: optional.
+    DnsNames(const Store &store, const ServiceIndex &index, const QByteArray &domain, IsWithheld isWithheld);
 
     [[nodiscard]] bool isInDomain(const QByteArrayList &labels) const;
     /// Returns the records of a name, or nothing if it does not exist in the domain. They are ordered by type, and at
@@ -95,7 +99,7 @@ private:
     [[nodiscard]] std::optional<Records> findConsulName(QByteArrayList labels, Lookup &lookup);
     [[nodiscard]] std::optional<Records> findInstances(const QByteArray &service, const QByteArray &tag,
                                                        Lookup &lookup);
-    [[nodiscard]] ServiceNames::Match match(const QByteArrayList &labels) const;
+    [[nodiscard]] ServiceNames::Match match(const QByteArrayList &labels, Lookup &lookup) const;
     void pick(const DnsRecordSets &sets, const QByteArray &key, dns::Type type, const Lookup &lookup, Records &records);
     [[nodiscard]] const DnsRecordSets &recordsOf(const QByteArray &name, View view, Lookup &lookup);
     [[nodiscard]] const DnsRecordSets &recordsWithLabel(const QByteArray &name, const QByteArray &label,
@@ -108,6 +112,7 @@ private:
 
     const Store &m_store;
     const ServiceIndex &m_index;
+    const IsWithheld m_isWithheld;
     const QByteArrayList m_domainLabels;
     // Encoded names:
     const QByteArray m_domain;

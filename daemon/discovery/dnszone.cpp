@@ -27,8 +27,9 @@ bool isAlias(const std::optional<DnsNames::Records> &records)
 
 } // namespace
 
-DnsZone::DnsZone(const Store &store, const ServiceIndex &index, const QByteArray &domain, std::function<Code()> refusal)
-    : m_names(store, index, domain)
+DnsZone::DnsZone(const Store &store, const ServiceIndex &index, const QByteArray &domain, std::function<Code()> refusal,
+                 DnsNames::IsWithheld isWithheld)
+    : m_names(store, index, domain, std::move(isWithheld))
     , m_refusal(std::move(refusal))
 {
 }
@@ -56,6 +57,8 @@ std::optional<QByteArray> DnsZone::respond(QByteArrayView message, Transport tra
     const Answer answer = lookUp(*query, lookup);
     if (lookup.isUnfinished)
         return std::nullopt;
+    if (lookup.isWithheld && answer.isNegative)
+        return response.finish(Code::ServerFailure);
     // Over TCP, a client cannot ask for more. It gets a random choice of the hosts, which it could discard if
     // truncated.
     if (!write(answer, local, response) && !isTcp)

@@ -22,8 +22,9 @@ class DnsZone
 {
 public:
     /// domain: in lower case. refusal: optional; returns the error of a node that must not answer, or NoError.
+    /// isWithheld: optional; the names of such a service get SERVFAIL.
     DnsZone(const Store &store, const ServiceIndex &index, const QByteArray &domain,
-            std::function<dns::Code()> refusal = {});
+            std::function<dns::Code()> refusal = {}, DnsNames::IsWithheld isWithheld = {});
 
     enum class Transport : quint8 {
         Tcp,

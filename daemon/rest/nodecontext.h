@@ -42,6 +42,7 @@ template <typename Value>
 class HostTables;
 class JwtVerifier;
 class LargeRequests;
+class MissingServices; // NOLINT(cppcoreguidelines-virtual-class-destructor): It is final.
 class PeerSecurity;
 struct PrometheusHost;
 class RepresentationCache;
@@ -85,6 +86,7 @@ struct NodeContext {
     const RolloutService &rollouts;
     Liveness &liveness;
     const ServiceIndex &services;
+    MissingServices &missingServices;
     EventBuffer &events;
     const EndpointPolicy &hookPolicy; ///< Decides whether a web-hook may be registered with an address.
     const TokenIndex &tokens;

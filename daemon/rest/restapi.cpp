@@ -3,6 +3,7 @@
 
 #include "rest/restapi.h"
 
+#include "discovery/missingservices.h"
 #include "live/serviceindex.h"
 #include "rest/access/requestnote.h"
 #include "rest/handlers/checkhandler.h"
@@ -55,11 +56,23 @@ bool listsHosts(const Request &request, const RouteMatch &match)
     return kind == ResourceKind::Services || (kind == ResourceKind::Service && !request.target.value("election"));
 }
 
-Response hostsWithheld()
+/// Returns a refusal if the request is for hosts that have not registered again after a recovery.
+std::optional<Response> withholdHosts(const NodeContext &node, const Request &request, const RouteMatch &match)
 {
-    return Response::refusal({503, "recovering",
-                              "The cluster was restored from a backup, and its instances are registering again: keep "
-                              "the hosts that you know, and try again in 30 seconds."});
+    if (!listsHosts(request, match))
+        return std::nullopt;
+    if (withholdsHosts(node.store))
+        return Response::refusal(
+            {503, "recovering",
+             "The cluster was restored from a backup, and its instances are registering again: keep "
+             "the hosts that you know, and try again in 30 seconds."});
+    const bool discoversService = match.resource && match.resource->kind() == ResourceKind::Service
+        && (match.consulQuery || request.target.value("alive") == "true");
+    if (discoversService && node.missingServices.isWithheld(match.resource->name(), Qt::CaseSensitive))
+        return Response::refusal({503, "recovering",
+                                  "The cluster was restored from a backup, and no host of this service has registered "
+                                  "again: keep the hosts that you know, and see nesoi status."});
+    return std::nullopt;
 }
 
 /// Returns what a request is for the audit log. The requests of a batch have their own notes.
@@ -267,8 +280,8 @@ std::optional<Response> RestApi::handle(const Request &request, Handling &handli
         return response;
     }
     if (match.route->method == Route::Method::Get) {
-        if (listsHosts(request, match) && withholdsHosts(m_node.store))
-            return hostsWithheld();
+        if (auto refusal = withholdHosts(m_node, request, match))
+            return refusal;
         handling.isList = isList(match);
         handling.isRepeatable = match.route->handler != getExport;
     }

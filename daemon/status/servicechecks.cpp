@@ -3,6 +3,7 @@
 
 #include "status/servicechecks.h"
 
+#include "discovery/missingservices.h"
 #include "resource/policy.h"
 #include "resource/statusrecords.h"
 #include "resource/token.h"
@@ -264,10 +265,12 @@ ServiceChecks::Entries ServiceChecks::checkConditions(const ResourcePath &servic
         if (trouble->wait && instance.isAlive() && ++numbers[StatusType::InstancesWaiting] == 1)
             examples[StatusType::InstancesWaiting] = withWait({{u"instance"_s, host}}, *trouble->wait);
     }
+    const auto isUnlisted = [](const auto *one) { return !one->instance.host && one->outage; };
+    const qint64 instances = counts.total() + std::ranges::count_if(troubles, isUnlisted);
     Entries entries;
     for (auto &[type, details] : examples) {
         details[u"count"] = numbers[type];
-        details[u"instances"] = std::max(numbers[type], counts.total());
+        details[u"instances"] = std::max(numbers[type], instances);
         entries.push_back({type, service.text(), details});
     }
     return entries;
@@ -294,8 +297,7 @@ QSet<ResourcePath> ServiceChecks::noteRecovery(qint64 now)
 
 void ServiceChecks::noteReturn(const Record &changed)
 {
-    // The restore itself dates a tombstone one tick after its own time at the latest.
-    if (changed.pathKind() != ResourceKind::Host || changed.time.ticks <= m_recovery.restoredAt.ticks + 1)
+    if (!isHostAfter(m_recovery, changed))
         return;
     if (const auto found = m_returns.find(changed.path().collection()); found != m_returns.end())
         found->hosts.insert(changed.path());

@@ -227,6 +227,9 @@ StatusWording wordingOf(const StatusEntry &entry)
     const auto count = [&](QStringView key) { return entry.details[key].toInteger(); };
     if (entry.type == StatusType::ServiceDown && count(u"maintenance") > 0)
         traits.nextStep = "See nesoi instances {path}. Put its hosts back into service with nesoi enable {path}.";
+    if (entry.type == StatusType::HostsMissing && count(u"returned") == 0)
+        traits.summary = "None of {hosts} hosts has returned since the cluster was restored from a backup. If the "
+                         "service has a floor, load balancers keep their last hosts for one hour.";
     if (entry.type == StatusType::NodeCutOff && count(u"voters") > 0)
         traits.nextStep = "Check the voters, the network and the cluster key. If most voters are lost for good, an "
                           "administrator must make sure that they stay off, and run nesoi voters set --force.";
@@ -277,6 +280,12 @@ StatusWording wordingOf(const StatusEntry &entry)
         traits.nextStep = adviceForWait(*cause, entry.details);
     if (entry.details.contains(u"working_version"))
         leadToWorkingVersion(traits, entry.details);
+    if (entry.type == StatusType::RolloutRolledBack && entry.details[u"cause"] == "write"_L1)
+        traits.nextStep = "See nesoi rollouts {path}. Check the disk and the permissions on that host, or stop its "
+                          "instance. Then roll the change out again, or run nesoi acknowledge {path}.";
+    if (entry.type == StatusType::VersionRefused && entry.details[u"cause"] == "write"_L1)
+        traits.nextStep = "See nesoi instances {path}. Check the disks and the permissions on these hosts. The "
+                          "instances keep trying to write the file.";
     return traits;
 }
 

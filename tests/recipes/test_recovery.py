@@ -5,7 +5,7 @@
 
 import shlex
 
-from support.clocks import clock_ahead
+from support.clocks import clock_ahead, fast_clock
 from support.needs import needs
 from support.patience import eventually
 from support.processes import LIMIT, free_port
@@ -75,3 +75,41 @@ class Recovery(SituationTest):
         settings.write_text("")
         recover(self.nesoid, first, back_up(first, "later.db"))
         self.assertEqual(first.request("GET", "/srv/shop")[0], 503)
+
+    def test_a_floor_withholds_a_service_until_a_host_returns(self):
+        dns_port = free_port()
+        node = self.start_node("--dns-port", dns_port)
+        host = {"endpoints": {"http": "http://127.0.0.2:1/"}, "ttl": 86400}
+        node.put("/policies/keep", {"covers": "/srv/prod-*", "floor": "50%"})
+        for service in "prod-Shop", "prod-mail", "prod-job", "test":
+            node.put(f"/srv/{service}/a", host)
+        recover(self.nesoid, node, back_up(node))
+        node.put("/srv/prod-job/a", host)
+        node.request("DELETE", "/srv/prod-job/a")
+
+        def restart(clock):
+            node.kill()
+            node.start(environment=clock)
+
+        def statuses(service):
+            names = f"{service}.srv", f"_http._tcp.{service}.srv", f"{service}.master", f"{service}.service"
+            paths = f"/srv/{service}?alive=true", f"/v1/health/service/{service}"
+            return {*(dig(dns_port, name, "SRV").status for name in names),
+                    *(node.request("GET", path)[0] for path in paths)}
+
+        withheld, empty = {"SERVFAIL", 503}, {"NXDOMAIN", 200}
+        restart(fast_clock(10))
+        eventually("the recovery ends", lambda: node.request("GET", "/srv")[0] == 200)
+        restart(clock_ahead(600))
+        self.assertEqual([statuses(one) for one in ("prod-Shop", "prod-mail", "prod-job", "prod-new", "test")],
+                         [withheld, withheld, empty, empty, empty])
+        self.assertIn("load balancers keep", self.call(node, "status", "/srv/prod-mail").stdout)
+        self.assertEqual(node.get("/srv/prod-mail"), {})
+
+        node.put("/srv/prod-mail/b", host)
+        self.assertEqual((node.alive_hosts("prod-mail"), dig(dns_port, "prod-mail.srv", "A").answers),
+                         (["b"], ["127.0.0.2"]))
+        node.request("DELETE", "/srv/prod-mail/b")
+        self.assertEqual([statuses("prod-mail"), statuses("prod-Shop")], [empty, withheld])
+        restart(clock_ahead(4300))
+        self.assertEqual(statuses("prod-Shop"), empty)

@@ -47,8 +47,8 @@ class Floors(PolicyTest):
         eventually(f"the hosts are {expected}", lambda: expected == "".join(
             name.upper() if "nesoi_held" in host else name for name, host in (node or self.node).get(LIVE).items()))
 
-    def dig(self, name):
-        return subprocess.check_output([program("dig"), "-r", "+short", "@127.0.0.1", "-p", str(self.node.dns_port),
+    def dig(self, name, form="+short"):
+        return subprocess.check_output([program("dig"), "-r", form, "@127.0.0.1", "-p", str(self.node.dns_port),
                                         f"{name}.nesoi.internal"], text=True).split()
 
     @needs("dig")
@@ -80,6 +80,33 @@ class Floors(PolicyTest):
         self.add("c")
         self.await_listed("cd")
         self.assertEqual(len(self.dig("api.srv")), 2)
+
+    @needs("dig")
+    def test_dns_clients_keep_a_fixed_master_that_is_only_silent(self):
+        def is_withheld():
+            return "SERVFAIL," in self.dig("api.master", "+comments")
+
+        def lose_master(**attributes):
+            self.add("a", ttl=1, master=True, **attributes)
+            self.await_listed("bcd")
+
+        lose_master(election={"instance": "1", "since": "2026-01-01 00:00:00"})
+        self.assertFalse(is_withheld())
+        lose_master()
+        self.assertTrue(is_withheld())
+        self.assertEqual(len(self.dig("api.srv")), 3)
+        self.node.put("/srv/api/a/health", {"detail": "HTTP status 500"})
+        self.assertFalse(is_withheld())
+        self.node.put("/srv/api/a/health", {"nesoi_state": "stopped", "reason": "It was told to stop."})
+        self.assertTrue(is_withheld())
+        self.node.put("/srv/api/a/maintenance", {})
+        self.assertFalse(is_withheld())
+        self.ask("admin", 204, "DELETE", "/srv/api/a/maintenance")
+        self.add("b", master=True)
+        self.assertEqual(self.dig("api.master"), ["127.0.0.98"])
+        self.add("b")
+        self.nesoi_ok("policy", "set", "keep", "--floor", "0%")
+        self.assertFalse(is_withheld())
 
     def test_a_follower_is_never_below_the_floor(self):
         hosts, state = {}, ""

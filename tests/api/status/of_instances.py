@@ -100,6 +100,14 @@ class States(InstanceTest):
         self.assertIn("health-flapping", self.instances("/srv/mail")["instances"][0]["conditions"])
         self.await_status()
 
+    def test_a_condition_counts_instances_without_a_host(self):
+        self.serve("mail/m1")
+        self.report("mail/m2", "stopped")
+        for seconds_ago in 3, 2, 1:
+            self.report("mail/m3", "crashed", status=201 if seconds_ago == 3 else 200, duration_ms=seconds_ago * 1000)
+            self.report("mail/m3", "starting", status=200)
+        self.assertIn("1 of 2 instances", self.entries()["health-flapping"]["summary"])
+
     @needs("long")
     def test_a_crash_loop_with_new_names_keeps_only_the_last_reports(self):
         self.report("mail2/other", "crashed")

@@ -18,8 +18,8 @@ from support.rollouts import NEW, ROLLOUT
 from .statussetup import StatusTest, by_type
 
 
-def refusal(version: str, detail: str = "It is broken.") -> dict:
-    return {"/app/shop": {"version": version, "cause": "verify", "detail": detail}}
+def refusal(version: str, detail: str = "It is broken.", cause: str = "verify") -> dict:
+    return {"/app/shop": {"version": version, "cause": cause, "detail": detail}}
 
 
 class ResourceTest(StatusTest):
@@ -145,6 +145,13 @@ class Applications(ResourceTest):
         self.assertEqual(self.instances(), {"current": 4})
         self.change(EMERGENCY)
         self.assertEqual(self.await_status("emergency-write")["emergency-write"]["details"]["by"], "admin")
+
+    def test_a_file_that_cannot_be_written_is_blamed_on_the_disk(self):
+        self.register(self.node, "/srv/shop/web1", self.base,
+                      refused=refusal(self.start(self.node)["version"], cause="write"))
+        self.assertIn("disk", self.await_status("rollout-rolled-back")["rollout-rolled-back"]["next_step"])
+        self.register(self.node, "/srv/shop/web1", self.base, refused=refusal(self.change(), cause="write"))
+        self.assertIn("disk", self.await_status("version-refused")["version-refused"]["next_step"])
 
     def test_an_abort_needs_no_attention(self):
         self.start(self.node)
