@@ -171,8 +171,12 @@ private:
     int numberLines(const ConfigValue &value, int begin, const ConfigValue *skipped)
     {
         int line = begin + 1;
-        for (const ConfigValue &child : value.children)
-            line = &child == skipped ? line : numberLines(child, line, nullptr);
+        for (const ConfigValue &child : value.children) {
+            if (skipped && m_versions.hidesMember(child.key)) // Only a document has a skipped member.
+                m_lines[&child] = {line, 0};
+            else if (&child != skipped)
+                line = numberLines(child, line, nullptr);
+        }
         line += value.children.empty() ? 0 : 1;
         m_lines[&value] = {begin, line - begin};
         return line;
@@ -199,8 +203,13 @@ private:
             return ChangeSet::tr("The whole resource");
         if (member == "name" && !m_versions.version(Before).exists)
             return ChangeSet::tr("Create the resource");
-        if (!m_isApplication || member == "config" || member == "for" || member == spellingMember)
+        if (!m_isApplication || member == "config" || member == "for")
             return key;
+        if (member == spellingMember && change.key == member)
+            return ChangeSet::tr("Spelling of the patches");
+        if (member == spellingMember)
+            //: %1: name of a host or a label.
+            return ChangeSet::tr("Spelling of the patch for %1").arg(key.section(u'.', 1));
         if (member != "config_file" || !m_versions.hasFile())
             //: A key that is in the document of an application, but not in its configuration.
             return ChangeSet::tr("%1 (not in the configuration)").arg(key);

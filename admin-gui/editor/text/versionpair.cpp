@@ -103,6 +103,13 @@ bool VersionPair::comparesFiles() const
     return file && (!before.exists || (before.file && before.file->format == file->format));
 }
 
+bool VersionPair::hidesMember(const std::string &name) const
+{
+    const auto &[before, after] = m_versions;
+    return before.file && after.file && (name == "config_file" || name == spellingMember)
+        && haveSameValues(before.document.at(name), after.document.at(name));
+}
+
 std::array<MaskedText, 2> VersionPair::shownTexts() const
 {
     if ((!m_versions[Before].exists && hasOnlyFile(m_versions[After]))
@@ -111,6 +118,10 @@ std::array<MaskedText, 2> VersionPair::shownTexts() const
     const auto print = [this](Side side, ConfigValue document) {
         if (hasFile())
             document.remove("config");
+        std::erase_if(document.children, [this](const ConfigValue &member) { return hidesMember(member.key); });
+        const auto spelling = std::ranges::find(document.children, spellingMember, &ConfigValue::key);
+        if (m_versions[side].file && spelling != document.children.end())
+            spelling->key = QCoreApplication::translate("nesoi::ChangeSet", "Spelling of the patches").toStdString();
         const auto description = std::ranges::find(document.children, "config_file", &ConfigValue::key);
         if (m_versions[side].file && description != document.children.end())
             labelDescription(*description);

@@ -41,6 +41,9 @@ public:
     [[nodiscard]] bool comparesFiles() const;
     /// Returns the file, or `config` if only the other version has a file. It is empty unless hasFile().
     [[nodiscard]] const MaskedText &configuration(Side side) const { return m_configurations[side]; }
+    /// Returns whether shownTexts() leaves out this member of a document, because it only says how the file or the
+    /// patches are stored, and has not changed.
+    [[nodiscard]] bool hidesMember(const std::string &name) const;
     /// Returns what a DiffView shows: the configuration, and the rest of the documents as JSON if it differs.
     [[nodiscard]] std::array<MaskedText, 2> shownTexts() const;
 
