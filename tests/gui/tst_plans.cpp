@@ -704,6 +704,7 @@ void PlansTest::tabReachesOptionsBeforeTheReason()
     f.rest().put("/app/a", applicationBody("a", "1"));
     plan.delivery = {.rollsOut = true, .allowsUntested = true};
     const PlanReview review = f.open(plan);
+    review.child<QAbstractButton>("rolloutOptions").click();
     review.child<QWidget>("timeout").setFocus();
     for (const QString &next : {u"reasonField"_s, u"send"_s, u"cancel"_s, u"changes"_s}) {
         QTest::keyClick(review.dialog().focusWidget(), Qt::Key_Tab);

@@ -331,7 +331,9 @@ void TypingTest::aRolloutHasItsReasonAndItsOwnFields()
     QVERIFY(waitFor([&] { return click(f.window(), u"rollOut"_s); }));
     QVERIFY(f.typeIntoReview());
     QCOMPARE(f.get("/app/shop/rollout").status, 404);
-    QLineEdit &steps = PlanReview(f.window()).child<QLineEdit>("steps");
+    const PlanReview review(f.window());
+    QVERIFY(click(review.dialog(), u"rolloutOptions"_s));
+    auto &steps = review.child<QLineEdit>("steps");
     steps.setFocus();
     type("1, 100%");
     QCOMPARE(steps.text(), u"1, 100%"_s);

@@ -9,8 +9,10 @@
 #include "resource/policy.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
+#include "shell/look/label.h"
 
 #include <QCheckBox>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -24,6 +26,8 @@ DeliveryFields::DeliveryFields(const PlanDelivery &delivery, const ClusterStatus
     , m_untested(named("untested", new QCheckBox(tr("Allow an untested change"), this)))
     , m_urgent(named("urgent", new QCheckBox(tr("Urgent rollout"), this)))
     , m_emergency(named("emergency", new QCheckBox(tr("Emergency: bypass the policy"), this)))
+    , m_summary(named("rolloutOptions", new QToolButton(this)))
+    , m_warning(new Label(Label::Rank::Warning, this))
     , m_options(new RolloutFields(delivery.options, m_isUpgraded, parent))
 {
     m_rollsOut->setToolTip(
@@ -33,7 +37,12 @@ DeliveryFields::DeliveryFields(const PlanDelivery &delivery, const ClusterStatus
     m_untested->setChecked(delivery.allowsUntested);
     m_urgent->setToolTip(tr("Needs no approval, but keeps the canary and the rollback."));
     m_emergency->setToolTip(tr("Only for administrators, and for those that the policy names."));
-    boxRow(24, {m_rollsOut, m_untested, freeSpace, m_urgent, m_emergency}, this);
+    m_summary->setCheckable(true);
+    m_summary->setFocusPolicy(Qt::StrongFocus);
+    m_summary->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_summary->setToolTip(tr("Shows or hides the options of the rollout."));
+    boxColumn(6, {boxRow(24, {m_rollsOut, m_untested, freeSpace, m_urgent, m_emergency}), m_summary, m_warning}, this);
+    connect(m_summary, &QToolButton::clicked, m_options, &RolloutFields::edited);
     connect(m_urgent, &QCheckBox::clicked, this, [this] { m_emergency->setChecked(false); });
     connect(m_emergency, &QCheckBox::clicked, this, [this] { m_urgent->setChecked(false); });
     for (QCheckBox *box : {m_rollsOut, m_untested, m_urgent, m_emergency})
@@ -42,7 +51,7 @@ DeliveryFields::DeliveryFields(const PlanDelivery &delivery, const ClusterStatus
     hide();
 }
 
-void DeliveryFields::setItems(const Plan &plan, const QList<PlanItem> &items)
+void DeliveryFields::setItems(const Plan &plan, const QList<PlanItem> &items, bool mayHaveInstances)
 {
     bool hasChoice = false;
     bool mayBypass = m_emergency->isChecked();
@@ -71,9 +80,16 @@ void DeliveryFields::setItems(const Plan &plan, const QList<PlanItem> &items)
     m_untested->setVisible(mayBeUntested);
     m_urgent->setVisible(mayHurry);
     m_emergency->setVisible(mayBypass);
-    m_options->setVisible(rollsOut);
-    m_options->setLimits(limits);
-    setVisible(hasChoice || mayBypass || mayHurry || mayBeUntested);
+    m_options->setLimits(limits, rollsOut);
+    const bool hasProblem = !m_options->problem().isEmpty();
+    const bool hasOptions = rollsOut && (mayHaveInstances || hasProblem || m_summary->isChecked());
+    m_summary->setChecked(m_summary->isChecked() || hasProblem);
+    m_summary->setArrowType(m_summary->isChecked() ? Qt::UpArrow : Qt::RightArrow);
+    m_summary->setText(fontMetrics().elidedText(m_options->summary(), Qt::ElideRight, window()->width() * 4 / 5));
+    m_summary->setVisible(hasOptions);
+    m_options->setVisible(hasOptions && m_summary->isChecked());
+    m_warning->showText(hasOptions ? m_options->warning() : QString());
+    setVisible(hasChoice || mayBypass || mayHurry || mayBeUntested || hasOptions);
 }
 
 PlanDelivery DeliveryFields::delivery() const

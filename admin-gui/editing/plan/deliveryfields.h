@@ -8,11 +8,13 @@
 #include <QWidget>
 
 class QCheckBox;
+class QToolButton;
 
 namespace nesoi
 {
 
 struct ClusterStatus;
+class Label;
 class RolloutFields;
 
 /// The part of a review in which the user chooses a PlanDelivery. It shows only what applies to the chosen items, and
@@ -24,7 +26,8 @@ class DeliveryFields : public QWidget
 public:
     DeliveryFields(const PlanDelivery &delivery, const ClusterStatus &cluster, QWidget *parent);
 
-    void setItems(const Plan &plan, const QList<PlanItem> &items);
+    /// mayHaveInstances: false if no instance can try one of the rollouts. Their options are then not offered.
+    void setItems(const Plan &plan, const QList<PlanItem> &items, bool mayHaveInstances = true);
     [[nodiscard]] PlanDelivery delivery() const;
     [[nodiscard]] RolloutFields &options() const { return *m_options; } ///< The parent puts them into its layout.
 
@@ -37,6 +40,8 @@ private:
     QCheckBox *m_untested;
     QCheckBox *m_urgent;
     QCheckBox *m_emergency;
+    QToolButton *m_summary; ///< Names the options, and unfolds them.
+    Label *m_warning;
     RolloutFields *m_options;
 };
 

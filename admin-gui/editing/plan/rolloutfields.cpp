@@ -3,6 +3,7 @@
 
 #include "editing/plan/rolloutfields.h"
 
+#include "config/rollout/rolloutwaves.h"
 #include "resource/policy.h"
 #include "rollout/records/rolloutoptions.h"
 #include "shell/look/boxes.h"
@@ -11,6 +12,8 @@
 
 #include <QComboBox>
 #include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -19,6 +22,13 @@ namespace nesoi
 {
 
 using namespace Qt::StringLiterals;
+
+namespace
+{
+
+constexpr qsizetype maxOfferedLabels = 200;
+
+} // namespace
 
 RolloutFields::RolloutFields(const ApiRequest::Query &options, bool hasWaves, QWidget *parent)
     : QWidget(parent)
@@ -35,6 +45,7 @@ RolloutFields::RolloutFields(const ApiRequest::Query &options, bool hasWaves, QW
     addField(m_label, "label", tr("Canary label"), tr("The instances with this label get the change first."));
     addField(m_waves, "waves", tr("Waves"),
              tr("The labels of the sites, in the order in which they change, such as “eu,us” or “pilot,shop-*”."));
+    addWaveMenu();
     addField(m_waveSteps, "wave_steps", tr("Sites after each wave"),
              tr("Increasing counts or percentages, such as “1,10%,100%”. By default, each site is a wave."));
     //: How long the instances of a rollout's step must stay healthy.
@@ -76,12 +87,35 @@ void RolloutFields::addField(QWidget *field, const char *name, const QString &te
     layout()->addWidget(box);
 }
 
-void RolloutFields::setLimits(const Policy &limits)
+void RolloutFields::addWaveMenu()
 {
+    //: Button: opens a list of labels. The chosen one becomes the next wave of a rollout.
+    auto *button = named("addWave", new QPushButton(tr("Add Wave"), this));
+    auto *menu = new QMenu(button);
+    button->setAutoDefault(false);
+    button->setMenu(menu);
+    m_waves->parentWidget()->layout()->addWidget(button);
+    setTabOrder(m_waves, button);
+    setTabOrder(button, m_waveSteps);
+    connect(menu, &QMenu::aboutToShow, this, [this, menu] {
+        const QStringList waves = m_waves->text().remove(u' ').split(u',', Qt::SkipEmptyParts);
+        menu->clear();
+        for (const QByteArray &label : m_labels.mid(0, maxOfferedLabels)) {
+            const QString name = QString::fromUtf8(label);
+            const auto add = [this, waves, name] { m_waves->setText((waves + QStringList{name}).join(u',')); };
+            menu->addAction(name, this, add)->setEnabled(!waves.contains(name));
+        }
+    });
+}
+
+void RolloutFields::setLimits(const Policy &limits, bool isUsed)
+{
+    m_isUsed = isUsed;
     const bool isFree = limits.waves.isEmpty();
     const bool hasOwnWaves = !m_waves->text().trimmed().isEmpty();
     m_label->setEnabled(isFree && !hasOwnWaves); // Each wave has its own canary.
     m_waves->setEnabled(isFree);
+    findChild<QPushButton *>()->setVisible(isFree && !m_labels.isEmpty());
     m_waveSteps->setEnabled(isFree && hasOwnWaves);
     m_minBake = double(limits.minBake) / 1e6;
     m_steps->setPlaceholderText(m_label->isEnabledTo(this) && m_label->currentIndex() > 0 ? u"100%"_s
@@ -94,8 +128,8 @@ void RolloutFields::setLimits(const Policy &limits)
 
 void RolloutFields::addLabels(const QByteArrayList &labels)
 {
-    constexpr qsizetype maxLabels = 200;
-    for (const QByteArray &label : labels.mid(0, maxLabels)) {
+    m_labels = labels;
+    for (const QByteArray &label : labels.mid(0, maxOfferedLabels)) {
         if (m_label->findData(label) < 0)
             m_label->addItem(QString::fromUtf8(label), label);
     }
@@ -114,9 +148,41 @@ ApiRequest::Query RolloutFields::options() const
     return query;
 }
 
+QString RolloutFields::summary() const
+{
+    QStringList parts;
+    const auto add = [&parts](const QWidget *field, const QString &value) {
+        //: %1: title of a field. %2: its value.
+        parts << tr("%1: %2").arg(field->accessibleName(), value);
+    };
+    for (const QLineEdit *field : {m_steps, m_waves, m_waveSteps, m_bake, m_timeout}) {
+        const bool hasDefault = field == m_steps || field == m_bake || !field->isEnabledTo(this);
+        if (field->isEnabledTo(this) && !field->text().trimmed().isEmpty())
+            add(field, field->text().trimmed());
+        else if (hasDefault && !field->placeholderText().isEmpty())
+            add(field, field->placeholderText());
+    }
+    if (m_label->currentIndex() > 0 && m_label->isEnabledTo(this))
+        add(m_label, m_label->currentText());
+    return parts.join(u" · "_s);
+}
+
+QString RolloutFields::warning() const
+{
+    QStringList unused;
+    const WaveLabels waves = WaveLabels::parse(m_waves->text().remove(u' ').toStdString());
+    for (const std::string &entry : waves.entries) {
+        if (WaveLabels{{entry}}.siteOf(m_labels).label.empty())
+            unused << QString::fromStdString(entry);
+    }
+    //: %1: one or more labels.
+    const QString text = tr("No running instance is known in these waves: %1");
+    return unused.isEmpty() || !m_waves->isEnabledTo(this) ? QString() : text.arg(unused.join(u", "_s));
+}
+
 QString RolloutFields::problem() const
 {
-    if (isHidden())
+    if (!m_isUsed)
         return {};
     RolloutOptions::Parameters entered;
     for (const auto &[name, value] : options()) {
