@@ -5,6 +5,8 @@
 
 #include "client/jobs/applicationfile.h"
 #include "client/jobs/resourcetexts.h"
+#include "config/instances/instanceconfig.h"
+#include "editing/form/patchbar.h"
 #include "editor/errortext.h"
 #include "editor/jsoneditor.h"
 #include "editor/pane/codepane.h"
@@ -45,16 +47,17 @@ ConfigEditor::ConfigEditor(JsonEditor &document)
     , m_json(new JsonEditor(this))
     , m_format(named("format", new QComboBox(this)))
     , m_notice(named("configNotice", new Label(Label::Rank::Warning, this)))
+    , m_patchBar(new PatchBar(m_json->pane(), this))
 {
     m_format->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_format->addItems(QStringList(formatCount + 1)); // The first one stands for no file.
     m_notice->setMargin(8);
-    boxColumn(0, {m_notice, {m_json, 1}}, this);
+    boxColumn(0, {m_patchBar, m_notice, {m_json, 1}}, this);
     setFocusProxy(m_json);
     m_json->setConfiguration(m_format);
     m_json->setCheck([this](const QByteArray & /*text*/) {
         flush();
-        return m_document.problem();
+        return holdsText() ? Problem{400, "bad-patch", m_patchEdit.problem.toUtf8()} : m_document.problem();
     });
     m_json->setWarningCheck([this] {
         const std::optional<ConfigFormat> format = m_json->fileFormat();
@@ -77,6 +80,14 @@ ConfigEditor::ConfigEditor(JsonEditor &document)
     });
     connect(m_format, &QComboBox::activated, this,
             [this](int index) { setFormat(index == 0 ? std::nullopt : std::optional(ConfigFormat(index - 1))); });
+    m_patchTimer.setSingleShot(true);
+    connect(m_json, &JsonEditor::checked, &m_patchTimer, qOverload<>(&QTimer::start));
+    connect(&m_patchTimer, &QTimer::timeout, this, [this] {
+        const bool isValid = m_isReadable && (!m_json->error() || m_json->problem());
+        m_patchBar->showDocument(isValid ? m_known : QByteArray(), m_patchEdit.losesLayout);
+    });
+    connect(m_patchBar, &PatchBar::aboutToChoose, this, &ConfigEditor::dropHeldText);
+    connect(m_patchBar, &PatchBar::chosen, this, &ConfigEditor::showChosenFile);
     keepTranslated(*this, [this] { retranslate(); });
 }
 
@@ -107,10 +118,14 @@ void ConfigEditor::flush()
         return;
     const QScopedValueRollback busy(m_isBusy, true);
     const QByteArray text = m_json->text();
-    if (const std::optional<ConfigFormat> format = m_json->fileFormat())
+    if (!m_patchBar->choice().isEmpty()) {
+        setPatchEdit(PatchEdit::of(m_origin, m_patchBar->choice().toStdString(), text));
+        m_known = holdsText() ? m_known : m_patchEdit.document;
+    } else if (const std::optional<ConfigFormat> format = m_json->fileFormat()) {
         m_known = withFile(frame(), {*format, m_encoding, text.toStdString()});
-    else
+    } else {
         m_known = m_before + (text.endsWith('\n') ? text.chopped(1) : QByteArray(text)).replace('\n', "\n  ") + m_after;
+    }
     if (m_known != m_document.text())
         m_document.replaceText(m_known);
     m_document.check();
@@ -123,22 +138,28 @@ void ConfigEditor::refresh()
     const QScopedValueRollback busy(m_isBusy, true);
     if (m_document.text() != m_known)
         readDocument();
-    m_json->setReadOnly(m_document.isReadOnly() || !m_isReadable);
-    m_json->setChecking(m_isReadable);
+    const bool hasText = m_isReadable && m_patchFailure.isEmpty();
+    m_json->setReadOnly(m_document.isReadOnly() || !hasText || m_patchBar->isInstanceChosen());
+    m_json->setChecking(hasText);
     const std::optional<ConfigFormat> format = m_json->fileFormat();
     m_format->setCurrentIndex(format ? static_cast<int>(*format) + 1 : 0);
-    m_format->setEnabled(!m_json->isReadOnly() && !m_hasOwnMember);
-    m_notice->setVisible(!m_isReadable || m_isMismatch);
+    m_format->setEnabled(!m_json->isReadOnly() && !m_hasOwnMember && m_patchBar->choice().isEmpty());
+    m_notice->setVisible(!hasText || m_isMismatch);
     m_notice->setText(m_isReadable
                           ? tr("The stored file does not match these values, which are what programs receive. To "
                                "change them, first choose a format below. Doing so replaces the file.")
                           : tr("The configuration cannot be shown. Fix the error on the “Document” tab first."));
+    if (!m_patchFailure.isEmpty())
+        m_notice->setText(m_patchFailure);
 }
 
-void ConfigEditor::readDocument()
+/// isOtherFile: the user has chosen it, so undo must not lead back to the previous one.
+void ConfigEditor::readDocument(bool isOtherFile)
 {
-    m_known = m_document.text();
     m_isPending = false;
+    dropHeldText();
+    m_origin = m_known = m_document.text();
+    m_patchFailure.clear();
     const bool isStoredVersion = !m_document.pane().isUndoAvailable() && !m_document.pane().isRedoAvailable();
     std::optional<ConfigFile> file = configFileOf(m_known);
     m_hasOwnMember = !file && m_known.contains("\n  \"config_file\": ");
@@ -148,15 +169,75 @@ void ConfigEditor::readDocument()
     const std::optional<QByteArray> config = takeConfig(file ? withMember(m_known, "config", "null") : m_known);
     m_isReadable = config.has_value();
     m_encoding = file ? file->encoding : Encoding::Utf8;
-    const QByteArray text = file ? toByteArray(file->text) : config.value_or("");
+    QByteArray text = file ? toByteArray(file->text) : config.value_or("");
+    if (!m_patchBar->choice().isEmpty())
+        text = patchedText();
     m_json->setReadOnly(false);
-    if (isStoredVersion)
+    if (isStoredVersion || isOtherFile)
         m_json->setText({}); // The old text need not be checked in the new format.
     m_json->setFormat(file ? std::optional(file->format) : std::nullopt);
-    if (isStoredVersion)
+    if (isStoredVersion || isOtherFile)
         m_json->setText(text);
     else if (text != m_json->text())
         m_json->replaceText(text);
+}
+
+/// Returns the file of the chosen label or instance. If there is none, m_patchFailure says why.
+QByteArray ConfigEditor::patchedText()
+{
+    const ConfigValue document = parseJsonOrNull(asStd(m_known));
+    InstanceConfig config = InstanceConfig::of(document);
+    if (!document.find("config"))
+        m_patchFailure = tr("The configuration has an error. To fix it, show the file for all instances.");
+    else if (const auto failure = config.applyPatches(findPatches(document, m_patchBar->chosenPatches())))
+        m_patchFailure = QString::fromStdString(*failure);
+    return m_patchFailure.isEmpty() ? toByteArray(config.file.text) : QByteArray();
+}
+
+void ConfigEditor::showChosenFile()
+{
+    const int firstLine = m_json->pane().firstVisibleLine();
+    {
+        const QScopedValueRollback busy(m_isBusy, true);
+        readDocument(true);
+    }
+    refresh();
+    m_json->pane().setFirstVisibleLine(firstLine);
+}
+
+void ConfigEditor::showSharedFile()
+{
+    if (m_patchBar->choice().isEmpty())
+        return;
+    dropHeldText();
+    m_patchBar->chooseAll();
+    showChosenFile();
+}
+
+void ConfigEditor::setPatchEdit(PatchEdit edit)
+{
+    const bool wasHolding = holdsText();
+    m_patchEdit = std::move(edit);
+    if (holdsText() != wasHolding)
+        Q_EMIT holdingChanged();
+}
+
+void ConfigEditor::dropHeldText()
+{
+    flush();
+    if (holdsText())
+        Q_EMIT heldTextDropped(m_patchBar->choice(), m_json->text());
+    setPatchEdit({});
+}
+
+void ConfigEditor::discardHeldText()
+{
+    flush();
+    if (!holdsText())
+        return;
+    setPatchEdit({});
+    m_known.clear(); // So the document is read again.
+    refresh();
 }
 
 /// Returns the text of `config`, and keeps what is around it. Returns nothing if the document has errors elsewhere.

@@ -4,8 +4,10 @@
 #pragma once
 
 #include "config/formats/configfile.h"
+#include "editing/form/patchedit.h"
 
 #include <QByteArray>
+#include <QTimer>
 #include <QWidget>
 
 #include <optional>
@@ -17,12 +19,16 @@ namespace nesoi
 
 class JsonEditor;
 class Label;
+class PatchBar;
 struct TextHit;
 
 /// Edits the configuration of an application: its file in the file's format, or else `config` as JSON.
 ///
 /// As for a form, the text in another JsonEditor is the document. What the user types gets there after a pause, or in
 /// flush(), also if it is invalid.
+///
+/// It can also show the file that a label or an instance gets. Edits of a label's file become its patch. A text that no
+/// patch can express is *held*: it is invalid, and the document does not get it.
 class ConfigEditor : public QWidget
 {
     Q_OBJECT
@@ -31,6 +37,10 @@ public:
     explicit ConfigEditor(JsonEditor &document); ///< document: lives as long as this object.
 
     [[nodiscard]] JsonEditor &json() const { return *m_json; }
+    [[nodiscard]] PatchBar &patchBar() const { return *m_patchBar; }
+    void showSharedFile(); ///< Shows the file for all instances.
+    [[nodiscard]] bool holdsText() const { return !m_patchEdit.problem.isEmpty(); }
+    void discardHeldText(); ///< The user can undo this.
     /// Makes the text a file of this format. Nothing: the application gives up its file, and keeps the values.
     void setFormat(std::optional<ConfigFormat> format);
     /// Sets the schema that tells further secrets and warnings. It counts from the next check. Empty: there is none.
@@ -42,9 +52,15 @@ public:
 
 Q_SIGNALS:
     void typed(); ///< The document is out of date until flush().
+    void holdingChanged();
+    void heldTextDropped(const QString &label, const QByteArray &text); ///< Another text has replaced it.
 
 private:
-    void readDocument();
+    void readDocument(bool isOtherFile = false);
+    void showChosenFile();
+    void setPatchEdit(PatchEdit edit);
+    void dropHeldText();
+    [[nodiscard]] QByteArray patchedText();
     std::optional<QByteArray> takeConfig(const QByteArray &document);
     [[nodiscard]] QByteArray frame() const { return m_before + "null" + m_after; }
     void retranslate();
@@ -53,7 +69,12 @@ private:
     JsonEditor *m_json;
     QComboBox *m_format;
     Label *m_notice;
+    PatchBar *m_patchBar;
+    QTimer m_patchTimer; ///< Updates m_patchBar once after several checks.
     QByteArray m_known; ///< The document that is shown.
+    QByteArray m_origin; ///< The document before the edits of a label's file.
+    PatchEdit m_patchEdit; ///< The result of these edits.
+    QString m_patchFailure; ///< Why the chosen label or instance gets no file.
     QByteArray m_before; ///< Its text before the value of `config`.
     QByteArray m_after;
     QByteArray m_schema;

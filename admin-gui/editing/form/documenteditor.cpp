@@ -65,6 +65,8 @@ void DocumentEditor::addConfiguration()
     setObjectName({}); // Applications always open with their configuration.
     m_configuration = new ConfigEditor(*m_json);
     connect(m_configuration, &ConfigEditor::typed, this, &DocumentEditor::typed);
+    connect(m_configuration, &ConfigEditor::holdingChanged, this, &DocumentEditor::holdingChanged);
+    connect(m_configuration, &ConfigEditor::heldTextDropped, this, &DocumentEditor::heldTextDropped);
     addFirstView(m_configuration);
 }
 
@@ -178,8 +180,15 @@ bool DocumentEditor::isValid() const
     return (configuration.isValid() || !configuration.isChecking()) && isDocumentValid;
 }
 
+bool DocumentEditor::holdsText() const
+{
+    return m_configuration && m_configuration->holdsText();
+}
+
 void DocumentEditor::select(const TextHit &hit)
 {
+    if (m_configuration)
+        m_configuration->showSharedFile();
     const std::optional<int> line = m_configuration ? m_configuration->lineOf(hit) : std::nullopt;
     setCurrentWidget(line ? static_cast<QWidget *>(m_configuration) : m_json);
     (line ? m_configuration->json() : *m_json).selectNear(hit.text, line.value_or(hit.line - 1));

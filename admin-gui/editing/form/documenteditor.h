@@ -42,6 +42,8 @@ public:
     void replaceText(const QByteArray &text); ///< This can be undone in each view.
     [[nodiscard]] QByteArray text() const; ///< Includes all that was typed in any view.
     [[nodiscard]] bool isValid() const;
+    /// Returns whether the user has typed something that text() cannot have. See ConfigEditor.
+    [[nodiscard]] bool holdsText() const;
     void select(const TextHit &hit);
     void setReadOnly(bool isReadOnly);
     /// Moves the focus to the error: in the first view if it can be corrected there, otherwise in the text.
@@ -53,6 +55,8 @@ public:
 
 Q_SIGNALS:
     void typed(); ///< The user has changed the configuration. json() follows after a pause, or in text().
+    void holdingChanged();
+    void heldTextDropped(const QString &label, const QByteArray &text);
     void showsSecretsChanged(bool showsSecrets);
 
 private:

@@ -3,6 +3,7 @@
 
 #include "editing/resource/editsession.h"
 
+#include "editing/form/configeditor.h"
 #include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
@@ -18,6 +19,8 @@
 #include "shell/banner/bannerstack.h"
 #include "shell/look/dialog.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QJsonDocument>
 #include <QJsonValue>
 #include <QPushButton>
@@ -82,6 +85,8 @@ EditSession::EditSession(PageContext &context, DocumentEditor &document, Propose
         if (!m_state.isEdited)
             textEdited(); // The first key counts at once, so that no new version replaces it.
     });
+    connect(&document, &DocumentEditor::holdingChanged, this, &EditSession::textEdited);
+    connect(&document, &DocumentEditor::heldTextDropped, this, &EditSession::offerDroppedText);
     connect(&context.client, &ClusterClient::rightsChanged, this, &EditSession::update);
     document.json().setCheck([this](const QByteArray &text) { return check(text, m_state.base); });
     update();
@@ -91,6 +96,8 @@ void EditSession::open(const std::optional<ResourcePath> &path)
 {
     Q_EMIT closing();
     static_cast<void>(m_document.text()); // Puts the last keys into the draft.
+    if (ConfigEditor *configuration = m_document.configuration())
+        configuration->showSharedFile();
     m_partner = {};
     m_authoredText.clear();
     m_authorRequest.cancel();
@@ -244,13 +251,24 @@ void EditSession::textEdited()
 void EditSession::updateDraft()
 {
     const QByteArray text = m_document.text();
-    m_state.isEdited = text != m_state.base->text;
+    m_state.isEdited = text != m_state.base->text || m_document.holdsText();
     if (const Draft *draft = m_context.drafts.find(*m_state.path))
         m_state.reason = draft->reason;
     if (m_state.isEdited)
         m_context.drafts.put(*m_state.path, {*m_state.base, text, m_state.reason, leftOut()});
     else
         m_context.drafts.remove(*m_state.path);
+}
+
+void EditSession::offerDroppedText(const QString &label, const QByteArray &text)
+{
+    //: %1: a label of instances. %2: path of an application.
+    const QString title = tr("Your last edit for “%1” in %2 was not kept");
+    const auto copy = [text] { QGuiApplication::clipboard()->setText(QString::fromUtf8(text)); };
+    m_context.banners.post({.severity = Banner::Severity::Warning,
+                            .text = title.arg(label, QString::fromLatin1(m_state.path->text())),
+                            .reason = tr("It could not become a patch."),
+                            .actions = {{tr("Copy the text"), copy}}});
 }
 
 QStringList EditSession::leftOut() const
@@ -296,6 +314,8 @@ void EditSession::discard()
 {
     if (!m_state.isEdited && !m_state.theirs)
         return;
+    if (ConfigEditor *configuration = m_document.configuration())
+        configuration->discardHeldText();
     const ResourceSnapshot newest = m_state.theirs.value_or(*m_state.base);
     setBase(newest, newest.text);
     m_state.failure.reset();

@@ -25,7 +25,7 @@ struct PlanItem;
 /// user merges both versions.
 ///
 /// Invariant: an edited text is in Drafts until it is sent or discarded. So nothing is lost if another resource is
-/// shown.
+/// shown. The exception is a text that a ConfigEditor holds. A banner offers it if it has to go.
 class EditSession : public QObject
 {
     Q_OBJECT
@@ -90,6 +90,7 @@ private:
     void setBase(const ResourceSnapshot &base, const QByteArray &text);
     void textEdited();
     void updateDraft();
+    void offerDroppedText(const QString &label, const QByteArray &text);
     [[nodiscard]] QStringList leftOut() const; ///< Returns Draft::leftOut.
     [[nodiscard]] bool lacksOnlyLeftOut(const ResourceSnapshot &version) const;
     void update();

@@ -166,11 +166,12 @@ void CodePane::setUpMarks()
     setMarginType(NumberMargin, QsciScintilla::NumberMargin);
     setMarginType(SignMargin, QsciScintilla::SymbolMarginColor);
     setMarginMarkerMask(NumberMargin, 0);
-    setMarginMarkerMask(SignMargin, 1 << ErrorSign | 1 << CurrentSign | 1 << WarningSign);
+    setMarginMarkerMask(SignMargin, 1 << PatchSign | 1 << ErrorSign | 1 << CurrentSign | 1 << WarningSign);
     setMarginWidth(SignMargin, 0);
     setMarginWidth(FoldMargin, 0);
-    for (const Marker marker : {AddedLine, RemovedLine, ConflictLine, FillerLine})
+    for (const Marker marker : {AddedLine, RemovedLine, ConflictLine, FillerLine, PatchLine})
         markerDefine(QsciScintilla::Background, marker);
+    markerDefine(QsciScintilla::LeftRectangle, PatchSign);
     markerDefine(QsciScintilla::Circle, ErrorSign);
     markerDefine(QsciScintilla::RightTriangle, WarningSign);
     markerDefine(QsciScintilla::FullRectangle, CurrentSign);
@@ -214,6 +215,8 @@ void CodePane::applyTheme()
     setMarkerBackgroundColor(m_theme.removedLine, RemovedLine);
     setMarkerBackgroundColor(m_theme.conflictLine, ConflictLine);
     setMarkerBackgroundColor(m_theme.filler, FillerLine);
+    setMarkerBackgroundColor(m_theme.patchLine, PatchLine);
+    setMarkerBackgroundColor(m_theme.word, PatchSign);
     setMarkerBackgroundColor(m_theme.error, ErrorSign);
     setMarkerForegroundColor(m_theme.error, ErrorSign);
     setMarkerBackgroundColor(m_theme.conflict, WarningSign);

@@ -26,7 +26,18 @@ class CodePane : public QsciScintilla
 
 public:
     /// Marks of whole lines.
-    enum Marker { AddedLine, RemovedLine, ConflictLine, FillerLine, ErrorSign, CurrentSign, PlaceSign, WarningSign };
+    enum Marker {
+        AddedLine,
+        RemovedLine,
+        ConflictLine,
+        FillerLine,
+        PatchLine,
+        PatchSign,
+        ErrorSign,
+        CurrentSign,
+        PlaceSign,
+        WarningSign
+    };
     /// Marks of text ranges. The lexer uses the numbers below 8.
     enum Indicator { ErrorMark = 8, AddedMark, RemovedMark, MatchMark, WarningMark };
     enum Margin { NumberMargin, SignMargin, FoldMargin };

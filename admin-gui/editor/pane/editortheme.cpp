@@ -44,6 +44,7 @@ void setBackgrounds(EditorTheme &theme, const QPalette &palette)
     theme.removedLine = mixed(theme.paper, red, faint);
     theme.removedWord = mixed(theme.paper, red, clear);
     theme.conflictLine = mixed(theme.paper, amber, faint);
+    theme.patchLine = mixed(theme.paper, QColor(150, 100, 240), faint);
     theme.filler = mixed(theme.paper, palette.color(QPalette::Text), 0.05);
 }
 
@@ -88,8 +89,8 @@ EditorTheme EditorTheme::from(const QPalette &palette)
 
 std::vector<QColor> EditorTheme::backgrounds() const
 {
-    return {paper,     caretLine,   margin,      brace,        match, addedLine,
-            addedWord, removedLine, removedWord, conflictLine, filler};
+    return {paper,     caretLine,   margin,      brace,        match,     addedLine,
+            addedWord, removedLine, removedWord, conflictLine, patchLine, filler};
 }
 
 std::vector<QColor> EditorTheme::texts() const

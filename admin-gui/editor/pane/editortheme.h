@@ -32,6 +32,7 @@ struct EditorTheme {
     QColor removedLine;
     QColor removedWord;
     QColor conflictLine;
+    QColor patchLine; ///< Background of a line that a patch overrides.
     QColor filler; ///< Fills rows that exist only on the other side.
 
     // Text
