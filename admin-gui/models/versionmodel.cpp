@@ -78,9 +78,19 @@ std::optional<ShownVersion> parseVersion(const QJsonObject &object)
                         object["revert"_L1].toBool()};
 }
 
-QString changeKindText(ChangeEvent::Kind kind)
+/// Returns who has done what the row says.
+QString versionActorText(const ShownVersion &version)
 {
-    switch (kind) {
+    return version.rollout && version.rollout->state == u"rejected" ? version.rollout->rejectedBy : version.by;
+}
+
+QString changeKindText(const ChangeEvent &change)
+{
+    if (change.path.kind() == ResourceKind::Maintenance)
+        //: What happened to a host.
+        return change.kind == ChangeEvent::Kind::Deleted ? VersionModel::tr("put back in service")
+                                                         : VersionModel::tr("taken out of service");
+    switch (change.kind) {
     case ChangeEvent::Kind::Created:
         //: What happened to a resource.
         return VersionModel::tr("created");
@@ -126,8 +136,12 @@ VersionModel::VersionModel(QObject *parent)
                &ShownVersion::updatedAt, [](const ShownVersion &row) { return timeText(row.updatedAt); }});
     addColumn({QT_TR_NOOP("Resource"), resource});
     addColumn({QT_TR_NOOP("Change"), changeText});
+    const auto author = [](const ShownVersion &row) {
+        //: %1: name of a user.
+        return versionActorText(row) == row.by ? row.by : tr("Proposed by %1").arg(row.by);
+    };
     //: Title of a column: who made a change.
-    addColumn({QT_TR_NOOP("By"), &ShownVersion::by});
+    addColumn({.title = QT_TR_NOOP("By"), .text = versionActorText, .toolTip = author});
     addColumn({QT_TR_NOOP("Changed keys"), versionKeysText});
     //: Title of a column: why a change was made.
     addColumn({QT_TR_NOOP("Reason"), &ShownVersion::reason});
@@ -150,7 +164,7 @@ QString VersionModel::changeText(const ShownVersion &version)
     if (version.rollout)
         return shownRolloutText(*version.rollout);
     //: What happened to an application: the cluster has brought its previous version back.
-    QString kind = version.isRevert ? tr("reverted automatically") : changeKindText(version.kind);
+    QString kind = version.isRevert ? tr("reverted automatically") : changeKindText(version);
     if (version.isEmergency)
         kind += u" (%1)"_s.arg(version.isUrgent ? tr("urgent rollout") : StatusTexts::tr("emergency"));
     else if (version.isUntested)
@@ -201,6 +215,7 @@ bool VersionModel::matches(int row, QByteArrayView folded) const
 {
     const ShownVersion &version = m_rows.at(row);
     return containsFolded(version.path.text(), folded) || containsFolded(version.by.toUtf8(), folded)
+        || containsFolded(versionActorText(version).toUtf8(), folded)
         || version.reason.toLower().toUtf8().contains(folded) || versionNameText(version.updatedAt).toLatin1() == folded
         || version.keys.join(u' ').toLower().toUtf8().contains(folded);
 }

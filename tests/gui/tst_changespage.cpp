@@ -15,6 +15,7 @@
 #include "pagewindow.h"
 #include "planreview.h"
 #include "rejectingproxy.h"
+#include "signin.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
@@ -85,7 +86,7 @@ struct Fixture : PageWindow {
         const auto *label = page->findChild<QLabel *>(name);
         return waitFor([&] { return label->isVisible() && label->text().contains(part); });
     }
-    void type(const QString &field, const QString &text) const { page->findChild<QLineEdit *>(field)->setText(text); }
+    void type(const QString &text) const { page->findChild<QLineEdit *>(u"filter"_s)->setText(text); }
     [[nodiscard]] QString diffText() const
     {
         QString text;
@@ -95,6 +96,16 @@ struct Fixture : PageWindow {
     }
     [[nodiscard]] QByteArray config() { return jsonOf(rest().get("/app/shop"))["config"_L1].toVariant().toByteArray(); }
 };
+
+bool compareWithNow(ChangesPage &page, const QDateTime &then)
+{
+    Dialog *question = click(page, u"compareTime"_s) ? openDialog<Dialog>(page) : nullptr;
+    if (!question)
+        return false;
+    question->findChild<QDateTimeEdit *>(u"time"_s)->setDateTime(then);
+    takePicture(*question, u"changes-state-at"_s);
+    return click(*question, u"compare"_s);
+}
 
 } // namespace
 
@@ -125,6 +136,8 @@ private Q_SLOTS:
     void anEmergencyIsMarked();
     void aKeyIsFoundByAuthorAndTime();
     void aRolloutIsOneRowWithItsOutcome();
+    void aRejectionNamesWhoRejected();
+    void maintenanceIsNamed();
     void anEarlierTimeIsComparedWithNow();
     void aTimeWithGapsIsNotCompared();
     void aFileThatDisagreesWithItsValuesIsRestored();
@@ -240,7 +253,8 @@ void ChangesPageTest::changesAreFiltered()
     fixture.page->select(u"/app/mail"_s);
     QVERIFY(fixture.waitForRows(1));
     auto *filter = fixture.page->findChild<QLineEdit *>(u"filter"_s);
-    filter->setText(u"unknown"_s);
+    QCOMPARE(filter->text(), u"/app/mail"_s);
+    filter->setText(u"/app/mail shop"_s);
     QVERIFY(fixture.waitForRows(0));
     filter->setText(u"mail 127.0"_s);
     QVERIFY(fixture.waitForRows(1));
@@ -421,7 +435,7 @@ void ChangesPageTest::gapsAreNamed()
     QVERIFY(fixture.waitForLabel(u"problem"_s, u"not known"_s));
     QVERIFY(!fixture.page->diff().isVisible()); // It does not look as if the application had been created.
     takePicture(fixture.window, u"changes-gap"_s);
-    fixture.type(u"key"_s, u"pool"_s);
+    fixture.type(u"key:pool"_s);
     QVERIFY(fixture.waitForLabel(u"summary"_s, u"The keys of 1 "_s));
 }
 
@@ -431,7 +445,7 @@ void ChangesPageTest::anUnreadHistoryIsNotCalledEmpty()
     QVERIFY(fixture.begin());
     fixture.page->select(u"/app/mail"_s);
     QVERIFY(fixture.waitForLabel(u"summary"_s, u"no changes"_s));
-    fixture.page->select(u"/app/not a name"_s);
+    fixture.page->select(u"/app/not*a*name"_s);
     QVERIFY(fixture.waitForLabel(u"summary"_s, u"could not be read"_s));
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"changes.txt"_s);
@@ -472,19 +486,19 @@ void ChangesPageTest::aKeyIsFoundByAuthorAndTime()
         fixture.rest().put("/app/till/config?format=yaml", file);
     QVERIFY(fixture.importMany(1200));
     fixture.reopen();
-    fixture.type(u"filter"_s, u"ttl"_s);
+    fixture.type(u"ttl"_s);
     QVERIFY(fixture.waitForRows(3));
     const QString name = QString::fromStdString(shortVersionName(fixture.page->versions().version(1).updatedAt));
     QCOMPARE(fixture.cell(1, VersionModel::Version), name);
-    fixture.type(u"filter"_s, name);
+    fixture.type(name);
     QVERIFY(fixture.waitForRows(1));
-    fixture.type(u"filter"_s, u"ttl"_s);
-    fixture.type(u"key"_s, u"vat"_s);
+    fixture.type(u"ttl key:vat"_s);
     QVERIFY(fixture.waitForRows(2));
     QCOMPARE(fixture.cell(0, VersionModel::Keys), u"billing.vat, ttl"_s);
-    fixture.type(u"author"_s, u"alice"_s);
+    fixture.type(u"key:vat by:\"alice b\""_s);
     QVERIFY(fixture.waitForRows(0));
-    fixture.type(u"author"_s, u"127.0"_s);
+    fixture.type(u"by:127.0 /app/till key:vat"_s);
+    QVERIFY(fixture.waitForRows(2));
 
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(fixture.page->versions().version(0).updatedAt / 1000);
     QVERIFY(fixture.cell(0, VersionModel::Time).contains(QLocale().toString(time.time(), QLocale::ShortFormat)));
@@ -516,7 +530,7 @@ void ChangesPageTest::aRolloutIsOneRowWithItsOutcome()
     QTRY_COMPARE(fixture.cell(0, VersionModel::What), u"rollout running"_s);
     QVERIFY(fixture.importMany(150)); // The rollout is no longer on the newest page.
     QVERIFY(fixture.waitForRows(154));
-    fixture.type(u"filter"_s, u"shop"_s);
+    fixture.type(u"shop"_s);
 
     const QJsonObject refusal{{u"version"_s, versionOf("/app/shop/rollout", u"version"_s)},
                               {u"cause"_s, u"verify"_s},
@@ -534,6 +548,37 @@ void ChangesPageTest::aRolloutIsOneRowWithItsOutcome()
     takePicture(fixture.window, u"changes-rollout"_s);
 }
 
+void ChangesPageTest::aRejectionNamesWhoRejected()
+{
+    KeyFile key;
+    Fixture fixture;
+    QVERIFY(fixture.startWithKey(key));
+    RestClient rest(fixture.node.port());
+    rest.put("/app/shop", applicationBody("shop"), adminField(key));
+    rest.put("/policies/prod", R"({"name": "prod", "covers": "/app/*", "approvals": 1})", adminField(key));
+    const QByteArray olga = createToken(fixture.node.port(), key, "olga", R"({"/": "write"})");
+    const auto proposal = rest.post("/app/shop/rollout?allow_untested=true", "2",
+                                    QByteArray("Authorization: Bearer " + olga + "\r\nNesoi-Reason: x\r\n"));
+    QCOMPARE(proposal.status, 202);
+    fixture.reopen();
+    QTRY_COMPARE(fixture.cell(0, VersionModel::By), u"olga"_s);
+    const QByteArray id = jsonOf(rest.get("/app/shop/rollout/proposal", adminField(key)))[u"id"].toString().toLatin1();
+    rest.post("/app/shop/rollout/reject?proposal=" + id, {}, QByteArray(adminField(key) + "Nesoi-Reason: no\r\n"));
+    QTRY_COMPARE(fixture.cell(0, VersionModel::What), u"rollout rejected"_s);
+    QCOMPARE(fixture.cell(0, VersionModel::By), u"admin"_s);
+}
+
+void ChangesPageTest::maintenanceIsNamed()
+{
+    Fixture fixture;
+    QVERIFY(fixture.begin());
+    fixture.rest().put("/srv/shop/web1", hostBody("web1"));
+    fixture.rest().put("/srv/shop/web1/maintenance", "{}");
+    QTRY_COMPARE(fixture.cell(0, VersionModel::What), u"taken out of service"_s);
+    fixture.rest().remove("/srv/shop/web1/maintenance");
+    QTRY_COMPARE(fixture.cell(0, VersionModel::What), u"put back in service"_s);
+}
+
 void ChangesPageTest::datesFollowTheLanguage()
 {
     ConsoleFixture fixture;
@@ -541,17 +586,17 @@ void ChangesPageTest::datesFollowTheLanguage()
     for (const char *file : {"billing: {vat: 19}\nttl: 1\n", "billing: {vat: 7}\nttl: 1\n"})
         QVERIFY(fixture.put("/app/shop/config?format=yaml", file));
     auto &window = fixture.console().window();
-    window.resize(1366, 768);
+    window.resize(1280, 720);
     window.open({pageId::changes, {}});
     const auto *page = window.findChild<ChangesPage *>();
     QTRY_COMPARE(page->diff().changeCount(), 1);
-    auto *time = page->findChild<QDateTimeEdit *>(u"time"_s);
-    time->setDateTime({{2026, 11, 24}, {21, 13}});
     fixture.picture(u"changes-light"_s);
+    page->findChild<QComboBox *>(u"period"_s)->setCurrentText(u"Time range"_s);
+    auto *time = page->findChild<QDateTimeEdit *>(u"since"_s);
+    time->setDateTime({{2026, 11, 24}, {21, 13}});
     fixture.language().choose(u"de"_s);
     QTRY_COMPARE(time->text(), u"24.11.2026 21:13"_s);
     fixture.appearance().choose(Appearance::Choice::Dark);
-    page->findChild<QComboBox *>(u"period"_s)->setCurrentText(u"Zeitraum"_s);
     fixture.picture(u"changes-dark-german"_s);
 }
 
@@ -561,10 +606,9 @@ void ChangesPageTest::anEarlierTimeIsComparedWithNow()
     QVERIFY(fixture.begin());
     // The time is entered in seconds, and includes all changes of that second.
     const QDateTime then = QDateTime::currentDateTime();
-    fixture.page->findChild<QDateTimeEdit *>(u"time"_s)->setDateTime(then);
     QVERIFY(waitFor([&] { return QDateTime::currentSecsSinceEpoch() > then.toSecsSinceEpoch(); }));
     fixture.rest().put("/app/shop", applicationBody("shop", "3"));
-    QVERIFY(click(*fixture.page, u"compareTime"_s));
+    QVERIFY(compareWithNow(*fixture.page, then));
     auto *dialog = openDialog<CompareDialog>(*fixture.page);
     QVERIFY(dialog);
     QVERIFY(waitFor([&] { return dialog->list().topLevelItemCount() == 1; }));
@@ -584,13 +628,12 @@ void ChangesPageTest::aTimeWithGapsIsNotCompared()
     window.show(page);
     window.rest().put("/app/shop", applicationBody("shop", "1"));
     const QDateTime then = QDateTime::currentDateTime();
-    page->findChild<QDateTimeEdit *>(u"time"_s)->setDateTime(then);
     QVERIFY(waitFor([&] { return QDateTime::currentSecsSinceEpoch() > then.toSecsSinceEpoch(); }));
     window.rest().put("/app/shop", applicationBody("shop", "2"));
     const QByteArray target = "/history?at=" + then.toUTC().toString(Qt::ISODate).toLatin1();
     QVERIFY(waitFor([&] { return window.rest().get(target).status == 410; }));
 
-    QVERIFY(click(*page, u"compareTime"_s));
+    QVERIFY(compareWithNow(*page, then));
     auto *dialog = openDialog<CompareDialog>(*page);
     QVERIFY(dialog);
     QVERIFY(waitFor([&] { return dialog->findChild<QLabel *>(u"problem"_s)->text().contains("/app/shop"_L1); }));

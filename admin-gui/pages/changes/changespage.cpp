@@ -16,8 +16,8 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
+#include "shell/look/dialog.h"
 #include "shell/look/label.h"
-#include "shell/look/symbol.h"
 #include "store/hybridclock.h"
 
 #include <QCheckBox>
@@ -26,7 +26,6 @@
 #include <QFileDialog>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QLineEdit>
 #include <QPushButton>
 #include <QSplitter>
 
@@ -87,13 +86,9 @@ ChangesPage::ChangesPage(PageContext context, QWidget *parent)
     , m_context(std::move(context))
     , m_title(new Label(Label::Rank::Title, this))
     , m_hint(new Label(Label::Rank::Hint, this))
-    , m_timeLabel(new Label(Label::Rank::Hint, this))
-    , m_time(makeTimeField("time", this))
     , m_compareTime(named("compareTime", new QPushButton(this)))
     , m_pause(named("pause", new QPushButton(this)))
     , m_export(named("export", new QPushButton(this)))
-    , m_path(named("path", new QLineEdit(this)))
-    , m_filter(named("filter", new QLineEdit(this)))
     , m_search(new ChangeSearchBar(this))
     , m_rights(new RightsNotice(m_context.client, "/", this))
     , m_summary(named("summary", new Label(Label::Rank::Hint, this)))
@@ -115,12 +110,7 @@ ChangesPage::ChangesPage(PageContext context, QWidget *parent)
 
 void ChangesPage::createLayout()
 {
-    m_path->setLayoutDirection(Qt::LeftToRight);
-    m_path->setClearButtonEnabled(true);
-    m_filter->setClearButtonEnabled(true);
-    m_filter->addAction(symbol(u"search"_s), QLineEdit::LeadingPosition);
     m_pause->setCheckable(true);
-    m_timeLabel->setWordWrap(false);
     m_versions->showRollouts();
     m_other->addItems({{}, {}}); // In the order of Other.
 
@@ -133,24 +123,20 @@ void ChangesPage::createLayout()
     splitter->addWidget(list);
     splitter->addWidget(detail);
     splitter->setSizes({260, 340});
-    auto *tools = boxRow(24, {boxRow(8, {m_timeLabel, m_time, m_compareTime}), boxRow(8, {m_pause, m_export})});
-    auto *head = boxColumn(4, {boxRow(8, {{m_title, 1}, tools}), m_hint});
-    auto *fields = boxColumn(6, {boxRow(8, {m_path, m_filter}), m_search});
-    boxColumn(10, {head, fields, m_rights, {splitter, 1}}, this)->setContentsMargins(20, 16, 20, 16);
+    auto *head = boxColumn(4, {boxRow(8, {{m_title, 1}, m_compareTime, m_pause, m_export}), m_hint});
+    boxColumn(10, {head, m_search, m_rights, {splitter, 1}}, this)->setContentsMargins(20, 16, 20, 16);
     forwardFocus(*this, *m_versions);
 }
 
 void ChangesPage::connectSignals()
 {
-    connect(m_path, &QLineEdit::textChanged, this, &ChangesPage::readPath);
-    connect(m_filter, &QLineEdit::textChanged, m_versions, &VersionList::setFilter);
-    connect(m_search, &ChangeSearchBar::changed, m_versions, &VersionList::setSearch);
+    connect(m_search, &ChangeSearchBar::changed, this, &ChangesPage::applyQuery);
     connect(m_hosts, &QCheckBox::toggled, m_versions, &VersionList::setShowsHosts);
     connect(m_loadAll, &QPushButton::clicked, this, [this] { m_versions->readAll(); });
     connect(m_pause, &QPushButton::toggled, m_versions, &VersionList::setPaused);
     connect(m_pause, &QPushButton::toggled, this, &ChangesPage::retranslate);
     connect(m_export, &QPushButton::clicked, this, &ChangesPage::askToExport);
-    connect(m_compareTime, &QPushButton::clicked, this, &ChangesPage::compareWithTime);
+    connect(m_compareTime, &QPushButton::clicked, this, &ChangesPage::askForTime);
     connect(m_versions, &VersionList::selectionRead, this, &ChangesPage::showState);
     connect(m_versions, &VersionList::summaryChanged, this, &ChangesPage::showSummary);
     connect(m_versions, &VersionList::summaryChanged, this, &ChangesPage::selectWanted);
@@ -168,29 +154,36 @@ void ChangesPage::connectSignals()
 void ChangesPage::select(const QString &selection)
 {
     m_wanted = 0;
-    m_filter->clear();
-    m_search->clear();
+    m_path = selection.section(u'@', 0, 0).toUtf8();
+    m_search->showOnly(QString::fromUtf8(m_path));
     m_pause->setChecked(false);
     m_other->setCurrentIndex(static_cast<int>(Other::Before));
-    if (const QString text = selection.section(u'@', 0, 0); text != m_path->text())
-        m_path->setText(text);
-    else
-        readPath(); // The rows may be outdated.
+    readPath(); // Even if it is the same path, because the rows may be outdated.
     m_wanted = selection.section(u'@', 1).toLongLong();
     if (m_wanted == 0)
         return;
     m_versions->readAll([this] {
         if (m_versions->isComplete() && std::exchange(m_wanted, 0) != 0)
-            m_context.banners.post(Banner::failed(tr("The history no longer has that change"), m_path->text()));
+            m_context.banners.post(
+                Banner::failed(tr("The history no longer has that change"), QString::fromUtf8(m_path)));
     });
+}
+
+void ChangesPage::applyQuery()
+{
+    const ChangeSearchBar::Query query = m_search->query();
+    if (std::exchange(m_path, query.path) != query.path)
+        readPath();
+    m_versions->setFilter(query.words);
+    m_versions->setSearch(query.search);
 }
 
 void ChangesPage::readPath()
 {
     m_wanted = 0;
-    m_rights->setPath(path().isEmpty() ? "/" : path());
-    m_hosts->setChecked(path().startsWith("/srv"));
-    m_versions->setPath(path());
+    m_rights->setPath(m_path.isEmpty() ? "/" : m_path);
+    m_hosts->setChecked(m_path.startsWith("/srv"));
+    m_versions->setPath(m_path);
 }
 
 void ChangesPage::selectWanted()
@@ -198,7 +191,7 @@ void ChangesPage::selectWanted()
     qint64 position = latestChange; // Counts down with each stored version of the resource.
     for (int row = 0; m_wanted != 0 && row < m_versions->rows().rowCount(); ++row) {
         const ShownVersion &version = m_versions->version(row);
-        const bool isStored = version.path.text() == path() && !version.isOverwritten;
+        const bool isStored = version.path.text() == m_path && !version.isOverwritten;
         if (!version.rollout && (version.updatedAt == m_wanted || (isStored && position == m_wanted))) {
             m_wanted = 0;
             m_versions->stopReadingAll();
@@ -207,12 +200,6 @@ void ChangesPage::selectWanted()
         }
         position -= isStored ? 1 : 0;
     }
-}
-
-QByteArray ChangesPage::path() const
-{
-    const QByteArray typed = m_path->text().trimmed().toUtf8();
-    return typed.isEmpty() || typed.startsWith('/') ? typed : "/"_ba.append(typed);
 }
 
 QList<ShownVersion> ChangesPage::selectedChanges() const
@@ -316,16 +303,34 @@ void ChangesPage::merge()
     m_diff->readTexts(path, {version.replaces, version.etag, VersionDiff::currentVersion}, openDialog);
 }
 
-/// Shows the differences between an earlier time and now, of all resources at the path.
-void ChangesPage::compareWithTime()
+void ChangesPage::askForTime()
 {
-    const QDateTime time = m_time->dateTime();
+    auto *dialog = named("earlierTime", new Dialog(this));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setHeading(tr("Compare an earlier state with now"));
+    QDateTimeEdit *time = makeTimeField("time", dialog);
+    //: Label before a date and a time.
+    auto *label = new QLabel(tr("State at"), dialog);
+    label->setBuddy(time);
+    dialog->addContent({boxRow(8, {label, {time, 1}})});
+    QPushButton *compare = dialog->addButton(u"compare"_s);
+    compare->setText(tr("Compare"));
+    compare->setDefault(true);
+    connect(compare, &QPushButton::clicked, dialog, &QDialog::accept);
+    connect(dialog, &QDialog::accepted, this, [this, time] { compareWithTime(time->dateTime()); });
+    time->setFocus();
+    dialog->open();
+}
+
+/// Shows the differences between an earlier time and now, of all resources at the path.
+void ChangesPage::compareWithTime(const QDateTime &time)
+{
     ClusterClient &client = m_context.client;
     ApiRequest then{.path = "/history", .query = {{"at", time.toUTC().toString(Qt::ISODate).toLatin1()}}};
     ApiRequest now{.path = "/export"};
-    if (!path().isEmpty()) {
-        then.query.append({"path", path()});
-        now.query.append({"path", path()});
+    if (!m_path.isEmpty()) {
+        then.query.append({"path", m_path});
+        now.query.append({"path", m_path});
     }
     const CompareDialog::Side left{.shown = {.title = QLocale().toString(time, QLocale::ShortFormat)},
                                    .content = {.client = &client, .request = then}};
@@ -378,7 +383,7 @@ void ChangesPage::writeFile(const QString &file)
         return;
     }
     QStringList caveats = m_versions->caveats()
-        << RightsNotice::text(m_context.client, path().isEmpty() ? "/" : path());
+        << RightsNotice::text(m_context.client, m_path.isEmpty() ? "/" : m_path);
     caveats.removeAll(QString());
     Banner banner = Banner::done(tr("%Ln change(s) were exported", nullptr, count), {}, caveats.isEmpty() ? 8s : 0s);
     banner.severity = caveats.isEmpty() ? Banner::Severity::Good : Banner::Severity::Warning;
@@ -398,21 +403,14 @@ void ChangesPage::retranslate()
     m_pause->setText(m_pause->isChecked() ? tr("Con&tinue") : tr("&Pause"));
     m_export->setText(tr("E&xport…"));
     m_export->setToolTip(tr("Writes the listed changes to a file, including older ones"));
-    m_path->setPlaceholderText(tr("Path, such as /app/shop or /srv/"));
-    m_path->setAccessibleName(tr("Path"));
-    m_filter->setPlaceholderText(tr("Filter by path, author, key or reason"));
-    m_filter->setAccessibleName(m_filter->placeholderText());
     //: Button: reads the whole history.
     m_loadAll->setText(tr("&Load All"));
     m_hosts->setText(tr("Show h&osts"));
     m_hosts->setToolTip(tr("Each instance updates its host record when it gets a new configuration"));
     showSummary();
-    //: Label before a date and a time, which the button "Compare With Now" follows.
-    m_timeLabel->setText(tr("State at"));
-    m_time->setAccessibleName(tr("Point in time"));
-    //: Button beside a point in time.
+    //: Button: asks for an earlier point in time.
     m_compareTime->setText(tr("&Compare With Now…"));
-    m_compareTime->setToolTip(tr("Lists what was different at that time, and lets you restore it"));
+    m_compareTime->setToolTip(tr("Lists what was different at an earlier time, and lets you restore it"));
     m_other->setAccessibleName(tr("Difference"));
     m_other->setItemText(static_cast<int>(Other::Before), tr("What this change did"));
     m_other->setItemText(static_cast<int>(Other::Now), tr("What is different now"));

@@ -11,8 +11,7 @@
 
 class QCheckBox;
 class QComboBox;
-class QDateTimeEdit;
-class QLineEdit;
+class QDateTime;
 class QPushButton;
 
 namespace nesoi
@@ -48,6 +47,7 @@ private:
     void createLayout();
     void connectSignals();
     void retranslate();
+    void applyQuery();
     void readPath();
     void selectWanted();
     void showState();
@@ -55,24 +55,21 @@ private:
     void showDifference();
     void undo();
     void merge();
-    void compareWithTime();
+    void askForTime();
+    void compareWithTime(const QDateTime &time);
     void askToExport();
     void writeFile(const QString &file);
     [[nodiscard]] QList<ShownVersion> selectedChanges() const; ///< Without the rollouts.
-    [[nodiscard]] QByteArray path() const;
 
     PageContext m_context;
+    QByteArray m_path; ///< The list shows the changes at this path. Empty: all.
     qint64 m_wanted = 0; ///< The change to select when it has been read, as for placeOfChange(). 0: none.
 
     Label *m_title;
     Label *m_hint;
-    Label *m_timeLabel;
-    QDateTimeEdit *m_time;
     QPushButton *m_compareTime;
     QPushButton *m_pause;
     QPushButton *m_export;
-    QLineEdit *m_path;
-    QLineEdit *m_filter;
     ChangeSearchBar *m_search;
     RightsNotice *m_rights;
     Label *m_summary;

@@ -6,11 +6,13 @@
 #include "shell/language/keeptranslated.h"
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
+#include "shell/look/symbol.h"
 
 #include <QComboBox>
 #include <QDateTimeEdit>
 #include <QLabel>
 #include <QLineEdit>
+#include <QProcess>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -33,8 +35,7 @@ QDateTimeEdit *makeTimeField(const char *name, QWidget *parent)
 
 ChangeSearchBar::ChangeSearchBar(QWidget *parent)
     : QWidget(parent)
-    , m_key(named("key", new QLineEdit(this)))
-    , m_author(named("author", new QLineEdit(this)))
+    , m_filter(named("filter", new QLineEdit(this)))
     , m_period(named("period", new QComboBox(this)))
     , m_range(new QWidget(this))
     , m_since(makeTimeField("since", m_range))
@@ -43,22 +44,20 @@ ChangeSearchBar::ChangeSearchBar(QWidget *parent)
     m_period->addItems(QStringList(Between + 1, QString()));
     m_period->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     boxRow(6, {m_since, new QLabel(u"–"_s, m_range), m_until}, m_range);
-    boxRow(8, {{boxRow(8, {m_key, m_author}), 1}, {boxRow(8, {m_period, m_range, freeSpace}), 1}}, this);
+    m_filter->setClearButtonEnabled(true);
+    m_filter->addAction(symbol(u"search"_s), QLineEdit::LeadingPosition);
+    boxRow(8, {{m_filter, 1}, m_period, m_range}, this);
     choosePeriod();
-    for (QLineEdit *field : {m_key, m_author}) {
-        field->setClearButtonEnabled(true);
-        connect(field, &QLineEdit::textChanged, this, &ChangeSearchBar::report);
-    }
+    connect(m_filter, &QLineEdit::textChanged, this, &ChangeSearchBar::changed);
     for (const QDateTimeEdit *field : {m_since, m_until})
-        connect(field, &QDateTimeEdit::dateTimeChanged, this, &ChangeSearchBar::report);
+        connect(field, &QDateTimeEdit::dateTimeChanged, this, &ChangeSearchBar::changed);
     connect(m_period, &QComboBox::currentIndexChanged, this, &ChangeSearchBar::choosePeriod);
     keepTranslated(*this, [this] { retranslate(); });
 }
 
-void ChangeSearchBar::clear()
+void ChangeSearchBar::showOnly(const QString &path)
 {
-    m_key->clear();
-    m_author->clear();
+    m_filter->setText(path);
     m_period->setCurrentIndex(AnyTime);
 }
 
@@ -71,27 +70,37 @@ void ChangeSearchBar::choosePeriod()
         m_since->setDateTime(last.addDays(period == Week ? -6 : 0).startOfDay());
         m_until->setDateTime(last.endOfDay());
     }
-    report();
+    Q_EMIT changed();
 }
 
-void ChangeSearchBar::report()
+ChangeSearchBar::Query ChangeSearchBar::query() const
 {
     constexpr qint64 microsecondsPerMinute = 60'000'000;
     const int period = m_period->currentIndex();
-    VersionSearch search{m_key->text().trimmed(), m_author->text().trimmed()};
+    Query query;
+    VersionSearch &search = query.search;
+    for (const QString &word : QProcess::splitCommand(m_filter->text())) {
+        if (word.startsWith(u'/') && query.path.isEmpty())
+            query.path = word.toUtf8();
+        else if (word.startsWith(u"key:"))
+            search.key = word.section(u':', 1);
+        else if (word.startsWith(u"by:"))
+            search.author = word.section(u':', 1);
+        else
+            query.words += word + u' ';
+    }
     if (period != AnyTime)
         search.since = m_since->dateTime().toSecsSinceEpoch() / 60 * microsecondsPerMinute;
     if (period == Yesterday || period == Between)
         search.until = (m_until->dateTime().toSecsSinceEpoch() / 60 + 1) * microsecondsPerMinute;
-    Q_EMIT changed(search);
+    return query;
 }
 
 void ChangeSearchBar::retranslate()
 {
-    m_key->setPlaceholderText(tr("Key, such as pool.max"));
-    m_key->setAccessibleName(m_key->placeholderText());
-    m_author->setPlaceholderText(tr("Author"));
-    m_author->setAccessibleName(m_author->placeholderText());
+    //: %1: an example of a filter.
+    m_filter->setPlaceholderText(tr("Filter by any word, or like this: %1").arg(u"/app/shop key:pool.max by:alice"_s));
+    m_filter->setAccessibleName(tr("Filter by path, author, key or reason"));
     m_period->setAccessibleName(tr("Time range"));
     m_period->setItemText(AnyTime, tr("Any time"));
     m_period->setItemText(Today, tr("Today"));

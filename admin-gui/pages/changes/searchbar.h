@@ -14,7 +14,8 @@ class QLineEdit;
 namespace nesoi
 {
 
-/// The fields that select changes by key, author and time.
+/// Selects changes with a time range and one field, as in `/app/shop key:pool.max by:alice larger`. Double quotes keep
+/// words together.
 class ChangeSearchBar : public QWidget
 {
     Q_OBJECT
@@ -22,20 +23,26 @@ class ChangeSearchBar : public QWidget
 public:
     explicit ChangeSearchBar(QWidget *parent);
 
-    void clear();
+    /// What the user asks for.
+    struct Query {
+        QByteArray path{}; ///< The first word that begins with a slash.
+        QString words{}; ///< Those without a special meaning.
+        VersionSearch search{};
+    };
+
+    void showOnly(const QString &path); ///< Replaces all conditions.
+    [[nodiscard]] Query query() const;
 
 Q_SIGNALS:
-    void changed(const nesoi::VersionSearch &search);
+    void changed();
 
 private:
     enum Period : quint8 { AnyTime, Today, Yesterday, Week, Between };
 
     void choosePeriod();
-    void report();
     void retranslate();
 
-    QLineEdit *m_key;
-    QLineEdit *m_author;
+    QLineEdit *m_filter;
     QComboBox *m_period;
     QWidget *m_range;
     QDateTimeEdit *m_since;
