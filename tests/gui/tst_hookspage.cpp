@@ -4,6 +4,7 @@
 // Needs: long
 
 #include "client/jobs/deliveries.h"
+#include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/resource/createdialog.h"
 #include "editing/resource/renamedialog.h"
@@ -165,6 +166,7 @@ private Q_SLOTS:
     void showsTestResults();
     void testsAnUnreachableReceiver();
     void sendsTestsByKeyboard();
+    void showsDeliveriesBeforeTheForm();
     void createsByKeyboard();
     void createsTheFirstHook();
     void createsAHookWithTheForm();
@@ -586,6 +588,22 @@ void HooksPageTest::sendsTestsByKeyboard()
     QVERIFY(f.waitForShown("/app/dm/web-hooks/mine"));
     QTest::keyClick(&f.view(), Qt::Key_T, Qt::ControlModifier);
     QVERIFY(f.testResult().startsWith(u"The test was received"_s));
+    QVERIFY(!f.label(u"deliveriesState"_s).contains(u"Nothing"_s) && f.page->deliveries().table().isVisible());
+}
+
+void HooksPageTest::showsDeliveriesBeforeTheForm()
+{
+    Fixture f;
+    QVERIFY(f.begin({"/app/dm mine"}));
+    f.clickRow(0);
+    QVERIFY(f.waitForShown("/app/dm/web-hooks/mine"));
+    const auto *endpoint = f.page->browser().editor().findChild<QLineEdit *>(u"endpoint"_s);
+    QVERIFY(f.page->deliveries().isVisible() && !endpoint->isVisible());
+    QTest::keyClick(&f.view(), Qt::Key_Return);
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Right);
+    QVERIFY(endpoint->isVisible());
+    f.page->deliveries().testAction()->trigger();
+    QVERIFY(f.page->deliveries().isVisible());
 }
 
 void HooksPageTest::createsByKeyboard()
@@ -675,6 +693,7 @@ void HooksPageTest::createsAHookWithTheForm()
 
     // The stored secret stays unless the user removes it.
     const ResourceEditor &editor = f.page->browser().editor();
+    editor.views().setCurrentIndex(1);
     auto *secret = editor.findChild<QLineEdit *>(u"secretText"_s);
     QCOMPARE(secret->placeholderText(), u"set, but hidden"_s);
     secret->setText(u"x"_s);
@@ -874,6 +893,7 @@ void HooksPageTest::registersAChat()
     QVERIFY(f.waitForShown("/app/dm/web-hooks/team"));
 
     const ResourceEditor &editor = f.page->browser().editor();
+    editor.views().setCurrentIndex(1);
     QVERIFY(waitFor([&] { return editor.findChild<QComboBox *>(u"hookFormat"_s)->currentText() == u"Discord"; }));
     QCOMPARE(editor.findChild<QLineEdit *>(u"endpoint"_s)->text(), QString::fromLatin1(f.receiver.url("/")));
     QVERIFY(editor.json().text().contains("\"secret\": true"));

@@ -57,7 +57,6 @@ ResourceBrowser::ResourceBrowser(PageContext &context, ResourceList *list, Texts
           context, [list](const ResourcePath &path) { return list->has(path); }, *this))
     , m_files(new FileExchange(context, *this))
     , m_splitter(new QSplitter(this))
-    , m_right(new QSplitter(Qt::Vertical))
 {
     makeActions();
     createLayout();
@@ -111,12 +110,9 @@ void ResourceBrowser::createLayout()
 {
     m_splitter->setObjectName(m_prefix + u"Splitter"_s);
     auto *right = new QWidget(m_splitter);
-    boxColumn(0, {m_right}, right)->setContentsMargins(8, 0, 0, 0);
-    m_right->setObjectName(m_prefix + u"Detail"_s);
-    m_right->setChildrenCollapsible(false);
     m_splitter->insertWidget(0, m_list);
-    m_right->addWidget(m_editor); // After the list, because this is the order of the Tab key.
-    m_right->setStretchFactor(0, 1);
+    // After the list, because this is the order of the Tab key.
+    boxColumn(0, {m_editor}, right)->setContentsMargins(8, 0, 0, 0);
     m_splitter->addWidget(right);
     m_splitter->setChildrenCollapsible(false);
     m_splitter->setStretchFactor(1, 1);
@@ -131,23 +127,10 @@ void ResourceBrowser::setForm(const ResourceForm::Maker &makeForm)
     m_operations->setForm(makeForm);
 }
 
-void ResourceBrowser::addDetail(QWidget *widget)
-{
-    m_right->addWidget(widget);
-    m_right->setStretchFactor(1, 1);
-    m_right->setSizes({1000, 1000}); // Equal sizes
-    onEvents(*m_right, {QEvent::Resize}, [this, widget] {
-        const bool isWide = m_right->width()
-            >= std::max(740, m_editor->minimumSizeHint().width() + widget->minimumSizeHint().width() + 60);
-        m_right->setOrientation(isWide ? Qt::Horizontal : Qt::Vertical);
-        widget->setContentsMargins(isWide ? 10 : 0, isWide ? 0 : 8, 0, 0);
-    });
-}
-
 void ResourceBrowser::setEditorBelow()
 {
     m_splitter->setOrientation(Qt::Vertical);
-    m_right->parentWidget()->layout()->setContentsMargins(0, 8, 0, 0);
+    m_editor->parentWidget()->layout()->setContentsMargins(0, 8, 0, 0);
     m_splitter->setSizes({190, 410});
 }
 

@@ -66,7 +66,6 @@ public:
     void showNothing();
 
     void setForm(const ResourceForm::Maker &makeForm); ///< Sets the form for the resources, also for new ones.
-    void addDetail(QWidget *widget); ///< Shows it beside the editor, or below it in a narrow window.
     /// Moves the editor below the list, instead of beside it.
     void setEditorBelow();
     /// Sets a list whose selection determines what this one shows. F6 and Ctrl+F include it. parentList: must outlive
@@ -120,7 +119,6 @@ private:
     ResourceOperations *m_operations;
     FileExchange *m_files;
     QSplitter *m_splitter;
-    QSplitter *m_right;
 };
 
 } // namespace nesoi

@@ -41,8 +41,6 @@ constexpr auto deliveriesInterval = 3s;
 constexpr auto testTimeout = 150s; // Nodes wait at most two minutes for a receiver.
 constexpr int responseLines = 4;
 constexpr int minHeight = 96; // Minimum height of the table: a few rows.
-// Initial height of the pane. It can be large, because the JSON of a web-hook above it is short.
-constexpr int initialHeight = 380;
 constexpr qsizetype maxResponseCharacters = 160; // Maximum number of characters that a banner shows.
 
 /// Shows an icon for the outcome of each attempt.
@@ -142,15 +140,14 @@ void DeliveriesPane::createLayout()
     m_stack->addWidget(m_empty);
     m_stack->setMinimumHeight(minHeight);
     m_table->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
-    // A splitter ignores the height of wrapped texts. So they would overlap the table in a small window.
+    // A tab ignores the height of wrapped texts. So they would overlap the table in a small window.
     auto *area = new QScrollArea(this);
     area->setWidget(new QWidget);
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);
     area->setFocusPolicy(Qt::NoFocus);
     boxColumn(8, {m_result, m_state, m_advice, {m_stack, 1}, m_reason, m_responseView}, area->widget());
-    boxColumn(8, {boxRow(8, {m_icon, {m_title, 1}, m_test}), {area, 1}}, this);
-    forwardFocus(*this, *m_table);
+    boxColumn(8, {boxRow(8, {m_icon, {m_title, 1}, m_test}), {area, 1}}, this)->setContentsMargins(0, 10, 0, 0);
 }
 
 void DeliveriesPane::connectSignals()
@@ -249,11 +246,6 @@ void DeliveriesPane::showAttempts()
     showResponse();
 }
 
-QSize DeliveriesPane::sizeHint() const
-{
-    return QWidget::sizeHint().expandedTo({0, initialHeight});
-}
-
 // ---- Tests
 
 void DeliveriesPane::test()
@@ -270,11 +262,13 @@ void DeliveriesPane::showTested(const ApiResponse &response)
     Banner banner
         = Banner::failed(tr("The test may not have been sent"),
                          response.ok() ? tr("The node's response does not describe a delivery.") : response.reason());
-    if (const auto attempt = response.ok() ? parseDelivery(response.body) : std::nullopt)
+    if (const auto attempt = response.ok() ? parseDelivery(response.body) : std::nullopt) {
         banner = bannerOfTest(masked(*attempt));
+        m_attempts = m_attempts.value_or(QList<DeliveryAttempt>()) << *attempt;
+    }
     banner.key = u"test"_s;
     m_result->post(banner);
-    showState();
+    showAttempts();
     read();
 }
 
@@ -283,14 +277,16 @@ void DeliveriesPane::showTested(const ApiResponse &response)
 void DeliveriesPane::showState()
 {
     const bool isThere = m_hook && !m_isGone;
-    setVisible(isThere);
     m_testAction->setEnabled(isThere && m_context.client.isOnline() && !m_context.client.isReadOnly()
                              && !m_testing.isActive());
     m_test->setEnabled(m_testAction->isEnabled());
     //: Button while a test is being sent to a web-hook.
     m_test->setText(m_testing.isActive() ? tr("Sending…") : tr("Send a &Test"));
-    const HookModel::State state = m_row ? HookModel::stateOf(*m_row) : HookModel::State::Unknown;
-    QString description = m_row ? HookTexts::description(*m_row, nowMicroseconds()) : QString();
+    HookModel::State state = m_row ? HookModel::stateOf(*m_row) : HookModel::State::Unknown;
+    if (state == HookModel::State::Idle && m_model->rowCount() > 0) // The catalog is behind the deliveries.
+        state = HookModel::State::Unknown;
+    QString description
+        = state == HookModel::State::Unknown ? QString() : HookTexts::description(*m_row, nowMicroseconds());
     if (m_model->rowCount() > 0 && !m_failure.isEmpty())
         description += u' ' + emptyText();
     else if (m_model->rowCount() >= maxDeliveries)

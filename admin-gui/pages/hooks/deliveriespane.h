@@ -26,8 +26,8 @@ namespace nesoi
 class DeliveryModel;
 class Label;
 
-/// Describes the state of one web-hook, lists the last attempts to deliver to it, and sends tests. The pane is hidden
-/// if there is no web-hook. While it is shown, it reads the attempts every few seconds.
+/// Describes the state of one web-hook, lists the last attempts to deliver to it, and sends tests. While it is shown,
+/// it reads the attempts every few seconds.
 class DeliveriesPane : public QWidget
 {
     Q_OBJECT
@@ -36,10 +36,9 @@ public:
     /// context: must outlive this object.
     explicit DeliveriesPane(PageContext &context, QWidget *parent = nullptr);
 
-    void follow(const std::optional<ResourcePath> &hook); ///< Shows this web-hook; nothing: hides the pane.
+    void follow(const std::optional<ResourcePath> &hook); ///< Shows this web-hook; nothing: none.
     void setShowsSecrets(bool showsSecrets);
 
-    [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QAction *testAction() const { return m_testAction; }
     [[nodiscard]] QTreeView &table() const { return *m_table; }
 

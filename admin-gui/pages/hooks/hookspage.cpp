@@ -17,7 +17,9 @@
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 
+#include <QAction>
 #include <QSplitter>
+#include <QTabBar>
 #include <QTreeView>
 
 namespace nesoi
@@ -50,7 +52,7 @@ HooksPage::HooksPage(PageContext context, QWidget *parent)
     , m_deliveries(new DeliveriesPane(m_context))
 {
     m_browser->setForm([](JsonEditor &json) { return new HookForm(json); });
-    m_browser->addDetail(m_deliveries);
+    addDeliveries();
     m_browser->splitter().setObjectName(u"hooksSplitter"_s); // Compat(0.2.0): ignores its saved, wide list.
     m_list->view().addAction(m_deliveries->testAction());
     boxColumn(0, {m_browser}, this)->setContentsMargins(16, 14, 16, 12);
@@ -61,6 +63,20 @@ HooksPage::HooksPage(PageContext context, QWidget *parent)
             [this, &editor] { m_deliveries->follow(editor.path()); });
     connect(&editor.views(), &DocumentEditor::showsSecretsChanged, m_deliveries, &DeliveriesPane::setShowsSecrets);
     connect(m_list, &HookList::subjectRemoved, this, [this] { m_context.visit(placeOf(ResourcePath::allHooks())); });
+}
+
+/// Adds the deliveries as the first tab of the editor.
+void HooksPage::addDeliveries()
+{
+    DocumentEditor &views = m_browser->editor().views();
+    views.setObjectName({}); // The window does not save the tab, so that the page always starts with the deliveries.
+    //: Tab: the notifications that were sent to a web-hook.
+    views.addPage(m_deliveries, [] { return tr("Deliveries"); });
+    views.tabBar()->moveTab(views.indexOf(m_deliveries), 0);
+    views.setCurrentWidget(m_deliveries);
+    forwardFocus(*m_deliveries, *views.tabBar());
+    connect(m_deliveries->testAction(), &QAction::triggered, this,
+            [this] { m_browser->editor().showTab(m_deliveries); });
 }
 
 /// Deletes the browser before m_context, because it refers to m_context.
@@ -77,6 +93,7 @@ void HooksPage::select(const QString &selection)
     m_list->setSubject(std::nullopt);
     m_list->showAll();
     if (path->kind() == ResourcePath::Kind::Hook) {
+        m_browser->editor().showTab(m_deliveries);
         m_browser->show(*path);
     } else if (path->kind() == ResourcePath::Kind::Hooks) {
         m_list->setSubject(path->subject());

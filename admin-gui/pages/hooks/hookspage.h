@@ -14,8 +14,8 @@ class DeliveriesPane;
 class HookList;
 class ResourceBrowser;
 
-/// Lists the web-hooks of all applications and services. Shows the settings of the selected one and the last deliveries
-/// to it.
+/// Lists the web-hooks of all applications and services. Shows the last deliveries to the selected one, and its
+/// settings on further tabs.
 class HooksPage : public QWidget
 {
     Q_OBJECT
@@ -40,6 +40,8 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
+    void addDeliveries();
+
     PageContext m_context;
     HookList *m_list;
     ResourceBrowser *m_browser;
