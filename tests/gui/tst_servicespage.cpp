@@ -20,6 +20,7 @@
 #include "pages/services/servicespage.h"
 #include "pagewindow.h"
 #include "planreview.h"
+#include "runninginstance.h"
 #include "shell/look/appearance.h"
 #include "shell/look/systemscheme.h"
 #include "shell/look/theme.h"
@@ -190,6 +191,7 @@ private Q_SLOTS:
     void formAndTextShowTheSameHost();
     void formExplainsMistakes();
     void remembersWhetherFormOrTextIsShown();
+    void showsTheStateOfAnInstanceBeforeItsForm();
     void createsAService();
     void otherServicesMayUseTheSameHostName();
     void duplicates();
@@ -580,6 +582,32 @@ void ServicesPageTest::remembersWhetherFormOrTextIsShown()
     ServicesPage next(f.context);
     restoreLayout(settings, next);
     QCOMPARE(viewsOf(next)->currentIndex(), 1);
+}
+
+void ServicesPageTest::showsTheStateOfAnInstanceBeforeItsForm()
+{
+    Fixture f;
+    QVERIFY(f.begin({{"shop/db", {}}}));
+    f.rest().put("/app/shop", applicationBody("shop"));
+    const RunningInstance instance(f.node.port(), u"web1"_s);
+    QVERIFY(f.choose(u"shop"_s, 2));
+    const auto *views = f.editor().findChild<QTabWidget *>(u"views"_s);
+    const auto *note = f.editor().findChild<QLabel *>(u"instanceNote"_s);
+    Fixture::clickRow(f.hosts(), 1);
+    QTRY_VERIFY(note->isVisible());
+    QVERIFY(!views->isVisible());
+    QTRY_VERIFY(f.editor().height() < f.hosts().height());
+    takePicture(f.window, u"services-instance"_s);
+
+    QTest::keyClick(&f.hosts(), Qt::Key_Return);
+    QVERIFY(views->isVisible() && note->isVisible());
+    takePicture(f.window, u"services-instance-form"_s);
+    QVERIFY(click(f.editor(), u"unfoldForm"_s));
+    QVERIFY(!views->isVisible());
+
+    Fixture::clickRow(f.hosts(), 0);
+    QTRY_VERIFY(views->isVisible() && !note->isVisible());
+    QTRY_VERIFY(f.editor().height() > f.hosts().height());
 }
 
 void ServicesPageTest::createsAService()

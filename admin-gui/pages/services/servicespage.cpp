@@ -4,6 +4,8 @@
 #include "pages/services/servicespage.h"
 
 #include "client/catalog/catalog.h"
+#include "config/rollout/rolloutstate.h"
+#include "editing/form/documenteditor.h"
 #include "editing/places.h"
 #include "editing/plan/plan.h"
 #include "editing/resource/fileexchange.h"
@@ -20,8 +22,10 @@
 #include "shell/look/boxes.h"
 #include "shell/look/controls.h"
 #include "shell/look/emptystate.h"
+#include "shell/look/label.h"
 #include "shell/look/symbol.h"
 
+#include <QApplication>
 #include <QDesktopServices>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -87,10 +91,13 @@ ServicesPage::ServicesPage(PageContext context, QWidget *parent)
     , m_problems(new ServiceProblems(m_context.client, this))
     , m_hosts(new HostList(m_context.client, m_context.catalog, m_context.drafts, this))
     , m_browser(new ResourceBrowser(m_context, m_hosts, hostBrowserTexts, u"hosts"_s, this))
+    , m_instanceNote(named("instanceNote", new Label(Label::Rank::Body, this)))
+    , m_unfold(named("unfoldForm", new QPushButton(this)))
 {
     m_browser->setForm([](JsonEditor &json) { return new HostForm(json); });
     makeActions();
     createLayout();
+    createFold();
     connectSignals();
     keepTranslated(*this, [this] { retranslate(); });
     enableActions();
@@ -101,6 +108,7 @@ ServicesPage::ServicesPage(PageContext context, QWidget *parent)
 ServicesPage::~ServicesPage()
 {
     m_context.catalog.setFocus({});
+    disconnect(qApp, nullptr, this, nullptr);
     delete m_browser;
     delete m_splitter;
 }
@@ -164,6 +172,25 @@ void ServicesPage::createLayout()
     m_browser->setParentList(m_services);
     boxColumn(0, {m_splitter}, this)->setContentsMargins(16, 14, 8, 12);
     forwardFocus(*this, *m_services);
+}
+
+void ServicesPage::createFold()
+{
+    ResourceEditor &editor = m_browser->editor();
+    DocumentEditor &views = editor.views();
+    auto *column = qobject_cast<QBoxLayout *>(views.parentWidget()->layout());
+    column->insertWidget(column->indexOf(&views), m_instanceNote);
+    m_unfold->setCheckable(true);
+    editor.addButton(m_unfold);
+    connect(m_unfold, &QPushButton::toggled, this, &ServicesPage::foldForm);
+    connect(&editor, &ResourceEditor::pathChanged, this, [this] { m_unfold->setChecked(false); });
+    connect(qApp, &QApplication::focusChanged, this, [this, &views](QWidget *, QWidget *now) {
+        if (views.isHidden() && views.isAncestorOf(now)) // Enter in the list and a search hit lead there.
+            m_unfold->setChecked(true);
+    });
+    connect(&editor, &ResourceEditor::pathChanged, this, &ServicesPage::foldForm);
+    connect(&editor, &ResourceEditor::read, this, &ServicesPage::foldForm);
+    onEvents(*views.parentWidget(), {QEvent::LayoutRequest, QEvent::Resize}, [this] { foldForm(); });
 }
 
 void ServicesPage::connectSignals()
@@ -315,6 +342,28 @@ void ServicesPage::showEditor()
 {
     m_browser->splitter().widget(1)->setVisible(serviceHasHosts(m_context.catalog, m_scope.service)
                                                 || m_browser->editor().path());
+}
+
+/// Folds away the form of a host that `nesoi run` has registered, so that the states in the list get the room.
+void ServicesPage::foldForm()
+{
+    const ResourceEditor &editor = m_browser->editor();
+    const QWidget &view = *editor.views().parentWidget();
+    if (editor.path() && !editor.base() && view.isVisible())
+        return; // The editor still shows the previous host.
+    // Each instance has this attribute, whatever its options are.
+    const bool isInstance = editor.base()
+        && QJsonDocument::fromJson(editor.base()->text)
+               .object()
+               .contains(QLatin1StringView(host_attribute::secretSupport));
+    const bool isFolded = isInstance && !m_unfold->isChecked() && !editor.isEdited();
+    m_instanceNote->setVisible(isInstance);
+    m_unfold->setVisible(isInstance && !editor.isEdited());
+    m_unfold->setText(isFolded ? tr("Show Form") : tr("Hide Form"));
+    editor.views().setHidden(isFolded);
+    QWidget &pane = *editor.parentWidget();
+    pane.setMaximumHeight(isFolded ? view.heightForWidth(view.width()) + pane.layout()->contentsMargins().top()
+                                   : QWIDGETSIZE_MAX);
 }
 
 /// Reads the shown host again if its row has changed. The editor follows events, but there is no event when a host is
@@ -473,6 +522,8 @@ void ServicesPage::retranslate()
     //: Opens the web address of a host.
     action(Action::OpenInBrowser)->setText(tr("Open in &Browser"));
     m_splitter->setAccessibleName(tr("Services"));
+    m_instanceNote->setText(tr("An instance of “nesoi run” has registered this host, and reverts your edits."));
+    foldForm();
     updateExpired();
     showHint();
 }

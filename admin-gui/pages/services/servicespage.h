@@ -12,6 +12,7 @@
 #include <array>
 #include <optional>
 
+class QPushButton;
 class QSplitter;
 class QStackedWidget;
 class QToolButton;
@@ -22,6 +23,7 @@ namespace nesoi
 
 class EmptyState;
 class HostList;
+class Label;
 class ResourceBrowser;
 class ServiceHeader;
 class ServiceList;
@@ -62,6 +64,7 @@ protected:
 private:
     void makeActions();
     void createLayout();
+    void createFold();
     void connectSignals();
     void retranslate();
     void enableActions();
@@ -77,6 +80,7 @@ private:
     void updateExpired();
     [[nodiscard]] QList<ResourcePath> expiredHosts(qsizetype max = -1) const; ///< Those that the user may delete.
     void showEditor();
+    void foldForm();
     void hostsChanged(qsizetype first, qsizetype last);
     void showHint();
 
@@ -104,6 +108,8 @@ private:
     ServiceProblems *m_problems;
     HostList *m_hosts;
     ResourceBrowser *m_browser;
+    Label *m_instanceNote; ///< Hidden unless `nesoi run` has registered the shown host.
+    QPushButton *m_unfold; ///< Shows the form of such a host.
 };
 
 } // namespace nesoi
